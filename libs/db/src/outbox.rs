@@ -235,15 +235,19 @@ pub async fn release(database: &Database, now: Time) -> Result<(), DbErr> {
 }
 
 /// Removes events that the bus has confirmed.
-pub async fn finish(database: &Database, ids: &[Uuid]) -> Result<(), DbErr> {
+///
+/// Returns false if a claim at `now` would find nothing, so that the relay can save it.
+pub async fn finish(database: &Database, ids: &[Uuid], now: Time) -> Result<bool, DbErr> {
     if ids.is_empty() {
-        return Ok(());
+        return Ok(true);
     }
-    Entity::delete_many()
-        .filter(Column::Id.is_in(ids.iter().copied()))
-        .exec(database.write())
-        .await?;
-    Ok(())
+    let unclaimed = Entity::find().filter(Column::Dead.is_null());
+    let unclaimed = unclaimed.filter(Column::AvailableAt.lte(now)).into_query();
+    let delete = Entity::delete_many().filter(Column::Id.is_in(ids.iter().copied()));
+    let mut delete = delete.into_query();
+    delete.returning(Query::returning().expr(Expr::exists(unclaimed)));
+    let rows = database.write().query_all(&delete).await?;
+    rows.first().map_or(Ok(true), |row| row.try_get_by_index(0))
 }
 
 /// Postpones events that the bus did not take: they are tried again at `at`.

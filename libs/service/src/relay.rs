@@ -8,6 +8,7 @@ use std::{
 
 use bus::{Bus, Message, PublishError, RetrySteps};
 use db::{Database, DbErr, outbox};
+use futures::FutureExt as _;
 use kernel::{Clock, Uuid};
 use tokio::{sync::Semaphore, task::JoinSet, time::sleep};
 use tokio_util::sync::CancellationToken;
@@ -27,6 +28,15 @@ pub(crate) struct Relay {
     pub steps: RetrySteps,
     pub window: u64,
     pub instruments: Instruments,
+}
+
+/// What the relay has to do after a batch. A later variant outranks an earlier one.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Next {
+    WaitForEvents,
+    /// Other events may be due. For example, the next event of a subject may leave when the last one has left.
+    Claim,
+    WaitForBus,
 }
 
 /// The time for which a claimed event is reserved for one relay. It is longer than a publish may take.
@@ -75,18 +85,20 @@ impl Relay {
         let permits = Arc::new(Semaphore::new(at_once));
         let turns = Arc::new(Semaphore::new(turns));
         let mut batches = JoinSet::new();
-        let mut bus_is_down = false;
+        let mut next = Next::Claim;
         // After `stop`, a relay that waits for a permit claims nothing more, because the consumers stop as
         // well.
         while let Some(Ok(permit)) = stop.run_until_cancelled(permits.clone().acquire_owned()).await
         {
             while let Some(done) = batches.try_join_next() {
-                bus_is_down |= done.unwrap_or(false);
+                next = next.max(done.unwrap_or(Next::Claim));
             }
-            if mem::take(&mut bus_is_down) {
+            if mem::replace(&mut next, Next::WaitForEvents) == Next::WaitForBus {
                 relay.wait_for_bus(&stop).await;
                 continue;
             }
+            // This claim sees all commits so far, so they need not wake the relay.
+            let _ = relay.database.committed().notified().now_or_never();
             let claimed = Instant::now();
             let claim = relay.claim().await;
             // After a claim that was not full, nothing else is due.
@@ -98,9 +110,9 @@ impl Relay {
                 Ok(rows) => {
                     let (relay, turns) = (relay.clone(), turns.clone());
                     batches.spawn(async move {
-                        let bus_is_down = relay.publish(rows, claimed, &turns).await;
+                        let next = relay.publish(rows, claimed, &turns).await;
                         drop(permit);
-                        bus_is_down
+                        next
                     });
                 }
                 Err(error) => {
@@ -110,16 +122,31 @@ impl Relay {
                 }
             }
             if is_drained {
-                tokio::select! {
-                    () = relay.database.committed().notified() => {}
-                    // When an event has left, the next event of its subject may leave.
-                    Some(done) = batches.join_next() => bus_is_down = done.unwrap_or(false),
-                    () = pause_for(POLL, &stop) => {}
-                }
+                next = relay.wait_for_events(&mut batches, &stop).await;
             }
         }
         measuring.abort();
         batches.join_all().await;
+    }
+
+    /// Waits until another claim may find events.
+    ///
+    /// A broker takes one batch at a time, so the next batch gathers in the outbox until the last one has left.
+    async fn wait_for_events(&self, batches: &mut JoinSet<Next>, stop: &CancellationToken) -> Next {
+        let mut next = Next::WaitForEvents;
+        while let Bus::RabbitMq(_) = self.bus
+            && let Some(done) = batches.join_next().await
+        {
+            next = next.max(done.unwrap_or(Next::Claim));
+        }
+        while next == Next::WaitForEvents {
+            next = tokio::select! {
+                () = self.database.committed().notified() => Next::Claim,
+                Some(done) = batches.join_next() => done.unwrap_or(Next::Claim),
+                () = pause_for(POLL, stop) => Next::Claim,
+            };
+        }
+        next
     }
 
     /// Waits until the bus is available again, and checks with growing pauses.
@@ -165,8 +192,8 @@ impl Relay {
 
     /// Publishes claimed events when it is their turn, and writes their outcomes.
     ///
-    /// `claimed` is the time of the claim. It returns true if the bus is down.
-    async fn publish(&self, rows: Vec<outbox::Model>, claimed: Instant, turns: &Semaphore) -> bool {
+    /// `claimed` is the time of the claim.
+    async fn publish(&self, rows: Vec<outbox::Model>, claimed: Instant, turns: &Semaphore) -> Next {
         let turn = turns.acquire().await;
         if claimed.elapsed() > LONGEST_WAIT / u32::from(fault::haste()) {
             drop(turn);
@@ -175,7 +202,7 @@ impl Relay {
             if claimed.elapsed() < self.lease().to_std().unwrap_or_default() {
                 self.put_back(&rows).await;
             }
-            return false;
+            return Next::Claim;
         }
         let messages = rows.iter().map(|row| self.message(row)).collect();
         let begun = Instant::now();
@@ -188,8 +215,10 @@ impl Relay {
         let taken = answers.iter().filter(|(_, answer)| answer.is_ok());
         let finished: Vec<_> = taken.map(|(row, _)| row.id).collect();
         // This comes first: if the process crashes before it, the events are sent again.
-        self.write_outcome(|| outbox::finish(&self.database, &finished)).await;
-        let (mut postponed, mut bus_error) = (Vec::new(), None);
+        let finish = || outbox::finish(&self.database, &finished, self.clock.now());
+        let has_more = self.write_outcome(finish).await.unwrap_or(true);
+        let mut postponed = Vec::new();
+        let mut bus_error = None;
         for (row, answer) in answers {
             let outcome = match answer {
                 Ok(()) => "confirmed",
@@ -228,7 +257,13 @@ impl Relay {
             tracing::warn!(service = self.service, events, %error, "events stay in the outbox");
             self.postpone(&postponed, POLL).await;
         }
-        bus_error.is_some() && finished.is_empty()
+        if bus_error.is_some() && finished.is_empty() {
+            Next::WaitForBus
+        } else if has_more || finished.len() < rows.len() {
+            Next::Claim
+        } else {
+            Next::WaitForEvents
+        }
     }
 
     /// Makes events available for the next claim at once.
@@ -256,19 +291,26 @@ impl Relay {
     /// If that fails, the events stay claimed and are sent again after their lease has expired; the inboxes
     /// of the consumers recognise them. On the in-process bus the lease is long, so the write is repeated
     /// first.
-    async fn write_outcome<W: Future<Output = Result<(), DbErr>>>(&self, write: impl Fn() -> W) {
+    async fn write_outcome<T, W: Future<Output = Result<T, DbErr>>>(
+        &self,
+        write: impl Fn() -> W,
+    ) -> Option<T> {
         let pauses = match self.bus {
             Bus::Memory(_) => WRITE_PAUSES.as_slice(),
             Bus::RabbitMq(_) => &[],
         };
         for pause in pauses {
-            let Err(error) = bounded(write()).await else { return };
-            tracing::warn!(service = self.service, %error, "outcomes are not written yet");
+            match bounded(write()).await {
+                Ok(written) => return Some(written),
+                Err(error) => {
+                    tracing::warn!(service = self.service, %error, "outcomes are not written yet")
+                }
+            }
             sleep(*pause).await;
         }
-        if let Err(error) = bounded(write()).await {
-            tracing::warn!(service = self.service, %error, "events will be sent again");
-        }
+        let warn =
+            |error: &_| tracing::warn!(service = self.service, %error, "events will be sent again");
+        bounded(write()).await.inspect_err(warn).ok()
     }
 
     fn message(&self, row: &outbox::Model) -> Message {
@@ -367,8 +409,8 @@ mod tests {
         }
     }
 
-    /// Claims and publishes the events that are due. It returns true if the bus is down.
-    async fn publish(relay: &Relay) -> bool {
+    /// Claims and publishes the events that are due.
+    async fn publish(relay: &Relay) -> Next {
         let rows = relay.claim().await.unwrap();
         relay.publish(rows, Instant::now(), &Semaphore::new(1)).await
     }
@@ -462,8 +504,8 @@ mod tests {
             let rows = relay.claim().await.unwrap();
             assert_eq!(rows.len(), 1);
             let claimed = Instant::now().checked_sub(Duration::from_secs(waited)).unwrap();
-            let bus_is_down = relay.publish(rows, claimed, &Semaphore::new(1)).await;
-            assert_eq!(bus_is_down, is_published);
+            let next = relay.publish(rows, claimed, &Semaphore::new(1)).await;
+            assert_eq!(next == Next::WaitForBus, is_published);
             let rows = relay.claim().await.unwrap();
             assert_eq!(rows.len(), usize::from(is_put_back), "the event is due now");
             outbox::release(&database, clock.now()).await.unwrap();
@@ -505,7 +547,7 @@ mod tests {
         let bus = Bus::open(&BusUrl::Memory, None, RetrySteps::default());
         let relay = relay(&database, bus, &clock);
         for _ in 0..2 {
-            assert!(!publish(&relay).await, "the bus is available");
+            assert_ne!(publish(&relay).await, Next::WaitForBus);
         }
         let backlog = outbox::backlog(&database).await.unwrap();
         assert_eq!((backlog.waiting, backlog.refused), (1, 1));

@@ -18,6 +18,7 @@ testkit::on_both_databases!(
     a_stuck_event_leaves_at_once_when_it_is_retried,
     a_restart_releases_claimed_events_but_not_refused_ones,
     an_event_that_is_still_in_the_outbox_is_not_written_again,
+    finishing_tells_whether_another_claim_is_needed,
     relays_share_the_work,
     a_claim_reads_only_the_events_that_it_takes,
     an_event_counts_once_its_transaction_has_committed,
@@ -56,8 +57,18 @@ async fn claim(database: &Database, now: Time) -> Vec<u128> {
     rows.iter().map(|row| row.id.as_u128()).collect()
 }
 
-async fn finish(database: &Database, id: u128) {
-    outbox::finish(database, &[Uuid::from_u128(id)]).await.unwrap();
+async fn finish(database: &Database, id: u128, now: Time) -> bool {
+    outbox::finish(database, &[Uuid::from_u128(id)], now).await.unwrap()
+}
+
+async fn finishing_tells_whether_another_claim_is_needed(bench: Bench) {
+    let database = database(&bench).await;
+    let now = bench.infra.clock.now();
+    write(&database, &[(1, 7), (2, 7), (3, 8)], now).await;
+    assert_eq!(claim(&database, now).await, [1, 3]);
+    assert!(finish(&database, 1, now).await, "event 2 has waited for it");
+    assert_eq!(claim(&database, now).await, [2]);
+    assert!(!finish(&database, 2, now).await, "event 3 is claimed");
 }
 
 async fn events_of_one_subject_leave_one_at_a_time_in_the_order_of_writing(bench: Bench) {
@@ -66,12 +77,12 @@ async fn events_of_one_subject_leave_one_at_a_time_in_the_order_of_writing(bench
     write(&database, &[(5, 1), (3, 1), (4, 2), (2, 1)], clock.now()).await;
     assert_eq!(claim(&database, clock.now()).await, [4, 5]);
     assert_eq!(claim(&database, clock.now()).await, [0_u128; 0]);
-    finish(&database, 5).await;
+    finish(&database, 5, clock.now()).await;
     assert_eq!(claim(&database, clock.now()).await, [3]);
     // The relay that claimed event 3 has crashed. Event 2 still waits for event 3 after the lease has ended.
     bench.clock.advance(LEASE);
     assert_eq!(claim(&database, clock.now()).await, [3, 4]);
-    finish(&database, 3).await;
+    finish(&database, 3, clock.now()).await;
     assert_eq!(claim(&database, clock.now()).await, [2]);
 }
 
@@ -149,7 +160,7 @@ async fn an_event_that_is_still_in_the_outbox_is_not_written_again(bench: Bench)
         is_written
     };
     assert!(!again().await);
-    finish(&database, 1).await;
+    finish(&database, 1, bench.infra.clock.now()).await;
     assert!(again().await);
     assert_eq!(claim(&database, now).await, [1]);
 }
@@ -173,7 +184,7 @@ async fn relays_share_the_work(bench: Bench) {
             }
             let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
             sent.extend(ids.iter().map(Uuid::as_u128));
-            outbox::finish(&database, &ids).await.unwrap();
+            outbox::finish(&database, &ids, now).await.unwrap();
         }
     };
     let (left, right) = tokio::join!(relay(), relay());

@@ -215,7 +215,7 @@ async fn an_event_that_two_queues_gave_up_is_replayed_to_one_after_the_other(ben
     assert_eq!(replay(&letters[0]).await, "OK");
     assert_eq!(replay(&letters[1]).await, "DEAD_LETTER_ON_ITS_WAY");
     assert_eq!(list(&operator, DeadLetterState::Waiting).await, [letters[1].clone()]);
-    db::outbox::finish(&stage.notification.database, &[message.id]).await.unwrap();
+    db::outbox::finish(&stage.notification.database, &[message.id], message.time).await.unwrap();
     assert_eq!(replay(&letters[1]).await, "OK");
 }
 
