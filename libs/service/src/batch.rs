@@ -59,7 +59,7 @@ struct Waiter<A> {
 }
 
 /// The longest wait for the previous batch, which may hang on a lock or a dead connection.
-const PATIENCE: Duration = Duration::from_millis(100);
+pub const PATIENCE: Duration = Duration::from_millis(100);
 
 impl<T: Batched> Default for Batches<T> {
     fn default() -> Self {

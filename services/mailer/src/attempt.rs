@@ -14,6 +14,7 @@ use tonic::{Code, Status};
 
 use crate::{
     Mailer,
+    groups::Member,
     message::{Author, Envelope, compose},
     pause,
     peers::{incomplete, is_temporary, refusal},
@@ -40,6 +41,8 @@ pub(crate) struct MailRequest<'a> {
     pub variables: Vec<(&'a str, String)>,
     /// The end of the link or code in the mail, if it has an end.
     pub link_end: Option<Time>,
+    /// Only invitation mails go in groups.
+    pub group: Option<Member>,
 }
 
 /// The entity that a mail is about, by its id.
@@ -63,6 +66,7 @@ struct Attempt {
     application_id: String,
     variables: HashMap<String, String>,
     link_end: Option<Time>,
+    group: Option<Member>,
 }
 
 /// The longest time that the mail server may take for a whole mail.
@@ -108,6 +112,7 @@ pub(crate) async fn deliver(
         locale,
         variables,
         link_end,
+        group,
     } = request;
     if !mailer.pause().admit(&recipient, mailer.clock.now()) {
         return Err(pause::put_off(cause));
@@ -150,6 +155,7 @@ pub(crate) async fn deliver(
         application_id,
         variables,
         link_end,
+        group,
     };
     attempt(mailer, auth, cause, claimed).await
 }
@@ -171,9 +177,9 @@ async fn attempt(
     mailer: &Mailer,
     auth: Auth,
     cause: &Message,
-    attempt: Attempt,
+    mut attempt: Attempt,
 ) -> Result<(), Refusal> {
-    let failure = send(mailer, auth.clone(), &attempt).await.err();
+    let failure = send(mailer, auth.clone(), &mut attempt).await.err();
     let Attempt { delivery, claim_id, link_end, .. } = attempt;
     let outcome = match &failure {
         None => AttemptOutcome::Sent,
@@ -233,7 +239,7 @@ fn enhanced_status(words: &str) -> String {
     words.split_whitespace().find(is_status).unwrap_or_default().to_owned()
 }
 
-async fn send(mailer: &Mailer, auth: Auth, attempt: &Attempt) -> Result<(), Failure> {
+async fn send(mailer: &Mailer, auth: Auth, attempt: &mut Attempt) -> Result<(), Failure> {
     let Attempt {
         delivery,
         claim_id,
@@ -244,6 +250,7 @@ async fn send(mailer: &Mailer, auth: Auth, attempt: &Attempt) -> Result<(), Fail
         application_id,
         variables,
         link_end: _,
+        group,
     } = attempt;
     let request = RenderMailRequest {
         template: delivery.template.clone(),
@@ -253,7 +260,9 @@ async fn send(mailer: &Mailer, auth: Auth, attempt: &Attempt) -> Result<(), Fail
         organisation_path: organisation_path.clone(),
         application_id: application_id.clone(),
     };
-    let answer = match mailer.call(auth.clone(), request).await {
+    let answer = mailer.call(auth.clone(), request).await;
+    drop(group.take());
+    let answer = match answer {
         Ok(answer) => answer,
         Err(status) => {
             let words = format!("RenderMail: {:?}", status.code());

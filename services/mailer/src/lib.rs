@@ -3,6 +3,7 @@
 //! - [`consumers`]: the events that ask for mails, with one file for each kind of mail.
 //! - [`attempt`]: one attempt to send a mail: claim the delivery, fill the template, send, record.
 //! - [`calls`]: the calls for a mail, which mails that go out together share.
+//! - [`groups`]: lets invitation mails make those calls together.
 //! - [`message`]: the mail as the mail server gets it.
 //! - [`pause`]: stops sending while the mail server refuses the account.
 //!
@@ -12,6 +13,7 @@
 mod attempt;
 mod calls;
 mod consumers;
+mod groups;
 mod message;
 mod pause;
 mod peers;
@@ -29,7 +31,7 @@ use bus::RetrySteps;
 use kernel::{Clock, EmailAddress};
 use service::{Chore, Gauge, Infra, Mail, Module, Peers, Sms};
 
-use crate::pause::Pause;
+use crate::{groups::Groups, pause::Pause};
 
 const NAME: &str = "mailer";
 
@@ -37,6 +39,7 @@ const NAME: &str = "mailer";
 struct Mailer {
     peers: Peers,
     waiting: calls::Waiting,
+    groups: Groups,
     message_bytes: usize,
     mail: Mail,
     sms: Option<Sms>,
@@ -89,6 +92,7 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
     let mailer = Arc::new(Mailer {
         peers: infra.peers(NAME)?,
         waiting: calls::Waiting::default(),
+        groups: Groups::new(),
         message_bytes: infra.settings.message_bytes,
         mail: infra.mail.clone().context("the mailer needs a mail server; set USHER_SMTP_URL")?,
         sms: Sms::open(&infra.settings, infra.mail.as_ref()),

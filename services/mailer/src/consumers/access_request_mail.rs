@@ -66,6 +66,7 @@ pub(super) async fn access_request_mail(
         template,
         locale: mail.locale,
         variables,
+        group: None,
     };
     deliver(mailer, auth, request).await
 }

@@ -68,6 +68,7 @@ pub(super) async fn account_mail(
         template: &mail.template,
         locale: mail.locale,
         variables,
+        group: None,
     };
     deliver(mailer, auth, request).await
 }

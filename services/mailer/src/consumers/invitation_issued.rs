@@ -41,6 +41,7 @@ pub(super) async fn invitation_issued(
     only_to: Option<&str>,
 ) -> Result<(), Refusal> {
     let InvitationEvent { invitation_id, issue, kind } = decode(message)?;
+    let group = mailer.groups.join().await;
     let request = GetInvitationMailRequest {
         invitation_id: invitation_id.to_string(),
         issue,
@@ -99,6 +100,7 @@ pub(super) async fn invitation_issued(
         template,
         locale: invitation.locale,
         variables,
+        group: Some(group),
     };
     deliver(mailer, auth, request).await
 }

@@ -71,6 +71,7 @@ pub(super) async fn member_added(
             ("expires_at", rfc3339(member.expires_at).unwrap_or_default()),
         ],
         locale: mail.locale,
+        group: None,
     };
     deliver(mailer, auth, request).await
 }
