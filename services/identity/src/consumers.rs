@@ -19,7 +19,8 @@ const QUEUE: Queue = Queue {
         "notification.delivery.bounced.v1",
         "notification.delivery.suppressed.v1",
     ],
-    concurrency: 4,
+    // Each mail has such an event, and the broker works less if it can deliver many at once.
+    concurrency: 48,
 };
 
 /// Returns the consumer that removes an unused account when its person was told, or cannot be told.
