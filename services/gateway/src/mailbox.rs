@@ -16,7 +16,7 @@ use axum::{middleware, routing::get};
 use kernel::EmailAddress;
 use service::Mailbox;
 
-use crate::{clients::Gateway, openapi::Routes};
+use crate::{api::openapi::Routes, http::clients::Gateway};
 
 /// Builds the routes of the mailbox.
 ///

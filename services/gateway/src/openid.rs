@@ -35,8 +35,8 @@ pub(crate) use authorise::{application_of, asks_again};
 pub(crate) use sites::allow_every_site;
 
 use crate::{
-    clients::Gateway,
-    openapi::{Operation, Routes},
+    api::openapi::{Operation, Routes},
+    http::clients::Gateway,
 };
 
 pub(crate) fn routes() -> Routes<Gateway> {

@@ -2,16 +2,12 @@
 
 mod access_request;
 mod account;
-mod bar;
 mod challenge;
 mod device;
-mod errors;
-mod failure;
-mod form;
+mod head;
 mod home;
 mod invitation;
 mod invite;
-pub(crate) mod notice;
 mod organisation;
 mod organisations;
 mod overlap;
@@ -21,28 +17,12 @@ mod platform;
 mod registration;
 mod requests;
 mod rights;
-mod session;
 mod sign_in;
-mod style;
-mod top;
 mod unsubscribe;
 
-use askama::Template;
-use axum::{
-    Router,
-    http::StatusCode,
-    response::{Html, IntoResponse as _, Response},
-};
+use axum::Router;
 
-pub(crate) use failure::show_problems_as_pages;
-pub(crate) use form::is_foreign;
-pub(crate) use session::{
-    LONGEST_PATH, Session, cookie, device_token, end_session, forget_session, redirect_to_sign_in,
-    sign_in_path,
-};
-pub(crate) use top::{follow_user, person, set_user};
-
-use crate::{clients::Gateway, problem::Problem};
+use crate::{http::clients::Gateway, web::style};
 
 pub(crate) fn routes() -> Router<Gateway> {
     Router::new()
@@ -62,15 +42,4 @@ pub(crate) fn routes() -> Router<Gateway> {
         .merge(requests::routes())
         .merge(unsubscribe::routes())
         .merge(platform::routes())
-}
-
-/// Renders a page. Askama escapes every value in a template.
-pub(crate) fn page(status: StatusCode, template: &impl Template) -> Response {
-    match template.render() {
-        Ok(html) => (status, Html(kernel::isolate_in_html(html))).into_response(),
-        Err(error) => {
-            tracing::error!(%error, "a page cannot be rendered");
-            Problem::internal().into_response()
-        }
-    }
 }

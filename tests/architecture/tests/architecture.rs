@@ -5,7 +5,7 @@
 use std::sync::LazyLock;
 
 use architecture::{
-    dependencies, domain, engines, frozen, sizes, sleeps, slices,
+    dependencies, domain, engines, frozen, rooms, sizes, sleeps, slices,
     workspace::{Member, Workspace},
 };
 
@@ -94,6 +94,14 @@ fn slices_never_call_slices() {
         "A use case must not call another one, and shared code must not call use cases. Move shared code to its own file in the noun's folder, or to \
          `domain/` if it has no I/O.",
         &slices::calls_between_slices(&WORKSPACE.sources),
+    );
+}
+
+#[test]
+fn the_rooms_of_the_gateway_form_no_circle() {
+    assert_rule(
+        "A room of the gateway may use only those before it: http, web, api, openid, mailbox, pages. Move what two rooms share to the earlier one.",
+        &rooms::out_of_order(&WORKSPACE.sources),
     );
 }
 

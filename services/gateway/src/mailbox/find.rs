@@ -5,10 +5,12 @@ use utoipa::ToSchema;
 
 use super::{read::mails, recipient};
 use crate::{
-    input::{Query, ensure_valid},
-    openapi::{Field, Operation},
-    problem::Problem,
-    timestamp::Stamp,
+    api::openapi::{Field, Operation},
+    http::{
+        input::{Query, ensure_valid},
+        problem::Problem,
+        timestamp::Stamp,
+    },
 };
 
 /// A mail in the mailbox.

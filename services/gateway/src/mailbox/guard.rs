@@ -9,10 +9,8 @@ use axum::{
 use tonic::Code;
 
 use crate::{
-    bearer::Bearer,
-    clients::Gateway,
-    pages::{Session, redirect_to_sign_in},
-    problem::Problem,
+    http::{bearer::Bearer, clients::Gateway, problem::Problem},
+    web::session::{Session, redirect_to_sign_in},
 };
 
 /// The permission to read the mailbox of a platform in production.

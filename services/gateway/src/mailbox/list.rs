@@ -4,9 +4,11 @@ use service::{Mailbox, MailboxEntry};
 
 use super::{read::mails, recipient};
 use crate::{
-    input::{Query, ensure_valid},
-    pages::page,
-    problem::Problem,
+    http::{
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
+    web::layout::page,
 };
 
 #[derive(Template)]

@@ -4,7 +4,7 @@ use service::{Mailbox, MailboxEntry};
 use tokio::task::{JoinError, spawn_blocking};
 
 use super::LIMIT;
-use crate::problem::Problem;
+use crate::http::problem::Problem;
 
 /// Reads the newest mails, at most 100, to one recipient or to all. The newest comes first.
 ///

@@ -4,7 +4,10 @@ use kernel::parse_id;
 use service::{Mailbox, MailboxEntry};
 
 use super::read::mail;
-use crate::{headers::allow_inline_styles, input::Id, pages::page, problem::Problem};
+use crate::{
+    http::{headers::allow_inline_styles, input::Id, problem::Problem},
+    web::layout::page,
+};
 
 #[derive(Template)]
 #[template(path = "mailbox/show.html")]

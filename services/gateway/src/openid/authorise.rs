@@ -16,12 +16,13 @@ use super::{
     reply::{Back, Reply},
 };
 use crate::{
-    clients::Gateway,
-    headers::allow_redirects,
-    language,
-    pages::{LONGEST_PATH, page, redirect_to_sign_in, sign_in_path},
-    problem::Problem,
+    http::{clients::Gateway, headers::allow_redirects, problem::Problem},
     say,
+    web::{
+        language,
+        layout::page,
+        session::{LONGEST_PATH, redirect_to_sign_in, sign_in_path},
+    },
 };
 
 pub(super) const PATH: &str = "/oauth2/authorize";

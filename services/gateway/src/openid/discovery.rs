@@ -1,7 +1,7 @@
 use axum::{Json, extract::State, http::header::CACHE_CONTROL, response::IntoResponse};
 use serde_json::json;
 
-use crate::{clients::Gateway, language};
+use crate::{http::clients::Gateway, web::language};
 
 /// `GET /.well-known/openid-configuration` → 200: returns the metadata of this provider (OpenID Connect
 /// Discovery, section 3, and RFC 8414, section 2).

@@ -9,7 +9,7 @@ use axum::{
 use serde_json::json;
 use tonic::Status;
 
-use crate::problem::Problem;
+use crate::http::problem::Problem;
 
 /// An error response for an application (RFC 6749, section 5.2).
 ///

@@ -7,9 +7,8 @@ use service::Auth;
 
 use super::{mistake::explain, parameters::Parameters};
 use crate::{
-    clients::Gateway,
-    pages::{Session, is_foreign},
-    problem::Problem,
+    http::{clients::Gateway, problem::Problem},
+    web::{form::is_foreign, session::Session},
 };
 
 /// A request with which an application sends a person here, as a link or as a form.

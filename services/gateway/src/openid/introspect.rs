@@ -4,7 +4,7 @@ use serde::Serialize;
 use service::Auth;
 
 use super::{client::Client, error::OAuthError, parameters::Parameters};
-use crate::clients::Gateway;
+use crate::http::clients::Gateway;
 
 /// The state of a token (RFC 7662, section 2.2). A token that is not active has no other members.
 #[derive(Serialize)]

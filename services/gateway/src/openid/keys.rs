@@ -9,7 +9,7 @@ use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use serde::Serialize;
 use service::Auth;
 
-use crate::{clients::Gateway, problem::Problem};
+use crate::http::{clients::Gateway, problem::Problem};
 
 /// A JWK Set (RFC 7517, section 5).
 #[derive(Serialize)]

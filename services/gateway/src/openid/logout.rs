@@ -13,12 +13,15 @@ use super::{
     parameters::{Parameters, with_query},
 };
 use crate::{
-    clients::Gateway,
-    headers::allow_redirects,
-    language,
-    pages::{end_session, forget_session, notice::notice, page, set_user},
-    problem::Problem,
+    http::{clients::Gateway, headers::allow_redirects, problem::Problem},
     say,
+    web::{
+        language,
+        layout::page,
+        notice::notice,
+        session::{end_session, forget_session},
+        top::set_user,
+    },
 };
 
 pub(super) const PATH: &str = "/oauth2/logout";

@@ -1,7 +1,7 @@
 use askama::Template;
 use axum::{http::StatusCode, response::Response};
 
-use crate::pages::page;
+use crate::web::layout::page;
 
 #[derive(Template)]
 #[template(path = "openid/mistake.html")]

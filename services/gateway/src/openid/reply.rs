@@ -11,8 +11,8 @@ use axum::{
 
 use super::{error::printable, parameters::with_query};
 use crate::{
-    headers::{allow_redirects, allow_script},
-    pages::{page, set_user},
+    http::headers::{allow_redirects, allow_script},
+    web::{layout::page, top::set_user},
 };
 
 /// The way back to the application. The identity service has checked the URL.

@@ -6,7 +6,7 @@ use axum::{
 use service::Auth;
 
 use super::{client::Client, error::OAuthError, parameters::Parameters};
-use crate::clients::Gateway;
+use crate::http::clients::Gateway;
 
 /// `POST /oauth2/revoke` → 200: revokes a token of the application, and all others of the same sign-in (RFC
 /// 7009). A token that is not valid gets the same answer.

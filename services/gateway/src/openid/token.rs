@@ -9,7 +9,7 @@ use serde::Serialize;
 use service::Auth;
 
 use super::{client::Client, error::OAuthError, parameters::Parameters};
-use crate::clients::Gateway;
+use crate::http::clients::Gateway;
 
 /// The tokens of an application (RFC 6749, section 5.1, and OpenID Connect Core, section 3.1.3.3).
 #[derive(Serialize)]

@@ -11,7 +11,7 @@ use axum::{
 use serde::Serialize;
 use service::Auth;
 
-use crate::{bearer, clients::Gateway, problem::Problem};
+use crate::http::{bearer, clients::Gateway, problem::Problem};
 
 /// The claims about a person (OpenID Connect Core, section 5.1). Unknown ones are left out.
 #[derive(Serialize)]

@@ -15,15 +15,20 @@ use axum::{
 use service::Auth;
 
 use super::{
-    errors::Errors,
-    form::{Form, Submitted},
-    page,
     requests::date,
     rights::{list_roles, role_in_words, role_name},
-    session::SignedIn,
-    top::user,
 };
-use crate::{clients::Gateway, problem::Problem, say, say_with};
+use crate::{
+    http::{clients::Gateway, problem::Problem},
+    say, say_with,
+    web::{
+        errors::Errors,
+        form::{Form, Submitted},
+        layout::page,
+        session::SignedIn,
+        top::user,
+    },
+};
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new().route("/access-requests/{id}", get(show).post(decide))

@@ -26,16 +26,22 @@ use service::Auth;
 use tonic::Status;
 
 use super::{
-    errors::{Errors, try_again_in},
     own_invitations::{self, Offer},
-    page,
     rights::role_list,
-    session::SignedIn,
-    top,
 };
 use crate::{
-    clients::Gateway, headers::allow_redirects, input::Query, language, problem::Problem, say,
-    timestamp::moment,
+    http::{
+        clients::Gateway, headers::allow_redirects, input::Query, problem::Problem,
+        timestamp::moment,
+    },
+    say,
+    web::{
+        errors::{Errors, try_again_in},
+        language,
+        layout::page,
+        session::SignedIn,
+        top,
+    },
 };
 
 pub(super) fn routes() -> Router<Gateway> {

@@ -5,8 +5,11 @@ use askama::Template;
 use axum::{http::StatusCode, response::Response};
 use service::Auth;
 
-use super::page;
-use crate::{clients::Gateway, language, problem::Problem, say};
+use crate::{
+    http::{clients::Gateway, problem::Problem},
+    say,
+    web::{language, layout::page},
+};
 
 #[derive(Template)]
 #[template(path = "dead_end.html")]

@@ -15,14 +15,18 @@ use axum::{
 };
 use service::Auth;
 
-use super::{
-    errors::{Errors, try_again_in},
-    form::Submitted,
-    notice::notice,
-    page,
-    session::SignedIn,
+use crate::{
+    http::{clients::Gateway, input::Query, problem::Problem, timestamp::moment},
+    say,
+    web::{
+        errors::{Errors, try_again_in},
+        form::Submitted,
+        language,
+        layout::page,
+        notice::notice,
+        session::SignedIn,
+    },
 };
-use crate::{clients::Gateway, input::Query, language, problem::Problem, say, timestamp::moment};
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new().route("/device", get(show).post(decide))

@@ -1,24 +1,20 @@
 use api::organisation::v1::{AccessRequest, ListOrganisationsRequest, Organisation};
 use askama::Template;
-use axum::{
-    Router,
-    extract::State,
-    http::StatusCode,
-    response::Response,
-    routing::{get, post},
-};
+use axum::{Router, extract::State, http::StatusCode, response::Response, routing::get};
 use service::Auth;
 use tonic::Status;
 
 use super::{
     own_invitations::{self, Offer},
-    page, requests,
-    session::{Session, sign_out},
+    requests,
 };
-use crate::{clients::Gateway, headers::allow_redirects, problem::Problem};
+use crate::{
+    http::{clients::Gateway, headers::allow_redirects, problem::Problem},
+    web::{layout::page, session::Session},
+};
 
 pub(super) fn routes() -> Router<Gateway> {
-    Router::new().route("/", get(home)).route("/sign-out", post(sign_out))
+    Router::new().route("/", get(home))
 }
 
 /// The start page for people who are not signed in.

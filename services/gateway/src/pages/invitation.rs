@@ -22,7 +22,7 @@ pub(super) use {
     terms::terms,
 };
 
-use crate::clients::Gateway;
+use crate::http::clients::Gateway;
 
 pub(super) fn routes() -> Router<Gateway> {
     // The paths of the forms also answer GET, because browsers ask for them when people reload the page or go

@@ -4,7 +4,7 @@ mod choose;
 
 use axum::{Router, routing::get};
 
-use crate::clients::Gateway;
+use crate::http::clients::Gateway;
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new().route("/invite", get(choose::choose))

@@ -6,11 +6,13 @@ use api::organisation::v1::{ListOrganisationsRequest, Organisation};
 use askama::Template;
 use axum::{Router, extract::State, http::StatusCode, response::Response, routing::get};
 
-use super::{page, session::SignedIn};
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    problem::Problem,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
+    web::{layout::page, session::SignedIn},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

@@ -16,11 +16,14 @@ use service::Auth;
 use tonic::Status;
 
 use super::{
-    form::Submitted,
     invitation::{DeadEnd, LinkError, terms},
     rights::role_list,
 };
-use crate::{clients::Gateway, markup_with, problem::Problem};
+use crate::{
+    http::{clients::Gateway, problem::Problem},
+    markup_with,
+    web::form::Submitted,
+};
 
 pub(super) fn routes() -> Router<Gateway> {
     // Browsers ask for the path of a form when people reload the page or go back.

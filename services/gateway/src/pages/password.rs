@@ -12,8 +12,11 @@ use axum::{
 };
 use kernel::normalise_password;
 
-use super::{errors::Errors, form::Form};
-use crate::{clients::Gateway, problem::Problem, say};
+use crate::{
+    http::{clients::Gateway, problem::Problem},
+    say,
+    web::{errors::Errors, form::Form},
+};
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()

@@ -21,46 +21,11 @@ use axum::{
 use kernel::Uuid;
 use service::Auth;
 
-use super::{
-    organisation::{Head, Tab},
-    session::SignedIn,
+use super::head::Head;
+use crate::{
+    http::{clients::Gateway, problem::Problem},
+    web::session::SignedIn,
 };
-use crate::{clients::Gateway, problem::Problem};
-
-/// A permission that only the platform owner has. The identity service knows it by the account.
-pub(super) const OWNER_ALONE: &str = "service_accounts.manage";
-
-/// The tabs of the platform. The first one that a person may use is where they begin.
-pub(super) static TABS: [Tab; 8] = [
-    Tab { name: "users", path: "/platform/users", permissions: &["users.manage"] },
-    Tab {
-        name: "requests",
-        path: "/organisations/00000000-0000-0000-0000-000000000000/requests",
-        permissions: &["requests.read"],
-    },
-    Tab { name: "organisations", path: "/organisations", permissions: &["organisations.read"] },
-    Tab {
-        name: "members",
-        path: "/organisations/00000000-0000-0000-0000-000000000000",
-        permissions: &["members.read"],
-    },
-    Tab {
-        name: "invitations",
-        path: "/organisations/00000000-0000-0000-0000-000000000000/invitations",
-        permissions: &["invitations.read"],
-    },
-    Tab {
-        name: "service-accounts",
-        path: "/platform/service-accounts",
-        permissions: &[OWNER_ALONE],
-    },
-    Tab { name: "deliveries", path: "/platform/deliveries", permissions: &["operations.manage"] },
-    Tab {
-        name: "history",
-        path: "/organisations/00000000-0000-0000-0000-000000000000/history",
-        permissions: &["audit.read"],
-    },
-];
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()

@@ -11,8 +11,12 @@ use axum::{
 };
 use service::Auth;
 
-use super::{challenge, form::Form, page};
-use crate::{clients::Gateway, headers::allow_redirects, markup_with, problem::Problem};
+use super::challenge;
+use crate::{
+    http::{clients::Gateway, headers::allow_redirects, problem::Problem},
+    markup_with,
+    web::{form::Form, layout::page},
+};
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new().route("/registrations/{token}", get(show).post(confirm))

@@ -16,14 +16,16 @@ use prost_types::Timestamp;
 use service::Auth;
 use tonic::Status;
 
-use super::{page, rights::role_list, session::SignedIn};
+use super::rights::role_list;
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    language, markup_with,
-    problem::Problem,
-    say,
-    timestamp::moment,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+        timestamp::moment,
+    },
+    markup_with, say,
+    web::{language, layout::page, session::SignedIn},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

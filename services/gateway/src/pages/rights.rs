@@ -4,7 +4,7 @@ use api::organisation::v1::{ListRolesRequest, Role};
 use service::Auth;
 use tonic::Status;
 
-use crate::{clients::Gateway, language::find_message, say, say_with};
+use crate::{http::clients::Gateway, say, say_with, web::language::find_message};
 
 /// Returns the roles of an organisation or an application: the first hundred, with their names for people.
 pub(super) async fn list_roles(

@@ -1,6 +1,5 @@
 //! The sign-in page for people who come without an invitation's link.
 
-use askama::Template;
 use axum::{
     Router,
     extract::State,
@@ -9,59 +8,23 @@ use axum::{
         header::{LOCATION, RETRY_AFTER},
     },
     response::{IntoResponse as _, Response},
-    routing::get,
+    routing::{get, post},
 };
 
-use super::{
-    errors::{Errors, try_again_in, waiting_time},
-    form::Form,
-    page,
-    session::{NewSession, Session, local_path},
-};
 use crate::{
-    clients::Gateway,
-    headers::allow_redirects,
-    input::Query,
+    http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
     openid::{application_of, asks_again},
-    problem::Problem,
     say, say_with,
-    visitor::Visitor,
+    web::{
+        errors::{Errors, try_again_in, waiting_time},
+        form::Form,
+        session::{NewSession, Session, end_session, forget_session, local_path},
+        sign_in_form::SignInForm,
+    },
 };
 
 pub(super) fn routes() -> Router<Gateway> {
-    Router::new().route("/sign-in", get(show).post(sign_in))
-}
-
-#[derive(Template)]
-#[template(path = "sign_in.html")]
-struct SignIn<'a> {
-    email: &'a str,
-    /// The page to which the person goes next.
-    next: &'a str,
-    /// The name of the application that has sent the person. Empty if they go to a page of this site.
-    application: &'a str,
-    /// The typed text of a form whose session had ended.
-    kept: Vec<(String, String)>,
-    errors: Errors,
-}
-
-impl SignIn<'_> {
-    /// Returns true if the person must sign in although they may be signed in already.
-    fn is_needed(&self) -> bool {
-        asks_again(self.next)
-    }
-
-    /// Shows the page. Its form can end at the application.
-    fn show(&self, status: StatusCode) -> Response {
-        allow_redirects(page(status, self))
-    }
-}
-
-/// Shows the sign-in page to a person whose session had ended when they submitted a form. The page keeps what
-/// they have typed.
-pub(super) fn keep(next: &str, kept: Vec<(String, String)>) -> Response {
-    let (next, errors) = (local_path(next), Errors::default());
-    SignIn { email: "", next, application: "", kept, errors }.show(StatusCode::OK)
+    Router::new().route("/sign-in", get(show).post(sign_in)).route("/sign-out", post(sign_out))
 }
 
 /// `GET /sign-in?next=`: shows the form. After it, the person goes to the page `next` of this site.
@@ -70,9 +33,10 @@ pub(super) fn keep(next: &str, kept: Vec<(String, String)>) -> Response {
 /// can ask for the form in any case.
 async fn show(State(gateway): State<Gateway>, _: Session, mut query: Query) -> Response {
     let next = query.text("next");
-    let (next, errors) = (local_path(&next), Errors::default());
+    let next = local_path(&next);
     let application = &application_of(&gateway, next).await;
-    SignIn { email: "", next, application, kept: Vec::new(), errors }.show(StatusCode::OK)
+    SignInForm { next, application, is_needed: asks_again(next), ..Default::default() }
+        .show(StatusCode::OK)
 }
 
 /// `POST /sign-in`: signs a person in at this browser. An earlier session of the browser ends.
@@ -116,6 +80,14 @@ async fn sign_in(
     Ok(session.keep(&gateway, earlier, onward).await)
 }
 
+/// `POST /sign-out`: ends the session at the identity service and deletes the cookie.
+async fn sign_out(State(gateway): State<Gateway>, Session(session): Session, _: Form) -> Response {
+    if let Some(session) = session {
+        end_session(&gateway, session).await;
+    }
+    forget_session(&gateway, (StatusCode::SEE_OTHER, [(LOCATION, "/")]).into_response())
+}
+
 fn refused(typed: &Form, problem: Problem) -> Result<Response, Problem> {
     let mut errors = Errors::default();
     match &*problem.reason {
@@ -154,5 +126,6 @@ fn form_again(status: StatusCode, typed: &Form, errors: Errors) -> Response {
     let (email, next) = (typed.text("email").trim(), local_path(typed.text("next")));
     // The name comes from our own page, because forms of other sites are refused.
     let application = typed.text("application");
-    SignIn { email, next, application, kept: typed.kept(), errors }.show(status)
+    SignInForm { email, next, application, is_needed: asks_again(next), kept: typed.kept(), errors }
+        .show(status)
 }

@@ -14,8 +14,10 @@ use axum::{
 use service::Auth;
 use tonic::{Code, Status};
 
-use super::page;
-use crate::{clients::Gateway, problem::Problem};
+use crate::{
+    http::{clients::Gateway, problem::Problem},
+    web::layout::page,
+};
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new().route("/unsubscribe/{token}", get(offer).post(stop))

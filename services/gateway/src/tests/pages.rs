@@ -8,7 +8,7 @@ use super::{
     invite::{browse_signed_in, submit_signed_in},
     *,
 };
-use crate::headers::POLICY;
+use crate::http::headers::POLICY;
 
 const PASSWORD: &str = "a+quiet+morning+by+the+sea";
 

@@ -35,5 +35,5 @@ fn a_name_from_right_to_left_is_isolated_in_a_sentence_but_not_in_a_file() {
     assert_eq!(markup, "You are signed in as <strong><bdi>ليلى</bdi></strong>.");
     let sentence = crate::say_with("person-writes", "person", "ليلى");
     assert!(sentence.starts_with("\u{2068}ليلى\u{2069} writes"), "{sentence}");
-    assert!(crate::csv::row([sentence]).starts_with("ليلى writes"));
+    assert!(crate::web::csv::row([sentence]).starts_with("ليلى writes"));
 }

@@ -17,19 +17,18 @@ use service::Auth;
 
 use super::{Account, done, refuse_password, show_with};
 use crate::{
-    clients::Gateway,
+    http::{clients::Gateway, problem::Problem},
     markup,
-    pages::{
-        challenge,
+    pages::challenge,
+    say,
+    web::{
         errors::Errors,
         form::{Form, Submitted},
+        layout::page,
         notice::notice,
-        page,
         session::{Session, redirect_to_sign_in},
         top::user,
     },
-    problem::Problem,
-    say,
 };
 
 pub(super) fn link_routes() -> Router<Gateway> {

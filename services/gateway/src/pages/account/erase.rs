@@ -3,12 +3,11 @@ use axum::{extract::State, http::StatusCode, response::Response};
 
 use super::{refuse_password, show_with};
 use crate::{
-    clients::Gateway,
-    pages::{
+    http::{clients::Gateway, problem::Problem},
+    say, say_with,
+    web::{
         errors::Errors, form::Submitted, notice::notice, session::forget_session, top::set_user,
     },
-    problem::Problem,
-    say, say_with,
 };
 
 /// `POST /account/erase`: erases the own account, and says goodbye.

@@ -3,10 +3,10 @@ use axum::{extract::State, response::Response};
 
 use super::{done, refuse_password, show_with};
 use crate::{
-    clients::Gateway,
-    pages::{errors::Errors, form::Submitted, password},
-    problem::Problem,
+    http::{clients::Gateway, problem::Problem},
+    pages::password,
     say,
+    web::{errors::Errors, form::Submitted},
 };
 
 /// `POST /account/password`: changes the password, ends all other sessions, and leads back to the page (303).

@@ -2,7 +2,10 @@ use api::identity::v1::{RevokeOtherSessionsRequest, RevokeSessionRequest};
 use axum::{extract::State, response::Response};
 
 use super::done;
-use crate::{clients::Gateway, pages::form::Submitted, problem::Problem};
+use crate::{
+    http::{clients::Gateway, problem::Problem},
+    web::form::Submitted,
+};
 
 /// `POST /account/sessions`: ends one session, or all others, and leads back to the page (303).
 pub(super) async fn revoke(

@@ -4,10 +4,9 @@ use prost_types::FieldMask;
 
 use super::{Account, done};
 use crate::{
-    clients::Gateway,
-    pages::{errors::Errors, form::Submitted},
-    problem::Problem,
+    http::{clients::Gateway, problem::Problem},
     say,
+    web::{errors::Errors, form::Submitted},
 };
 
 /// `POST /account`: changes the name and the language, and leads back to the page (303).

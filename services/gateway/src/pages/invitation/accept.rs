@@ -7,9 +7,8 @@ use super::{
     sign_in::sign_in,
 };
 use crate::{
-    clients::Gateway,
-    pages::{form::Form, session::Session},
-    visitor::Visitor,
+    http::{clients::Gateway, visitor::Visitor},
+    web::{form::Form, session::Session},
 };
 
 /// `POST /invitations/{token}/accept`: makes the invitee a member. Unless they are signed in at this browser,

@@ -5,8 +5,8 @@ use service::Auth;
 
 use super::{error::LinkError, link::LinkToken};
 use crate::{
-    clients::Gateway,
-    pages::{form::Form, page},
+    http::clients::Gateway,
+    web::{form::Form, layout::page},
 };
 
 #[derive(Template)]

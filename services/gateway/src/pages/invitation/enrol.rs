@@ -8,16 +8,14 @@ use super::{
     link::{Link, LinkToken},
 };
 use crate::{
-    clients::Gateway,
-    pages::{
+    http::{clients::Gateway, problem::Problem, visitor::Visitor},
+    pages::password,
+    say,
+    web::{
         errors::Errors,
         form::Form,
-        password,
         session::{NewSession, Session},
     },
-    problem::Problem,
-    say,
-    visitor::Visitor,
 };
 
 /// `POST /invitations/{token}/enrol`: sets the name and the password of the invitee, and makes them a member.

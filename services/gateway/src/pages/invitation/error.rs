@@ -5,7 +5,7 @@ use axum::{
 };
 use tonic::Status;
 
-use crate::{pages::page, problem::Problem, say};
+use crate::{http::problem::Problem, say, web::layout::page};
 
 /// The reason why a request for an invitation's link cannot go on.
 #[derive(Debug)]

@@ -2,12 +2,11 @@
 
 use super::link::Link;
 use crate::{
-    headers::allow_redirects,
-    pages::{
+    http::{headers::allow_redirects, problem::Problem},
+    web::{
         errors::{Errors, try_again_in},
-        page,
+        layout::page,
     },
-    problem::Problem,
 };
 use api::organisation::v1::Invitation;
 use askama::Template;

@@ -10,16 +10,19 @@ use service::Auth;
 
 use super::{error::LinkError, link::Link, terms::terms};
 use crate::{
-    clients::Gateway,
-    language, markup_with,
-    pages::{
-        page,
-        rights::role_list,
+    http::{
+        clients::Gateway,
+        timestamp::{moment, stamp},
+    },
+    markup_with,
+    pages::rights::role_list,
+    say_with,
+    web::{
+        language,
+        layout::page,
         session::{NewSession, Session, end_session},
         top::set_user,
     },
-    say_with,
-    timestamp::{moment, stamp},
 };
 
 #[derive(Template)]

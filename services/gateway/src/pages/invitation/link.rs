@@ -14,14 +14,17 @@ use super::{
     terms::terms,
 };
 use crate::{
-    clients::Gateway,
-    language, markup_with,
-    pages::{
-        rights::role_list,
+    http::{
+        clients::Gateway,
+        problem::Problem,
+        timestamp::{moment, stamp},
+    },
+    markup_with,
+    pages::rights::role_list,
+    web::{
+        language,
         top::{person, user},
     },
-    problem::Problem,
-    timestamp::{moment, stamp},
 };
 
 /// The token at the end of an invitation's link, not yet checked.

@@ -6,8 +6,8 @@ use super::{
     link::{Link, LinkToken},
 };
 use crate::{
-    clients::Gateway,
-    pages::{errors::Errors, session::Session},
+    http::clients::Gateway,
+    web::{errors::Errors, session::Session},
 };
 
 /// `GET /invitations/{token}`: shows what the invitation offers.

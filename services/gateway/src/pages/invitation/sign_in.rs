@@ -2,11 +2,9 @@ use axum::{http::StatusCode, response::Response};
 
 use super::{error::LinkError, forms, link::Link};
 use crate::{
-    clients::Gateway,
-    pages::{errors::Errors, form::Form, session::NewSession},
-    problem::Problem,
+    http::{clients::Gateway, problem::Problem, visitor::Visitor},
     say,
-    visitor::Visitor,
+    web::{errors::Errors, form::Form, session::NewSession},
 };
 
 /// Signs the invitee in with the invited address and the typed password.

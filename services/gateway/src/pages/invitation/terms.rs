@@ -1,7 +1,7 @@
 use api::organisation::v1::Invitation;
 use kernel::Time;
 
-use crate::{language, say, say_with, timestamp::moment};
+use crate::{http::timestamp::moment, say, say_with, web::language};
 
 /// Says what applies to the offered membership besides its roles: an approval, its beginning and its end.
 pub(in crate::pages) fn terms(invitation: &Invitation, now: Time) -> Vec<String> {

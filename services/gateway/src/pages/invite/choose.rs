@@ -7,10 +7,12 @@ use axum::{
 };
 
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    pages::{page, session::SignedIn},
-    problem::Problem,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
+    web::{layout::page, session::SignedIn},
 };
 
 #[derive(Template)]

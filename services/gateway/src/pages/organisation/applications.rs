@@ -17,13 +17,15 @@ use axum::{
 use service::Auth;
 use tonic::Status;
 
-use super::Head;
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    pages::{errors::Errors, form::Form, page, session::SignedIn},
-    problem::Problem,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
+    pages::head::Head,
     say, say_with,
+    web::{errors::Errors, form::Form, layout::page, session::SignedIn},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

@@ -20,14 +20,18 @@ use axum::{
 use service::Auth;
 
 use self::{filter::Choice, names::Names, part::Part};
-use super::{Head, name_or_address};
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    language,
-    pages::{errors::Errors, page, rights::list_roles, session::SignedIn},
-    problem::Problem,
-    timestamp::moment,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+        timestamp::moment,
+    },
+    pages::{
+        head::{Head, name_or_address},
+        rights::list_roles,
+    },
+    web::{errors::Errors, language, layout::page, session::SignedIn},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

@@ -12,7 +12,7 @@ use api::organisation::v1::{
 };
 use axum::{Router, routing::get};
 
-use crate::{clients::Gateway, say, say_with};
+use crate::{http::clients::Gateway, say, say_with};
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()

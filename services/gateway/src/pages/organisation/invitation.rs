@@ -13,25 +13,28 @@ use axum::{
 use service::Auth;
 
 use self::mails::{Mail, read_mails};
-use super::{
-    Head,
-    invitations::{apply, done_in_words, mail_in_words, may_offer, state_in_words, valid_until},
-    name_or_address,
+use super::invitations::{
+    apply, done_in_words, mail_in_words, may_offer, state_in_words, valid_until,
 };
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    language::{self, find_message},
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+        timestamp::moment,
+    },
     pages::{
+        head::{Head, name_or_address},
+        rights::{list_roles, role_list},
+    },
+    say,
+    web::{
         errors::Errors,
         form::Submitted,
-        page,
-        rights::{list_roles, role_list},
+        language::{self, find_message},
+        layout::page,
         session::SignedIn,
     },
-    problem::Problem,
-    say,
-    timestamp::moment,
 };
 
 #[derive(Template)]

@@ -25,18 +25,23 @@ pub(super) use self::{
 };
 
 use self::groups::{GROUPS, Group};
-use super::{Head, invite::MAX_PEOPLE, name_or_address};
+use super::invite::MAX_PEOPLE;
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
     pages::{
+        head::{Head, name_or_address},
+        rights::list_roles,
+    },
+    web::{
         errors::Errors,
         form::{Submitted, request_id_for},
-        page,
-        rights::list_roles,
+        layout::page,
         session::SignedIn,
     },
-    problem::Problem,
 };
 
 /// The parameters of the list.

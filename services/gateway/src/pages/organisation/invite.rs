@@ -22,24 +22,26 @@ use self::{
     recipients::{Recipient, read_recipients},
     results::{Results, invite},
 };
-use super::{
-    Head,
-    invitations::{mail_in_words, may_offer, until_in_words, valid_until},
-    name_or_address,
-};
+use super::invitations::{mail_in_words, may_offer, until_in_words, valid_until};
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    language, markup_with,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
+    markup_with,
     pages::{
+        head::{Head, name_or_address},
+        rights::role_names,
+    },
+    say, say_count, say_with,
+    web::{
         errors::Errors,
         form::{Form, Submitted},
-        page,
-        rights::role_names,
+        language,
+        layout::page,
         session::SignedIn,
     },
-    problem::Problem,
-    say, say_count, say_with,
 };
 
 /// The maximum of people whom one form invites.

@@ -26,26 +26,23 @@ use self::{
     seen::Seen,
 };
 use super::{
-    Head,
     members::{begun_on, state_in_words},
-    name_or_address,
     sources::{Source, sources},
 };
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    language, markup, markup_with,
-    pages::{
-        errors::Errors,
-        notice::notice,
-        page,
-        rights::{list_roles, role_in_words, role_names},
-        session::SignedIn,
-        top::user,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+        timestamp::moment,
     },
-    problem::Problem,
+    markup, markup_with,
+    pages::{
+        head::{Head, name_or_address},
+        rights::{list_roles, role_in_words, role_names},
+    },
     say,
-    timestamp::moment,
+    web::{errors::Errors, language, layout::page, notice::notice, session::SignedIn, top::user},
 };
 
 #[derive(Template)]

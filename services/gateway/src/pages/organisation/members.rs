@@ -9,19 +9,20 @@ use axum::{
 };
 use service::Auth;
 
-use super::{Head, name_or_address, own};
+use super::own;
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    language,
-    pages::{
-        page,
-        rights::{list_roles, role_names},
-        session::SignedIn,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+        timestamp::moment,
     },
-    problem::Problem,
+    pages::{
+        head::{Head, name_or_address},
+        rights::{list_roles, role_names},
+    },
     say, say_count, say_with,
-    timestamp::moment,
+    web::{language, layout::page, session::SignedIn},
 };
 
 /// The choices of the list: the value of `state`, its message, and what is listed.

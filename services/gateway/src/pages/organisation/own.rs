@@ -4,18 +4,14 @@ use axum::{http::StatusCode, response::Response};
 use service::Auth;
 use tonic::Code;
 
-use super::{
-    Head,
-    sources::{Source, sources},
-};
+use super::sources::{Source, sources};
 use crate::{
-    clients::Gateway,
+    http::{clients::Gateway, problem::Problem},
     pages::{
-        page,
+        head::Head,
         rights::{list_roles, role_in_words},
-        top::user,
     },
-    problem::Problem,
+    web::{layout::page, top::user},
 };
 
 /// The page of an organisation for people who may not see its members.

@@ -12,13 +12,15 @@ use axum::{
     routing::get,
 };
 
-use super::Head;
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    pages::{page, session::SignedIn},
-    problem::Problem,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
+    pages::head::Head,
     say,
+    web::{layout::page, session::SignedIn},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

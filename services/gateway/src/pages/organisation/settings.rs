@@ -26,18 +26,20 @@ use prost_types::FieldMask;
 use service::Auth;
 use tonic::Status;
 
-use super::Head;
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    pages::{
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
+    pages::head::Head,
+    say, say_with,
+    web::{
         errors::Errors,
         form::{Form, Submitted},
-        page,
+        layout::page,
         session::SignedIn,
     },
-    problem::Problem,
-    say, say_with,
 };
 
 pub(super) fn routes() -> Router<Gateway> {

@@ -3,10 +3,12 @@
 use api::organisation::v1::{Grounds, Role, SubjectPermission};
 use kernel::Uuid;
 
-use super::Head;
 use crate::{
     markup_with,
-    pages::rights::{permission_in_words, role_names},
+    pages::{
+        head::Head,
+        rights::{permission_in_words, role_names},
+    },
     say,
 };
 

@@ -14,16 +14,15 @@ use service::Auth;
 use tonic::Status;
 
 use crate::{
-    clients::Gateway,
-    pages::{
+    http::{clients::Gateway, problem::Problem},
+    say,
+    web::{
         errors::Errors,
         form::Submitted,
-        page,
+        layout::page,
         session::SignedIn,
         top::{set_user, user},
     },
-    problem::Problem,
-    say,
 };
 
 /// The name that the identity service gives to a new platform owner. Invitations must not come from it.

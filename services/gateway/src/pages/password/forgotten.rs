@@ -6,18 +6,15 @@ use axum::{
 };
 
 use crate::{
-    clients::Gateway,
-    input::Query,
-    pages::{
+    http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
+    pages::invitation::{Link, LinkError, LinkToken},
+    say,
+    web::{
         errors::{Errors, try_again_in},
         form::Form,
-        invitation::{Link, LinkError, LinkToken},
-        page,
+        layout::page,
         session::local_path,
     },
-    problem::Problem,
-    say,
-    visitor::Visitor,
 };
 
 #[derive(Template)]

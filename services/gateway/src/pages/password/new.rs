@@ -8,17 +8,14 @@ use axum::{
 
 use super::{check, refuse};
 use crate::{
-    clients::Gateway,
-    headers::allow_redirects,
-    pages::{
-        challenge::{dead_end, dead_end_for, dead_end_of, inspect},
+    http::{clients::Gateway, headers::allow_redirects, problem::Problem, visitor::Visitor},
+    pages::challenge::{dead_end, dead_end_for, dead_end_of, inspect},
+    web::{
         errors::Errors,
         form::Form,
-        page,
+        layout::page,
         session::{NewSession, Session, local_path},
     },
-    problem::Problem,
-    visitor::Visitor,
 };
 
 /// Where people can ask for another link.

@@ -7,13 +7,20 @@ use kernel::EmailAddress;
 
 use super::head;
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    language::{self, find_message},
-    pages::{errors::Errors, organisation::Head, page, session::SignedIn},
-    problem::Problem,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+        timestamp::moment,
+    },
+    pages::head::Head,
     say,
-    timestamp::moment,
+    web::{
+        errors::Errors,
+        language::{self, find_message},
+        layout::page,
+        session::SignedIn,
+    },
 };
 
 /// The choices of the list: the value of `state`, the words for people, and what is listed.

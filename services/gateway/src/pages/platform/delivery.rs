@@ -15,12 +15,16 @@ use super::{
     head,
 };
 use crate::{
-    clients::Gateway,
-    language::{self, find_message},
-    pages::{errors::Errors, form::Submitted, organisation::Head, page, session::SignedIn},
-    problem::Problem,
+    http::{clients::Gateway, problem::Problem, timestamp::moment},
+    pages::head::Head,
     say,
-    timestamp::moment,
+    web::{
+        errors::Errors,
+        form::Submitted,
+        language::{self, find_message},
+        layout::page,
+        session::SignedIn,
+    },
 };
 
 #[derive(Template)]

@@ -1,6 +1,6 @@
 //! The rights of programs, in words.
 
-use crate::language::find_message;
+use crate::web::language::find_message;
 
 /// The scopes that an account can get.
 pub(super) const SCOPES: [&str; 16] = [

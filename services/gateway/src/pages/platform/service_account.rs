@@ -15,14 +15,10 @@ use service::Auth;
 
 use super::{head, programs::scope_in_words, service_accounts::NewSecret};
 use crate::{
-    clients::Gateway,
-    language,
-    pages::{
-        errors::Errors, form::Submitted, organisation::Head, overlap, page, session::SignedIn,
-    },
-    problem::Problem,
+    http::{clients::Gateway, problem::Problem, timestamp::moment},
+    pages::{head::Head, overlap},
     say,
-    timestamp::moment,
+    web::{errors::Errors, form::Submitted, language, layout::page, session::SignedIn},
 };
 
 #[derive(Template)]

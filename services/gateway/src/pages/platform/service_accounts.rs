@@ -6,10 +6,13 @@ use axum::{extract::State, http::StatusCode, response::Response};
 
 use super::head;
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    pages::{organisation::Head, page, session::SignedIn},
-    problem::Problem,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
+    pages::head::Head,
+    web::{layout::page, session::SignedIn},
 };
 
 #[derive(Template)]

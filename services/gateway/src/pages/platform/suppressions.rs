@@ -13,13 +13,15 @@ use kernel::EmailAddress;
 
 use super::head;
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    language,
-    pages::{errors::Errors, form::Submitted, organisation::Head, page, session::SignedIn},
-    problem::Problem,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+        timestamp::moment,
+    },
+    pages::head::Head,
     say,
-    timestamp::moment,
+    web::{errors::Errors, form::Submitted, language, layout::page, session::SignedIn},
 };
 
 #[derive(Template)]

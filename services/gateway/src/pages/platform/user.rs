@@ -17,19 +17,10 @@ use tonic::Status;
 
 use super::{head, users::status_in_words};
 use crate::{
-    clients::Gateway,
-    language,
-    pages::{
-        errors::Errors,
-        form::Submitted,
-        organisation::{Head, name_or_address},
-        page,
-        session::SignedIn,
-        top,
-    },
-    problem::Problem,
+    http::{clients::Gateway, problem::Problem, timestamp::moment},
+    pages::head::{Head, name_or_address},
     say, say_with,
-    timestamp::moment,
+    web::{errors::Errors, form::Submitted, language, layout::page, session::SignedIn, top},
 };
 
 #[derive(Template)]

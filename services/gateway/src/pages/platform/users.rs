@@ -4,15 +4,14 @@ use axum::{extract::State, http::StatusCode, response::Response};
 
 use super::head;
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    pages::{
-        organisation::{Head, name_or_address},
-        page,
-        session::SignedIn,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
     },
-    problem::Problem,
+    pages::head::{Head, name_or_address},
     say,
+    web::{layout::page, session::SignedIn},
 };
 
 /// The choices of the list: the value of `status`, the words for people, and what is listed.

@@ -8,10 +8,10 @@ use axum::{
 
 use super::{Typed, lines};
 use crate::{
-    clients::Gateway,
-    pages::{errors::Errors, form::Submitted, organisation::Head, page, session::SignedIn},
-    problem::Problem,
+    http::{clients::Gateway, problem::Problem},
+    pages::head::Head,
     say_with,
+    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
 };
 
 #[derive(Template)]

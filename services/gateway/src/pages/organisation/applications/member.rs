@@ -12,17 +12,13 @@ use service::Auth;
 
 use super::{Place, people::correctable};
 use crate::{
-    clients::Gateway,
+    http::{clients::Gateway, problem::Problem},
     pages::{
-        errors::Errors,
-        form::Submitted,
-        organisation::name_or_address,
-        page,
+        head::name_or_address,
         rights::{list_roles, role_names},
-        session::SignedIn,
     },
-    problem::Problem,
     say,
+    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
 };
 
 /// The access of one member to an application.

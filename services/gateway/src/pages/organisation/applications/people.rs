@@ -14,19 +14,17 @@ use service::Auth;
 
 use super::Place;
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    pages::{
-        errors::Errors,
-        form::Submitted,
-        organisation::name_or_address,
-        page,
-        rights::{list_roles, role_names},
-        session::SignedIn,
-        top::user,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
     },
-    problem::Problem,
+    pages::{
+        head::name_or_address,
+        rights::{list_roles, role_names},
+    },
     say,
+    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn, top::user},
 };
 
 #[derive(Template)]

@@ -15,16 +15,15 @@ use super::{
     roles::{are_permissions_wrong, read_permissions},
 };
 use crate::{
-    clients::Gateway,
-    pages::{
+    http::{clients::Gateway, problem::Problem},
+    pages::rights::list_roles,
+    say,
+    web::{
         errors::Errors,
         form::{Form, Submitted},
-        page,
-        rights::list_roles,
+        layout::page,
         session::SignedIn,
     },
-    problem::Problem,
-    say,
 };
 
 /// One role of an application.

@@ -9,16 +9,18 @@ use service::Auth;
 
 use super::Place;
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    pages::{
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
+    say,
+    web::{
         errors::Errors,
         form::{Form, Submitted},
-        page,
+        layout::page,
         session::SignedIn,
     },
-    problem::Problem,
-    say,
 };
 
 /// The roles of an application, and the form for a new one.

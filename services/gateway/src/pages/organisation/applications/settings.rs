@@ -15,18 +15,19 @@ use service::Auth;
 
 use super::{Place, Typed, create::Secrets, lines};
 use crate::{
-    clients::Gateway,
-    language,
+    http::{clients::Gateway, problem::Problem, timestamp::moment},
     pages::{
+        overlap,
+        rights::{list_roles, role_names},
+    },
+    say, say_with,
+    web::{
         errors::Errors,
         form::{Form, Submitted},
-        overlap, page,
-        rights::{list_roles, role_names},
+        language,
+        layout::page,
         session::SignedIn,
     },
-    problem::Problem,
-    say, say_with,
-    timestamp::moment,
 };
 
 /// The scopes on the page. Only people who manage the applications of the platform can add `api`.

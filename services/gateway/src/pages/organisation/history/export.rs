@@ -9,14 +9,14 @@ use futures::{StreamExt as _, stream};
 
 use super::{Choice, Names, role_names};
 use crate::{
-    clients::Gateway,
-    csv,
-    input::{Query, ensure_valid},
-    language::Reader,
-    pages::{errors::Errors, session::SignedIn},
-    problem::Problem,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+        timestamp::moment,
+    },
     say,
-    timestamp::moment,
+    web::{csv, errors::Errors, language::Reader, session::SignedIn},
 };
 
 /// `GET /organisations/{id}/history.csv` with the filter of the page: returns all matching records as a CSV

@@ -6,8 +6,9 @@ use service::Auth;
 
 use super::{Head, name_or_address};
 use crate::{
-    clients::Gateway, input::Query, pages::errors::Errors, problem::Problem, say,
-    timestamp::parse_stamp,
+    http::{clients::Gateway, input::Query, problem::Problem, timestamp::parse_stamp},
+    say,
+    web::errors::Errors,
 };
 
 /// The kinds of action: the value of `kind`, which begins the actions, and the words for people.

@@ -1,4 +1,4 @@
-use crate::language::markup_with;
+use crate::web::language::markup_with;
 
 /// A part of a sentence: plain text, or a link.
 #[derive(Clone, Default)]

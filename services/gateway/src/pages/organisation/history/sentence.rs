@@ -7,7 +7,7 @@ use super::{
     names::{Names, detail},
     part::{Part, fill, plain},
 };
-use crate::{language::find_message, say};
+use crate::{say, web::language::find_message};
 
 impl Names {
     /// Writes a record as a sentence.

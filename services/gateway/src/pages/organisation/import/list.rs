@@ -7,21 +7,20 @@ use axum::{
 };
 use service::Auth;
 
-use super::{
-    super::{
-        Head,
-        invite::offers::{Offers, is_default},
-    },
-    name, state_in_words,
-};
+use super::{name, state_in_words};
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    language,
-    pages::{errors::Errors, page, session::SignedIn},
-    problem::Problem,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+        timestamp::moment,
+    },
+    pages::{
+        head::Head,
+        organisation::invite::offers::{Offers, is_default},
+    },
     say, say_with,
-    timestamp::moment,
+    web::{errors::Errors, language, layout::page, session::SignedIn},
 };
 
 #[derive(Template)]

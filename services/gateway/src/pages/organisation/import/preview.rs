@@ -5,7 +5,7 @@ use kernel::fold;
 use sheet::{Content, Encoding, Heading, Sheet};
 use tokio::sync::Semaphore;
 
-use crate::problem::Problem;
+use crate::http::problem::Problem;
 
 /// The maximum of columns on the page, besides those that are recognised.
 const MAX_COLUMNS: usize = 200;

@@ -13,8 +13,8 @@ use super::{
     preview::{Preview, has_foreign_roles},
 };
 use crate::{
-    pages::{errors::Errors, form::Form, page},
     say, say_with,
+    web::{errors::Errors, form::Form, layout::page},
 };
 
 /// Our name and the words of each column besides the address, the usual ones first.

@@ -6,7 +6,11 @@ use axum::{
 };
 
 use super::row_in_words;
-use crate::{clients::Gateway, csv, pages::session::SignedIn, problem::Problem, say};
+use crate::{
+    http::{clients::Gateway, problem::Problem},
+    say,
+    web::{csv, session::SignedIn},
+};
 
 /// `GET /organisations/{id}/imports/example.csv`: returns a file with the columns that an import understands.
 pub(super) async fn example() -> Response {

@@ -14,20 +14,25 @@ use axum::{
     response::{IntoResponse as _, Response},
 };
 
-use super::{super::Head, name, row_in_words, state_in_words};
+use super::{name, row_in_words, state_in_words};
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    language,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+        timestamp::moment,
+    },
     pages::{
-        form::{Submitted, request_id_for},
-        page,
+        head::Head,
         rights::{list_roles, role_names},
+    },
+    say, say_count, say_with,
+    web::{
+        form::{Submitted, request_id_for},
+        language,
+        layout::page,
         session::SignedIn,
     },
-    problem::Problem,
-    say, say_count, say_with,
-    timestamp::moment,
 };
 
 /// The parts of the file that the page can show: the value of `rows`, the words, and the states of the rows.

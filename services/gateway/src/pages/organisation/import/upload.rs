@@ -11,13 +11,12 @@ use super::{
     questions::{Answers, Questions},
 };
 use crate::{
-    clients::Gateway,
-    pages::{
-        form::{Upload, request_id_for},
-        page,
-    },
-    problem::Problem,
+    http::{clients::Gateway, problem::Problem},
     say,
+    web::{
+        form::{Upload, request_id_for},
+        layout::page,
+    },
 };
 
 /// `POST /organisations/{id}/imports`: stores a file, and leads to its page (303). Nobody is invited yet.

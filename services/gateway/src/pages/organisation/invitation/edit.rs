@@ -10,24 +10,27 @@ use axum::{
 use prost_types::{FieldMask, Timestamp};
 use service::Auth;
 
-use super::super::{
-    Head,
-    invitations::may_offer,
-    invite::{offers::Offers, results::field_errors},
-    name_or_address,
-};
 use crate::{
-    clients::Gateway,
-    language,
+    http::{
+        clients::Gateway,
+        problem::Problem,
+        timestamp::{moment, parse_stamp},
+    },
     pages::{
+        head::{Head, name_or_address},
+        organisation::{
+            invitations::may_offer,
+            invite::{offers::Offers, results::field_errors},
+        },
+    },
+    say,
+    web::{
         errors::Errors,
         form::{Form, Submitted},
-        page,
+        language,
+        layout::page,
         session::SignedIn,
     },
-    problem::Problem,
-    say,
-    timestamp::{moment, parse_stamp},
 };
 
 /// The fields of the form: the name, the message of its label, and the path in the update mask.

@@ -8,8 +8,12 @@ use futures::future::try_join_all;
 use service::Auth;
 use tonic::Status;
 
-use super::super::invitations::with_reason;
-use crate::{clients::Gateway, language, say, timestamp::moment};
+use crate::{
+    http::{clients::Gateway, timestamp::moment},
+    pages::organisation::invitations::with_reason,
+    say,
+    web::language,
+};
 
 /// The maximum of mails that the page of an invitation shows.
 const MAX_MAILS: i32 = 10;

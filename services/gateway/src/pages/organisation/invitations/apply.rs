@@ -2,9 +2,8 @@ use api::organisation::v1::{Invitation, ReissueInvitationRequest, RevokeInvitati
 use service::Auth;
 
 use crate::{
-    clients::Gateway,
+    http::{clients::Gateway, problem::Problem},
     pages::{organisation::invite::results::refusal_of_address, rights::role_name},
-    problem::Problem,
     say, say_with,
 };
 

@@ -3,9 +3,9 @@
 use api::organisation::v1::{Invitation, InvitationDeliveryState, InvitationState};
 
 use crate::{
-    language::{self, find_message},
+    http::timestamp::moment,
     markup_with, say, say_with,
-    timestamp::moment,
+    web::language::{self, find_message},
 };
 
 /// Says in which state an invitation is.

@@ -2,7 +2,7 @@ use api::organisation::v1::GetInvitationRequest;
 use service::Auth;
 
 use super::TypedInvitation;
-use crate::{clients::Gateway, problem::Problem};
+use crate::http::{clients::Gateway, problem::Problem};
 
 /// Reads an earlier invitation as text for the form, to invite the same person again.
 ///

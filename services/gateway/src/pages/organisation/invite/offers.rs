@@ -4,7 +4,7 @@ use api::organisation::v1::{
 use service::Auth;
 use tonic::Status;
 
-use crate::{clients::Gateway, pages::rights::list_roles};
+use crate::{http::clients::Gateway, pages::rights::list_roles};
 
 /// The roles and applications that a person can offer in an invitation to an organisation.
 ///

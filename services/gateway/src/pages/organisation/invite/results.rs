@@ -6,10 +6,10 @@ use service::Auth;
 
 use super::{TypedInvitation, recipients::Recipient};
 use crate::{
-    clients::Gateway,
-    pages::{errors::Errors, form::request_id_for, rights::role_name},
-    problem::Problem,
+    http::{clients::Gateway, problem::Problem},
+    pages::rights::role_name,
     say, say_with,
+    web::{errors::Errors, form::request_id_for},
 };
 
 /// The maximum of calls that one form makes at the same time.

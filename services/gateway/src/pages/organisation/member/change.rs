@@ -13,16 +13,14 @@ use service::Auth;
 
 use super::{Member, gone, seen::Seen};
 use crate::{
-    clients::Gateway,
-    pages::{
+    http::{clients::Gateway, problem::Problem, timestamp::parse_stamp},
+    pages::{head::name_or_address, organisation::members},
+    say, say_with,
+    web::{
         form::{Form, Submitted},
-        organisation::{members, name_or_address},
-        page,
+        layout::page,
         top::user,
     },
-    problem::Problem,
-    say, say_with,
-    timestamp::parse_stamp,
 };
 
 /// `POST /organisations/{id}/members/{user_id}`: does what the pressed button says, and leads back to the

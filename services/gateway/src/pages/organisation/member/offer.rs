@@ -2,7 +2,7 @@ use std::collections::HashSet;
 
 use api::organisation::v1::{Membership, MembershipState, Role};
 
-use crate::pages::organisation::Head;
+use crate::pages::head::Head;
 
 /// What the signed-in person may do with a role of a member.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,10 +1,9 @@
 use api::organisation::v1::{Membership, MembershipState};
 
 use crate::{
-    language,
-    pages::form::Form,
+    http::timestamp::{moment, parse_stamp, stamp},
     say, say_with,
-    timestamp::{moment, parse_stamp, stamp},
+    web::{form::Form, language},
 };
 
 /// A member as the page has shown it. The forms send it back, so that the page can say what somebody else has

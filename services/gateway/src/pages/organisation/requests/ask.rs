@@ -14,17 +14,13 @@ use service::Auth;
 
 use self::applications::applications;
 use crate::{
-    clients::Gateway,
+    http::{clients::Gateway, problem::Problem},
     pages::{
-        errors::Errors,
-        form::Submitted,
-        organisation::Head,
-        page,
+        head::Head,
         rights::{list_roles, role_in_words},
-        session::SignedIn,
     },
-    problem::Problem,
     say, say_with,
+    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
 };
 
 #[derive(Template)]

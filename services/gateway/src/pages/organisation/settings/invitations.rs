@@ -15,17 +15,19 @@ use service::Auth;
 
 use super::{Head, saved};
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    pages::{
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
+    pages::rights::{list_roles, role_names},
+    say, say_with,
+    web::{
         errors::Errors,
         form::{Form, Submitted},
-        page,
-        rights::{list_roles, role_names},
+        layout::page,
         session::SignedIn,
     },
-    problem::Problem,
-    say, say_with,
 };
 
 #[derive(Template)]

@@ -21,18 +21,20 @@ use super::{
     own_etag,
 };
 use crate::{
-    clients::Gateway,
-    headers::allow_inline_styles,
-    input::{Query, ensure_valid},
-    language,
-    pages::{
+    http::{
+        clients::Gateway,
+        headers::allow_inline_styles,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
+    say, say_with,
+    web::{
         errors::Errors,
         form::{Form, Submitted},
-        page,
+        language,
+        layout::page,
         session::SignedIn,
     },
-    problem::Problem,
-    say, say_with,
 };
 
 /// The text of one mail in one language, with a preview.

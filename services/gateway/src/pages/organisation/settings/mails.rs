@@ -12,12 +12,17 @@ use axum::{
 
 use super::Head;
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    language::{self, find_message},
-    pages::{page, session::SignedIn},
-    problem::Problem,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
     say,
+    web::{
+        language::{self, find_message},
+        layout::page,
+        session::SignedIn,
+    },
 };
 
 #[derive(Page)]

@@ -14,18 +14,17 @@ use tonic::Status;
 
 use super::{Head, saved};
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    pages::{
-        errors::Errors,
-        form::Submitted,
-        organisation::name_or_address,
-        page,
-        rights::{list_roles, role_names},
-        session::SignedIn,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
     },
-    problem::Problem,
+    pages::{
+        head::name_or_address,
+        rights::{list_roles, role_names},
+    },
     say, say_count, say_with,
+    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
 };
 
 /// The value of `to` for an organisation that becomes a root.

@@ -9,11 +9,13 @@ use service::Auth;
 
 use super::Head;
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    pages::{errors::Errors, form::Submitted, page, session::SignedIn},
-    problem::Problem,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
     say,
+    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
 };
 
 #[derive(Template)]

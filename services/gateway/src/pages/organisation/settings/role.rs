@@ -13,17 +13,16 @@ use service::Auth;
 
 use super::{Head, roles::REPLACEABLE, saved};
 use crate::{
-    clients::Gateway,
-    language::find_message,
-    pages::{
+    http::{clients::Gateway, problem::Problem},
+    pages::rights::{list_roles, permission_in_words, role_in_words, role_name},
+    say, say_with,
+    web::{
         errors::Errors,
         form::{Form, Submitted},
-        page,
-        rights::{list_roles, permission_in_words, role_in_words, role_name},
+        language::find_message,
+        layout::page,
         session::SignedIn,
     },
-    problem::Problem,
-    say, say_with,
 };
 
 /// The permissions that have an effect only at the platform.

@@ -8,14 +8,13 @@ use axum::{
 
 use super::Head;
 use crate::{
-    clients::Gateway,
-    input::{Query, ensure_valid},
-    pages::{
-        page,
-        rights::{role_in_words, role_name},
-        session::SignedIn,
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
     },
-    problem::Problem,
+    pages::rights::{role_in_words, role_name},
+    web::{layout::page, session::SignedIn},
 };
 
 /// The built-in roles that a root can replace by its own.

@@ -9,15 +9,14 @@ use service::Auth;
 
 use super::{Head, own_etag, saved};
 use crate::{
-    clients::Gateway,
-    pages::{
+    http::{clients::Gateway, problem::Problem},
+    say, say_with,
+    web::{
         errors::Errors,
         form::{Form, Submitted},
-        page,
+        layout::page,
         session::SignedIn,
     },
-    problem::Problem,
-    say, say_with,
 };
 
 /// The name and the addresses that mails come from.

@@ -8,20 +8,21 @@ use service::Auth;
 
 use super::NewSecret;
 use crate::{
-    clients::Gateway,
+    http::{clients::Gateway, problem::Problem},
     pages::{
-        errors::Errors,
-        form::{Form, Submitted},
-        organisation::Head,
-        page,
+        head::{Head, OWNER_ALONE},
         platform::{
-            OWNER_ALONE, head,
+            head,
             programs::{SCOPES, scope_in_words},
         },
+    },
+    say,
+    web::{
+        errors::Errors,
+        form::{Form, Submitted},
+        layout::page,
         session::SignedIn,
     },
-    problem::Problem,
-    say,
 };
 
 #[derive(Template)]

@@ -7,13 +7,10 @@ use axum::{
 };
 
 use crate::{
-    clients::Gateway,
-    pages::{
-        errors::Errors, form::Submitted, organisation::Head, page, platform::head,
-        session::SignedIn,
-    },
-    problem::Problem,
+    http::{clients::Gateway, problem::Problem},
+    pages::{head::Head, platform::head},
     say,
+    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
 };
 
 #[derive(Template)]

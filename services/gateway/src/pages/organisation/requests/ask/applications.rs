@@ -7,11 +7,7 @@ use service::Auth;
 use tonic::Status;
 
 use super::Choice;
-use crate::{
-    clients::Gateway,
-    pages::{rights::list_roles, top::user},
-    say,
-};
+use crate::{http::clients::Gateway, pages::rights::list_roles, say, web::top::user};
 
 /// The most applications whose roles the page offers.
 const MOST_APPLICATIONS: i32 = 20;

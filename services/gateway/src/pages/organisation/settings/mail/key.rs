@@ -4,7 +4,7 @@ use api::notification::v1::{
 use service::Auth;
 
 use super::text::Text;
-use crate::{clients::Gateway, problem::Problem};
+use crate::http::{clients::Gateway, problem::Problem};
 
 /// The key of a text: the organisation, the name of the template and the language.
 #[derive(Clone)]

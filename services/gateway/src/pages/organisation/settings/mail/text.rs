@@ -1,4 +1,4 @@
-use crate::pages::form::Form;
+use crate::web::form::Form;
 
 /// The text of a mail, as people edit it.
 #[derive(Clone, Default, PartialEq)]

@@ -1,0 +1,138 @@
+//! The OpenAPI document.
+//!
+//! Every route for programs is added together with its description, so neither can exist without the other.
+//! The schemas of responses come from the types that are serialised.
+
+mod document;
+mod example;
+mod field;
+mod operation;
+
+use axum::{
+    Router,
+    handler::Handler,
+    http::header::CONTENT_TYPE,
+    middleware::from_extractor,
+    routing::{MethodRouter, delete, get, patch, post, put},
+};
+use utoipa::openapi::HttpMethod;
+
+pub(crate) use field::{Field, words};
+pub(crate) use operation::Operation;
+
+use crate::http::input::NoQuery;
+
+/// Routes for programs, with their descriptions for the OpenAPI document.
+pub(crate) struct Routes<S = ()> {
+    router: Router<S>,
+    operations: Vec<Endpoint>,
+}
+
+/// One operation with its path and method.
+struct Endpoint {
+    path: &'static str,
+    method: HttpMethod,
+    /// The group of the API to which it belongs.
+    tag: &'static str,
+    operation: Operation,
+}
+
+impl<S: Clone + Send + Sync + 'static> Routes<S> {
+    pub fn new() -> Self {
+        Self { router: Router::new(), operations: Vec::new() }
+    }
+
+    pub fn get<T: 'static>(
+        self,
+        path: &'static str,
+        handler: impl Handler<T, S>,
+        operation: Operation,
+    ) -> Self {
+        self.add(path, HttpMethod::Get, get(handler), operation)
+    }
+
+    pub fn post<T: 'static>(
+        self,
+        path: &'static str,
+        handler: impl Handler<T, S>,
+        operation: Operation,
+    ) -> Self {
+        self.add(path, HttpMethod::Post, post(handler), operation)
+    }
+
+    pub fn put<T: 'static>(
+        self,
+        path: &'static str,
+        handler: impl Handler<T, S>,
+        operation: Operation,
+    ) -> Self {
+        self.add(path, HttpMethod::Put, put(handler), operation)
+    }
+
+    pub fn patch<T: 'static>(
+        self,
+        path: &'static str,
+        handler: impl Handler<T, S>,
+        operation: Operation,
+    ) -> Self {
+        self.add(path, HttpMethod::Patch, patch(handler), operation)
+    }
+
+    pub fn delete<T: 'static>(
+        self,
+        path: &'static str,
+        handler: impl Handler<T, S>,
+        operation: Operation,
+    ) -> Self {
+        self.add(path, HttpMethod::Delete, delete(handler), operation)
+    }
+
+    fn add(
+        mut self,
+        path: &'static str,
+        method: HttpMethod,
+        handler: MethodRouter<S>,
+        operation: Operation,
+    ) -> Self {
+        let handler = match operation.has_query() {
+            true => handler,
+            false => handler.layer(from_extractor::<NoQuery>()),
+        };
+        self.router = self.router.route(path, handler);
+        self.operations.push(Endpoint { path, method, tag: "", operation });
+        self
+    }
+
+    /// Sets the group of the API to which these routes belong.
+    pub fn tagged(mut self, tag: &'static str) -> Self {
+        for endpoint in &mut self.operations {
+            endpoint.tag = tag;
+        }
+        self
+    }
+
+    pub fn merge(mut self, other: Self) -> Self {
+        self.router = self.router.merge(other.router);
+        self.operations.extend(other.operations);
+        self
+    }
+
+    /// Changes the router, for example to add a middleware or the state.
+    pub fn map<T>(self, change: impl FnOnce(Router<S>) -> Router<T>) -> Routes<T> {
+        Routes { router: change(self.router), operations: self.operations }
+    }
+}
+
+/// Builds the router, and adds the OpenAPI document of all its routes at `/api/openapi.json`.
+pub(crate) fn serve(routes: Routes) -> Router {
+    let Routes { router, mut operations } = routes;
+    operations.push(Endpoint {
+        path: "/api/openapi.json",
+        method: HttpMethod::Get,
+        tag: "about",
+        operation: Operation::new("Read this document", 200).for_everybody().answers_object(),
+    });
+    let document = document::to_json(operations);
+    let answer = async move || ([(CONTENT_TYPE, "application/json")], document.clone());
+    router.route("/api/openapi.json", get(answer).layer(from_extractor::<NoQuery>()))
+}

@@ -1,0 +1,70 @@
+use axum::body::Bytes;
+use serde_json::Value;
+use utoipa::{
+    PartialSchema as _, ToSchema as _,
+    openapi::{
+        ComponentsBuilder, InfoBuilder, LicenseBuilder, OpenApiBuilder, Paths,
+        security::{HttpAuthScheme, HttpBuilder, SecurityScheme},
+    },
+};
+
+use super::{Endpoint, example};
+use crate::http::problem::Document;
+
+/// Builds the OpenAPI 3.1 document as JSON.
+pub(super) fn to_json(operations: Vec<Endpoint>) -> Bytes {
+    let mut paths = Paths::new();
+    let token = SecurityScheme::Http(
+        HttpBuilder::new()
+            .scheme(HttpAuthScheme::Bearer)
+            .bearer_format("JWT")
+            .description(Some("The `access_token` of `POST /api/sessions`."))
+            .build(),
+    );
+    let mut components = ComponentsBuilder::new()
+        .security_scheme("access_token", token)
+        .schema(Document::name(), Document::schema())
+        .schemas_from_iter({
+            let mut nested = Vec::new();
+            Document::schemas(&mut nested);
+            nested
+        });
+    for endpoint in operations {
+        let Endpoint { path, method, tag, mut operation } = endpoint;
+        components = components.schemas_from_iter(operation.take_components());
+        paths.add_path_operation(path, vec![method], operation.into_openapi(path, tag));
+    }
+    let info = InfoBuilder::new()
+        .title("Usher")
+        .version(env!("CARGO_PKG_VERSION"))
+        .description(Some(
+            "Users, organisations, and what users may do there. Errors are RFC 9457 problems; the \
+             meaning of a `reason` never changes.",
+        ))
+        .license(Some(LicenseBuilder::new().name(env!("CARGO_PKG_LICENSE")).build()))
+        .build();
+    let document =
+        OpenApiBuilder::new().info(info).paths(paths).components(Some(components.build())).build();
+    let mut document = serde_json::to_value(document).unwrap_or_default();
+    require_nullable_fields(&mut document);
+    example::complete(&mut document);
+    document.to_string().into()
+}
+
+/// Marks nullable fields as required, because responses always contain them, with `null` if they have no
+/// value.
+fn require_nullable_fields(document: &mut Value) {
+    let schemas = document["components"]["schemas"].as_object_mut();
+    for schema in schemas.into_iter().flat_map(serde_json::Map::values_mut) {
+        let Some(properties) = schema["properties"].as_object() else { continue };
+        let nullable: Vec<_> = properties
+            .iter()
+            .filter(|(_, of)| of.to_string().contains("\"null\""))
+            .map(|(name, _)| Value::from(name.clone()))
+            .collect();
+        match &mut schema["required"] {
+            Value::Array(required) => required.extend(nullable),
+            none => *none = Value::Array(nullable),
+        }
+    }
+}

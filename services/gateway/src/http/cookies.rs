@@ -1,0 +1,73 @@
+//! The cookies of a session and of a device.
+
+use axum::{
+    http::{
+        HeaderMap, HeaderValue,
+        header::{COOKIE, SET_COOKIE},
+    },
+    response::Response,
+};
+
+use super::clients::Gateway;
+
+/// Returns the name of the session cookie. Browsers accept the prefix `__Host-` only over https, and then no
+/// other host can set the cookie.
+pub(crate) fn session_name(gateway: &Gateway) -> &'static str {
+    if gateway.is_https { "__Host-usher_session" } else { "usher_session" }
+}
+
+/// Returns the name of the device cookie, which shows that somebody has signed in at this device. It gives no
+/// access.
+pub(crate) fn device_name(gateway: &Gateway) -> &'static str {
+    if gateway.is_https { "__Host-usher_device" } else { "usher_device" }
+}
+
+/// Returns the token in the device cookie. Empty if the browser sends no such cookie.
+pub(crate) fn device_token(gateway: &Gateway, headers: &HeaderMap) -> String {
+    read(headers, device_name(gateway)).unwrap_or_default().to_owned()
+}
+
+/// Returns the value of a cookie, if it has only characters that our cookies can have.
+pub(crate) fn read<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
+    let cookies = headers.get_all(COOKIE).iter().filter_map(|value| value.to_str().ok());
+    let mut pairs = cookies.flat_map(|value| value.split(';'));
+    let token = pairs.find_map(|pair| pair.trim().strip_prefix(name)?.strip_prefix('='))?;
+    // A value that cannot be a token is ignored.
+    let is_token = token.bytes().all(|b| b.is_ascii_alphanumeric() || b"-_.".contains(&b));
+    (is_token && !token.is_empty()).then_some(token)
+}
+
+pub(crate) fn attributes(gateway: &Gateway) -> &'static str {
+    if gateway.is_https {
+        "; Path=/; HttpOnly; SameSite=Lax; Secure"
+    } else {
+        "; Path=/; HttpOnly; SameSite=Lax"
+    }
+}
+
+pub(crate) fn add(answer: &mut Response, cookie: &str) {
+    if let Ok(mut value) = HeaderValue::from_str(cookie) {
+        value.set_sensitive(true);
+        answer.headers_mut().append(SET_COOKIE, value);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_session_cookie_gives_a_token() {
+        let read = |cookies: &str| {
+            let mut headers = HeaderMap::new();
+            headers.append(COOKIE, HeaderValue::from_str(cookies).unwrap());
+            super::read(&headers, "usher_session").map(str::to_owned)
+        };
+        assert_eq!(read("a=b; usher_session=x.y-z_1; c=d").as_deref(), Some("x.y-z_1"));
+        for other in
+            ["", "usher_session=", "usher_sessions=x", "xusher_session=x", "usher_session=a b"]
+        {
+            assert_eq!(read(other), None, "{other:?}");
+        }
+    }
+}

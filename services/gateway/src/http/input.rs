@@ -1,0 +1,83 @@
+//! Readers for requests: headers, path, query and body. They collect every error instead of stopping at the
+//! first.
+
+mod body;
+mod change_headers;
+mod id;
+mod json;
+mod query;
+
+pub(crate) use body::Object;
+pub(crate) use change_headers::ChangeHeaders;
+pub(crate) use id::{Id, Ids};
+pub(crate) use query::{NoQuery, Query};
+
+use kernel::Fields;
+
+use super::problem::Problem;
+
+/// The names of the values of an enumeration, as the API spells them.
+pub(crate) type Words<T> = [(&'static str, T)];
+
+/// The maximum of violations in a problem. Without it, a small body of unknown fields would get a very large
+/// answer.
+const MAX_VIOLATIONS: usize = 20;
+
+/// Returns a problem that names the violations, if there are any.
+pub(crate) fn ensure_valid<const N: usize>(fields: [Fields; N]) -> Result<(), Problem> {
+    let violations = fields.iter().flat_map(Fields::violations).take(MAX_VIOLATIONS);
+    let violations: Vec<_> = violations.cloned().collect();
+    if violations.is_empty() { Ok(()) } else { Err(Problem::invalid(violations)) }
+}
+
+/// Reads a field that may be in the query, in the body, or in both with the same value.
+///
+/// Different values are refused. Otherwise a proxy that checks or logs only one of them would see the wrong
+/// one (threat t10).
+pub(crate) fn text_from_query_or_body(name: &str, query: &mut Query, body: &mut Object) -> String {
+    let (in_query, in_body) = (query.text(name), body.text(name));
+    if !in_query.is_empty() && !in_body.is_empty() && !in_query.eq_ignore_ascii_case(&in_body) {
+        body.fields.reject(name, "expected the same value in the query and in the body");
+    }
+    if in_body.is_empty() { in_query } else { in_body }
+}
+
+/// Returns true if the field holds an identifier of Usher. Such a field must not be empty: an empty value
+/// usually comes from a variable that was not set.
+fn is_identifier(name: &str) -> bool {
+    name.ends_with("_id") && !["source_id", "external_id"].contains(&name)
+}
+
+const IDENTIFIER: &str = "an identifier, or leave it out";
+
+/// Describes the error for an unknown field, and suggests the most similar known name.
+fn unknown(name: &str, known: &[String]) -> String {
+    let plain = |name: &str| name.to_lowercase().replace(['_', '-'], "");
+    let likeness = |it: &&String| strsim::jaro_winkler(&plain(name), &plain(it));
+    let nearest = known.iter().max_by(|a, b| likeness(a).total_cmp(&likeness(b)));
+    if let Some(nearest) = nearest.filter(|it| likeness(it) > 0.85) {
+        return format!("is not known here: did you mean {nearest}?");
+    }
+    let mut known = known.to_vec();
+    known.sort();
+    known.dedup();
+    match known.is_empty() {
+        true => "is not known here".to_owned(),
+        false => format!("is not known here: expected one of {}", known.join(", ")),
+    }
+}
+
+/// Finds the value for a name. The error lists all names.
+fn parse_word<T: Copy>(text: &str, words: &Words<T>) -> Result<T, String> {
+    let found = words.iter().find(|(word, _)| *word == text);
+    found.map(|(_, value)| *value).ok_or_else(|| {
+        let words: Vec<_> = words.iter().map(|(word, _)| *word).collect();
+        format!("expected one of {}", words.join(", "))
+    })
+}
+
+/// Returns the name for a value, or `unknown` if the value comes from a newer version of a service.
+pub(crate) fn word_of<T: PartialEq>(value: T, words: &Words<T>) -> &'static str {
+    let found = words.iter().find(|(_, known)| *known == value);
+    found.map_or("unknown", |(word, _)| word)
+}

@@ -1,0 +1,162 @@
+//! The top of each page of an organisation or of the platform. People see only the tabs that they may use.
+
+use api::organisation::v1::{
+    GetOrganisationRequest, ListSubjectPermissionsRequest, Organisation, SubjectPermission,
+};
+use axum::http::StatusCode;
+use service::Auth;
+use tonic::Status;
+
+use crate::{
+    http::{clients::Gateway, problem::Problem},
+    say,
+    web::top::{change_bar, user},
+};
+
+/// The tabs of an organisation. People see a tab if they have one of its permissions.
+static TABS: [Tab; 6] = [
+    Tab { name: "members", path: "", permissions: &["members.read"] },
+    Tab { name: "invitations", path: "/invitations", permissions: &["invitations.read"] },
+    Tab { name: "requests", path: "/requests", permissions: &["organisations.read"] },
+    Tab {
+        name: "applications",
+        path: "/applications",
+        permissions: &["applications.manage", "applications.grant"],
+    },
+    Tab {
+        name: "settings",
+        path: "/settings",
+        permissions: &[
+            "organisations.update",
+            "organisations.create",
+            "organisations.archive",
+            "organisations.move",
+            "roles.manage",
+            "templates.read",
+        ],
+    },
+    Tab { name: "history", path: "/history", permissions: &["audit.read"] },
+];
+
+/// A permission that only the platform owner has. The identity service knows it by the account.
+pub(super) const OWNER_ALONE: &str = "service_accounts.manage";
+
+/// The tabs of the platform. The first one that a person may use is where they begin.
+static PLATFORM_TABS: [Tab; 8] = [
+    Tab { name: "users", path: "/platform/users", permissions: &["users.manage"] },
+    Tab {
+        name: "requests",
+        path: "/organisations/00000000-0000-0000-0000-000000000000/requests",
+        permissions: &["requests.read"],
+    },
+    Tab { name: "organisations", path: "/organisations", permissions: &["organisations.read"] },
+    Tab {
+        name: "members",
+        path: "/organisations/00000000-0000-0000-0000-000000000000",
+        permissions: &["members.read"],
+    },
+    Tab {
+        name: "invitations",
+        path: "/organisations/00000000-0000-0000-0000-000000000000/invitations",
+        permissions: &["invitations.read"],
+    },
+    Tab {
+        name: "service-accounts",
+        path: "/platform/service-accounts",
+        permissions: &[OWNER_ALONE],
+    },
+    Tab { name: "deliveries", path: "/platform/deliveries", permissions: &["operations.manage"] },
+    Tab {
+        name: "history",
+        path: "/organisations/00000000-0000-0000-0000-000000000000/history",
+        permissions: &["audit.read"],
+    },
+];
+
+pub(super) struct Tab {
+    /// The name, which is also the identifier of its message.
+    pub name: &'static str,
+    /// The end of the path, after that of the organisation. The tabs of the platform have whole paths.
+    pub path: &'static str,
+    pub permissions: &'static [&'static str],
+}
+
+/// The top of each page: the name of the organisation and the tabs.
+pub(super) struct Head {
+    pub organisation: Organisation,
+    /// The name of the current tab.
+    pub tab: &'static str,
+    /// The permissions of the person at the organisation, each with the role that gives it.
+    pub permissions: Vec<SubjectPermission>,
+    /// True for the platform, which has other tabs.
+    pub is_platform: bool,
+}
+
+impl Head {
+    pub async fn read(
+        gateway: &Gateway,
+        person: &Auth,
+        id: &str,
+        tab: &'static str,
+    ) -> Result<Self, Status> {
+        let (mut organisations, mut permissions) =
+            (gateway.organisations(person.clone()), gateway.permissions(person.clone()));
+        let own = ListSubjectPermissionsRequest {
+            subject_id: String::new(),
+            organisation_id: id.to_owned(),
+        };
+        let (organisation, own) = tokio::try_join!(
+            organisations.get_organisation(GetOrganisationRequest { id: id.to_owned() }),
+            permissions.list_subject_permissions(own),
+        )?;
+        let organisation = organisation.into_inner().organisation;
+        let mut organisation = organisation.ok_or_else(|| Status::internal("no organisation"))?;
+        change_bar(|bar| bar.list_beside(&organisation));
+        let mut permissions = own.into_inner().permissions;
+        let is_platform = *id == kernel::Uuid::nil().to_string();
+        if is_platform {
+            // Its own name is that of the program, which is on every page.
+            organisation.display_name = say("platform");
+        }
+        // Other organisations must not offer this permission for their roles.
+        if is_platform && user().is_some_and(|user| user.is_platform_owner) {
+            let permission = OWNER_ALONE.to_owned();
+            permissions.push(SubjectPermission { permission, grounds: None });
+        }
+        Ok(Self { organisation, tab, permissions, is_platform })
+    }
+
+    /// Returns true if the person has this permission at the organisation.
+    pub fn may(&self, permission: &str) -> bool {
+        self.permissions.iter().any(|held| held.permission == permission)
+    }
+
+    /// Refuses people without this permission (403), before they see a form that the service would refuse.
+    pub fn require(&self, permission: &str) -> Result<(), Problem> {
+        if self.may(permission) {
+            return Ok(());
+        }
+        let detail = "You lack the permission for this page.";
+        Err(Problem::new(StatusCode::FORBIDDEN, "PERMISSION_MISSING", detail))
+    }
+
+    /// Returns the path of a tab.
+    pub fn href(&self, tab: &Tab) -> String {
+        if self.is_platform {
+            tab.path.to_owned()
+        } else {
+            format!("/organisations/{}{}", self.organisation.id, tab.path)
+        }
+    }
+
+    /// Returns the tabs that the person may use.
+    pub fn tabs(&self) -> impl Iterator<Item = &'static Tab> {
+        let tabs: &'static [Tab] = if self.is_platform { &PLATFORM_TABS } else { &TABS };
+        tabs.iter().filter(|tab| tab.permissions.iter().any(|it| self.may(it)))
+    }
+}
+
+/// Returns the name of a person, or the address if there is no name.
+pub(super) fn name_or_address<'a>(name: &'a str, address: &'a str) -> &'a str {
+    if name.is_empty() { address } else { name }
+}

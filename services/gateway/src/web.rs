@@ -1,0 +1,26 @@
+//! What all pages share: language, layout, session and forms.
+
+pub(crate) mod bar;
+mod credentials;
+pub(crate) mod csv;
+pub(crate) mod errors;
+pub(crate) mod escape;
+mod failure;
+pub(crate) mod form;
+pub(crate) mod language;
+pub(crate) mod layout;
+pub(crate) mod notice;
+pub(crate) mod session;
+pub(crate) mod sign_in_form;
+pub(crate) mod style;
+pub(crate) mod top;
+
+use axum::{Router, middleware::from_fn};
+
+/// Lets all routes know the language and the person of a request, and shows errors to a browser as pages.
+pub(crate) fn apply(router: Router) -> Router {
+    router
+        .layer(from_fn(failure::show_problems_as_pages))
+        .layer(from_fn(top::follow_user))
+        .layer(from_fn(language::follow_reader))
+}

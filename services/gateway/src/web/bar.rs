@@ -1,0 +1,140 @@
+//! The bar at the top of every page of a signed-in person.
+//!
+//! Its calls run at the same time as those of the page. Without an answer in time the bar shows less, and the
+//! page is as usual.
+
+use std::time::Duration;
+
+use api::organisation::v1::{ListAccessRequestsRequest, ListOrganisationsRequest, Organisation};
+use askama::Template;
+use axum::{
+    body::{Body, to_bytes},
+    http::header::{CONTENT_LENGTH, CONTENT_TYPE},
+    response::{IntoResponse as _, Response},
+};
+use service::{Auth, deadline};
+use tokio::task::JoinHandle;
+use tracing::Instrument as _;
+
+use crate::http::{clients::Gateway, problem::Problem};
+
+/// The mark in `base.html` that the bar replaces. Names cannot contain it, because templates escape them.
+const PLACE: &str = "<!--bar-->";
+
+/// The longest time that a call for the bar may take.
+const TIME: Duration = Duration::from_millis(500);
+
+#[derive(Template)]
+#[template(path = "bar.html")]
+struct Bar {
+    person: String,
+    /// The identifier of the organisation whose page this is. Empty on other pages.
+    current: String,
+    /// The organisations beside the current one, or the person's own: the first few by name.
+    organisations: Vec<Organisation>,
+    /// The number of access requests that wait for a decision of the person.
+    waiting: i32,
+}
+
+/// The calls for the bar of one page.
+///
+/// Most forms lead to another page and need no bar. So the calls begin when a browser opens a page, or when a
+/// form leads to no other page.
+pub(crate) struct Calls {
+    gateway: Gateway,
+    person: Auth,
+    current: String,
+    organisations: Option<JoinHandle<Vec<Organisation>>>,
+    waiting: Option<JoinHandle<i32>>,
+}
+
+impl Calls {
+    pub fn prepare(gateway: &Gateway, person: &Auth) -> Self {
+        let (gateway, person) = (gateway.clone(), person.clone());
+        Self { gateway, person, current: String::new(), organisations: None, waiting: None }
+    }
+
+    /// Begins to count the access requests.
+    pub fn count_requests(&mut self) {
+        let calls = waiting(self.gateway.clone(), self.person.clone());
+        self.waiting = Some(tokio::spawn(calls.in_current_span()));
+    }
+
+    /// Begins to list the person's own organisations.
+    pub fn list_own(&mut self) {
+        self.list(String::new());
+    }
+
+    /// Begins to list the organisations beside the one whose page this is.
+    pub fn list_beside(&mut self, organisation: &Organisation) {
+        self.current.clone_from(&organisation.id);
+        self.list(organisation.parent_id.clone());
+    }
+
+    fn list(&mut self, parent_id: String) {
+        let calls = organisations(self.gateway.clone(), self.person.clone(), parent_id);
+        self.organisations = Some(tokio::spawn(calls.in_current_span()));
+    }
+
+    /// Waits for all answers, and begins the calls that have not begun.
+    async fn finish(mut self, person: String) -> Bar {
+        if self.organisations.is_none() {
+            self.list_own();
+        }
+        if self.waiting.is_none() {
+            self.count_requests();
+        }
+        let mut bar = Bar { person, current: self.current, organisations: Vec::new(), waiting: 0 };
+        if let Some(calls) = self.organisations {
+            bar.organisations = calls.await.unwrap_or_default();
+        }
+        if let Some(calls) = self.waiting {
+            bar.waiting = calls.await.unwrap_or_default();
+        }
+        bar
+    }
+}
+
+async fn organisations(gateway: Gateway, person: Auth, parent_id: String) -> Vec<Organisation> {
+    let request = ListOrganisationsRequest {
+        parent_id,
+        order_by: "display_name".to_owned(),
+        page_size: 7,
+        ..Default::default()
+    };
+    let mut organisations = gateway.organisations(person);
+    let answer = deadline::within(TIME, organisations.list_organisations(request)).await;
+    answer.and_then(Result::ok).map(|it| it.into_inner().organisations).unwrap_or_default()
+}
+
+async fn waiting(gateway: Gateway, person: Auth) -> i32 {
+    let request = ListAccessRequestsRequest {
+        decidable: true,
+        show_total: true,
+        page_size: 1,
+        ..Default::default()
+    };
+    let mut requests = gateway.access_requests(person);
+    let answer = deadline::within(TIME, requests.list_access_requests(request)).await;
+    answer.and_then(Result::ok).map(|it| it.into_inner().total_size).unwrap_or_default()
+}
+
+/// Puts the bar into a page. Other responses stay as they are.
+pub(crate) async fn complete(
+    answer: Response,
+    person: Option<String>,
+    calls: Option<Calls>,
+) -> Response {
+    let kind = answer.headers().get(CONTENT_TYPE).map(|kind| kind.as_bytes());
+    let is_page = kind.is_some_and(|kind| kind.starts_with(b"text/html"));
+    let (Some(person), Some(calls), true) = (person, calls, is_page) else { return answer };
+    let bar = calls.finish(person).await;
+    let (mut parts, body) = answer.into_parts();
+    let (Ok(bar), Ok(page)) = (bar.render(), to_bytes(body, usize::MAX).await) else {
+        tracing::error!("the bar cannot be put into a page");
+        return Problem::internal().into_response();
+    };
+    parts.headers.remove(CONTENT_LENGTH);
+    let page = String::from_utf8_lossy(&page).replacen(PLACE, &kernel::isolate_in_html(bar), 1);
+    Response::from_parts(parts, Body::from(page))
+}

@@ -1,0 +1,98 @@
+//! The calls that take a password or a link from a visitor.
+
+use api::identity::v1::{
+    CreateSessionRequest, CreateSessionResponse, Device, EnrolUserRequest, EnrolUserResponse,
+    RequestPasswordResetRequest, ResetPasswordRequest, ResetPasswordResponse,
+};
+use tonic::Status;
+
+use super::language;
+use crate::http::{clients::Gateway, visitor::Visitor};
+
+impl Gateway {
+    /// Signs a program in for a visitor. The call has the gateway's own token, so that the identity service
+    /// trusts the IP address.
+    pub async fn sign_in(
+        &self,
+        visitor: &Visitor,
+        email: &str,
+        password: &str,
+    ) -> Result<CreateSessionResponse, Status> {
+        self.create_session(Some(visitor.device()), email, password).await
+    }
+
+    /// Signs a visitor in on a page.
+    pub async fn sign_in_browser(
+        &self,
+        visitor: &Visitor,
+        email: &str,
+        password: &str,
+    ) -> Result<CreateSessionResponse, Status> {
+        self.create_session(visitor.browser(), email, password).await
+    }
+
+    async fn create_session(
+        &self,
+        device: Option<Device>,
+        email: &str,
+        password: &str,
+    ) -> Result<CreateSessionResponse, Status> {
+        let request =
+            CreateSessionRequest { email: email.to_owned(), password: password.to_owned(), device };
+        let own = self.peers.own().await?;
+        Ok(self.sessions(own).create_session(request).await?.into_inner())
+    }
+
+    /// Sets the name and the password of the person who has the link, and signs them in.
+    pub async fn enrol(
+        &self,
+        visitor: &Visitor,
+        link_token: &str,
+        display_name: &str,
+        password: &str,
+    ) -> Result<EnrolUserResponse, Status> {
+        let request = EnrolUserRequest {
+            link_token: link_token.to_owned(),
+            display_name: display_name.to_owned(),
+            password: password.to_owned(),
+            device: visitor.browser(),
+            locale: language::tag().to_owned(),
+        };
+        let own = self.peers.own().await?;
+        Ok(self.users(own).enrol_user(request).await?.into_inner())
+    }
+
+    /// Asks for a mail with a link for a new password. `return_path` is the page to which the person goes
+    /// afterwards.
+    pub async fn request_password_reset(
+        &self,
+        visitor: &Visitor,
+        email: &str,
+        return_path: &str,
+    ) -> Result<(), Status> {
+        let request = RequestPasswordResetRequest {
+            email: email.to_owned(),
+            locale: language::tag().to_owned(),
+            return_path: return_path.to_owned(),
+            device: visitor.browser(),
+        };
+        let own = self.peers.own().await?;
+        self.challenges(own).request_password_reset(request).await.map(|_| ())
+    }
+
+    /// Sets a new password for the person who has the link, and signs them in.
+    pub async fn reset_password(
+        &self,
+        visitor: &Visitor,
+        link_token: &str,
+        password: &str,
+    ) -> Result<ResetPasswordResponse, Status> {
+        let request = ResetPasswordRequest {
+            link_token: link_token.to_owned(),
+            password: password.to_owned(),
+            device: visitor.browser(),
+        };
+        let own = self.peers.own().await?;
+        Ok(self.challenges(own).reset_password(request).await?.into_inner())
+    }
+}

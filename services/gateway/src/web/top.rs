@@ -1,0 +1,58 @@
+//! The signed-in person of a request. The bar at the top of every page shows them.
+//!
+//! The whole task of the request knows the person, as it knows the language. So no handler has to pass them
+//! on, and no page has to ask the identity service.
+
+use std::cell::RefCell;
+
+use api::identity::v1::User;
+use axum::{extract::Request, middleware::Next, response::Response};
+
+use super::bar::{self, Calls};
+
+tokio::task_local! {
+    static READER: Reader;
+}
+
+#[derive(Default)]
+struct Reader {
+    user: RefCell<Option<User>>,
+    /// The calls for the bar. `None` without a session.
+    bar: RefCell<Option<Calls>>,
+}
+
+/// A middleware that lets the pages of a request know who is signed in, and puts the bar into them.
+pub(crate) async fn follow_user(request: Request, next: Next) -> Response {
+    let answer = async {
+        let answer = next.run(request).await;
+        let calls = READER.with(|reader| reader.bar.take());
+        bar::complete(answer, person(), calls).await
+    };
+    READER.scope(Reader::default(), answer).await
+}
+
+/// Notes who is signed in now. `None` means that the person has signed out.
+pub(crate) fn set_user(user: Option<User>) {
+    let _ = READER.try_with(|reader| reader.user.replace(user));
+}
+
+/// Sets the calls for the bar.
+pub(crate) fn set_bar(calls: Calls) {
+    let _ = READER.try_with(|reader| reader.bar.replace(Some(calls)));
+}
+
+/// Changes the calls for the bar, if there is one.
+pub(crate) fn change_bar(change: impl FnOnce(&mut Calls)) {
+    let _ = READER.try_with(|reader| reader.bar.borrow_mut().as_mut().map(change));
+}
+
+/// Returns the signed-in user.
+pub(crate) fn user() -> Option<User> {
+    READER.try_with(|reader| reader.user.borrow().clone()).ok().flatten()
+}
+
+/// Returns the name of the signed-in person, or the address if there is no name.
+pub(crate) fn person() -> Option<String> {
+    let user = user()?;
+    Some(if user.display_name.is_empty() { user.email } else { user.display_name })
+}
