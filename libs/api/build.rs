@@ -23,6 +23,10 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     let descriptors = protox::compile(&files, [&root])?;
     let out = PathBuf::from(env::var("OUT_DIR")?);
     fs::write(out.join("descriptors.bin"), descriptors.encode_to_vec())?;
-    tonic_prost_build::configure().generate_default_stubs(true).compile_fds(descriptors)?;
+    // By its name, the gateway finds the descriptor of a message.
+    let mut config = tonic_prost_build::Config::new();
+    config.enable_type_names();
+    let builder = tonic_prost_build::configure().generate_default_stubs(true);
+    builder.compile_fds_with_config(descriptors, config)?;
     Ok(())
 }

@@ -1,9 +1,18 @@
 //! The REST endpoints, and their OpenAPI document.
+//!
+//! Each resource has one file. There, each endpoint is a short handler and its [`openapi::Operation`].
+//!
+//! | Module | Content |
+//! |---|---|
+//! | `call`, `request`, `answer` | from a call to the request of its RPC, and from the response to the answer |
+//! | `proto` | messages as JSON, their schemas, and the table of the names that differ |
+//! | `openapi` | routes with their operations, and the document |
 
 mod access_requests;
 mod answer;
 mod applications;
 mod audit;
+mod call;
 mod invitation_imports;
 mod invitations;
 mod keys;
@@ -14,6 +23,8 @@ mod members;
 pub(crate) mod openapi;
 mod organisations;
 mod permissions;
+mod proto;
+mod request;
 mod roles;
 mod service_accounts;
 mod sessions;

@@ -1,154 +1,164 @@
 //! Access requests: a member asks for a role or an application, and somebody else decides.
 
-mod create;
-mod get;
-mod list;
-mod list_own;
-mod update;
-
-use api::organisation::v1::AccessRequestState;
-use axum::Json;
-use serde::Serialize;
-use utoipa::ToSchema;
-
-use super::openapi::{Routes, words};
-use crate::http::{
-    clients::Gateway,
-    input::word_of,
-    problem::Problem,
-    timestamp::{Stamp, stamp_of},
+use api::organisation::v1::{
+    AccessRequest, ApproveAccessRequestRequest, CreateAccessRequestRequest,
+    ListAccessRequestsRequest, ListAccessRequestsResponse, ListOwnAccessRequestsRequest,
+    RejectAccessRequestRequest, access_request_service_client::AccessRequestServiceClient,
 };
+use serde_json::json;
+use service::Peer;
 
-pub(crate) fn routes() -> Routes<Gateway> {
+use super::{
+    call::{Call, Reply},
+    openapi::{Field, Operation, Routes},
+};
+use crate::http::clients::Gateway;
+
+pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
-        .post("/api/access-requests", create::create, create::about())
-        .get("/api/access-requests", list::list, list::about())
-        .get("/api/access-requests/{id}", get::get, get::about())
-        .patch("/api/access-requests/{id}", update::update, update::about())
-        .get("/api/me/access-requests", list_own::list_own, list_own::about())
+        .post("/api/access-requests", create, about_create())
+        .get("/api/access-requests", list, about_list())
+        .get("/api/access-requests/{id}", get, about_get())
+        .patch("/api/access-requests/{id}", update, about_update())
+        .get("/api/me/access-requests", list_own, about_list_own())
         .tagged("access requests")
 }
 
-/// The name of each state in the API.
-const STATES: [(&str, AccessRequestState); 5] = [
-    ("pending", AccessRequestState::Pending),
-    ("approved", AccessRequestState::Approved),
-    ("rejected", AccessRequestState::Rejected),
-    ("withdrawn", AccessRequestState::Withdrawn),
-    ("expired", AccessRequestState::Expired),
+#[derive(Clone, Copy, Default)]
+enum Decision {
+    Approve,
+    #[default]
+    Reject,
+    Withdraw,
+}
+
+const DECISIONS: [(&str, Decision); 3] = [
+    ("approved", Decision::Approve),
+    ("rejected", Decision::Reject),
+    ("withdrawn", Decision::Withdraw),
 ];
 
-fn states() -> utoipa::openapi::Object {
-    words(&STATES)
+/// `POST /api/access-requests`: requests a role, or access to an application. With `member_id`, it proposes a role
+/// for a member.
+///
+/// `organisation_id` may be in the query, in the body, or in both with the same value.
+async fn create(mut call: Call) -> Reply {
+    let response = service(&call).create_access_request(call.request()?).await;
+    call.answer(response)
 }
 
-/// A request for a role or for access to an application.
-#[derive(Serialize, ToSchema)]
-struct AccessRequest {
-    id: String,
-    organisation_id: String,
-    organisation_display_name: String,
-    requester_id: String,
-    requester_email: String,
-    requester_display_name: String,
-    /// The administrator who proposed the role for the requester.
-    proposed_by_id: Option<String>,
-    proposed_by_display_name: Option<String>,
-    /// The requested roles. With `application_id` they are roles of the application, otherwise of the
-    /// organisation.
-    roles: Vec<String>,
-    /// The names of the roles, in the same order.
-    role_display_names: Vec<String>,
-    application_id: Option<String>,
-    application_display_name: Option<String>,
-    /// The name of an application, if the invitation also gives access to one. Answers to a change do not say it.
-    offered_application_display_name: Option<String>,
-    /// The keys of the roles in that application.
-    offered_application_roles: Vec<String>,
-    /// The invitation whose acceptance waits for this approval.
-    invitation_id: Option<String>,
-    /// The reason that the requester gave.
-    reason: String,
-    #[schema(schema_with = states)]
-    status: &'static str,
-    /// True if nobody decided the request by `due_at`.
-    overdue: bool,
-    /// True if nobody at the organisation or above it could decide. The request then went to the platform's
-    /// support.
-    no_approvers: bool,
-    decided_by_id: Option<String>,
-    decided_by_display_name: Option<String>,
-    /// The reason that was given with the decision.
-    decision_reason: Option<String>,
-    created_at: Option<Stamp>,
-    due_at: Option<Stamp>,
-    expires_at: Option<Stamp>,
-    decided_at: Option<Stamp>,
-    /// The error that the caller would get if they decided now, such as `OWN_REQUEST`. It is null if they may
-    /// decide, and in answers to a change.
-    obstacle: Option<String>,
+fn about_create() -> Operation {
+    Operation::new("Ask for a role or for an application", 201)
+        .repeatable()
+        .query(Field::some::<CreateAccessRequestRequest>(&["organisation_id"]))
+        .body(Field::all::<CreateAccessRequestRequest>(&[]))
+        // Nobody can ask for an application in the name of another member.
+        .body_example(json!({
+            "organisation_id": "2e8ccd2b-f83f-4fe8-b845-c54ab7808715",
+            "role": "approver",
+            "reason": "I plan the timetable."
+        }))
+        .answers::<AccessRequest>()
+        .with_location("/api/access-requests/{id}")
+        .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+        .refuses(404, &["MEMBERSHIP_NOT_FOUND"])
+        .refuses(409, &["ACCESS_REQUEST_PENDING", "ALREADY_GRANTED", "MEMBER_REQUIRED"])
+        .refuses(409, &["ORGANISATION_ARCHIVED", "DOMAIN_NOT_ALLOWED"])
 }
 
-impl From<api::organisation::v1::AccessRequest> for AccessRequest {
-    fn from(request: api::organisation::v1::AccessRequest) -> Self {
-        let given = |text: String| Some(text).filter(|text| !text.is_empty());
-        Self {
-            status: word_of(request.state(), &STATES),
-            id: request.id,
-            organisation_id: request.organisation_id,
-            organisation_display_name: request.organisation_display_name,
-            requester_id: request.requester_id,
-            requester_email: request.requester_email,
-            requester_display_name: request.requester_display_name,
-            proposed_by_id: given(request.proposed_by_id),
-            proposed_by_display_name: given(request.proposed_by_display_name),
-            roles: request.roles,
-            role_display_names: request.role_display_names,
-            application_id: given(request.application_id),
-            application_display_name: given(request.application_display_name),
-            offered_application_display_name: given(request.offered_application_display_name),
-            offered_application_roles: request.offered_application_roles,
-            invitation_id: given(request.invitation_id),
-            reason: request.reason,
-            overdue: request.overdue,
-            no_approvers: request.no_approvers,
-            decided_by_id: given(request.decided_by_id),
-            decided_by_display_name: given(request.decided_by_display_name),
-            decision_reason: given(request.decision_reason),
-            created_at: stamp_of(request.created_at),
-            due_at: stamp_of(request.due_at),
-            expires_at: stamp_of(request.expires_at),
-            decided_at: stamp_of(request.decided_at),
-            obstacle: given(request.obstacle),
+/// `GET /api/access-requests`: lists the access requests of an organisation and of those below it.
+///
+/// Without `organisation_id` it lists the requests at every organisation where the caller may read them, except
+/// archived organisations.
+async fn list(mut call: Call) -> Reply {
+    let response = service(&call).list_access_requests(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_list() -> Operation {
+    Operation::new("List access requests", 200)
+        .query(Field::all::<ListAccessRequestsRequest>(&[]))
+        .answers::<ListAccessRequestsResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+}
+
+/// `GET /api/access-requests/{id}`: returns one access request.
+///
+/// The requester can read it, and everybody who may read access requests at the organisation.
+async fn get(mut call: Call) -> Reply {
+    let response = service(&call).get_access_request(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_get() -> Operation {
+    Operation::new("Read an access request", 200)
+        .answers::<AccessRequest>()
+        .refuses(404, &["ACCESS_REQUEST_NOT_FOUND"])
+}
+
+/// `PATCH /api/access-requests/{id}`: approves, rejects or withdraws an access request.
+///
+/// Only the requester, or the person who proposed it, can withdraw it, without a reason.
+async fn update(mut call: Call) -> Reply {
+    let reason = call.body.text("reason");
+    call.body.require_alone("status");
+    match call.body.one_of("status", &DECISIONS) {
+        Decision::Approve => {
+            let request = call.request()?.map(|it| ApproveAccessRequestRequest { reason, ..it });
+            call.answer(service(&call).approve_access_request(request).await)
+        }
+        Decision::Reject => {
+            let request = call.request()?.map(|it| RejectAccessRequestRequest { reason, ..it });
+            call.answer(service(&call).reject_access_request(request).await)
+        }
+        Decision::Withdraw => {
+            if !reason.is_empty() {
+                call.body
+                    .fields
+                    .reject("reason", "expected to be left out: a withdrawal has no reason");
+            }
+            let response = service(&call).withdraw_access_request(call.request()?).await;
+            call.answer(response)
         }
     }
 }
 
-/// A page of access requests.
-#[derive(Serialize, ToSchema)]
-struct AccessRequests {
-    access_requests: Vec<AccessRequest>,
-    /// Empty on the last page.
-    next_page_token: String,
-    /// The number of matches on all pages, counted up to 1000, or up to 100 with `decidable`. 0 without
-    /// `show_total`.
-    total_size: i32,
+fn about_update() -> Operation {
+    Operation::new("Approve, reject or withdraw an access request", 200)
+        .repeatable()
+        .body([
+            Field::one_of("status", &DECISIONS, "The new status."),
+            Field::text("reason", "The reason, at most 1000 characters; required to reject."),
+        ])
+        .required(&["status"])
+        .answers::<AccessRequest>()
+        .refuses(403, &["PERMISSION_MISSING", "OWN_REQUEST", "GRANT_CEILING_EXCEEDED"])
+        .refuses(403, &["REQUESTER_REQUIRED", "ROLE_NOT_INVITABLE"])
+        .refuses(404, &["ACCESS_REQUEST_NOT_FOUND", "ORGANISATION_NOT_FOUND"])
+        .refuses(409, &["ACCESS_REQUEST_SETTLED", "MEMBER_REQUIRED", "ORGANISATION_ARCHIVED"])
+        .refuses(409, &["DOMAIN_NOT_ALLOWED"])
 }
 
-impl AccessRequests {
-    fn of(
-        requests: Vec<api::organisation::v1::AccessRequest>,
-        next_page_token: String,
-        total_size: i32,
-    ) -> Json<Self> {
-        let access_requests = requests.into_iter().map(AccessRequest::from).collect();
-        Json(Self { access_requests, next_page_token, total_size })
+/// `GET /api/me/access-requests`: lists the caller's own access requests.
+async fn list_own(mut call: Call) -> Reply {
+    let response = service(&call).list_own_access_requests(call.request()?).await;
+    let page = call.response(response)?;
+    call.answer(Ok(ListAccessRequestsResponse {
+        access_requests: page.access_requests,
+        next_page_token: page.next_page_token,
+        total_size: 0,
     }
+    .into()))
 }
 
-/// Builds the response of every endpoint that returns one access request.
-fn respond(
-    request: Option<api::organisation::v1::AccessRequest>,
-) -> Result<Json<AccessRequest>, Problem> {
-    Ok(Json(request.ok_or_else(Problem::internal)?.into()))
+fn about_list_own() -> Operation {
+    Operation::new("List the caller's own access requests", 200)
+        .query(Field::all::<ListOwnAccessRequestsRequest>(&[]))
+        .answers::<ListAccessRequestsResponse>()
+}
+
+fn service(call: &Call) -> AccessRequestServiceClient<Peer> {
+    call.gateway.access_requests(call.auth.clone())
 }

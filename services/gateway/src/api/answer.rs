@@ -4,44 +4,26 @@ use axum::{
         HeaderMap, HeaderValue, StatusCode,
         header::{ETAG, LOCATION},
     },
-    response::{IntoResponse, Response},
+    response::{IntoResponse as _, Response},
 };
 use serde::Serialize;
 
-/// A response with one resource as JSON, and the headers that describe it.
-pub(crate) struct Answer<T> {
+/// Builds a response with a resource as JSON.
+///
+/// `etag` is the version of the resource, for a later `If-Match`. `location` is the path of a new resource. Each of
+/// them may be empty.
+pub(super) fn answer(
     status: StatusCode,
-    headers: HeaderMap,
-    resource: T,
-}
-
-impl<T> Answer<T> {
-    /// Creates a response with status 200.
-    pub fn of(resource: T) -> Self {
-        Self { status: StatusCode::OK, headers: HeaderMap::new(), resource }
+    resource: impl Serialize,
+    etag: &str,
+    location: &str,
+) -> Response {
+    let mut headers = HeaderMap::new();
+    if !etag.is_empty() {
+        headers.extend(HeaderValue::from_str(&format!("\"{etag}\"")).map(|it| (ETAG, it)));
     }
-
-    /// Creates a response with status 201 and the path of the new resource in `Location`.
-    pub fn created(resource: T, path: String) -> Self {
-        let mut answer = Self { status: StatusCode::CREATED, ..Self::of(resource) };
-        if let Ok(path) = HeaderValue::from_str(&path) {
-            answer.headers.insert(LOCATION, path);
-        }
-        answer
+    if !location.is_empty() {
+        headers.extend(HeaderValue::from_str(location).map(|it| (LOCATION, it)));
     }
-
-    /// Adds the version of the resource as `ETag`, for a later `If-Match`.
-    pub fn with_etag(mut self, etag: &str) -> Self {
-        let quoted = HeaderValue::from_str(&format!("\"{etag}\""));
-        if let (false, Ok(tag)) = (etag.is_empty(), quoted) {
-            self.headers.insert(ETAG, tag);
-        }
-        self
-    }
-}
-
-impl<T: Serialize> IntoResponse for Answer<T> {
-    fn into_response(self) -> Response {
-        (self.status, self.headers, Json(self.resource)).into_response()
-    }
+    (status, headers, Json(resource)).into_response()
 }

@@ -1,201 +1,225 @@
 //! Applications, and the access that members have to them.
 
-mod create;
-mod get;
-mod grant_access;
-mod list;
-mod list_access;
-mod remove;
-mod rotate_callback_secret;
-mod rotate_client_secret;
-mod update;
-mod withdraw_access;
-
-use serde::Serialize;
-use utoipa::ToSchema;
+use api::organisation::v1::{
+    Application, ApplicationAccess, CreateApplicationRequest, CreateApplicationResponse,
+    GrantApplicationAccessRequest, ListApplicationAccessRequest, ListApplicationAccessResponse,
+    ListApplicationsRequest, ListApplicationsResponse, RotateCallbackSecretResponse,
+    RotateClientSecretRequest, RotateClientSecretResponse,
+    application_service_client::ApplicationServiceClient,
+};
+use service::Peer;
 
 use super::{
-    answer::Answer,
-    openapi::{Field, Routes},
+    call::{Call, Reply},
+    openapi::{Field, Operation, Routes},
 };
-use crate::http::{
-    clients::Gateway,
-    problem::Problem,
-    timestamp::{Stamp, stamp_of},
-};
+use crate::http::clients::Gateway;
 
-pub(crate) fn routes() -> Routes<Gateway> {
-    let (all, one) = ("/api/organisations/{id}/applications", "/api/applications/{id}");
-    let callback_secret = "/api/applications/{id}/callback-secret";
-    let client_secret = "/api/applications/{id}/client-secret";
-    let access = "/api/organisations/{id}/applications/{application_id}/access";
-    let access_of = "/api/organisations/{id}/applications/{application_id}/access/{user_id}";
+pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
-        .post(all, create::create, create::about())
-        .get(all, list::list, list::about())
-        .get(one, get::get, get::about())
-        .patch(one, update::update, update::about())
-        .delete(one, remove::remove, remove::about())
+        .post("/api/organisations/{id}/applications", create, about_create())
+        .get("/api/organisations/{id}/applications", list, about_list())
+        .get("/api/applications/{id}", get, about_get())
+        .patch("/api/applications/{id}", update, about_update())
+        .delete("/api/applications/{id}", remove, about_remove())
         .post(
-            callback_secret,
-            rotate_callback_secret::rotate_callback_secret,
-            rotate_callback_secret::about(),
+            "/api/applications/{id}/callback-secret",
+            rotate_callback_secret,
+            about_rotate_callback_secret(),
         )
         .post(
-            client_secret,
-            rotate_client_secret::rotate_client_secret,
-            rotate_client_secret::about(),
+            "/api/applications/{id}/client-secret",
+            rotate_client_secret,
+            about_rotate_client_secret(),
         )
-        .get(access, list_access::list_access, list_access::about())
-        .put(access_of, grant_access::grant_access, grant_access::about())
-        .delete(access_of, withdraw_access::withdraw_access, withdraw_access::about())
+        .get(
+            "/api/organisations/{id}/applications/{application_id}/access",
+            list_access,
+            about_list_access(),
+        )
+        .put(
+            "/api/organisations/{id}/applications/{application_id}/access/{user_id}",
+            grant_access,
+            about_grant_access(),
+        )
+        .delete(
+            "/api/organisations/{id}/applications/{application_id}/access/{user_id}",
+            withdraw_access,
+            about_withdraw_access(),
+        )
         .tagged("applications")
 }
 
-/// An application that people sign in to.
-#[derive(Serialize, ToSchema)]
-struct Application {
-    id: String,
-    organisation_id: String,
-    display_name: String,
-    /// The URLs to which people may go after they have signed in. After they accept an invitation for this
-    /// application, they go to the first one, unless there is an `initiate_login_url`.
-    redirect_urls: Vec<String>,
-    /// The hosts that an invitation may use in `callback_url`.
-    callback_hosts: Vec<String>,
-    /// The role that a member gets if access is given without a role.
-    default_role: String,
-    /// True if accepting an invitation for this application also gives access to it.
-    assign_on_invite: bool,
-    /// True if the application cannot keep a secret, because it runs in browsers or on people's devices.
-    public: bool,
-    /// True if everybody with an account can sign in. Otherwise only people with access can.
-    open: bool,
-    /// True if people sign in on behalf of one organisation.
-    organisation_needed: bool,
-    /// The URLs to which people may go after they have signed out.
-    logout_urls: Vec<String>,
-    /// The URL at which the application starts a sign-in. It may be empty.
-    initiate_login_url: String,
-    /// The algorithm that signs ID tokens: `RS256` or `ES256`.
-    id_token_algorithm: String,
-    /// What the application may ask people for, besides `openid`.
-    scopes: Vec<String>,
-    /// The URL that gets a logout token when a person's session has ended. It may be empty.
-    backchannel_logout_url: String,
-    /// True if the organisations below can see and use the application.
-    for_organisations_below: bool,
-    /// The time until which the earlier client secret is valid, too.
-    earlier_client_secret_expires_at: Option<Stamp>,
-    etag: String,
-    created_at: Option<Stamp>,
-    updated_at: Option<Stamp>,
+/// `POST /api/organisations/{id}/applications`: creates an application.
+///
+/// Only this response contains the secrets of the application.
+async fn create(mut call: Call) -> Reply {
+    let response = service(&call).create_application(call.request()?).await;
+    call.answer(response)
 }
 
-impl From<api::organisation::v1::Application> for Application {
-    fn from(application: api::organisation::v1::Application) -> Self {
-        Self {
-            id: application.id,
-            organisation_id: application.organisation_id,
-            display_name: application.display_name,
-            redirect_urls: application.redirect_urls,
-            callback_hosts: application.callback_hosts,
-            default_role: application.default_role,
-            assign_on_invite: application.assign_on_invite,
-            public: application.public,
-            open: application.open,
-            organisation_needed: application.organisation_needed,
-            logout_urls: application.logout_urls,
-            initiate_login_url: application.initiate_login_url,
-            id_token_algorithm: application.id_token_algorithm,
-            scopes: application.scopes,
-            backchannel_logout_url: application.backchannel_logout_url,
-            for_organisations_below: application.for_organisations_below.unwrap_or(true),
-            earlier_client_secret_expires_at: stamp_of(
-                application.earlier_client_secret_expires_at,
-            ),
-            etag: application.etag,
-            created_at: stamp_of(application.created_at),
-            updated_at: stamp_of(application.updated_at),
-        }
-    }
+fn about_create() -> Operation {
+    Operation::new("Create an application", 201)
+        .repeatable()
+        .body(Field::all::<CreateApplicationRequest>(&["organisation_id"]))
+        .required(&["display_name"])
+        .answers::<CreateApplicationResponse>()
+        .with_etag()
+        .with_location("/api/applications/{id}")
+        .refuses(403, &["PERMISSION_MISSING", "API_RESERVED"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+        .refuses(409, &["ORGANISATION_ARCHIVED", "ADDRESS_FORBIDDEN"])
 }
 
-/// A member's access to an application.
-#[derive(Serialize, ToSchema)]
-struct ApplicationAccess {
-    application_id: String,
-    /// The organisation on whose behalf the member has access.
-    organisation_id: String,
-    user_id: String,
-    email: String,
-    display_name: String,
-    /// The keys of the member's roles in the application, sorted.
-    roles: Vec<String>,
-    created_at: Option<Stamp>,
+/// `GET /api/organisations/{id}/applications`: lists the applications that the organisation can use.
+///
+/// These are its own and those of the organisations above it.
+async fn list(mut call: Call) -> Reply {
+    let response = service(&call).list_applications(call.request()?).await;
+    call.answer(response)
 }
 
-impl From<api::organisation::v1::ApplicationAccess> for ApplicationAccess {
-    fn from(access: api::organisation::v1::ApplicationAccess) -> Self {
-        Self {
-            application_id: access.application_id,
-            organisation_id: access.organisation_id,
-            user_id: access.user_id,
-            email: access.email,
-            display_name: access.display_name,
-            roles: access.roles,
-            created_at: stamp_of(access.created_at),
-        }
-    }
+fn about_list() -> Operation {
+    Operation::new("List the applications that an organisation can use", 200)
+        .query(Field::all::<ListApplicationsRequest>(&["organisation_id"]))
+        .answers::<ListApplicationsResponse>()
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
 }
 
-/// Builds the response of every endpoint that returns one application.
-fn respond(
-    application: Option<api::organisation::v1::Application>,
-) -> Result<Answer<Application>, Problem> {
-    let application = Application::from(application.ok_or_else(Problem::internal)?);
-    let etag = application.etag.clone();
-    Ok(Answer::of(application).with_etag(&etag))
+/// `GET /api/applications/{id}`: returns one application.
+async fn get(mut call: Call) -> Reply {
+    let response = service(&call).get_application(call.request()?).await;
+    call.answer(response)
 }
 
-/// The body fields that creating and changing an application share.
-fn fields() -> [Field; 12] {
-    [
-        Field::texts(
-            "redirect_urls",
-            "Absolute https URLs. People may go there after they have signed in.",
-        ),
-        Field::texts("callback_hosts", "The hosts that an invitation may use in `callback_url`."),
-        Field::text("default_role", "The role if access is given without one; `user` if left out."),
-        Field::flag(
-            "assign_on_invite",
-            "True if accepting an invitation for it also gives access.",
-        ),
-        Field::flag("open", "True if everybody with an account can sign in."),
-        Field::flag("organisation_needed", "True if people sign in on behalf of one organisation."),
-        Field::texts(
-            "logout_urls",
-            "Absolute https URLs. People may go there after they have signed out.",
-        ),
-        Field::text(
-            "initiate_login_url",
-            "The https URL at which the application starts a sign-in. People go there after they accept an invitation.",
-        ),
-        Field::text(
-            "id_token_algorithm",
-            "The algorithm that signs ID tokens: `RS256` or `ES256`; `RS256` if left out.",
-        ),
-        Field::texts(
-            "scopes",
-            "What the application may ask people for, besides `openid`: any of `profile`, `email`, `phone`, `organisations`, `offline_access` and `api`. A new application gets all except `api` if this is left out. With `api`, it uses this API with the rights of the person who is signed in. Only somebody who manages the applications of the platform can add `api`.",
-        ),
-        Field::text(
-            "backchannel_logout_url",
-            "The https URL that gets a logout token when a person's session has ended (OpenID Connect Back-Channel Logout).",
-        ),
-        Field::flag(
-            "for_organisations_below",
-            "True if the organisations below can see and use the application; true if left out.",
-        ),
-    ]
+fn about_get() -> Operation {
+    Operation::new("Read an application", 200)
+        .answers::<Application>()
+        .with_etag()
+        .refuses(404, &["APPLICATION_NOT_FOUND"])
+}
+
+/// `PATCH /api/applications/{id}`: changes the fields of an application that are in the body.
+async fn update(mut call: Call) -> Reply {
+    let response = service(&call).update_application(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_update() -> Operation {
+    Operation::new("Change an application", 200)
+        .repeatable()
+        .conditional()
+        .body(Field::all::<CreateApplicationRequest>(&["organisation_id", "public"]))
+        .body([Field::etag()])
+        .answers::<Application>()
+        .with_etag()
+        .refuses(403, &["PERMISSION_MISSING", "API_RESERVED"])
+        .refuses(404, &["APPLICATION_NOT_FOUND"])
+        .refuses(409, &["ORGANISATION_ARCHIVED", "ADDRESS_FORBIDDEN"])
+}
+
+/// `DELETE /api/applications/{id}`: removes an application, and all access to it.
+async fn remove(mut call: Call) -> Reply {
+    let response = service(&call).remove_application(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_remove() -> Operation {
+    Operation::new("Remove an application, and all access to it", 204)
+        .repeatable()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["APPLICATION_NOT_FOUND"])
+        .refuses(409, &["ORGANISATION_ARCHIVED"])
+}
+
+/// `POST /api/applications/{id}/callback-secret`: replaces the secret that signs callbacks.
+///
+/// The old secret signs nothing from then on.
+async fn rotate_callback_secret(mut call: Call) -> Reply {
+    let response = service(&call).rotate_callback_secret(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_rotate_callback_secret() -> Operation {
+    Operation::new("Replace the secret that signs an application's callbacks", 200)
+        .repeatable()
+        .answers::<RotateCallbackSecretResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["APPLICATION_NOT_FOUND"])
+        .refuses(409, &["ORGANISATION_ARCHIVED"])
+}
+
+/// `POST /api/applications/{id}/client-secret`: replaces the secret with which an application signs people in.
+async fn rotate_client_secret(mut call: Call) -> Reply {
+    let response = service(&call).rotate_client_secret(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_rotate_client_secret() -> Operation {
+    Operation::new("Replace the secret with which an application signs people in", 200)
+        .repeatable()
+        .body(Field::all::<RotateClientSecretRequest>(&["id"]))
+        .answers::<RotateClientSecretResponse>()
+        .with_etag()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["APPLICATION_NOT_FOUND"])
+        .refuses(409, &["APPLICATION_PUBLIC", "ORGANISATION_ARCHIVED"])
+}
+
+/// `GET /api/organisations/{id}/applications/{application_id}/access`: lists the members of this organisation who
+/// have access to the application, in the order in which they joined.
+async fn list_access(mut call: Call) -> Reply {
+    let response = service(&call).list_application_access(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_list_access() -> Operation {
+    Operation::new("List who has access to an application", 200)
+        .query(Field::all::<ListApplicationAccessRequest>(&["application_id", "organisation_id"]))
+        .answers::<ListApplicationAccessResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+}
+
+/// `PUT /api/organisations/{id}/applications/{application_id}/access/{user_id}`: gives a member access to an
+/// application, or replaces the roles that they have in it.
+async fn grant_access(mut call: Call) -> Reply {
+    let response = service(&call).grant_application_access(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_grant_access() -> Operation {
+    Operation::new("Give a member access to an application", 200)
+        .repeatable()
+        .body(Field::all::<GrantApplicationAccessRequest>(&[
+            "application_id",
+            "organisation_id",
+            "user_id",
+        ]))
+        .answers::<ApplicationAccess>()
+        .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+        .refuses(404, &["MEMBERSHIP_NOT_FOUND"])
+        .refuses(409, &["MEMBER_REQUIRED", "APPROVAL_REQUIRED", "ORGANISATION_ARCHIVED"])
+}
+
+/// `DELETE /api/organisations/{id}/applications/{application_id}/access/{user_id}`: takes away a member's access to
+/// an application.
+///
+/// Repeating the request changes nothing.
+async fn withdraw_access(mut call: Call) -> Reply {
+    let response = service(&call).withdraw_application_access(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_withdraw_access() -> Operation {
+    Operation::new("Take away a member's access to an application", 204)
+        .repeatable()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+        .refuses(409, &["ORGANISATION_ARCHIVED"])
+}
+
+fn service(call: &Call) -> ApplicationServiceClient<Peer> {
+    call.gateway.applications(call.auth.clone())
 }

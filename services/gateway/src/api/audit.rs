@@ -1,13 +1,50 @@
 //! The history of an organisation or of the platform: its audit records.
 
-mod list;
+use api::organisation::v1::{
+    AuditFilter, ListAuditRecordsRequest, ListAuditRecordsResponse,
+    audit_service_client::AuditServiceClient,
+};
+use service::Peer;
 
-use super::openapi::Routes;
+use super::{
+    call::{Call, Reply},
+    openapi::{Field, Operation, Routes},
+};
 use crate::http::clients::Gateway;
 
-pub(crate) fn routes() -> Routes<Gateway> {
+pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
-        .get("/api/organisations/{id}/audit-records", list::list, list::about())
-        .get("/api/audit-records", list::list_all, list::about_all())
+        .get("/api/organisations/{id}/audit-records", list, about_list())
+        .get("/api/audit-records", list, about_list_all())
         .tagged("history")
+}
+
+/// `GET /api/organisations/{id}/audit-records`: lists the history of an organisation and of those below it, newest
+/// first.
+///
+/// `GET /api/audit-records` lists that of the whole platform.
+async fn list(mut call: Call) -> Reply {
+    let response = service(&call).list_audit_records(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_list() -> Operation {
+    Operation::new("List the history of an organisation and of those below it", 200)
+        .query(Field::all::<AuditFilter>(&["organisation_id"]))
+        .query(Field::all::<ListAuditRecordsRequest>(&["filter"]))
+        .answers::<ListAuditRecordsResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+}
+
+fn about_list_all() -> Operation {
+    Operation::new("List the history of the whole platform", 200)
+        .query(Field::all::<AuditFilter>(&["organisation_id"]))
+        .query(Field::all::<ListAuditRecordsRequest>(&["filter"]))
+        .answers::<ListAuditRecordsResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+}
+
+fn service(call: &Call) -> AuditServiceClient<Peer> {
+    call.gateway.audit(call.auth.clone())
 }

@@ -1,140 +1,153 @@
 //! Imports of files with people to invite.
 
-mod change;
-mod create;
-mod delete;
-mod get;
-mod list;
-mod list_rows;
-
 use api::organisation::v1::{
-    InvitationImport as ProtoInvitationImport, InvitationImportRowState, InvitationImportState,
+    CreateInvitationImportRequest, Invitation, InvitationImport, ListInvitationImportRowsRequest,
+    ListInvitationImportRowsResponse, ListInvitationImportsRequest, ListInvitationImportsResponse,
+    StartInvitationImportRequest, invitation_import_service_client::InvitationImportServiceClient,
 };
 use axum::{extract::DefaultBodyLimit, handler::Handler as _};
-use serde::Serialize;
-use utoipa::ToSchema;
+use service::Peer;
 
-use super::openapi::{Routes, words};
-use crate::http::{
-    clients::Gateway,
-    input::word_of,
-    problem::Problem,
-    timestamp::{Stamp, stamp_of},
+use super::{
+    call::{Call, Reply},
+    openapi::{Field, Operation, Routes},
 };
+use crate::http::clients::Gateway;
 
-pub(crate) fn routes() -> Routes<Gateway> {
-    let (all, one) = ("/api/organisations/{id}/invitation-imports", "/api/invitation-imports/{id}");
-    let large = DefaultBodyLimit::max(create::MAX_BODY_BYTES);
+pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
-        .post(all, create::create.layer(large), create::about())
-        .get(all, list::list, list::about())
-        .get(one, get::get, get::about())
-        .delete(one, delete::delete, delete::about())
-        .get("/api/invitation-imports/{id}/rows", list_rows::list_rows, list_rows::about())
-        .post("/api/invitation-imports/{id}/start", change::start, change::about_start())
-        .post("/api/invitation-imports/{id}/stop", change::stop, change::about_stop())
+        .post(
+            "/api/organisations/{id}/invitation-imports",
+            create.layer(DefaultBodyLimit::max(MAX_BODY_BYTES)),
+            about_create(),
+        )
+        .get("/api/organisations/{id}/invitation-imports", list, about_list())
+        .get("/api/invitation-imports/{id}", get, about_get())
+        .delete("/api/invitation-imports/{id}", delete, about_delete())
+        .get("/api/invitation-imports/{id}/rows", list_rows, about_list_rows())
+        .post("/api/invitation-imports/{id}/start", start, about_start())
+        .post("/api/invitation-imports/{id}/stop", stop, about_stop())
         .tagged("invitations")
 }
 
-/// A file with people to invite, and the number of its rows in each state.
-#[derive(Serialize, ToSchema)]
-struct InvitationImport {
-    id: String,
-    organisation_id: String,
-    file_name: String,
-    #[schema(schema_with = states)]
-    status: &'static str,
-    /// The reason of an import that has stopped by itself; `null` for others.
-    stop_reason: Option<String>,
-    /// The user or service account in whose name people are invited.
-    inviter_id: String,
-    unchecked_rows: i32,
-    invitable_rows: i32,
-    invited_rows: i32,
-    existing_rows: i32,
-    differing_rows: i32,
-    refused_rows: i32,
-    /// The headers of the columns that are ignored.
-    ignored_columns: Vec<String>,
-    /// The numbers of the first 20 lines that have text but no person.
-    skipped_lines: Vec<i32>,
-    /// The number of all such lines.
-    skipped_line_count: i32,
-    /// The first 20 values that are no language. Their rows get the default language.
-    unknown_languages: Vec<String>,
-    /// The number of invitable rows for each set of roles. Empty in lists.
-    role_counts: Vec<ImportRoleCount>,
-    /// The time at which the import goes on, if a limit on invitations has been reached.
-    paused_until: Option<Stamp>,
-    created_at: Option<Stamp>,
-    /// The time at which the import is deleted.
-    expires_at: Option<Stamp>,
+/// The largest body: a file of 3 MiB, with the characters that JSON escapes.
+const MAX_BODY_BYTES: usize = 4 * 1_024 * 1_024;
+
+/// `POST /api/organisations/{id}/invitation-imports`: stores a CSV file with people, and begins to check its rows.
+/// Nobody is invited yet.
+async fn create(mut call: Call) -> Reply {
+    let response = service(&call).create_invitation_import(call.request()?).await;
+    call.answer(response)
 }
 
-/// The people of an import who will get the same roles.
-#[derive(Serialize, ToSchema)]
-struct ImportRoleCount {
-    roles: Vec<String>,
-    rows: i32,
-    /// The rows that name a role above the default by its display name, and need `confirm_roles`.
-    unconfirmed_rows: i32,
+fn about_create() -> Operation {
+    Operation::new("Upload a CSV file with people to invite", 201)
+        .repeatable()
+        // JSON is always Unicode, so there is no `encoding`.
+        .body(Field::all::<CreateInvitationImportRequest>(&[
+            "organisation_id",
+            "defaults",
+            "encoding",
+        ]))
+        .body(defaults())
+        .required(&["content", "name"])
+        .answers::<InvitationImport>()
+        .with_location("/api/invitation-imports/{id}")
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+        .refuses(409, &["IMPORT_FILE_UNUSABLE", "ORGANISATION_ARCHIVED"])
+        .refuses(429, &["TOO_MANY_IMPORTS"])
 }
 
-const STATES: [(&str, InvitationImportState); 5] = [
-    ("checking", InvitationImportState::Checking),
-    ("ready", InvitationImportState::Ready),
-    ("running", InvitationImportState::Running),
-    ("stopped", InvitationImportState::Stopped),
-    ("finished", InvitationImportState::Finished),
-];
-
-const ROW_STATES: [(&str, InvitationImportRowState); 6] = [
-    ("unchecked", InvitationImportRowState::Unchecked),
-    ("invitable", InvitationImportRowState::Invitable),
-    ("invited", InvitationImportRowState::Invited),
-    ("existing", InvitationImportRowState::Existing),
-    ("differing", InvitationImportRowState::Differing),
-    ("refused", InvitationImportRowState::Refused),
-];
-
-fn states() -> utoipa::openapi::Object {
-    words(&STATES)
+/// `GET /api/organisations/{id}/invitation-imports`: lists the imports of an organisation, newest first.
+async fn list(mut call: Call) -> Reply {
+    let response = service(&call).list_invitation_imports(call.request()?).await;
+    call.answer(response)
 }
 
-/// Converts the import of an answer.
-fn converted(import: Option<ProtoInvitationImport>) -> Result<InvitationImport, Problem> {
-    import.map(InvitationImport::from).ok_or_else(Problem::internal)
+fn about_list() -> Operation {
+    Operation::new("List the imports of an organisation", 200)
+        .query(Field::all::<ListInvitationImportsRequest>(&["organisation_id"]))
+        .answers::<ListInvitationImportsResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
 }
 
-impl From<ProtoInvitationImport> for InvitationImport {
-    fn from(import: ProtoInvitationImport) -> Self {
-        let status = word_of(import.state(), &STATES);
-        let role_counts = import.role_counts.into_iter().map(|count| ImportRoleCount {
-            roles: count.roles,
-            rows: count.rows,
-            unconfirmed_rows: count.unconfirmed_rows,
-        });
-        Self {
-            status,
-            id: import.id,
-            organisation_id: import.organisation_id,
-            file_name: import.file_name,
-            stop_reason: Some(import.stop_reason).filter(|reason| !reason.is_empty()),
-            inviter_id: import.inviter_id,
-            unchecked_rows: import.unchecked_rows,
-            invitable_rows: import.invitable_rows,
-            invited_rows: import.invited_rows,
-            existing_rows: import.existing_rows,
-            differing_rows: import.differing_rows,
-            refused_rows: import.refused_rows,
-            ignored_columns: import.ignored_columns,
-            skipped_lines: import.skipped_lines.iter().map(|skipped| skipped.line).collect(),
-            skipped_line_count: import.skipped_line_count,
-            unknown_languages: import.unknown_languages,
-            role_counts: role_counts.collect(),
-            paused_until: stamp_of(import.paused_until),
-            created_at: stamp_of(import.created_at),
-            expires_at: stamp_of(import.expires_at),
-        }
-    }
+/// `GET /api/invitation-imports/{id}`: returns an import with the number of its rows in each state.
+async fn get(mut call: Call) -> Reply {
+    let response = service(&call).get_invitation_import(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_get() -> Operation {
+    Operation::new("Read an import", 200)
+        .answers::<InvitationImport>()
+        .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
+}
+
+/// `DELETE /api/invitation-imports/{id}`: deletes an import with its rows. Its invitations stay.
+async fn delete(mut call: Call) -> Reply {
+    let response = service(&call).delete_invitation_import(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_delete() -> Operation {
+    Operation::new("Delete an import. Its invitations stay", 204)
+        .repeatable()
+        .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
+}
+
+/// `GET /api/invitation-imports/{id}/rows`: lists the rows of an import with their outcomes.
+async fn list_rows(mut call: Call) -> Reply {
+    let response = service(&call).list_invitation_import_rows(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_list_rows() -> Operation {
+    Operation::new("List the rows of an import with their outcomes", 200)
+        .query(Field::all::<ListInvitationImportRowsRequest>(&["id"]))
+        .answers::<ListInvitationImportRowsResponse>()
+        .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
+}
+
+/// `POST /api/invitation-imports/{id}/start`: invites the people in the background, in the name of the caller.
+async fn start(mut call: Call) -> Reply {
+    let response = service(&call).start_invitation_import(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_start() -> Operation {
+    Operation::new("Invite the people of an import", 200)
+        .repeatable()
+        .query(Field::all::<StartInvitationImportRequest>(&["id"]))
+        .answers::<InvitationImport>()
+        .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
+        .refuses(409, &["INVITATION_IMPORT_NOT_READY"])
+}
+
+/// `POST /api/invitation-imports/{id}/stop`: stops an import. Invitations that were created stay.
+async fn stop(mut call: Call) -> Reply {
+    let response = service(&call).stop_invitation_import(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_stop() -> Operation {
+    Operation::new("Stop an import", 200)
+        .repeatable()
+        .answers::<InvitationImport>()
+        .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
+        .refuses(409, &["INVITATION_IMPORT_NOT_READY"])
+}
+
+fn service(call: &Call) -> InvitationImportServiceClient<Peer> {
+    call.gateway.invitation_imports(call.auth.clone())
+}
+
+/// Returns the fields for rows that do not name their own value.
+fn defaults() -> impl Iterator<Item = Field> {
+    let fields = Field::some::<Invitation>(&["roles", "application_id", "locale"]);
+    fields.into_iter().map(|mut field| {
+        field.is_nullable = false;
+        field
+    })
 }

@@ -1,206 +1,273 @@
-//! Invitations, in the JSON format of `sources/002`.
+//! Invitations, in the JSON format of source 002.
 //!
 //! A normal response has exactly the eight fields of that source, for clients that refuse others. `view=full`
 //! adds everything else that Usher knows.
 
-mod create;
-mod full;
-mod get;
-mod list;
-mod list_own;
-mod offer;
-mod reissue;
-mod take_over;
-mod update;
+mod view;
 
-use std::borrow::Cow;
-
-use api::organisation::v1::{InvitationDeliveryState, InvitationState};
-use serde::Serialize;
-use utoipa::{
-    PartialSchema, ToSchema,
-    openapi::{
-        Ref, RefOr,
-        schema::{AnyOfBuilder, Schema},
-    },
+use api::organisation::v1::{
+    CreateInvitationRequest, Invitation, ListInvitationsRequest, ListInvitationsResponse,
+    ListOwnInvitationsRequest, ListOwnInvitationsResponse, TakeOverInvitationsRequest,
+    TakeOverInvitationsResponse, invitation_service_client::InvitationServiceClient,
 };
+use axum::http::StatusCode;
+use serde_json::json;
+use service::Peer;
 
+use self::view::{InvitationView, Invitations, View};
 use super::{
-    answer::Answer,
-    openapi::{Field, Routes, words},
+    answer::answer,
+    call::{Call, Reply},
+    openapi::{Field, JSON, Operation, Routes},
 };
-use crate::http::{
-    clients::Gateway,
-    input::{Query, word_of},
-    problem::Problem,
-    timestamp::{Stamp, stamp_of},
-};
+use crate::http::clients::Gateway;
 
-pub(crate) fn routes() -> Routes<Gateway> {
-    let (all, one) = ("/api/organisation-invitations", "/api/organisation-invitations/{id}");
-    let reissue = "/api/organisation-invitations/{id}/reissue";
-    let take_over = "/api/organisation-invitations/take-over";
+pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
-        .post(all, create::create, create::about())
-        .get(all, list::list, list::about())
-        .get(one, get::get, get::about())
-        .patch(one, update::update, update::about())
-        .post(reissue, reissue::reissue, reissue::about())
-        .post(take_over, take_over::take_over, take_over::about())
-        .get("/api/me/invitations", list_own::list_own, list_own::about())
+        .post("/api/organisation-invitations", create, about_create())
+        .get("/api/organisation-invitations", list, about_list())
+        .get("/api/organisation-invitations/{id}", get, about_get())
+        .patch("/api/organisation-invitations/{id}", update, about_update())
+        .post("/api/organisation-invitations/{id}/reissue", reissue, about_reissue())
+        .post("/api/organisation-invitations/take-over", take_over, about_take_over())
+        .get("/api/me/invitations", list_own, about_list_own())
         .tagged("invitations")
 }
 
-/// The name of each state in the API.
-const STATES: [(&str, InvitationState); 5] = [
-    ("pending", InvitationState::Pending),
-    ("accepted", InvitationState::Accepted),
-    ("declined", InvitationState::Declined),
-    ("revoked", InvitationState::Revoked),
-    ("expired", InvitationState::Expired),
-];
+/// Our names of some fields, each with its name in source 004.
+const SOURCE_004: [(&str, &str); 3] =
+    [("first_name", "firstName"), ("last_name", "lastName"), ("application_id", "application")];
 
-/// The name of each delivery state in the API.
-const DELIVERY_STATES: [(&str, InvitationDeliveryState); 5] = [
-    ("queued", InvitationDeliveryState::Queued),
-    ("sent", InvitationDeliveryState::Sent),
-    ("failed", InvitationDeliveryState::Failed),
-    ("bounced", InvitationDeliveryState::Bounced),
-    ("suppressed", InvitationDeliveryState::Suppressed),
-];
-
-fn states() -> utoipa::openapi::Object {
-    words(&STATES)
-}
-
-/// An invitation with exactly the fields that `sources/002` shows.
-#[derive(Serialize, ToSchema)]
-struct Invitation {
-    id: String,
-    organisation_id: String,
-    email: String,
-    /// The key of the role. Several keys are separated by spaces, which a key cannot contain.
-    role: String,
-    #[schema(schema_with = states)]
-    status: &'static str,
-    created_at: Option<Stamp>,
-    updated_at: Option<Stamp>,
-    /// The time at which the invitation was revoked or declined.
-    deleted_at: Option<Stamp>,
-}
-
-impl From<&api::organisation::v1::Invitation> for Invitation {
-    fn from(invitation: &api::organisation::v1::Invitation) -> Self {
-        Self {
-            id: invitation.id.clone(),
-            organisation_id: invitation.organisation_id.clone(),
-            email: invitation.email.clone(),
-            role: invitation.roles.join(" "),
-            status: word_of(invitation.state(), &STATES),
-            created_at: stamp_of(invitation.created_at),
-            updated_at: stamp_of(invitation.updated_at),
-            deleted_at: stamp_of(invitation.deleted_at),
-        }
-    }
-}
-
-/// The amount of detail in a response: the fields of the source, or all fields.
 #[derive(Clone, Copy, Default)]
-enum View {
+enum Outcome {
+    Accept,
+    Decline,
     #[default]
-    Basic,
-    Full,
+    Revoke,
 }
 
-const VIEWS: [(&str, View); 2] = [("basic", View::Basic), ("full", View::Full)];
+const OUTCOMES: [(&str, Outcome); 3] =
+    [("accepted", Outcome::Accept), ("declined", Outcome::Decline), ("revoked", Outcome::Revoke)];
 
-impl View {
-    fn read(query: &mut Query) -> Self {
-        query.one_of("view", &VIEWS)
+/// `POST /api/organisation-invitations`: invites an address, to which one mail goes out.
+///
+/// `organisation_id` may be in the query, in the body, or in both with the same value.
+async fn create(mut call: Call) -> Reply {
+    for (ours, theirs) in SOURCE_004 {
+        call.body.alias(ours, theirs);
     }
-
-    fn field() -> Field {
-        let about = "`basic` (the default) returns the main fields, `full` returns all.";
-        Field::one_of("view", &VIEWS, about)
-    }
-
-    fn of(self, invitation: api::organisation::v1::Invitation) -> InvitationView {
-        match self {
-            Self::Basic => InvitationView::Basic(Invitation::from(&invitation)),
-            Self::Full => InvitationView::Full(Box::new(invitation.into())),
-        }
-    }
+    read_role(&mut call);
+    let view = View::read(&mut call.query);
+    let response = service(&call).create_invitation(call.request()?).await;
+    view.answer(&call, call.response(response)?.invitation)
 }
 
-/// An invitation with the fields that the caller asked for.
-#[derive(Serialize)]
-#[serde(untagged)]
-enum InvitationView {
-    Basic(Invitation),
-    Full(Box<full::FullInvitation>),
-}
-
-/// The schema says `anyOf`. A derived one would say `oneOf`, but a full invitation is a valid basic one too.
-impl PartialSchema for InvitationView {
-    fn schema() -> RefOr<Schema> {
-        let views = [Invitation::name(), full::FullInvitation::name()];
-        let views = views.into_iter().map(Ref::from_schema_name);
-        views.fold(AnyOfBuilder::new(), |choice, view| choice.item(view)).into()
-    }
-}
-
-impl ToSchema for InvitationView {
-    fn name() -> Cow<'static, str> {
-        "InvitationView".into()
-    }
-
-    fn schemas(schemas: &mut Vec<(String, RefOr<Schema>)>) {
-        schemas.push((Invitation::name().into_owned(), Invitation::schema()));
-        schemas.push((full::FullInvitation::name().into_owned(), full::FullInvitation::schema()));
-        full::FullInvitation::schemas(schemas);
-    }
-}
-
-/// Builds the response of every endpoint that returns one invitation.
-fn respond(
-    invitation: Option<api::organisation::v1::Invitation>,
-    view: View,
-) -> Result<Answer<InvitationView>, Problem> {
-    let invitation = invitation.ok_or_else(Problem::internal)?;
-    let etag = invitation.etag.clone();
-    Ok(Answer::of(view.of(invitation)).with_etag(&etag))
-}
-
-#[cfg(test)]
-mod tests {
-    use prost_types::Timestamp;
-
-    use super::*;
-
-    #[test]
-    fn an_invitation_has_exactly_the_fields_of_the_source() {
-        let at = Some(Timestamp { seconds: 1_716_912_730, nanos: 831_000_000 });
-        let invitation = api::organisation::v1::Invitation {
-            id: "4703c390-b36e-433a-95b1-d794b9f59b9c".to_owned(),
-            organisation_id: "2e8ccd2b-f83f-4fe8-b845-c54ab7808715".to_owned(),
-            email: "invitee@example.com".to_owned(),
-            display_name: "Invitee".to_owned(),
-            roles: vec!["user".to_owned()],
-            state: InvitationState::Pending.into(),
-            created_at: at,
-            updated_at: at,
-            ..Default::default()
-        };
-        let sample = serde_json::json!({
-            "id": "4703c390-b36e-433a-95b1-d794b9f59b9c",
+fn about_create() -> Operation {
+    Operation::new("Invite an address into an organisation", 201)
+        .repeatable()
+        .query(Field::some::<Invitation>(&["organisation_id"]))
+        .query([View::field()])
+        .body(Field::some::<Invitation>(&["organisation_id", "email", "display_name"]))
+        .body(Field::all::<CreateInvitationRequest>(&["invitation"]))
+        .body(offer())
+        .body_example(json!({
             "organisation_id": "2e8ccd2b-f83f-4fe8-b845-c54ab7808715",
             "email": "invitee@example.com",
-            "role": "user",
-            "status": "pending",
-            "created_at": "2024-05-28T16:12:10.831Z",
-            "updated_at": "2024-05-28T16:12:10.831Z",
-            "deleted_at": null
-        });
-        assert_eq!(serde_json::to_value(Invitation::from(&invitation)).unwrap(), sample);
+            "role": "user"
+        }))
+        .required(&["email"])
+        .answers_as::<InvitationView>(JSON)
+        .with_etag()
+        .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
+        .refuses(403, &["CALLBACK_NOT_REGISTERED"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+        .refuses(409, &["INVITATION_PENDING", "ALREADY_MEMBER", "ACCOUNT_EXISTS"])
+        .refuses(409, &["DOMAIN_NOT_ALLOWED", "ORGANISATION_ARCHIVED"])
+        .refuses(409, &["APPLICATION_WITHOUT_REDIRECT"])
+        .refuses(429, &["TOO_MANY_INVITATIONS"])
+}
+
+/// `GET /api/organisation-invitations`: lists the invitations of an organisation, newest last.
+///
+/// `recursive` adds those of the organisations below it. Without `status` the list has invitations in every state.
+async fn list(mut call: Call) -> Reply {
+    let view = View::read(&mut call.query);
+    let response = service(&call).list_invitations(call.request()?).await;
+    let ListInvitationsResponse { invitations, next_page_token, total_size } =
+        call.response(response)?;
+    let invitations = invitations.into_iter().map(|invitation| view.of(invitation)).collect();
+    Ok(answer(StatusCode::OK, Invitations { invitations, next_page_token, total_size }, "", ""))
+}
+
+fn about_list() -> Operation {
+    Operation::new("List the invitations of an organisation", 200)
+        .query(Field::all::<ListInvitationsRequest>(&[]))
+        .query([View::field()])
+        .required(&["organisation_id"])
+        .answers_as::<Invitations>(JSON)
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+}
+
+/// `GET /api/organisation-invitations/{id}`: returns one invitation.
+///
+/// An invitation that the caller may not see gets the same response as one that does not exist.
+async fn get(mut call: Call) -> Reply {
+    let view = View::read(&mut call.query);
+    let response = service(&call).get_invitation(call.request()?).await;
+    view.answer(&call, call.response(response)?.invitation)
+}
+
+fn about_get() -> Operation {
+    Operation::new("Read an invitation", 200)
+        .query([View::field()])
+        .answers_as::<InvitationView>(JSON)
+        .with_etag()
+        .refuses(404, &["INVITATION_NOT_FOUND"])
+}
+
+/// `PATCH /api/organisation-invitations/{id}`: accepts, declines, revokes or changes an invitation.
+///
+/// `{"status": "accepted" | "declined"}` is for the invitee, `{"status": "revoked"}` for everybody who may revoke
+/// invitations there. `status` cannot be combined with other fields.
+///
+/// All other fields change a pending invitation; `null` removes a value. With an `etag` the change happens only if
+/// nobody has changed the invitation since.
+async fn update(mut call: Call) -> Reply {
+    let view = View::read(&mut call.query);
+    let mut service = service(&call);
+    let outcome = call.has_alone("status").then(|| call.body.one_of("status", &OUTCOMES));
+    let response = match outcome {
+        Some(Outcome::Accept) => {
+            service.accept_invitation(call.request()?).await.map(|it| it.map(|it| it.invitation))
+        }
+        Some(Outcome::Decline) => {
+            service.decline_invitation(call.request()?).await.map(|it| it.map(|it| it.invitation))
+        }
+        Some(Outcome::Revoke) => {
+            service.revoke_invitation(call.request()?).await.map(|it| it.map(|it| it.invitation))
+        }
+        None => {
+            read_role(&mut call);
+            service.update_invitation(call.request()?).await.map(|it| it.map(|it| it.invitation))
+        }
+    };
+    view.answer(&call, call.response(response)?)
+}
+
+fn about_update() -> Operation {
+    Operation::new("Accept, decline, revoke or change an invitation", 200)
+        .repeatable()
+        .conditional()
+        .query([View::field()])
+        .body([
+            Field::one_of("status", &OUTCOMES, "The new status; send no other field with it."),
+            Field::etag(),
+        ])
+        .body(Field::some::<Invitation>(&["expires_at"]))
+        .body(offer())
+        .body_example(json!({"status": "accepted"}))
+        .answers_as::<InvitationView>(JSON)
+        .with_etag()
+        .refuses(403, &["PERMISSION_MISSING", "INVITEE_REQUIRED", "GRANT_CEILING_EXCEEDED"])
+        .refuses(403, &["ROLE_NOT_INVITABLE", "CALLBACK_NOT_REGISTERED"])
+        .refuses(404, &["INVITATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+        .refuses(409, &["INVITATION_ACCEPTED", "INVITATION_REVOKED", "INVITATION_EXPIRED"])
+        .refuses(409, &["INVITATION_DECLINED", "INVITER_LOST_RIGHT", "ORGANISATION_ARCHIVED"])
+        .refuses(409, &["DOMAIN_NOT_ALLOWED", "APPLICATION_WITHOUT_REDIRECT"])
+        .refuses(409, &["MEMBERSHIP_SUSPENDED"])
+}
+
+/// `POST /api/organisation-invitations/{id}/reissue`: sends a new mail with a new link.
+///
+/// The earlier link stops working.
+async fn reissue(mut call: Call) -> Reply {
+    let view = View::read(&mut call.query);
+    let response = service(&call).reissue_invitation(call.request()?).await;
+    view.answer(&call, call.response(response)?.invitation)
+}
+
+fn about_reissue() -> Operation {
+    Operation::new("Issue a new link and send a new mail", 200)
+        .repeatable()
+        .query([View::field()])
+        .answers_as::<InvitationView>(JSON)
+        .with_etag()
+        .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
+        .refuses(404, &["INVITATION_NOT_FOUND", "ROLE_NOT_FOUND"])
+        .refuses(409, &["INVITATION_ACCEPTED", "INVITATION_REVOKED", "INVITATION_DECLINED"])
+        .refuses(409, &["INVITATION_PENDING", "ORGANISATION_ARCHIVED", "DOMAIN_NOT_ALLOWED"])
+        .refuses(409, &["MEMBERSHIP_SUSPENDED", "INVITER_LOST_RIGHT"])
+        .refuses(429, &["TOO_MANY_INVITATIONS"])
+}
+
+/// `POST /api/organisation-invitations/take-over`: makes the caller the inviter of pending invitations whose
+/// inviter has left or may no longer offer them.
+///
+/// Links keep working, and no mail goes out.
+async fn take_over(mut call: Call) -> Reply {
+    let response = service(&call).take_over_invitations(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_take_over() -> Operation {
+    Operation::new("Take over the invitations of those who may no longer invite", 200)
+        .repeatable()
+        .query(Field::all::<TakeOverInvitationsRequest>(&[]))
+        .required(&["organisation_id"])
+        .answers::<TakeOverInvitationsResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+        .refuses(409, &["ORGANISATION_ARCHIVED"])
+}
+
+/// `GET /api/me/invitations`: lists the invitations to the caller.
+async fn list_own(mut call: Call) -> Reply {
+    let response = service(&call).list_own_invitations(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_list_own() -> Operation {
+    Operation::new("List the invitations to the caller", 200)
+        .query(Field::all::<ListOwnInvitationsRequest>(&[]))
+        .answers::<ListOwnInvitationsResponse>()
+}
+
+fn service(call: &Call) -> InvitationServiceClient<Peer> {
+    call.gateway.invitations(call.auth.clone())
+}
+
+/// Returns the fields that creating and changing an invitation share.
+fn offer() -> Vec<Field> {
+    let mut fields = Field::some::<Invitation>(&[
+        "roles",
+        "first_name",
+        "last_name",
+        "institution",
+        "application_id",
+        "locale",
+        "personal_message",
+        "membership_valid_from",
+        "membership_expires_at",
+        "source_id",
+        "callback_url",
+    ]);
+    fields.push(Field::text(
+        "role",
+        "The role's key, instead of `roles`; the organisation's default role if left out.",
+    ));
+    fields
+}
+
+/// Reads `role` as the list `roles`. Several keys are separated by spaces.
+fn read_role(call: &mut Call) {
+    let given = call.body.present(&["role", "roles"]);
+    if given.len() == 2 {
+        call.body.fields.reject("role", "expected either role or roles, not both");
+    }
+    let role = call.body.text("role");
+    if given == ["role"] {
+        call.body.add("roles", role.split_whitespace().collect());
+        call.renames.push(("roles".to_owned(), "role".to_owned()));
     }
 }

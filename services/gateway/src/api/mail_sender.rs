@@ -1,52 +1,76 @@
 //! The name and the addresses that the mails of an organisation come from.
 
-mod delete;
-mod get;
-mod update;
-
-use api::notification::v1::{Origin, Sender};
-use serde::Serialize;
-use utoipa::ToSchema;
+use api::notification::v1::{
+    GetSenderRequest, GetSenderResponse, Origin, Sender, UpdateSenderResponse,
+    sender_service_client::SenderServiceClient,
+};
+use service::Peer;
 
 use super::{
-    answer::Answer,
-    mail_templates::{ORIGINS, origins},
-    openapi::Routes,
+    call::{Call, Reply},
+    openapi::{Field, Operation, Routes},
 };
-use crate::http::{clients::Gateway, input::word_of, problem::Problem};
+use crate::http::clients::Gateway;
 
-pub(crate) fn routes() -> Routes<Gateway> {
-    let path = "/api/organisations/{id}/mail-sender";
+pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
-        .get(path, get::get, get::about())
-        .put(path, update::update, update::about())
-        .delete(path, delete::delete, delete::about())
+        .get("/api/organisations/{id}/mail-sender", get, about_get())
+        .put("/api/organisations/{id}/mail-sender", update, about_update())
+        .delete("/api/organisations/{id}/mail-sender", delete, about_delete())
         .tagged("mail sender")
 }
 
-/// The sender of an organisation's mails.
-#[derive(Serialize, ToSchema)]
-struct MailSender {
-    /// The name that people see.
-    display_name: String,
-    /// The address for answers; empty for that of the sender.
-    reply_to: String,
-    /// The address that mails come from; empty for that of the platform.
-    from_address: String,
-    /// The place that has set the sender.
-    #[schema(schema_with = origins)]
-    origin: &'static str,
-    /// Empty if the organisation has not set the sender itself.
-    etag: String,
+/// `GET /api/organisations/{id}/mail-sender`: returns the sender that applies to an organisation's mails.
+async fn get(mut call: Call) -> Reply {
+    let response = service(&call).get_sender(call.request()?).await;
+    call.answer(response)
 }
 
-fn respond(
-    sender: Option<Sender>,
-    origin: Origin,
-    etag: String,
-) -> Result<Answer<MailSender>, Problem> {
-    let Sender { display_name, reply_to, from_address } = sender.ok_or_else(Problem::internal)?;
-    let origin = word_of(origin, &ORIGINS);
-    let sender = MailSender { display_name, reply_to, from_address, origin, etag: etag.clone() };
-    Ok(Answer::of(sender).with_etag(&etag))
+fn about_get() -> Operation {
+    Operation::new("Get the sender of an organisation's mails", 200)
+        .query(Field::all::<GetSenderRequest>(&["organisation_id"]))
+        .answers::<GetSenderResponse>()
+        .with_etag()
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+}
+
+/// `PUT /api/organisations/{id}/mail-sender`: sets the sender of an organisation's mails, with all its fields.
+async fn update(mut call: Call) -> Reply {
+    let response = service(&call).update_sender(call.request()?).await;
+    let UpdateSenderResponse { sender, etag } = call.response(response)?;
+    let origin = Origin::Organisation.into();
+    call.answer(Ok(GetSenderResponse { sender, etag, origin, ..Default::default() }.into()))
+}
+
+fn about_update() -> Operation {
+    Operation::new("Set the sender of an organisation's mails", 200)
+        .conditional()
+        .body(Field::all::<Sender>(&[]))
+        .body([Field::text(
+            "etag",
+            "The version to change, as in `If-Match`; `v0` if there is none.",
+        )])
+        .required(&["display_name"])
+        .answers::<GetSenderResponse>()
+        .with_etag()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+}
+
+/// `DELETE /api/organisations/{id}/mail-sender`: removes the organisation's own sender. The inherited one applies
+/// again.
+async fn delete(mut call: Call) -> Reply {
+    let response = service(&call).delete_sender(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_delete() -> Operation {
+    Operation::new("Go back to the inherited sender", 204)
+        .conditional()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND", "SENDER_NOT_FOUND"])
+}
+
+fn service(call: &Call) -> SenderServiceClient<Peer> {
+    call.gateway.senders(call.auth.clone())
 }

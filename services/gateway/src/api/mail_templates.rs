@@ -1,101 +1,128 @@
 //! The texts of mails. An organisation can override each for itself and everything below it.
 
-mod delete;
-mod get;
-mod list;
-mod list_versions;
-mod preview;
-mod update;
-
-use api::notification::v1::{Origin, Template};
-use serde::Serialize;
-use utoipa::ToSchema;
-
-use super::openapi::{Field, Routes, words};
-use crate::http::{
-    clients::Gateway,
-    input::word_of,
-    timestamp::{Stamp, stamp_of},
+use api::notification::v1::{
+    DeleteTemplateRequest, GetTemplateRequest, ListTemplateVersionsRequest,
+    ListTemplateVersionsResponse, ListTemplatesRequest, ListTemplatesResponse,
+    PreviewTemplateRequest, PreviewTemplateResponse, Template, UpdateTemplateRequest,
+    template_service_client::TemplateServiceClient,
 };
+use service::Peer;
 
-pub(crate) fn routes() -> Routes<Gateway> {
-    let one = "/api/organisations/{id}/mail-templates/{template}";
+use super::{
+    call::{Call, Reply},
+    openapi::{Field, Operation, Routes},
+};
+use crate::http::clients::Gateway;
+
+pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
-        .get("/api/organisations/{id}/mail-templates", list::list, list::about())
-        .get(one, get::get, get::about())
-        .put(one, update::update, update::about())
-        .delete(one, delete::delete, delete::about())
-        .post(
-            "/api/organisations/{id}/mail-templates/{template}/preview",
-            preview::preview,
-            preview::about(),
-        )
+        .get("/api/organisations/{id}/mail-templates", list, about_list())
+        .get("/api/organisations/{id}/mail-templates/{template}", get, about_get())
+        .put("/api/organisations/{id}/mail-templates/{template}", update, about_update())
+        .delete("/api/organisations/{id}/mail-templates/{template}", delete, about_delete())
+        .post("/api/organisations/{id}/mail-templates/{template}/preview", preview, about_preview())
         .get(
             "/api/organisations/{id}/mail-templates/{template}/versions",
-            list_versions::list_versions,
-            list_versions::about(),
+            list_versions,
+            about_list_versions(),
         )
         .tagged("mail templates")
 }
 
-/// The name of each origin in the API.
-pub(crate) const ORIGINS: [(&str, Origin); 4] = [
-    ("built_in", Origin::BuiltIn),
-    ("platform", Origin::Platform),
-    ("organisation", Origin::Organisation),
-    ("application", Origin::Application),
-];
-
-pub(crate) fn origins() -> utoipa::openapi::Object {
-    words(&ORIGINS)
+/// `GET /api/organisations/{id}/mail-templates`: lists every text that applies at an organisation.
+async fn list(mut call: Call) -> Reply {
+    let response = service(&call).list_templates(call.request()?).await;
+    call.answer(response)
 }
 
-/// The text of a mail, as it applies at an organisation.
-#[derive(Serialize, ToSchema)]
-struct MailTemplate {
-    /// The name, such as `invitation-new-user`.
-    template: String,
-    /// The language of the text. It differs from the requested one if there is no text in that.
-    language: String,
-    /// The text: `Subject: …`, an empty line, and a body in CommonMark. Empty in lists.
-    source: String,
-    #[schema(schema_with = origins)]
-    origin: &'static str,
-    /// The organisation that overrides the text. It is `null` for a built-in text, and if the caller may not
-    /// see the organisation.
-    organisation_id: Option<String>,
-    /// The application, if the text is only for its mails.
-    application_id: Option<String>,
-    /// The version of the override, from 1; 0 for a built-in text.
-    version: i32,
-    /// Empty if the text is not overridden at exactly this place.
-    etag: String,
-    created_at: Option<Stamp>,
-    /// The languages that have a text. Empty outside of lists.
-    languages: Vec<String>,
+fn about_list() -> Operation {
+    Operation::new("List the texts of mails", 200)
+        .query(Field::all::<ListTemplatesRequest>(&["organisation_id"]))
+        .answers::<ListTemplatesResponse>()
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
 }
 
-impl From<Template> for MailTemplate {
-    fn from(template: Template) -> Self {
-        Self {
-            origin: word_of(template.origin(), &ORIGINS),
-            template: template.template,
-            language: template.language,
-            source: template.source,
-            organisation_id: Some(template.organisation_id).filter(|id| !id.is_empty()),
-            application_id: Some(template.application_id).filter(|id| !id.is_empty()),
-            version: template.version,
-            etag: template.etag,
-            created_at: stamp_of(template.created_at),
-            languages: template.languages,
-        }
-    }
+/// `GET /api/organisations/{id}/mail-templates/{template}`: returns the text that applies, or an earlier or
+/// inherited one.
+async fn get(mut call: Call) -> Reply {
+    let response = service(&call).get_template(call.request()?).await;
+    call.answer(response)
 }
 
-/// Describes the parameters that choose a text.
-fn place() -> [Field; 2] {
-    [
-        Field::text("language", "The language tag, such as `de`; `en` if left out."),
-        Field::id("application_id", "Only the text for mails about this application."),
-    ]
+fn about_get() -> Operation {
+    Operation::new("Get the text of a mail", 200)
+        .query(Field::all::<GetTemplateRequest>(&["organisation_id", "template"]))
+        .answers::<Template>()
+        .with_etag()
+        .refuses(404, &["ORGANISATION_NOT_FOUND", "TEMPLATE_NOT_FOUND"])
+}
+
+/// `PUT /api/organisations/{id}/mail-templates/{template}`: overrides the text of a mail. Every error has its line.
+async fn update(mut call: Call) -> Reply {
+    let response = service(&call).update_template(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_update() -> Operation {
+    Operation::new("Override the text of a mail", 200)
+        .conditional()
+        .query(Field::some::<UpdateTemplateRequest>(&["language", "application_id"]))
+        .body(Field::some::<UpdateTemplateRequest>(&["source"]))
+        .body([Field::text(
+            "etag",
+            "The version to change, as in `If-Match`; `v0` if there is none.",
+        )])
+        .required(&["source"])
+        .answers::<Template>()
+        .with_etag()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+        .refuses(429, &["TEMPLATE_LIMIT_REACHED"])
+}
+
+/// `DELETE /api/organisations/{id}/mail-templates/{template}`: removes an override. The inherited text applies
+/// again.
+async fn delete(mut call: Call) -> Reply {
+    let response = service(&call).delete_template(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_delete() -> Operation {
+    Operation::new("Go back to the inherited text of a mail", 204)
+        .conditional()
+        .query(Field::all::<DeleteTemplateRequest>(&["organisation_id", "template", "etag"]))
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND", "TEMPLATE_NOT_FOUND"])
+}
+
+/// `POST /api/organisations/{id}/mail-templates/{template}/preview`: makes a sample mail. Nothing is saved.
+async fn preview(mut call: Call) -> Reply {
+    let response = service(&call).preview_template(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_preview() -> Operation {
+    Operation::new("Preview a mail", 200)
+        .query(Field::all::<PreviewTemplateRequest>(&["organisation_id", "template", "source"]))
+        .body(Field::some::<PreviewTemplateRequest>(&["source"]))
+        .answers::<PreviewTemplateResponse>()
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+}
+
+/// `GET /api/organisations/{id}/mail-templates/{template}/versions`: lists the versions that were saved at exactly
+/// this place.
+async fn list_versions(mut call: Call) -> Reply {
+    let response = service(&call).list_template_versions(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_list_versions() -> Operation {
+    Operation::new("List the saved versions of a text", 200)
+        .query(Field::all::<ListTemplateVersionsRequest>(&["organisation_id", "template"]))
+        .answers::<ListTemplateVersionsResponse>()
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+}
+
+fn service(call: &Call) -> TemplateServiceClient<Peer> {
+    call.gateway.templates(call.auth.clone())
 }

@@ -1,37 +1,136 @@
 //! The signed-in user: the account, the password and the sessions.
 
-mod change_email;
-mod change_password;
-mod erase;
-mod list_sessions;
-mod revoke_session;
-
-use api::identity::v1::GetCurrentUserRequest;
-use axum::{Json, extract::State};
+use api::identity::v1::{
+    ChangePasswordRequest, EraseUserRequest, ListSessionsRequest, ListSessionsResponse,
+    RequestEmailChangeRequest, User, user_service_client::UserServiceClient,
+};
+use serde_json::json;
+use service::Peer;
 
 use super::{
-    openapi::{Operation, Routes},
-    users::{User, update},
+    call::{Call, Reply},
+    openapi::{Field, Operation, Routes},
 };
-use crate::http::{bearer::Bearer, clients::Gateway, problem::Problem};
+use crate::http::clients::Gateway;
 
-pub(crate) fn routes() -> Routes<Gateway> {
-    let about = Operation::new("Read who is signed in", 200).answers::<User>();
+pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
-        .get("/api/me", me, about)
-        .patch("/api/me", update::update_own, update::about_own())
-        .post("/api/me/password", change_password::change, change_password::about())
-        .post("/api/me/email", change_email::request, change_email::about())
-        .post("/api/me/erase", erase::erase, erase::about())
-        .get("/api/me/sessions", list_sessions::list, list_sessions::about())
-        .delete("/api/me/sessions", revoke_session::others, revoke_session::about_others())
-        .delete("/api/me/sessions/{id}", revoke_session::one, revoke_session::about())
+        .get("/api/me", get, about_get())
+        .patch("/api/me", update, about_update())
+        .post("/api/me/password", change_password, about_change_password())
+        .post("/api/me/email", change_email, about_change_email())
+        .post("/api/me/erase", erase, about_erase())
+        .get("/api/me/sessions", list_sessions, about_list_sessions())
+        .delete("/api/me/sessions", end_other_sessions, about_end_other_sessions())
+        .delete("/api/me/sessions/{id}", end_session, about_end_session())
         .tagged("sessions")
 }
 
-/// `GET /api/me` → 200: returns the signed-in user.
-async fn me(State(gateway): State<Gateway>, bearer: Bearer) -> Result<Json<User>, Problem> {
-    let request = GetCurrentUserRequest {};
-    let answer = gateway.users(bearer.into()).get_current_user(request).await?.into_inner();
-    Ok(Json(answer.user.ok_or_else(Problem::internal)?.into()))
+/// `GET /api/me`: returns the signed-in user.
+async fn get(mut call: Call) -> Reply {
+    let response = service(&call).get_current_user(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_get() -> Operation {
+    Operation::new("Read who is signed in", 200).answers::<User>()
+}
+
+/// `PATCH /api/me`: changes the own account.
+async fn update(mut call: Call) -> Reply {
+    let response = service(&call).update_user(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_update() -> Operation {
+    Operation::new("Change the own account", 200)
+        .body(super::users::changeable())
+        .body_example(json!({"display_name": "Ada Lovelace", "locale": "en-GB"}))
+        .answers::<User>()
+        .refuses(401, &["CREDENTIALS_INVALID"])
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(429, &["TOO_MANY_ATTEMPTS"])
+}
+
+/// `POST /api/me/password`: changes the own password. All other sessions end.
+async fn change_password(mut call: Call) -> Reply {
+    let response = service(&call).change_password(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_change_password() -> Operation {
+    Operation::new("Change the own password, and end all other sessions", 204)
+        .body(Field::all::<ChangePasswordRequest>(&[]))
+        .required(&["current_password", "new_password"])
+        .refuses(401, &["CREDENTIALS_INVALID"])
+        .refuses(429, &["TOO_MANY_ATTEMPTS"])
+}
+
+/// `POST /api/me/email`: mails a link to a new address, which confirms it.
+async fn change_email(mut call: Call) -> Reply {
+    let mut challenges = call.gateway.challenges(call.auth.clone());
+    let response = challenges.request_email_change(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_change_email() -> Operation {
+    Operation::new("Change the own mail address: a link is mailed to the new one", 204)
+        .body(Field::all::<RequestEmailChangeRequest>(&[]))
+        .required(&["email", "password"])
+        .refuses(401, &["CREDENTIALS_INVALID"])
+        .refuses(429, &["TOO_MANY_ATTEMPTS"])
+}
+
+/// `POST /api/me/erase`: removes the own account for good.
+async fn erase(mut call: Call) -> Reply {
+    let response = service(&call).erase_user(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_erase() -> Operation {
+    Operation::new("Remove the own account for good", 204)
+        .body(Field::all::<EraseUserRequest>(&["id"]))
+        .required(&["password"])
+        .refuses(401, &["CREDENTIALS_INVALID"])
+        .refuses(409, &["LAST_OWNER", "PLATFORM_OWNER"])
+        .refuses(429, &["TOO_MANY_ATTEMPTS"])
+}
+
+/// `GET /api/me/sessions`: lists the own sessions.
+async fn list_sessions(mut call: Call) -> Reply {
+    let mut sessions = call.gateway.sessions(call.auth.clone());
+    let response = sessions.list_sessions(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_list_sessions() -> Operation {
+    Operation::new("List the own sessions", 200)
+        .query(Field::all::<ListSessionsRequest>(&[]))
+        .answers::<ListSessionsResponse>()
+}
+
+/// `DELETE /api/me/sessions`: ends all own sessions except that of this request.
+async fn end_other_sessions(mut call: Call) -> Reply {
+    let mut sessions = call.gateway.sessions(call.auth.clone());
+    let response = sessions.revoke_other_sessions(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_end_other_sessions() -> Operation {
+    Operation::new("End all other own sessions", 204)
+}
+
+/// `DELETE /api/me/sessions/{id}`: ends one of the own sessions at once.
+async fn end_session(mut call: Call) -> Reply {
+    let mut sessions = call.gateway.sessions(call.auth.clone());
+    let response = sessions.revoke_session(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_end_session() -> Operation {
+    Operation::new("End one of the own sessions", 204).refuses(404, &["SESSION_NOT_FOUND"])
+}
+
+fn service(call: &Call) -> UserServiceClient<Peer> {
+    call.gateway.users(call.auth.clone())
 }

@@ -1,117 +1,170 @@
 //! Members of organisations.
 
-mod create;
-mod get;
-mod list;
-mod list_own;
-mod remove;
-mod update;
-
-use api::organisation::v1::{Membership, MembershipState};
-use serde::Serialize;
-use utoipa::ToSchema;
+use api::organisation::v1::{
+    CreateMembershipRequest, ListMembershipsRequest, ListMembershipsResponse,
+    ListSubjectMembershipsRequest, Membership, membership_service_client::MembershipServiceClient,
+};
+use serde_json::json;
+use service::Peer;
 
 use super::{
-    answer::Answer,
-    openapi::{Routes, words},
+    call::{Call, Reply},
+    openapi::{Field, Operation, Routes},
 };
-use crate::http::{
-    clients::Gateway,
-    input::word_of,
-    problem::Problem,
-    timestamp::{Stamp, stamp_of},
-};
+use crate::http::clients::Gateway;
 
-pub(crate) fn routes() -> Routes<Gateway> {
-    let (all, one) =
-        ("/api/organisations/{id}/members", "/api/organisations/{id}/members/{user_id}");
+pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
-        .post(all, create::create, create::about())
-        .get(all, list::list, list::about())
-        .get(one, get::get, get::about())
-        .patch(one, update::update, update::about())
-        .delete(one, remove::remove, remove::about())
-        .get("/api/me/memberships", list_own::list_own, list_own::about())
+        .post("/api/organisations/{id}/members", create, about_create())
+        .get("/api/organisations/{id}/members", list, about_list())
+        .get("/api/organisations/{id}/members/{user_id}", get, about_get())
+        .patch("/api/organisations/{id}/members/{user_id}", update, about_update())
+        .delete("/api/organisations/{id}/members/{user_id}", remove, about_remove())
+        .get("/api/me/memberships", list_own, about_list_own())
         .tagged("members")
 }
 
-/// The name of each state in the API.
-const STATES: [(&str, MembershipState); 5] = [
-    ("active", MembershipState::Active),
-    ("suspended", MembershipState::Suspended),
-    ("not_yet_valid", MembershipState::NotYetValid),
-    ("expired", MembershipState::Expired),
-    ("invited", MembershipState::Invited),
-];
+/// The statuses that can be set, each with true if it suspends the membership.
+const STATUSES: [(&str, bool); 2] = [("active", false), ("suspended", true)];
 
-fn states() -> utoipa::openapi::Object {
-    words(&STATES)
-}
-
-/// A member of an organisation, or a person who is invited.
+/// `POST /api/organisations/{id}/members`: adds an existing user or service account without an invitation.
 ///
-/// A member is a user or a service account.
-#[derive(Serialize, ToSchema)]
-struct Member {
-    organisation_id: String,
-    user_id: String,
-    email: String,
-    display_name: String,
-    /// The keys of the roles, sorted. For an invited person these are the offered roles.
-    roles: Vec<String>,
-    /// The names of the roles, in the same order. Empty for an invited person.
-    role_display_names: Vec<String>,
-    #[schema(schema_with = states)]
-    status: &'static str,
-    /// The time at which the membership begins.
-    valid_from: Option<Stamp>,
-    /// The time at which the membership ends.
-    expires_at: Option<Stamp>,
-    /// The pending invitation, if the status is `invited`.
-    invitation_id: Option<String>,
-    is_service_account: bool,
-    etag: String,
-    created_at: Option<Stamp>,
+/// A person gets a mail about it.
+async fn create(mut call: Call) -> Reply {
+    let response = service(&mut call).create_membership(call.request()?).await;
+    call.answer(response)
 }
 
-impl From<Membership> for Member {
-    fn from(membership: Membership) -> Self {
-        Self {
-            status: word_of(membership.state(), &STATES),
-            organisation_id: membership.organisation_id,
-            user_id: membership.user_id,
-            email: membership.email,
-            display_name: membership.display_name,
-            roles: membership.roles,
-            role_display_names: membership.role_display_names,
-            valid_from: stamp_of(membership.valid_from),
-            expires_at: stamp_of(membership.expires_at),
-            invitation_id: Some(membership.invitation_id).filter(|id| !id.is_empty()),
-            is_service_account: membership.is_service_account,
-            etag: membership.etag,
-            created_at: stamp_of(membership.created_at),
+fn about_create() -> Operation {
+    Operation::new("Add a member who has an account", 201)
+        .repeatable()
+        .body(Field::all::<CreateMembershipRequest>(&["organisation_id"]))
+        .required(&["user_id"])
+        .answers::<Membership>()
+        .with_etag()
+        .with_location("/api/organisations/{organisation_id}/members/{user_id}")
+        .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND", "USER_NOT_FOUND"])
+        .refuses(409, &["ALREADY_MEMBER", "ACCOUNT_UNUSABLE", "ORGANISATION_ARCHIVED"])
+        .refuses(409, &["APPROVAL_REQUIRED", "INVITATION_REQUIRED", "DOMAIN_NOT_ALLOWED"])
+        .refuses(429, &["TOO_MANY_INVITATIONS"])
+}
+
+/// `GET /api/organisations/{id}/members`: lists the members of an organisation and the people invited to it, by
+/// default in the order of `created_at`.
+async fn list(mut call: Call) -> Reply {
+    let response = service(&mut call).list_memberships(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_list() -> Operation {
+    Operation::new("List the members of an organisation and the people invited to it", 200)
+        .query(Field::all::<ListMembershipsRequest>(&["organisation_id"]))
+        .answers::<ListMembershipsResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+}
+
+/// `GET /api/organisations/{id}/members/{user_id}`: returns one member. `me` as `user_id` means the caller.
+async fn get(mut call: Call) -> Reply {
+    let response = service(&mut call).get_membership(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_get() -> Operation {
+    Operation::new("Read a member; `me` as `user_id` means the caller", 200)
+        .answers::<Membership>()
+        .with_etag()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND", "MEMBERSHIP_NOT_FOUND"])
+}
+
+/// `PATCH /api/organisations/{id}/members/{user_id}`: changes, suspends or resumes a membership.
+///
+/// `{"roles"?, "valid_from"?, "expires_at"?}` changes the fields that are in the body; `null` removes a time limit.
+/// With an `etag` the change happens only if nobody has changed the membership since.
+///
+/// `{"status": "suspended" | "active"}` suspends or resumes the membership, and cannot be combined with other
+/// fields.
+async fn update(mut call: Call) -> Reply {
+    let mut service = service(&mut call);
+    match call.has_alone("status").then(|| call.body.one_of("status", &STATUSES)) {
+        Some(true) => {
+            let response = service.suspend_membership(call.request()?).await;
+            call.answer(response)
+        }
+        Some(false) => {
+            let response = service.resume_membership(call.request()?).await;
+            call.answer(response)
+        }
+        None => {
+            let response = service.update_membership(call.request()?).await;
+            call.answer(response)
         }
     }
 }
 
-/// A page of members.
-#[derive(Serialize, ToSchema)]
-struct Members {
-    members: Vec<Member>,
-    /// Empty on the last page.
-    next_page_token: String,
-    /// The number of matches on all pages, counted up to 1000. 0 without `show_total`.
-    total_size: i32,
+fn about_update() -> Operation {
+    Operation::new("Change a member's roles or time, suspend them, or resume them", 200)
+        .repeatable()
+        .conditional()
+        .body(Field::all::<CreateMembershipRequest>(&[
+            "organisation_id",
+            "user_id",
+            "is_service_account",
+        ]))
+        .body([
+            Field::etag(),
+            Field::one_of(
+                "status",
+                &STATUSES,
+                "Suspends or resumes the membership; send no other field with it.",
+            ),
+        ])
+        .body_example(json!({"roles": ["approver", "user"], "expires_at": null}))
+        .answers::<Membership>()
+        .with_etag()
+        .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND", "MEMBERSHIP_NOT_FOUND"])
+        .refuses(409, &["LAST_OWNER", "ORGANISATION_ARCHIVED", "APPROVAL_REQUIRED"])
 }
 
-/// Converts the user in a path for the organisation service: `me` becomes empty, which means the caller.
-fn resolve_me(user_id: String) -> String {
-    if user_id == "me" { String::new() } else { user_id }
+/// `DELETE /api/organisations/{id}/members/{user_id}`: ends a membership and all rights that come from it.
+///
+/// The user's account stays. `me` as `user_id` means the caller, who leaves the organisation.
+async fn remove(mut call: Call) -> Reply {
+    let response = service(&mut call).remove_membership(call.request()?).await;
+    call.answer(response)
 }
 
-/// Builds the response of every endpoint that returns one member.
-fn respond(membership: Option<Membership>) -> Result<Answer<Member>, Problem> {
-    let member = Member::from(membership.ok_or_else(Problem::internal)?);
-    let etag = member.etag.clone();
-    Ok(Answer::of(member).with_etag(&etag))
+fn about_remove() -> Operation {
+    Operation::new("Remove a member; with `me` as `user_id` the caller leaves", 204)
+        .repeatable()
+        .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND", "MEMBERSHIP_NOT_FOUND"])
+        .refuses(409, &["LAST_OWNER", "ORGANISATION_ARCHIVED"])
+}
+
+/// `GET /api/me/memberships`: lists the caller's own memberships, that of the oldest organisation first.
+async fn list_own(mut call: Call) -> Reply {
+    let response = service(&mut call).list_subject_memberships(call.request()?).await;
+    let page = call.response(response)?;
+    call.answer(Ok(ListMembershipsResponse {
+        memberships: page.memberships,
+        next_page_token: page.next_page_token,
+        total_size: 0,
+    }
+    .into()))
+}
+
+fn about_list_own() -> Operation {
+    Operation::new("List the caller's own memberships", 200)
+        .query(Field::all::<ListSubjectMembershipsRequest>(&["user_id"]))
+        .answers::<ListMembershipsResponse>()
+}
+
+/// Returns the client. It also empties `me` as `user_id` in the path, which then means the caller.
+fn service(call: &mut Call) -> MembershipServiceClient<Peer> {
+    call.path.retain(|(name, value)| name != "user_id" || value != "me");
+    call.gateway.memberships(call.auth.clone())
 }

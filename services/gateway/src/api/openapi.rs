@@ -1,15 +1,17 @@
 //! The OpenAPI document.
 //!
 //! Every route for programs is added together with its description, so neither can exist without the other.
-//! The schemas of responses come from the types that are serialised.
+//! Fields and schemas come from the proto, except where an endpoint has a shape of its own.
 
 mod document;
 mod example;
 mod field;
 mod operation;
 
+use std::sync::{Arc, LazyLock};
+
 use axum::{
-    Router,
+    Extension, Router,
     handler::Handler,
     http::header::CONTENT_TYPE,
     middleware::from_extractor,
@@ -17,8 +19,8 @@ use axum::{
 };
 use utoipa::openapi::HttpMethod;
 
-pub(crate) use field::{Field, words};
-pub(crate) use operation::Operation;
+pub(crate) use field::{Field, Kind};
+pub(crate) use operation::{JSON, Operation};
 
 use crate::http::input::NoQuery;
 
@@ -28,9 +30,8 @@ pub(crate) struct Routes<S = ()> {
     operations: Vec<Endpoint>,
 }
 
-/// One operation with its path and method.
+/// One operation with its method.
 struct Endpoint {
-    path: &'static str,
     method: HttpMethod,
     /// The group of the API to which it belongs.
     tag: &'static str,
@@ -92,14 +93,16 @@ impl<S: Clone + Send + Sync + 'static> Routes<S> {
         path: &'static str,
         method: HttpMethod,
         handler: MethodRouter<S>,
-        operation: Operation,
+        mut operation: Operation,
     ) -> Self {
-        let handler = match operation.has_query() {
-            true => handler,
-            false => handler.layer(from_extractor::<NoQuery>()),
+        operation.path = path;
+        let handler = match operation.query.is_empty() {
+            true => handler.layer(from_extractor::<NoQuery>()),
+            false => handler,
         };
-        self.router = self.router.route(path, handler);
-        self.operations.push(Endpoint { path, method, tag: "", operation });
+        self.router =
+            self.router.route(path, handler.layer(Extension(Arc::new(operation.clone()))));
+        self.operations.push(Endpoint { method, tag: "", operation });
         self
     }
 
@@ -126,13 +129,11 @@ impl<S: Clone + Send + Sync + 'static> Routes<S> {
 /// Builds the router, and adds the OpenAPI document of all its routes at `/api/openapi.json`.
 pub(crate) fn serve(routes: Routes) -> Router {
     let Routes { router, mut operations } = routes;
-    operations.push(Endpoint {
-        path: "/api/openapi.json",
-        method: HttpMethod::Get,
-        tag: "about",
-        operation: Operation::new("Read this document", 200).for_everybody().answers_object(),
-    });
-    let document = document::to_json(operations);
-    let answer = async move || ([(CONTENT_TYPE, "application/json")], document.clone());
+    let mut operation = Operation::new("Read this document", 200).for_everybody().answers_object();
+    operation.path = "/api/openapi.json";
+    operations.push(Endpoint { method: HttpMethod::Get, tag: "about", operation });
+    // Most processes are never asked for it.
+    let document = Arc::new(LazyLock::new(move || document::to_json(operations)));
+    let answer = async move || ([(CONTENT_TYPE, JSON)], (**document).clone());
     router.route("/api/openapi.json", get(answer).layer(from_extractor::<NoQuery>()))
 }

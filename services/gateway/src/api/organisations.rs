@@ -1,108 +1,165 @@
 //! Organisations, which form a tree.
 
-mod create;
-mod get;
-mod list;
-mod move_to;
-mod policy;
-mod preview_move;
-mod update;
-
-use serde::Serialize;
-use utoipa::ToSchema;
+use api::organisation::v1::{
+    CreateOrganisationRequest, ListOrganisationsRequest, ListOrganisationsResponse,
+    MoveOrganisationRequest, Organisation, PreviewOrganisationMoveRequest,
+    PreviewOrganisationMoveResponse, organisation_service_client::OrganisationServiceClient,
+};
+use serde_json::json;
+use service::Peer;
 
 use super::{
-    answer::Answer,
-    openapi::{Field, Routes},
+    call::{Call, Reply},
+    openapi::{Field, Operation, Routes},
 };
-use crate::http::{
-    clients::Gateway,
-    problem::Problem,
-    timestamp::{Stamp, stamp_of},
-};
+use crate::http::clients::Gateway;
 
-pub(crate) fn routes() -> Routes<Gateway> {
+pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
-        .post("/api/organisations", create::create, create::about())
-        .get("/api/organisations", list::list, list::about())
-        .get("/api/organisations/{id}", get::get, get::about())
-        .patch("/api/organisations/{id}", update::update, update::about())
-        .get(
-            "/api/organisations/{id}/move-preview",
-            preview_move::preview_move,
-            preview_move::about(),
-        )
-        .post("/api/organisations/{id}/move", move_to::move_to, move_to::about())
+        .post("/api/organisations", create, about_create())
+        .get("/api/organisations", list, about_list())
+        .get("/api/organisations/{id}", get, about_get())
+        .patch("/api/organisations/{id}", update, about_update())
+        .get("/api/organisations/{id}/move-preview", preview_move, about_preview_move())
+        .post("/api/organisations/{id}/move", move_to, about_move_to())
         .tagged("organisations")
 }
 
-/// An organisation: a node in the tree.
-#[derive(Serialize, ToSchema)]
-struct Organisation {
-    id: String,
-    /// The organisation above. It is `null` for a root, and if the caller may not see the parent.
-    parent_id: Option<String>,
-    display_name: String,
-    /// The organisation's identifier in another system, such as the URN of a school. `null` if it has none.
-    external_id: Option<String>,
-    /// True if this organisation, or one above it, is archived.
-    archived: bool,
-    /// The organisations above this one that the caller may see, the topmost first.
-    path: Vec<OrganisationName>,
-    /// The rules for invitations into this organisation and those below it.
-    invitation_policy: policy::InvitationPolicy,
-    /// The rules that apply to invitations here, with those of the organisations above. Only reading a single
-    /// organisation returns them; elsewhere they are `null`. If no domain may be invited, `allowed_domains` is
-    /// `["invalid"]`.
-    effective_invitation_policy: Option<policy::InvitationPolicy>,
-    etag: String,
-    created_at: Option<Stamp>,
-    updated_at: Option<Stamp>,
+/// `POST /api/organisations`: creates a root organisation, or a sub-organisation if `parent_id` is set.
+async fn create(mut call: Call) -> Reply {
+    let response = service(&call).create_organisation(call.request()?).await;
+    call.answer(response)
 }
 
-/// An organisation with its name.
-#[derive(Serialize, ToSchema)]
-struct OrganisationName {
-    id: String,
-    display_name: String,
+fn about_create() -> Operation {
+    Operation::new("Create a root organisation, or one below another", 201)
+        .repeatable()
+        .body(Field::all::<CreateOrganisationRequest>(&[]))
+        .required(&["display_name"])
+        .answers::<Organisation>()
+        .with_etag()
+        .with_location("/api/organisations/{id}")
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+        .refuses(409, &["DEPTH_EXCEEDED", "EXTERNAL_ID_EXISTS", "ORGANISATION_ARCHIVED"])
 }
 
-impl From<api::organisation::v1::OrganisationName> for OrganisationName {
-    fn from(organisation: api::organisation::v1::OrganisationName) -> Self {
-        Self { id: organisation.id, display_name: organisation.display_name }
-    }
+/// `GET /api/organisations`: lists the organisations directly below `parent_id`.
+///
+/// Without `parent_id` it lists those of which the caller is a member. Callers with `organisations.read` at the
+/// platform get every root instead.
+async fn list(mut call: Call) -> Reply {
+    let response = service(&call).list_organisations(call.request()?).await;
+    call.answer(response)
 }
 
-impl From<api::organisation::v1::Organisation> for Organisation {
-    fn from(organisation: api::organisation::v1::Organisation) -> Self {
-        Self {
-            id: organisation.id,
-            parent_id: Some(organisation.parent_id).filter(|id| !id.is_empty()),
-            display_name: organisation.display_name,
-            external_id: Some(organisation.external_id).filter(|id| !id.is_empty()),
-            archived: organisation.archived,
-            path: organisation.path.into_iter().map(OrganisationName::from).collect(),
-            invitation_policy: organisation.invitation_policy.unwrap_or_default().into(),
-            effective_invitation_policy: organisation.effective_invitation_policy.map(Into::into),
-            etag: organisation.etag,
-            created_at: stamp_of(organisation.created_at),
-            updated_at: stamp_of(organisation.updated_at),
+fn about_list() -> Operation {
+    Operation::new("List organisations", 200)
+        .query(Field::all::<ListOrganisationsRequest>(&[]))
+        .answers::<ListOrganisationsResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+}
+
+/// `GET /api/organisations/{id}`: returns one organisation.
+///
+/// An organisation that the caller may not see gets the same response as one that does not exist.
+async fn get(mut call: Call) -> Reply {
+    let response = service(&call).get_organisation(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_get() -> Operation {
+    Operation::new("Read an organisation", 200)
+        .answers::<Organisation>()
+        .with_etag()
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+}
+
+/// `PATCH /api/organisations/{id}`: changes, archives or restores an organisation.
+///
+/// `{"display_name"?, "external_id"?, "invitation_policy"?}` changes the fields that are in the body. Within the
+/// policy, too, only the given fields change; `null` removes the whole policy. With an `etag` the change happens
+/// only if nobody has changed the organisation since.
+///
+/// `{"archived": true | false}` archives or restores the organisation, and cannot be combined with other fields.
+async fn update(mut call: Call) -> Reply {
+    let mut service = service(&call);
+    match call.has_alone("archived").then(|| call.body.flag("archived")) {
+        Some(true) => {
+            let response = service.archive_organisation(call.request()?).await;
+            call.answer(response)
+        }
+        Some(false) => {
+            let response = service.restore_organisation(call.request()?).await;
+            call.answer(response)
+        }
+        None => {
+            let response = service.update_organisation(call.request()?).await;
+            call.answer(response)
         }
     }
 }
 
-/// Describes the field of a body with the external identifier.
-fn external_id() -> Field {
-    let about = "The organisation's identifier in another system, such as the URN of a school: at most 64 \
-                 visible ASCII characters, unique in the tree.";
-    Field::text("external_id", about).nullable()
+fn about_update() -> Operation {
+    Operation::new("Change an organisation, archive it, or restore it", 200)
+        .repeatable()
+        .conditional()
+        .body(Field::all::<CreateOrganisationRequest>(&["parent_id"]))
+        .body([
+            Field::etag(),
+            Field::flag(
+                "archived",
+                "Archives or restores the organisation; send no other field with it.",
+            ),
+        ])
+        .body_example(json!({"display_name": "ABC Holdings", "etag": "3"}))
+        .answers::<Organisation>()
+        .with_etag()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+        .refuses(409, &["EXTERNAL_ID_EXISTS", "ORGANISATION_ARCHIVED"])
 }
 
-/// Builds the response of every endpoint that returns one organisation.
-fn respond(
-    organisation: Option<api::organisation::v1::Organisation>,
-) -> Result<Answer<Organisation>, Problem> {
-    let organisation = Organisation::from(organisation.ok_or_else(Problem::internal)?);
-    let etag = organisation.etag.clone();
-    Ok(Answer::of(organisation).with_etag(&etag))
+/// `GET /api/organisations/{id}/move-preview`: lists who would gain and who would lose access if the organisation
+/// moved. It changes nothing.
+async fn preview_move(mut call: Call) -> Reply {
+    let response = service(&call).preview_organisation_move(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_preview_move() -> Operation {
+    Operation::new("Preview who would gain and who would lose access if an organisation moved", 200)
+        .query(Field::all::<PreviewOrganisationMoveRequest>(&["id"]))
+        .answers::<PreviewOrganisationMoveResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+        .refuses(409, &["MOVE_POINTLESS", "DEPTH_EXCEEDED", "ROLE_LEFT_BEHIND", "LAST_OWNER"])
+        .refuses(409, &["EXTERNAL_ID_EXISTS", "ORGANISATION_ARCHIVED"])
+}
+
+/// `POST /api/organisations/{id}/move`: moves an organisation with everything below it.
+///
+/// The `etag` comes from the preview of the move, so that nobody moves an organisation without having seen the
+/// effects.
+async fn move_to(mut call: Call) -> Reply {
+    let response = service(&call).move_organisation(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_move_to() -> Operation {
+    Operation::new("Move an organisation with everything below it", 200)
+        .repeatable()
+        .body(Field::all::<MoveOrganisationRequest>(&["id"]))
+        .required(&["etag"])
+        .answers::<Organisation>()
+        .with_etag()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+        .refuses(409, &["ETAG_MISMATCH", "MOVE_POINTLESS", "DEPTH_EXCEEDED", "ROLE_LEFT_BEHIND"])
+        .refuses(409, &["LAST_OWNER", "EXTERNAL_ID_EXISTS", "ORGANISATION_ARCHIVED"])
+}
+
+fn service(call: &Call) -> OrganisationServiceClient<Peer> {
+    call.gateway.organisations(call.auth.clone())
 }

@@ -1,97 +1,132 @@
 //! Roles of organisations and of applications, and the catalogue of permissions.
 
-mod create;
-mod delete;
-mod get;
-mod list;
-mod list_permissions;
-mod update;
-
-use serde::Serialize;
-use utoipa::ToSchema;
+use api::organisation::v1::{
+    CreateRoleRequest, DeleteRoleRequest, ListPermissionsResponse, ListRolesRequest,
+    ListRolesResponse, Role, role_service_client::RoleServiceClient,
+};
+use service::Peer;
 
 use super::{
-    answer::Answer,
-    openapi::{Field, Routes},
+    call::{Call, Reply},
+    openapi::{Field, Operation, Routes},
 };
-use crate::http::{
-    clients::Gateway,
-    problem::Problem,
-    timestamp::{Stamp, stamp_of},
-};
+use crate::http::clients::Gateway;
 
-pub(crate) fn routes() -> Routes<Gateway> {
-    let of_organisation = "/api/organisations/{id}/roles";
-    let of_application = "/api/applications/{id}/roles";
+pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
-        .get("/api/permissions", list_permissions::list_permissions, list_permissions::about())
-        .post(of_organisation, create::of_organisation, create::about())
-        .get(of_organisation, list::of_organisation, list::about_organisation())
-        .post(of_application, create::of_application, create::about())
-        .get(of_application, list::of_application, list::about())
-        .get("/api/roles/{id}", get::get, get::about())
-        .patch("/api/roles/{id}", update::update, update::about())
-        .delete("/api/roles/{id}", delete::delete, delete::about())
+        .get("/api/permissions", list_permissions, about_list_permissions())
+        .post("/api/organisations/{id}/roles", create, about_create())
+        .get("/api/organisations/{id}/roles", list, about_list())
+        .post("/api/applications/{id}/roles", create, about_create())
+        .get("/api/applications/{id}/roles", list, about_list_of_application())
+        .get("/api/roles/{id}", get, about_get())
+        .patch("/api/roles/{id}", update, about_update())
+        .delete("/api/roles/{id}", delete, about_delete())
         .tagged("roles")
 }
 
-/// A named set of permissions.
-#[derive(Serialize, ToSchema)]
-struct Role {
-    id: String,
-    /// The root organisation of a custom role. It is `null` for other roles, and if the caller may not see
-    /// the root.
-    organisation_id: Option<String>,
-    /// The application to which the role belongs; `null` for roles of organisations.
-    application_id: Option<String>,
-    /// The name of the role in requests.
-    key: String,
-    display_name: String,
-    /// The keys of the permissions, in the order of the catalogue. A role of an application has permissions of
-    /// the application's own words, such as `people.read`.
-    permissions: Vec<String>,
-    /// True if a service account may invite people with this role.
-    invitable: bool,
-    /// Only for a role of an application: true if the organisations below can give it. `null` means that they
-    /// can while it is the application's default role.
-    given_below: Option<bool>,
-    built_in: bool,
-    etag: String,
-    created_at: Option<Stamp>,
-    updated_at: Option<Stamp>,
+/// `GET /api/permissions`: lists all permissions. Usher defines them; only roles can be created.
+async fn list_permissions(mut call: Call) -> Reply {
+    let response = service(&call).list_permissions(call.request()?).await;
+    call.answer(response)
 }
 
-impl From<api::organisation::v1::Role> for Role {
-    fn from(role: api::organisation::v1::Role) -> Self {
-        Self {
-            id: role.id,
-            organisation_id: Some(role.organisation_id).filter(|id| !id.is_empty()),
-            application_id: Some(role.application_id).filter(|id| !id.is_empty()),
-            key: role.key,
-            display_name: role.display_name,
-            permissions: role.permissions,
-            invitable: role.invitable,
-            given_below: role.given_below,
-            built_in: role.built_in,
-            etag: role.etag,
-            created_at: stamp_of(role.created_at),
-            updated_at: stamp_of(role.updated_at),
-        }
-    }
+fn about_list_permissions() -> Operation {
+    Operation::new("List the catalogue of permissions", 200).answers::<ListPermissionsResponse>()
 }
 
-/// The body field that says who can give a role of an application.
-fn given_below() -> Field {
-    Field::flag(
-        "given_below",
-        "Only for a role of an application: true if the organisations below can give it. Null or left out: while \
-         it is the default role.",
-    )
+/// `POST /api/organisations/{id}/roles` and `POST /api/applications/{id}/roles`: creates a custom role of a root
+/// organisation, or a role of an application.
+async fn create(mut call: Call) -> Reply {
+    let response = service(&call).create_role(call.request()?).await;
+    call.answer(response)
 }
 
-/// Builds the response of every endpoint that returns one role.
-fn respond(role: Option<api::organisation::v1::Role>) -> Result<Answer<Role>, Problem> {
-    let role = Role::from(role.ok_or_else(Problem::internal)?);
-    let etag = role.etag.clone();
-    Ok(Answer::of(role).with_etag(&etag))
+fn about_create() -> Operation {
+    Operation::new("Create a role", 201)
+        .repeatable()
+        .body(Field::all::<CreateRoleRequest>(&["organisation_id", "application_id"]))
+        .required(&["key"])
+        .answers::<Role>()
+        .with_etag()
+        .with_location("/api/roles/{id}")
+        .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+        .refuses(409, &["ROLE_EXISTS", "ORGANISATION_ARCHIVED"])
+}
+
+/// `GET /api/organisations/{id}/roles` and `GET /api/applications/{id}/roles`: lists the roles that can be given in
+/// an organisation, or the roles of an application.
+async fn list(mut call: Call) -> Reply {
+    let response = service(&call).list_roles(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_list() -> Operation {
+    Operation::new("List roles", 200)
+        .query(Field::all::<ListRolesRequest>(&["organisation_id", "application_id"]))
+        .answers::<ListRolesResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+}
+
+fn about_list_of_application() -> Operation {
+    Operation::new("List roles", 200)
+        .query(Field::some::<ListRolesRequest>(&["page_size", "page_token"]))
+        .answers::<ListRolesResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+}
+
+/// `GET /api/roles/{id}`: returns one role.
+async fn get(mut call: Call) -> Reply {
+    let response = service(&call).get_role(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_get() -> Operation {
+    Operation::new("Read a role", 200)
+        .answers::<Role>()
+        .with_etag()
+        .refuses(404, &["ROLE_NOT_FOUND"])
+}
+
+/// `PATCH /api/roles/{id}`: changes the fields of a role that are in the body.
+///
+/// New permissions apply at once to everybody who holds the role.
+async fn update(mut call: Call) -> Reply {
+    let response = service(&call).update_role(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_update() -> Operation {
+    Operation::new("Change a role", 200)
+        .repeatable()
+        .conditional()
+        .body(Field::all::<CreateRoleRequest>(&["organisation_id", "application_id", "key"]))
+        .body([Field::etag()])
+        .answers::<Role>()
+        .with_etag()
+        .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED"])
+        .refuses(404, &["ROLE_NOT_FOUND"])
+        .refuses(409, &["ROLE_BUILT_IN", "LAST_OWNER", "ORGANISATION_ARCHIVED"])
+}
+
+/// `DELETE /api/roles/{id}`: deletes a role. Members and invitations that have the role get the replacement.
+async fn delete(mut call: Call) -> Reply {
+    let response = service(&call).delete_role(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_delete() -> Operation {
+    Operation::new("Delete a role", 204)
+        .repeatable()
+        .query(Field::all::<DeleteRoleRequest>(&["id"]))
+        .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
+        .refuses(404, &["ROLE_NOT_FOUND"])
+        .refuses(409, &["ROLE_HELD", "ROLE_BUILT_IN", "ORGANISATION_ARCHIVED"])
+}
+
+fn service(call: &Call) -> RoleServiceClient<Peer> {
+    call.gateway.roles(call.auth.clone())
 }

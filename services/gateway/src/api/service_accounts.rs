@@ -1,81 +1,148 @@
 //! Service accounts: callers that are not people. Only the platform owner manages them.
 
-mod create;
-mod delete;
-mod get;
-mod issue_token;
-mod list;
-mod rotate_secret;
-mod update;
-
-use api::identity::v1 as identity;
+use api::identity::v1::{
+    CreateServiceAccountRequest, CreateServiceAccountResponse, IssueServiceTokenRequest,
+    IssueServiceTokenResponse, ListServiceAccountsRequest, ListServiceAccountsResponse,
+    RotateServiceAccountSecretRequest, RotateServiceAccountSecretResponse, ServiceAccount,
+    UpdateServiceAccountRequest, service_account_service_client::ServiceAccountServiceClient,
+};
+use axum::{Json, response::IntoResponse as _};
 use serde::Serialize;
+use service::Peer;
 use utoipa::ToSchema;
 
-use super::openapi::Routes;
-use crate::http::{
-    clients::Gateway,
-    timestamp::{Stamp, stamp_of},
+use super::{
+    call::{Call, Reply},
+    openapi::{Field, JSON, Kind, Operation, Routes},
 };
+use crate::http::clients::Gateway;
 
-pub(crate) fn routes() -> Routes<Gateway> {
+pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
-        .get("/api/service-accounts", list::list, list::about())
-        .post("/api/service-accounts", create::create, create::about())
-        .get("/api/service-accounts/{id}", get::get, get::about())
-        .patch("/api/service-accounts/{id}", update::update, update::about())
-        .delete("/api/service-accounts/{id}", delete::delete, delete::about())
-        .post("/api/service-accounts/{id}/secret", rotate_secret::rotate, rotate_secret::about())
-        .post("/api/service-accounts/token", issue_token::issue, issue_token::about())
+        .get("/api/service-accounts", list, about_list())
+        .post("/api/service-accounts", create, about_create())
+        .get("/api/service-accounts/{id}", get, about_get())
+        .patch("/api/service-accounts/{id}", update, about_update())
+        .delete("/api/service-accounts/{id}", delete, about_delete())
+        .post("/api/service-accounts/{id}/secret", rotate_secret, about_rotate_secret())
+        .post("/api/service-accounts/token", issue_token, about_issue_token())
         .tagged("service accounts")
 }
 
-/// A caller that is not a person.
-#[derive(Serialize, ToSchema)]
-pub(crate) struct ServiceAccount {
-    id: String,
-    name: String,
-    /// Rights that hold on the whole platform.
-    scopes: Vec<String>,
-    /// The organisation that the account was made for; empty for the platform.
-    organisation_id: String,
-    disabled: bool,
-    created_at: Option<Stamp>,
-    /// The time until which the earlier secret is valid, too.
-    earlier_secret_expires_at: Option<Stamp>,
-    /// True for the accounts of Usher's own services. They come from the settings.
-    built_in: bool,
+/// `GET /api/service-accounts`: lists service accounts in the order of their creation.
+async fn list(mut call: Call) -> Reply {
+    let response = service(&call).list_service_accounts(call.request()?).await;
+    call.answer(response)
 }
 
-/// A service account with its new secret, which is shown only this once.
-#[derive(Serialize, ToSchema)]
-struct NewSecret {
-    #[serde(flatten)]
-    account: ServiceAccount,
-    secret: String,
+fn about_list() -> Operation {
+    Operation::new("List service accounts", 200)
+        .query(Field::all::<ListServiceAccountsRequest>(&[]))
+        .answers::<ListServiceAccountsResponse>()
 }
 
-impl From<identity::ServiceAccount> for ServiceAccount {
-    fn from(account: identity::ServiceAccount) -> Self {
-        let identity::ServiceAccount {
-            id,
-            name,
-            scopes,
-            created_at,
-            organisation_id,
-            disabled,
-            earlier_secret_expires_at,
-            built_in,
-        } = account;
-        Self {
-            id,
-            name,
-            scopes,
-            organisation_id,
-            disabled,
-            created_at: stamp_of(created_at),
-            earlier_secret_expires_at: stamp_of(earlier_secret_expires_at),
-            built_in,
-        }
-    }
+/// `POST /api/service-accounts`: creates a service account, and returns its secret.
+async fn create(mut call: Call) -> Reply {
+    let response = service(&call).create_service_account(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_create() -> Operation {
+    Operation::new("Create a service account, and show its secret once", 201)
+        .body(Field::all::<CreateServiceAccountRequest>(&["organisation_id"]))
+        .body(organisation_id())
+        .required(&["name"])
+        .answers::<CreateServiceAccountResponse>()
+        .refuses(409, &["SERVICE_ACCOUNT_EXISTS"])
+}
+
+/// `GET /api/service-accounts/{id}`: returns a service account, without its secret.
+async fn get(mut call: Call) -> Reply {
+    let response = service(&call).get_service_account(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_get() -> Operation {
+    Operation::new("Read a service account", 200)
+        .answers::<ServiceAccount>()
+        .refuses(404, &["SERVICE_ACCOUNT_NOT_FOUND"])
+}
+
+/// `PATCH /api/service-accounts/{id}`: disables or enables a service account.
+async fn update(mut call: Call) -> Reply {
+    call.body.require_alone("disabled");
+    let response = service(&call).update_service_account(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_update() -> Operation {
+    Operation::new("Disable or enable a service account", 200)
+        .body(Field::all::<UpdateServiceAccountRequest>(&["id"]))
+        .required(&["disabled"])
+        .answers::<ServiceAccount>()
+        .refuses(404, &["SERVICE_ACCOUNT_NOT_FOUND"])
+        .refuses(409, &["SERVICE_ACCOUNT_BUILT_IN"])
+}
+
+/// `DELETE /api/service-accounts/{id}`: deletes a service account. Its tokens are invalid at once.
+async fn delete(mut call: Call) -> Reply {
+    let response = service(&call).delete_service_account(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_delete() -> Operation {
+    Operation::new("Delete a service account", 204).refuses(409, &["SERVICE_ACCOUNT_BUILT_IN"])
+}
+
+/// `POST /api/service-accounts/{id}/secret`: gives a service account a new secret, and returns it.
+async fn rotate_secret(mut call: Call) -> Reply {
+    let response = service(&call).rotate_service_account_secret(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_rotate_secret() -> Operation {
+    Operation::new("Give a service account a new secret, and show it once", 200)
+        .body(Field::all::<RotateServiceAccountSecretRequest>(&["id"]))
+        .answers::<RotateServiceAccountSecretResponse>()
+        .refuses(404, &["SERVICE_ACCOUNT_NOT_FOUND"])
+        .refuses(409, &["SERVICE_ACCOUNT_BUILT_IN"])
+}
+
+/// `POST /api/service-accounts/token`: returns an access token for a service account.
+async fn issue_token(mut call: Call) -> Reply {
+    let response = service(&call).issue_service_token(call.request()?).await;
+    let IssueServiceTokenResponse { access_token, expires_in } = call.response(response)?;
+    let expires_in = expires_in.map_or(0, |life| life.seconds);
+    Ok(Json(ServiceToken { access_token, token_type: "Bearer", expires_in }).into_response())
+}
+
+fn about_issue_token() -> Operation {
+    Operation::new("Get an access token for a service account", 200)
+        .for_everybody()
+        .body(Field::all::<IssueServiceTokenRequest>(&[]))
+        .required(&["name", "secret"])
+        .answers_as::<ServiceToken>(JSON)
+        .refuses(401, &["CREDENTIALS_INVALID"])
+}
+
+fn service(call: &Call) -> ServiceAccountServiceClient<Peer> {
+    call.gateway.service_accounts(call.auth.clone())
+}
+
+/// Describes `organisation_id` as a text, as it was released.
+fn organisation_id() -> impl Iterator<Item = Field> {
+    let fields = Field::some::<CreateServiceAccountRequest>(&["organisation_id"]);
+    fields.into_iter().map(|mut field| {
+        field.kind = Kind::Text;
+        field
+    })
+}
+
+/// An access token, with the names of RFC 6749, section 5.1.
+#[derive(Serialize, ToSchema)]
+struct ServiceToken {
+    access_token: String,
+    token_type: &'static str,
+    /// The life of the token in seconds.
+    expires_in: i64,
 }

@@ -1,24 +1,112 @@
 //! Sign-in, refresh and sign-out.
 
-mod create;
-mod forgotten_password;
-mod refresh;
-mod revoke;
-
-use api::identity::v1::SessionTokens;
+use api::identity::v1::{
+    CreateSessionRequest, RefreshSessionRequest, RequestPasswordResetRequest, SessionTokens,
+    session_service_client::SessionServiceClient,
+};
+use axum::{Json, extract::State, http::StatusCode, response::IntoResponse as _};
 use serde::Serialize;
+use service::Peer;
 use utoipa::ToSchema;
 
-use super::openapi::Routes;
-use crate::http::clients::Gateway;
+use super::{
+    call::{Call, Reply},
+    openapi::{Field, JSON, Operation, Routes},
+};
+use crate::http::{
+    clients::Gateway,
+    input::{Object, ensure_valid},
+    problem::Problem,
+    visitor::Visitor,
+};
 
-pub(crate) fn routes() -> Routes<Gateway> {
+pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
-        .post("/api/sessions", create::create, create::about())
-        .post("/api/sessions/refresh", refresh::refresh, refresh::about())
-        .post("/api/forgotten-password", forgotten_password::request, forgotten_password::about())
-        .delete("/api/sessions/current", revoke::revoke, revoke::about())
+        .post("/api/sessions", create, about_create())
+        .post("/api/sessions/refresh", refresh, about_refresh())
+        .post("/api/forgotten-password", forgotten_password, about_forgotten_password())
+        .delete("/api/sessions/current", sign_out, about_sign_out())
         .tagged("sessions")
+}
+
+/// `POST /api/sessions`: signs a user in.
+///
+/// The `device_token` of an earlier sign-in protects the user from being blocked when other people enter wrong
+/// passwords for their address.
+async fn create(State(gateway): State<Gateway>, visitor: Visitor, mut body: Object) -> Reply {
+    let email = body.text("email");
+    let password = body.text("password");
+    let visitor = Visitor { device_token: body.text("device_token"), ..visitor };
+    ensure_valid([body.finish()])?;
+    let response = gateway.sign_in(&visitor, &email, &password).await?;
+    let tokens = Tokens::from(response.tokens.ok_or_else(Problem::internal)?);
+    let device_token = Some(response.device_token);
+    Ok((StatusCode::CREATED, Json(Tokens { device_token, ..tokens })).into_response())
+}
+
+fn about_create() -> Operation {
+    Operation::new("Sign in", 201)
+        .for_everybody()
+        .body(Field::all::<CreateSessionRequest>(&["device"]))
+        .body([Field::text(
+            "device_token",
+            "The `device_token` of an earlier sign-in at this device.",
+        )])
+        .required(&["email", "password"])
+        .answers_as::<Tokens>(JSON)
+        .refuses(401, &["CREDENTIALS_INVALID"])
+        .refuses(409, &["PASSWORD_CHANGE_REQUIRED", "EMAIL_DISPUTED"])
+        .refuses(429, &["TOO_MANY_ATTEMPTS"])
+}
+
+/// `POST /api/sessions/refresh`: exchanges a refresh token for new tokens. Each refresh token works once.
+async fn refresh(mut call: Call) -> Reply {
+    let response = service(&call).refresh_session(call.request()?).await;
+    let tokens = call.response(response)?.tokens.ok_or_else(Problem::internal)?;
+    Ok(Json(Tokens::from(tokens)).into_response())
+}
+
+fn about_refresh() -> Operation {
+    Operation::new("Exchange a refresh token for new tokens", 200)
+        .for_everybody()
+        .body(Field::all::<RefreshSessionRequest>(&[]))
+        .required(&["refresh_token"])
+        .answers_as::<Tokens>(JSON)
+        .refuses(401, &["REFRESH_TOKEN_INVALID", "REFRESH_TOKEN_REUSED"])
+}
+
+/// `POST /api/forgotten-password`: mails a link for a new password, if an account has the address.
+async fn forgotten_password(
+    State(gateway): State<Gateway>,
+    visitor: Visitor,
+    mut body: Object,
+) -> Reply {
+    let email = body.text("email");
+    ensure_valid([body.finish()])?;
+    gateway.request_password_reset(&visitor, &email, "").await?;
+    Ok(StatusCode::NO_CONTENT.into_response())
+}
+
+fn about_forgotten_password() -> Operation {
+    Operation::new("Mail a link for a new password; the answer is the same for every address", 204)
+        .for_everybody()
+        .body(Field::some::<RequestPasswordResetRequest>(&["email"]))
+        .required(&["email"])
+        .refuses(429, &["TOO_MANY_ATTEMPTS"])
+}
+
+/// `DELETE /api/sessions/current`: ends the session of the caller's token at once.
+async fn sign_out(mut call: Call) -> Reply {
+    let response = service(&call).revoke_current_session(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_sign_out() -> Operation {
+    Operation::new("Sign out", 204)
+}
+
+fn service(call: &Call) -> SessionServiceClient<Peer> {
+    call.gateway.sessions(call.auth.clone())
 }
 
 /// The tokens of a session, with the names of RFC 6749, section 5.1.

@@ -1,114 +1,136 @@
 //! Users: the accounts of people. Managing those of others needs the permission `users.manage` at the
 //! platform.
 
-mod dispose_unused;
-mod erase;
-mod get;
-mod list;
-mod sign_out;
-pub(crate) mod update;
-
-use api::identity::v1::{self as identity, UserStatus};
-use serde::Serialize;
-use utoipa::ToSchema;
-
-use super::openapi::{Routes, words};
-use crate::http::{
-    clients::Gateway,
-    input::word_of,
-    timestamp::{Stamp, stamp_of},
+use api::identity::v1::{
+    DecideEmailDisputeRequest, DisposeUnusedUsersRequest, DisposeUnusedUsersResponse,
+    ListUsersRequest, ListUsersResponse, UpdateUserRequest, User,
+    user_service_client::UserServiceClient,
 };
+use serde_json::json;
+use service::Peer;
 
-pub(crate) fn routes() -> Routes<Gateway> {
+use super::{
+    call::{Call, Reply},
+    openapi::{Field, Operation, Routes},
+};
+use crate::http::clients::Gateway;
+
+pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
-        .get("/api/users", list::list, list::about())
-        .get("/api/users/{id}", get::get, get::about())
-        .patch("/api/users/{id}", update::update, update::about())
-        .delete("/api/users/{id}", erase::erase, erase::about())
-        .delete("/api/users/{id}/sessions", sign_out::sign_out, sign_out::about())
-        .post("/api/users/dispose-unused", dispose_unused::dispose, dispose_unused::about())
+        .get("/api/users", list, about_list())
+        .get("/api/users/{id}", get, about_get())
+        .patch("/api/users/{id}", update, about_update())
+        .delete("/api/users/{id}", erase, about_erase())
+        .delete("/api/users/{id}/sessions", sign_out, about_sign_out())
+        .post("/api/users/dispose-unused", dispose_unused, about_dispose_unused())
         .tagged("users")
 }
 
-/// The account of a person.
-#[derive(Serialize, ToSchema)]
-pub(crate) struct User {
-    id: String,
-    email: String,
-    display_name: String,
-    #[schema(schema_with = statuses)]
-    status: &'static str,
-    created_at: Option<Stamp>,
-    updated_at: Option<Stamp>,
-    /// The language of mails about the account (BCP 47).
-    locale: String,
-    /// The phone number in the form of E.164. May be empty.
-    phone: String,
-    /// A second mail address, which also gets the link for a forgotten password. May be empty.
-    recovery_email: String,
-    /// True if the person must choose a new password before they can sign in.
-    must_change_password: bool,
-    /// True for the owner of the platform. Nobody can suspend or erase this account.
-    is_platform_owner: bool,
-    /// Set if an earlier address wants the account back. Until that is settled, nobody can sign in.
-    email_dispute: Option<EmailDispute>,
+/// The statuses that can be set, each with true if it suspends the account.
+const STATUSES: [(&str, bool); 2] = [("active", false), ("suspended", true)];
+
+/// `GET /api/users`: lists accounts in the order of their creation.
+async fn list(mut call: Call) -> Reply {
+    let response = service(&call).list_users(call.request()?).await;
+    call.answer(response)
 }
 
-/// Two mail addresses want the same account.
-#[derive(Serialize, ToSchema)]
-struct EmailDispute {
-    /// The earlier address.
-    former_email: String,
-    /// The time at which the account gets the earlier address. Null if the present one has objected: then an
-    /// administrator must decide.
-    ends_at: Option<Stamp>,
+fn about_list() -> Operation {
+    Operation::new("List accounts", 200)
+        .query(Field::all::<ListUsersRequest>(&[]))
+        .answers::<ListUsersResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
 }
 
-impl From<identity::User> for User {
-    fn from(user: identity::User) -> Self {
-        let status = word_of(user.status(), &STATUSES);
-        let identity::User {
-            id,
-            email,
-            display_name,
-            status: _,
-            created_at,
-            updated_at,
-            locale,
-            phone,
-            recovery_email,
-            must_change_password,
-            is_platform_owner,
-            email_dispute,
-        } = user;
-        let (created_at, updated_at) = (stamp_of(created_at), stamp_of(updated_at));
-        Self {
-            id,
-            email,
-            display_name,
-            status,
-            created_at,
-            updated_at,
-            locale,
-            phone,
-            recovery_email,
-            must_change_password,
-            is_platform_owner,
-            email_dispute: email_dispute.map(|it| EmailDispute {
-                former_email: it.former_email,
-                ends_at: stamp_of(it.ends_at),
-            }),
+/// `GET /api/users/{id}`: returns the account of a person.
+async fn get(mut call: Call) -> Reply {
+    let response = service(&call).get_user(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_get() -> Operation {
+    Operation::new("Read an account", 200)
+        .answers::<User>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["USER_NOT_FOUND"])
+}
+
+/// `PATCH /api/users/{id}`: changes, suspends or resumes an account.
+///
+/// `{"status": "suspended" | "active"}` cannot be combined with other fields. Nor can `email`, which decides a
+/// dispute between two addresses.
+async fn update(mut call: Call) -> Reply {
+    let mut service = service(&call);
+    if call.has_alone("email") {
+        let email = call.body.text("email");
+        let request = call.request()?.map(|it| DecideEmailDisputeRequest { email, ..it });
+        return call.answer(service.decide_email_dispute(request).await);
+    }
+    match call.has_alone("status").then(|| call.body.one_of("status", &STATUSES)) {
+        Some(true) => {
+            let response = service.suspend_user(call.request()?).await;
+            call.answer(response)
+        }
+        Some(false) => {
+            let response = service.resume_user(call.request()?).await;
+            call.answer(response)
+        }
+        None => {
+            let response = service.update_user(call.request()?).await;
+            call.answer(response)
         }
     }
 }
 
-const STATUSES: [(&str, UserStatus); 4] = [
-    ("invited", UserStatus::Invited),
-    ("active", UserStatus::Active),
-    ("suspended", UserStatus::Suspended),
-    ("disposed", UserStatus::Disposed),
-];
+fn about_update() -> Operation {
+    Operation::new("Change, suspend or resume an account", 200).body(changeable()).body([Field::one_of("status", &STATUSES, "Suspends or resumes the account; send no other field with it."), Field::text("email", "The address that gets the account, if two want it (`email_dispute`); send no other field with it.")]).body_example(json!({"display_name": "Ada Lovelace", "locale": "en-GB"})).answers::<User>().refuses(401, &["CREDENTIALS_INVALID"]).refuses(403, &["PERMISSION_MISSING"]).refuses(404, &["USER_NOT_FOUND"]).refuses(409, &["PLATFORM_OWNER", "USER_NOT_ENROLLED", "EMAIL_TAKEN"]).refuses(429, &["TOO_MANY_ATTEMPTS"])
+}
 
-fn statuses() -> utoipa::openapi::Object {
-    words(&STATUSES)
+/// `DELETE /api/users/{id}`: removes the account of another person for good.
+async fn erase(mut call: Call) -> Reply {
+    let response = service(&call).erase_user(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_erase() -> Operation {
+    Operation::new("Remove an account for good", 204)
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["USER_NOT_FOUND"])
+        .refuses(409, &["LAST_OWNER", "PLATFORM_OWNER"])
+}
+
+/// `DELETE /api/users/{id}/sessions`: signs a person out everywhere, at once.
+async fn sign_out(mut call: Call) -> Reply {
+    let mut sessions = call.gateway.sessions(call.auth.clone());
+    let response = sessions.revoke_user_sessions(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_sign_out() -> Operation {
+    Operation::new("Sign a person out everywhere", 204)
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["USER_NOT_FOUND"])
+}
+
+/// `POST /api/users/dispose-unused`: removes the accounts that were never used, or only lists them.
+async fn dispose_unused(mut call: Call) -> Reply {
+    let response = service(&call).dispose_unused_users(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_dispose_unused() -> Operation {
+    Operation::new("Remove the accounts that were never used", 200)
+        .body(Field::all::<DisposeUnusedUsersRequest>(&[]))
+        .answers::<DisposeUnusedUsersResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+}
+
+fn service(call: &Call) -> UserServiceClient<Peer> {
+    call.gateway.users(call.auth.clone())
+}
+
+/// Returns the fields of a body that changes an account.
+pub(super) fn changeable() -> Vec<Field> {
+    let names = ["display_name", "locale", "phone", "recovery_email", "must_change_password"];
+    [Field::some::<User>(&names), Field::all::<UpdateUserRequest>(&["user"])].concat()
 }

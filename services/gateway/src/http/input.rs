@@ -17,7 +17,7 @@ use kernel::Fields;
 use super::problem::Problem;
 
 /// The names of the values of an enumeration, as the API spells them.
-pub(crate) type Words<T> = [(&'static str, T)];
+pub(crate) type Words<T, W = &'static str> = [(W, T)];
 
 /// The maximum of violations in a problem. Without it, a small body of unknown fields would get a very large
 /// answer.
@@ -33,7 +33,7 @@ pub(crate) fn ensure_valid<const N: usize>(fields: [Fields; N]) -> Result<(), Pr
 /// Reads a field that may be in the query, in the body, or in both with the same value.
 ///
 /// Different values are refused. Otherwise a proxy that checks or logs only one of them would see the wrong
-/// one (threat t10).
+/// one.
 pub(crate) fn text_from_query_or_body(name: &str, query: &mut Query, body: &mut Object) -> String {
     let (in_query, in_body) = (query.text(name), body.text(name));
     if !in_query.is_empty() && !in_body.is_empty() && !in_query.eq_ignore_ascii_case(&in_body) {
@@ -44,7 +44,7 @@ pub(crate) fn text_from_query_or_body(name: &str, query: &mut Query, body: &mut 
 
 /// Returns true if the field holds an identifier of Usher. Such a field must not be empty: an empty value
 /// usually comes from a variable that was not set.
-fn is_identifier(name: &str) -> bool {
+pub(crate) fn is_identifier(name: &str) -> bool {
     name.ends_with("_id") && !["source_id", "external_id"].contains(&name)
 }
 
@@ -68,10 +68,10 @@ fn unknown(name: &str, known: &[String]) -> String {
 }
 
 /// Finds the value for a name. The error lists all names.
-fn parse_word<T: Copy>(text: &str, words: &Words<T>) -> Result<T, String> {
-    let found = words.iter().find(|(word, _)| *word == text);
+fn parse_word<T: Copy>(text: &str, words: &Words<T, impl AsRef<str>>) -> Result<T, String> {
+    let found = words.iter().find(|(word, _)| word.as_ref() == text);
     found.map(|(_, value)| *value).ok_or_else(|| {
-        let words: Vec<_> = words.iter().map(|(word, _)| *word).collect();
+        let words: Vec<_> = words.iter().map(|(word, _)| word.as_ref()).collect();
         format!("expected one of {}", words.join(", "))
     })
 }

@@ -21,19 +21,17 @@ pub(super) fn to_json(operations: Vec<Endpoint>) -> Bytes {
             .description(Some("The `access_token` of `POST /api/sessions`."))
             .build(),
     );
-    let mut components = ComponentsBuilder::new()
-        .security_scheme("access_token", token)
-        .schema(Document::name(), Document::schema())
-        .schemas_from_iter({
-            let mut nested = Vec::new();
-            Document::schemas(&mut nested);
-            nested
-        });
-    for endpoint in operations {
-        let Endpoint { path, method, tag, mut operation } = endpoint;
-        components = components.schemas_from_iter(operation.take_components());
-        paths.add_path_operation(path, vec![method], operation.into_openapi(path, tag));
+    let mut schemas = vec![(Document::name().into_owned(), Document::schema())];
+    Document::schemas(&mut schemas);
+    for Endpoint { method, tag, operation } in operations {
+        paths.add_path_operation(
+            operation.path,
+            vec![method],
+            operation.into_openapi(tag, &mut schemas),
+        );
     }
+    let components =
+        ComponentsBuilder::new().security_scheme("access_token", token).schemas_from_iter(schemas);
     let info = InfoBuilder::new()
         .title("Usher")
         .version(env!("CARGO_PKG_VERSION"))
@@ -62,9 +60,8 @@ fn require_nullable_fields(document: &mut Value) {
             .filter(|(_, of)| of.to_string().contains("\"null\""))
             .map(|(name, _)| Value::from(name.clone()))
             .collect();
-        match &mut schema["required"] {
-            Value::Array(required) => required.extend(nullable),
-            none => *none = Value::Array(nullable),
-        }
+        let mut required = schema["required"].as_array().cloned().unwrap_or_default();
+        required.retain(|name| !nullable.contains(name));
+        schema["required"] = [required, nullable].concat().into();
     }
 }

@@ -1,100 +1,150 @@
+use prost::Name;
+use prost_reflect::FieldDescriptor;
 use utoipa::openapi::{
     ArrayBuilder, KnownFormat, ObjectBuilder, RefOr, Required, SchemaFormat, Type,
     path::{Parameter, ParameterBuilder, ParameterIn},
     schema::{Schema, SchemaType},
 };
 
-use crate::http::input::Words;
+use crate::{
+    api::proto::{self, names},
+    http::input::{Words, is_identifier},
+};
 
-/// The description of a field in a body, or of a parameter in a query.
+/// A field of a body, or a parameter of a query. It says how the field is read, and describes it in the document.
+#[derive(Clone)]
 pub(crate) struct Field {
-    pub name: &'static str,
+    pub name: String,
+    /// The description of a field that the handler reads. The others have their comments in the proto.
     about: &'static str,
-    kind: Kind,
+    pub kind: Kind,
+    /// The field of the RPC that gets the value. Without one, the handler reads the value.
+    pub proto: Option<FieldDescriptor>,
     pub is_required: bool,
-    is_nullable: bool,
+    pub is_nullable: bool,
 }
 
-enum Kind {
+#[derive(Clone)]
+pub(crate) enum Kind {
     Text,
     Id,
     Time,
     Number,
     Flag,
     Texts,
-    Words(Vec<&'static str>),
+    /// One of these words, each with its number in the proto.
+    Words(Vec<(String, i32)>),
     Object(Vec<Field>),
     Objects(Vec<Field>),
 }
 
 impl Field {
-    fn new(name: &'static str, kind: Kind, about: &'static str) -> Self {
-        Self { name, about, kind, is_required: false, is_nullable: false }
+    /// Returns the fields of a request, except these and those that come from headers or from the body as a whole.
+    pub fn all<R: Name>(except: &[&str]) -> Vec<Self> {
+        let request = proto::descriptor::<R>();
+        let is_wanted = |field: &FieldDescriptor| {
+            !except.contains(&field.name())
+                && !["request_id", "update_mask"].contains(&field.name())
+        };
+        request.fields().filter(is_wanted).map(Self::of).collect()
     }
 
-    pub fn text(name: &'static str, about: &'static str) -> Self {
+    /// Returns these fields of a message.
+    pub fn some<M: Name>(names: &[&str]) -> Vec<Self> {
+        let message = proto::descriptor::<M>();
+        let find = |name: &&str| {
+            message
+                .get_field_by_name(name)
+                .unwrap_or_else(|| unreachable!("{} has no {name}", M::NAME))
+        };
+        names.iter().map(find).map(Self::of).collect()
+    }
+
+    fn of(field: FieldDescriptor) -> Self {
+        use prost_reflect::Kind as Proto;
+        let inner = proto::own_message(&field).map(|it| it.fields().map(Self::of).collect());
+        let kind = match (field.kind(), inner) {
+            (_, Some(fields)) if field.is_list() => Kind::Objects(fields),
+            (_, Some(fields)) => Kind::Object(fields),
+            (Proto::Enum(enumeration), _) => {
+                let word = |value| Some((names::of_value(&value)?, value.number()));
+                Kind::Words(enumeration.values().filter_map(word).collect())
+            }
+            (Proto::String, _) if field.is_list() => Kind::Texts,
+            (Proto::String, _) if is_identifier(field.name()) => Kind::Id,
+            (Proto::String | Proto::Bytes, _) => Kind::Text,
+            (Proto::Bool, _) => Kind::Flag,
+            (Proto::Int32, _) => Kind::Number,
+            (Proto::Message(it), _) if it.name() == "Duration" => Kind::Number,
+            _ if proto::is_time(&field) => Kind::Time,
+            (other, _) => {
+                unreachable!("REST cannot read {other:?} yet, the type of {}", field.full_name())
+            }
+        };
+        let plain = Self::new(names::of_field(&field), kind, "");
+        Self { is_nullable: names::is_nullable(&field), proto: Some(field), ..plain }
+    }
+
+    fn new(name: &str, kind: Kind, about: &'static str) -> Self {
+        Self {
+            name: name.to_owned(),
+            about,
+            kind,
+            proto: None,
+            is_required: false,
+            is_nullable: false,
+        }
+    }
+
+    /// Describes a text that the handler reads.
+    pub fn text(name: &str, about: &'static str) -> Self {
         Self::new(name, Kind::Text, about)
     }
 
-    pub fn id(name: &'static str, about: &'static str) -> Self {
-        Self::new(name, Kind::Id, about)
-    }
-
-    pub fn time(name: &'static str, about: &'static str) -> Self {
-        Self::new(name, Kind::Time, about)
-    }
-
-    pub fn number(name: &'static str, about: &'static str) -> Self {
-        Self::new(name, Kind::Number, about)
-    }
-
-    pub fn flag(name: &'static str, about: &'static str) -> Self {
+    /// Describes a boolean that the handler reads.
+    pub fn flag(name: &str, about: &'static str) -> Self {
         Self::new(name, Kind::Flag, about)
     }
 
-    pub fn texts(name: &'static str, about: &'static str) -> Self {
-        Self::new(name, Kind::Texts, about)
+    /// Describes a word that the handler reads.
+    pub fn one_of<T>(name: &str, words: &Words<T>, about: &'static str) -> Self {
+        Self::new(
+            name,
+            Kind::Words(words.iter().map(|(word, _)| ((*word).to_owned(), 0)).collect()),
+            about,
+        )
     }
 
-    pub fn one_of<T>(name: &'static str, words: &Words<T>, about: &'static str) -> Self {
-        Self::new(name, Kind::Words(words.iter().map(|(word, _)| *word).collect()), about)
+    /// Describes the version in the body of a change.
+    pub fn etag() -> Self {
+        Self::text("etag", "The version to change, as in `If-Match`.")
     }
 
-    pub fn object(name: &'static str, fields: Vec<Self>, about: &'static str) -> Self {
-        Self::new(name, Kind::Object(fields), about)
+    /// Marks the fields with these names as required, here and in nested objects.
+    pub fn require(&mut self, names: &[&str]) {
+        self.is_required |= names.contains(&self.name.as_str());
+        if let Kind::Object(fields) | Kind::Objects(fields) = &mut self.kind {
+            fields.iter_mut().for_each(|field| field.require(names));
+        }
     }
 
-    pub fn objects(name: &'static str, fields: Vec<Self>, about: &'static str) -> Self {
-        Self::new(name, Kind::Objects(fields), about)
-    }
-
-    /// Marks the field as required.
-    pub fn required(mut self) -> Self {
-        self.is_required = true;
-        self
-    }
-
-    /// Allows `null`, which removes the current value.
-    pub fn nullable(mut self) -> Self {
-        self.is_nullable = true;
-        self
-    }
-
-    /// Returns the two parameters that every list has.
-    pub fn paging() -> [Self; 2] {
-        [
-            Self::number("page_size", "The largest number of results, 1 to 100; 50 if left out."),
-            Self::text("page_token", "The `next_page_token` of the previous page."),
-        ]
+    fn about(&self) -> Option<String> {
+        let Some(field) = &self.proto else { return Some(self.about.to_owned()) };
+        let comment = proto::comment(&field.parent_file(), field.path());
+        match self.name.as_str() {
+            "page_token" => Some("The `next_page_token` of the previous page.".to_owned()),
+            "expires_in" => Some(format!("In seconds. {}", comment?)),
+            _ => comment,
+        }
     }
 
     /// Builds the OpenAPI description of a query parameter.
     pub fn parameter(&self) -> Parameter {
         ParameterBuilder::new()
-            .name(self.name)
+            .name(&self.name)
             .parameter_in(ParameterIn::Query)
             .required(if self.is_required { Required::True } else { Required::False })
-            .description(Some(self.about))
+            .description(self.about())
             .schema(Some(self.schema()))
             .build()
     }
@@ -106,7 +156,7 @@ impl Field {
             } else {
                 kind.into()
             };
-            ObjectBuilder::new().schema_type(kind).description(Some(self.about))
+            ObjectBuilder::new().schema_type(kind).description(self.about())
         };
         let object = match &self.kind {
             Kind::Text => simple(Type::String),
@@ -118,16 +168,16 @@ impl Field {
             Kind::Flag => simple(Type::Boolean),
             Kind::Words(words) => {
                 let absent = self.is_nullable.then_some(serde_json::Value::Null);
-                let words = words.iter().copied().map(serde_json::Value::from);
+                let words = words.iter().map(|(word, _)| serde_json::Value::from(word.as_str()));
                 simple(Type::String).enum_values(Some(words.chain(absent)))
             }
             Kind::Object(fields) => with(simple(Type::Object), fields),
             Kind::Texts => {
-                return array(self.about, ObjectBuilder::new().schema_type(Type::String));
+                return array(self.about(), ObjectBuilder::new().schema_type(Type::String));
             }
             Kind::Objects(fields) => {
                 let item = ObjectBuilder::new().schema_type(Type::Object);
-                return array(self.about, with(item, fields));
+                return array(self.about(), with(item, fields));
             }
         };
         object.into()
@@ -146,17 +196,11 @@ pub(super) fn object(fields: &[Field]) -> RefOr<Schema> {
 
 fn with(object: ObjectBuilder, fields: &[Field]) -> ObjectBuilder {
     fields.iter().fold(object, |object, field| {
-        let object = object.property(field.name, field.schema());
-        if field.is_required { object.required(field.name) } else { object }
+        let object = object.property(&field.name, field.schema());
+        if field.is_required { object.required(&field.name) } else { object }
     })
 }
 
-fn array(about: &str, item: ObjectBuilder) -> RefOr<Schema> {
-    ArrayBuilder::new().items(RefOr::<Schema>::from(item)).description(Some(about)).into()
-}
-
-/// Builds the schema of a response field whose value is one of these names.
-pub(crate) fn words<T>(words: &Words<T>) -> utoipa::openapi::Object {
-    let words: Vec<_> = words.iter().map(|(word, _)| *word).collect();
-    ObjectBuilder::new().schema_type(Type::String).enum_values(Some(words)).build()
+fn array(about: Option<String>, item: ObjectBuilder) -> RefOr<Schema> {
+    ArrayBuilder::new().items(RefOr::<Schema>::from(item)).description(about).into()
 }

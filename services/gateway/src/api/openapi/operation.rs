@@ -2,6 +2,8 @@ use std::collections::BTreeMap;
 
 use axum::http::StatusCode;
 use kernel::{Fields, Malformed};
+use prost::Name;
+use prost_reflect::MessageDescriptor;
 use serde_json::Value;
 use utoipa::{
     ToSchema,
@@ -16,46 +18,49 @@ use utoipa::{
 };
 
 use super::field::{self, Field};
-use crate::http::problem::Problem;
+use crate::{
+    api::proto::{
+        self,
+        schema::{self, Components},
+    },
+    http::problem::Problem,
+};
 
-/// The description of one operation for the OpenAPI document.
+pub(crate) const JSON: &str = "application/json";
+
+/// The description of one operation. It says what a call reads and answers, and is part of the OpenAPI document.
+#[derive(Clone, Default)]
 pub(crate) struct Operation {
     summary: &'static str,
-    status: u16,
-    query: Vec<Field>,
-    body: Vec<Field>,
+    pub path: &'static str,
+    pub status: StatusCode,
+    pub query: Vec<Field>,
+    pub body: Vec<Field>,
     body_example: Option<Value>,
     answer: Option<ResponseBody>,
+    /// The path of a new resource, with the names of its fields in braces.
+    pub location: &'static str,
     refusals: BTreeMap<u16, Vec<&'static str>>,
-    needs_token: bool,
+    pub needs_token: bool,
+    changes_nothing: bool,
     is_repeatable: bool,
-    is_conditional: bool,
-    has_etag: bool,
+    pub is_conditional: bool,
+    pub has_etag: bool,
 }
 
-/// The body of a successful response, with the schemas that it needs.
-struct ResponseBody {
-    content_type: &'static str,
-    schema: RefOr<Schema>,
-    components: Vec<(String, RefOr<Schema>)>,
+/// The body of a successful response.
+#[derive(Clone)]
+enum ResponseBody {
+    Message(MessageDescriptor),
+    /// A shape of its own: the content type, the schema, and the schemas that it needs.
+    Own(&'static str, RefOr<Schema>, Components),
 }
 
 impl Operation {
     /// Creates an operation that needs an access token and returns this status if it succeeds.
     pub fn new(summary: &'static str, status: u16) -> Self {
-        Self {
-            summary,
-            status,
-            query: Vec::new(),
-            body: Vec::new(),
-            body_example: None,
-            answer: None,
-            refusals: BTreeMap::new(),
-            needs_token: true,
-            is_repeatable: false,
-            is_conditional: false,
-            has_etag: false,
-        }
+        let status = StatusCode::from_u16(status).unwrap_or_default();
+        Self { summary, status, needs_token: true, ..Self::default() }
     }
 
     /// Marks the operation as usable without an access token.
@@ -70,14 +75,28 @@ impl Operation {
         self
     }
 
-    pub fn has_query(&self) -> bool {
-        !self.query.is_empty()
-    }
-
     /// Adds fields of the body.
     pub fn body(mut self, fields: impl IntoIterator<Item = Field>) -> Self {
         self.body.extend(fields);
         self
+    }
+
+    /// Marks fields of the query or the body as required. Call it after they are added.
+    pub fn required(mut self, names: &[&str]) -> Self {
+        self.query.iter_mut().chain(&mut self.body).for_each(|field| field.require(names));
+        self
+    }
+
+    /// Declares that the operation has a body only because its question is long.
+    pub fn changes_nothing(mut self) -> Self {
+        self.changes_nothing = true;
+        self
+    }
+
+    /// Returns true if `Idempotency-Key` and `If-Match` are checked. A change never ignores a version silently.
+    pub fn reads_change_headers(&self) -> bool {
+        let is_change = self.needs_token && !self.body.is_empty() && !self.changes_nothing;
+        is_change || self.is_repeatable || self.is_conditional
     }
 
     /// Sets an example body. It is needed where some fields cannot be combined.
@@ -104,32 +123,48 @@ impl Operation {
         self
     }
 
-    /// Sets the response body to this type, as JSON.
-    pub fn answers<T: ToSchema>(self) -> Self {
-        self.answers_as::<T>("application/json")
+    /// Sets the header `Location` of the response, such as `/api/roles/{id}`.
+    pub fn with_location(mut self, location: &'static str) -> Self {
+        self.location = location;
+        self
     }
 
-    /// Sets the response body to this type, with this content type.
+    /// Sets the response body to this message of the proto: the response of the RPC, or one of its fields.
+    pub fn answers<M: Name>(mut self) -> Self {
+        self.answer = Some(ResponseBody::Message(proto::descriptor::<M>()));
+        self
+    }
+
+    /// Returns the message that [`Operation::answers`] has set.
+    pub fn message(&self) -> Option<&MessageDescriptor> {
+        match &self.answer {
+            Some(ResponseBody::Message(message)) => Some(message),
+            _ => None,
+        }
+    }
+
+    /// Sets the response body to a shape of its own, with this content type.
     pub fn answers_as<T: ToSchema>(mut self, content_type: &'static str) -> Self {
         let schema = Ref::from_schema_name(T::name()).into();
-        self.answer = Some(ResponseBody { content_type, schema, components: components::<T>() });
+        self.answer = Some(ResponseBody::Own(content_type, schema, components::<T>()));
         self
     }
 
     /// Sets the response body to an object whose format is described elsewhere.
     pub fn answers_object(mut self) -> Self {
         let schema = ObjectBuilder::new().schema_type(Type::Object).into();
-        let content_type = "application/json";
-        self.answer = Some(ResponseBody { content_type, schema, components: Vec::new() });
+        self.answer = Some(ResponseBody::Own(JSON, schema, Vec::new()));
         self
     }
 
     /// Sets the response body to a list without pages.
     pub fn answers_list<T: ToSchema>(mut self) -> Self {
         let item = RefOr::<Schema>::from(Ref::from_schema_name(T::name()));
-        let schema = ArrayBuilder::new().items(item).into();
-        let content_type = "application/json";
-        self.answer = Some(ResponseBody { content_type, schema, components: components::<T>() });
+        self.answer = Some(ResponseBody::Own(
+            JSON,
+            ArrayBuilder::new().items(item).into(),
+            components::<T>(),
+        ));
         self
     }
 
@@ -139,16 +174,8 @@ impl Operation {
         self
     }
 
-    /// Takes the schemas that the response needs, each with its name.
-    pub fn take_components(&mut self) -> Vec<(String, RefOr<Schema>)> {
-        self.answer
-            .as_mut()
-            .map(|answer| std::mem::take(&mut answer.components))
-            .unwrap_or_default()
-    }
-
-    /// Converts the description into the OpenAPI format.
-    pub fn into_openapi(mut self, path: &str, tag: &str) -> path::Operation {
+    /// Converts the description into the OpenAPI format, and adds the schemas that its response needs.
+    pub fn into_openapi(mut self, tag: &str, components: &mut Components) -> path::Operation {
         self.add_common_refusals();
         let mut builder = OperationBuilder::new().summary(Some(self.summary)).tag(tag).security(
             if self.needs_token {
@@ -157,7 +184,7 @@ impl Operation {
                 SecurityRequirement::default()
             },
         );
-        for parameter in path_parameters(path) {
+        for parameter in path_parameters(self.path) {
             builder = builder.parameter(parameter);
         }
         for field in &self.query {
@@ -179,7 +206,7 @@ impl Operation {
             let mut content = Content::new(Some(field::object(&self.body)));
             content.example = self.body_example.take();
             let body = RequestBodyBuilder::new()
-                .content("application/json", content)
+                .content(JSON, content)
                 .required(Some(if is_needed { Required::True } else { Required::False }));
             builder = builder.request_body(Some(body.build()));
         }
@@ -189,7 +216,7 @@ impl Operation {
         let failed = "OVERLOADED, UNAVAILABLE, DEADLINE_EXCEEDED, INTERNAL";
         builder
             .response("default", problem(failed, Problem::overloaded()))
-            .response(self.status.to_string(), self.success())
+            .response(self.status.as_u16().to_string(), self.success(components))
             .build()
     }
 
@@ -211,8 +238,8 @@ impl Operation {
         }
     }
 
-    fn success(self) -> ResponseBuilder {
-        let code = StatusCode::from_u16(self.status).unwrap_or_default();
+    fn success(self, components: &mut Components) -> ResponseBuilder {
+        let code = self.status;
         let text =
             || HeaderBuilder::new().schema(Some(ObjectBuilder::new().schema_type(Type::String)));
         let mut response =
@@ -224,15 +251,19 @@ impl Operation {
             response = response.header("ETag", text().build());
         }
         match self.answer {
-            Some(answer) => {
-                response.content(answer.content_type, Content::new(Some(answer.schema)))
+            Some(ResponseBody::Message(message)) => {
+                response.content(JSON, Content::new(Some(schema::add(&message, components))))
+            }
+            Some(ResponseBody::Own(content_type, schema, needed)) => {
+                components.extend(needed);
+                response.content(content_type, Content::new(Some(schema)))
             }
             None => response,
         }
     }
 }
 
-fn components<T: ToSchema>() -> Vec<(String, RefOr<Schema>)> {
+fn components<T: ToSchema>() -> Components {
     let mut components = vec![(T::name().into_owned(), T::schema())];
     T::schemas(&mut components);
     components

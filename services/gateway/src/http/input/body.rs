@@ -14,6 +14,7 @@ use crate::http::{problem::Problem, timestamp::parse_stamp};
 ///
 /// Errors: 415 for another content type; 413 for a body that is too large; 400 `BODY_MALFORMED` if the body
 /// is not a JSON object. A value of the wrong type is recorded in `fields`.
+#[derive(Default)]
 pub(crate) struct Object {
     members: Map<String, Value>,
     /// The path of this object in the body: empty, or for example `checks[1].`.
@@ -69,6 +70,16 @@ impl Object {
         }
     }
 
+    /// Adds a field, unless the body has it.
+    pub fn add(&mut self, name: &str, value: Value) {
+        self.members.entry(name).or_insert(value);
+    }
+
+    /// Returns the names in a nested object; `None` if the field is something else.
+    pub fn members_of(&self, name: &str) -> Option<impl Iterator<Item = &String>> {
+        Some(self.members.get(name)?.as_object()?.keys())
+    }
+
     /// Reads a string; empty if the field is missing or null.
     ///
     /// An identifier must not be an empty string. The service that owns the data checks everything else, and
@@ -112,7 +123,11 @@ impl Object {
     }
 
     /// Reads one of the given names; the default value if the field is missing or null.
-    pub fn one_of<T: Copy + Default>(&mut self, name: &str, words: &Words<T>) -> T {
+    pub fn one_of<T: Copy + Default>(
+        &mut self,
+        name: &str,
+        words: &Words<T, impl AsRef<str>>,
+    ) -> T {
         let text = self.text(name);
         if text.is_empty() {
             return T::default();
@@ -158,12 +173,12 @@ impl Object {
         given
     }
 
-    /// Records a violation if this field is missing or null, or if the body has other fields that were not
+    /// Records a violation if this field is missing, null or empty, or if the body has other fields that were not
     /// read yet.
     ///
     /// It is for fields whose change is an operation of its own, such as `status`.
     pub fn require_alone(&mut self, name: &str) {
-        if self.members.get(name).is_none_or(Value::is_null) {
+        if self.members.get(name).is_none_or(|value| value.is_null() || value == "") {
             self.fields.reject(name, "expected a value");
         }
         if self.members.keys().any(|given| given != name) {
@@ -299,6 +314,7 @@ mod tests {
         for (body, violations) in [
             (r#"{"status":"revoked"}"#, 0),
             (r#"{"status":null}"#, 1),
+            (r#"{"status":""}"#, 1),
             (r#"{"status":"revoked","etag":"3"}"#, 1),
             (r#"{"etag":"3"}"#, 2),
         ] {

@@ -1,7 +1,4 @@
-use axum::{
-    extract::FromRequestParts,
-    http::{HeaderMap, StatusCode, header::IF_MATCH, request::Parts},
-};
+use axum::http::{HeaderMap, StatusCode, header::IF_MATCH};
 use kernel::{Fields, parse_id};
 use tonic::Status;
 
@@ -14,6 +11,7 @@ use crate::http::problem::Problem;
 /// changed the resource since.
 ///
 /// Errors: a header that is wrong or occurs twice is recorded in `fields`.
+#[derive(Default)]
 pub(crate) struct ChangeHeaders {
     /// The value of `Idempotency-Key`; empty if the header is missing.
     pub request_id: String,
@@ -24,7 +22,7 @@ pub(crate) struct ChangeHeaders {
 const KEY: &str = "Idempotency-Key";
 
 impl ChangeHeaders {
-    fn read(headers: &HeaderMap) -> Self {
+    pub fn read(headers: &HeaderMap) -> Self {
         let mut fields = Fields::default();
         let key = single(headers, KEY).and_then(|key| match key {
             // The header is a structured field (draft-ietf-httpapi-idempotency-key-header): a string in
@@ -95,14 +93,6 @@ fn single<'a>(headers: &'a HeaderMap, name: &str) -> Result<Option<&'a str>, Str
 
 fn unquoted(text: &str) -> Option<&str> {
     text.strip_prefix('"')?.strip_suffix('"')
-}
-
-impl<S: Sync> FromRequestParts<S> for ChangeHeaders {
-    type Rejection = Problem;
-
-    async fn from_request_parts(parts: &mut Parts, _: &S) -> Result<Self, Problem> {
-        Ok(Self::read(&parts.headers))
-    }
 }
 
 #[cfg(test)]

@@ -11,6 +11,7 @@ use crate::http::{problem::Problem, timestamp::parse_stamp};
 /// The query parameters of a request, which are read one by one.
 ///
 /// Errors: a parameter that is wrong or occurs twice is recorded in `fields`.
+#[derive(Default)]
 pub(crate) struct Query {
     pairs: Vec<(String, String)>,
     /// The names of the parameters that were read.
@@ -70,7 +71,11 @@ impl Query {
     }
 
     /// Reads one of the given names; the default value if the parameter is missing.
-    pub fn one_of<T: Copy + Default>(&mut self, name: &str, words: &Words<T>) -> T {
+    pub fn one_of<T: Copy + Default>(
+        &mut self,
+        name: &str,
+        words: &Words<T, impl AsRef<str>>,
+    ) -> T {
         let text = self.text(name);
         let parsed = self.fields.read_optional(name, &text, |text| parse_word(text, words));
         parsed.flatten().unwrap_or_default()

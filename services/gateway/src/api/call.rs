@@ -1,0 +1,129 @@
+use std::{mem, sync::Arc};
+
+use axum::{
+    extract::{FromRequest, FromRequestParts as _, Request},
+    response::{IntoResponse as _, Response},
+};
+use prost::Name;
+use prost_reflect::{DynamicMessage, ReflectMessage as _};
+use service::Auth;
+use tonic::Status;
+
+use super::{
+    answer::answer,
+    openapi::Operation,
+    proto::{self, Json},
+    request::RequestBuilder,
+};
+use crate::http::{
+    bearer::Bearer,
+    clients::Gateway,
+    input::{ChangeHeaders, Ids, Object, Query, ensure_valid},
+    problem::Problem,
+};
+
+/// What the handler of an endpoint returns.
+pub(super) type Reply = Result<Response, Problem>;
+
+/// A call of an endpoint, which becomes one RPC. Its [`Operation`] says what is read and what is answered.
+///
+/// Errors: those of [`Bearer`], [`Ids`], [`Query`] and [`Object`], in this order.
+pub(super) struct Call {
+    pub gateway: Gateway,
+    pub auth: Auth,
+    pub operation: Arc<Operation>,
+    /// The variable parts of the path, by their names.
+    pub path: Vec<(String, String)>,
+    pub query: Query,
+    pub body: Object,
+    headers: ChangeHeaders,
+    /// For errors: the names of fields in the RPC, each with its name in this call.
+    pub renames: Vec<(String, String)>,
+}
+
+impl FromRequest<Gateway> for Call {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, gateway: &Gateway) -> Result<Self, Problem> {
+        let (mut parts, body) = request.into_parts();
+        let operation: Arc<Operation> = parts.extensions.remove().ok_or_else(Problem::internal)?;
+        let auth = match operation.needs_token {
+            true => Bearer::from_request_parts(&mut parts, gateway).await?.into(),
+            false => Auth::Anonymous,
+        };
+        let Ids(path) = Ids::from_request_parts(&mut parts, gateway).await?;
+        let query = Query::from_request_parts(&mut parts, gateway).await?;
+        let headers = match operation.reads_change_headers() {
+            true => ChangeHeaders::read(&parts.headers),
+            false => ChangeHeaders::default(),
+        };
+        let body = match operation.body.is_empty() {
+            true => Object::default(),
+            false => Object::from_request(Request::from_parts(parts, body), gateway).await?,
+        };
+        Ok(Self {
+            gateway: gateway.clone(),
+            auth,
+            operation,
+            path,
+            query,
+            body,
+            headers,
+            renames: Vec::new(),
+        })
+    }
+}
+
+impl Call {
+    /// Returns true if the body has this field. Its change is an RPC of its own, so no other field may come with it.
+    pub fn has_alone(&mut self, name: &str) -> bool {
+        let is_present = !self.body.present(&[name]).is_empty();
+        if is_present {
+            self.body.require_alone(name);
+        }
+        is_present
+    }
+
+    /// Reads the request of an RPC. The handler must have read the fields that the proto does not have.
+    ///
+    /// Errors: 400 with all wrong fields.
+    pub fn request<R: Name + Default>(&mut self) -> Result<tonic::Request<R>, Problem> {
+        let mut builder = RequestBuilder::new(proto::descriptor::<R>());
+        builder.read_path(self.operation.path, &self.path);
+        builder.read_changes(&self.operation, &mut self.body);
+        builder.read_headers(&self.operation, &mut self.headers, &mut self.body);
+        builder.read_fields(&self.operation, &mut self.query, &mut self.body);
+        let query = mem::take(&mut self.query).finish();
+        let body = mem::take(&mut self.body).finish();
+        ensure_valid([mem::take(&mut self.headers.fields), query, body])?;
+        self.renames.splice(..0, builder.renames);
+        builder.message.transcode_to().map(tonic::Request::new).map_err(|_| Problem::internal())
+    }
+
+    /// Returns the response of an RPC. An error names the fields as the caller wrote them.
+    pub fn response<T>(&self, response: Result<tonic::Response<T>, Status>) -> Result<T, Problem> {
+        response.map(tonic::Response::into_inner).map_err(|status| self.problem(status))
+    }
+
+    /// Answers with the response of an RPC, or with the part of it that the operation names.
+    pub fn answer<T: Name>(&self, response: Result<tonic::Response<T>, Status>) -> Reply {
+        self.show(&proto::reflect(&self.response(response)?))
+    }
+
+    fn problem(&self, status: Status) -> Problem {
+        let problem = self.headers.to_problem(status);
+        self.renames.iter().fold(problem, |problem, (theirs, ours)| problem.renaming(theirs, ours))
+    }
+
+    fn show(&self, response: &DynamicMessage) -> Reply {
+        let Operation { status, has_etag, location, .. } = *self.operation;
+        let Some(shown) = self.operation.message() else { return Ok(status.into_response()) };
+        let parts = response.fields().filter_map(|(_, value)| value.as_message());
+        let resource = [response].into_iter().chain(parts).find(|it| it.descriptor() == *shown);
+        let json = Json::of(resource.ok_or_else(Problem::internal)?);
+        let etag = json.text("etag").filter(|_| has_etag).unwrap_or_default();
+        let variable = |part: &str| json.text(part.strip_prefix('{')?.strip_suffix('}')?);
+        let location: Vec<_> = location.split('/').map(|it| variable(it).unwrap_or(it)).collect();
+        Ok(answer(status, &json, etag, &location.join("/")))
+    }
+}

@@ -1,0 +1,171 @@
+//! The table of all that REST spells or shows in another way than the proto.
+//!
+//! It keeps what was released. A new field needs no entry.
+
+use prost_reflect::{EnumDescriptor, EnumValueDescriptor, FieldDescriptor, MessageDescriptor};
+
+fn key(field: &FieldDescriptor) -> (&str, &str) {
+    (field.parent_message().name(), field.name())
+}
+
+/// Returns the public name of a field.
+pub(crate) fn of_field(field: &FieldDescriptor) -> &str {
+    match key(field) {
+        (_, "state" | "states") => "status",
+        (_, "overlap") => "overlap_hours",
+        ("CreateInvitationRequest", "life") => "expires_in",
+        ("ListInvitationsRequest", "delivery_states") => "delivery_state",
+        ("ListMembershipsResponse", "memberships") => "members",
+        ("RequestEmailChangeRequest", "is_recovery") => "recovery",
+        (_, name) => name,
+    }
+}
+
+/// Returns the name of a message's schema. `ListRolesResponse` becomes `Roles`.
+pub(crate) fn of_message(message: &MessageDescriptor) -> &str {
+    match message.name() {
+        "BatchCheckPermissionsResponse" => "PermissionCheckResults",
+        "CreateApplicationResponse" => "CreatedApplication",
+        "CreateServiceAccountResponse" | "RotateServiceAccountSecretResponse" => "NewSecret",
+        "DisposeUnusedUsersResponse" => "Disposal",
+        "ExplainPermissionResponse" => "Explanation",
+        "GetSenderResponse" => "MailSender",
+        "Invitation" => "FullInvitation",
+        "InvitationImportRoleCount" => "ImportRoleCount",
+        "InvitationImportRow" => "ImportRow",
+        "ListApplicationAccessResponse" => "ApplicationAccesses",
+        "ListInvitationImportRowsResponse" => "ImportRows",
+        "ListMembershipsResponse" => "Members",
+        "ListTemplatesResponse" => "MailTemplates",
+        "ListTemplateVersionsResponse" => "MailTemplateVersions",
+        "Membership" => "Member",
+        "PreviewOrganisationMoveResponse" => "MovePreview",
+        "PreviewTemplateResponse" => "MailPreview",
+        "RotateCallbackSecretResponse" => "CallbackSecret",
+        "RotateClientSecretResponse" => "ClientSecret",
+        "TakeOverInvitationsResponse" => "TakeOverResult",
+        "Template" => "MailTemplate",
+        "TemplateVersion" => "MailTemplateVersion",
+        name => name.trim_start_matches("List").trim_end_matches("Response"),
+    }
+}
+
+/// Returns the word for a value: `MEMBERSHIP_STATE_ACTIVE` becomes `active`. Most enums have none for zero.
+pub(crate) fn of_value(value: &EnumValueDescriptor) -> Option<String> {
+    let enumeration = value.parent_enum();
+    match (enumeration.name(), value.number()) {
+        ("ExistingAccountPolicy", 0) => Some("inherit".to_owned()),
+        ("Missing", 0) => Some("nothing".to_owned()),
+        (_, 0) => None,
+        _ => {
+            let zero = enumeration.default_value();
+            let prefix = zero.name().trim_end_matches("UNSPECIFIED");
+            Some(value.name().strip_prefix(prefix)?.to_lowercase())
+        }
+    }
+}
+
+/// Returns the word for a number of an enum, or `unknown`: a service of a later version may have more values.
+pub(crate) fn word(enumeration: &EnumDescriptor, number: i32) -> String {
+    let word = enumeration.get_value(number).and_then(|value| of_value(&value));
+    word.unwrap_or_else(|| "unknown".to_owned())
+}
+
+/// Returns the seconds in one unit of a duration, which is a whole number in REST.
+pub(crate) fn unit(field: &FieldDescriptor) -> i64 {
+    if of_field(field).ends_with("_hours") { 3_600 } else { 1 }
+}
+
+/// Returns true if an empty field is `null`. In answers, every time that is not set is `null`, too.
+pub(crate) fn is_nullable(field: &FieldDescriptor) -> bool {
+    let (message, name) = key(field);
+    let names: &[&str] = match message {
+        "AccessRequest" => &[
+            "proposed_by_id",
+            "proposed_by_display_name",
+            "application_id",
+            "application_display_name",
+            "offered_application_display_name",
+            "invitation_id",
+            "decided_by_id",
+            "decided_by_display_name",
+            "decision_reason",
+            "obstacle",
+        ],
+        "AuditRecord" => &[
+            "sequence",
+            "actor_id",
+            "on_behalf_of_id",
+            "refusal",
+            "organisation_id",
+            "target_kind",
+            "target_id",
+            "invitation_id",
+            "access_request_id",
+        ],
+        "CreateAccessRequestRequest" => &["application_id", "member_id"],
+        "CreateMembershipRequest" => &["valid_from", "expires_at"],
+        "CreateOrganisationRequest" => &["parent_id", "external_id", "invitation_policy"],
+        "ExplainPermissionResponse" => &["grounds"],
+        "Invitation" => &[
+            "application_id",
+            "inviter_display_name",
+            "application_display_name",
+            "membership_valid_from",
+            "membership_expires_at",
+            "source_id",
+            "callback_url",
+            "access_request_id",
+            "delivery_state",
+            "delivery_reason",
+            "obstacle",
+        ],
+        "InvitationImport" => &["stop_reason"],
+        "InvitationImportRow" => {
+            &["organisation_id", "invitation_id", "reason", "column", "message"]
+        }
+        "InvitationPolicy" => &["default_role"],
+        "Membership" => &["invitation_id"],
+        "MoveOrganisationRequest" => &["new_parent_id"],
+        "Organisation" => &["parent_id", "external_id", "effective_invitation_policy"],
+        "Role" => &["organisation_id", "application_id", "given_below"],
+        "Template" => &["organisation_id", "application_id"],
+        "User" => &["email_dispute"],
+        _ => &[],
+    };
+    names.contains(&name)
+}
+
+/// The way in which an answer shows a field.
+pub(crate) enum Form {
+    Plain,
+    Hidden,
+    /// The fields of its message stand beside the other fields.
+    Flat,
+    /// Each message of its list is shown by this field alone.
+    Only(&'static str),
+    /// Its list also appears under this name, as one text with spaces.
+    AlsoJoined(&'static str),
+    /// A service of an earlier version does not send it, and behaves as if it were true.
+    TrueIfMissing,
+}
+
+pub(crate) fn form(field: &FieldDescriptor) -> Form {
+    match key(field) {
+        ("GetSenderResponse", "organisation_id")
+        | ("InvitationImport", "inviter_display_name")
+        | ("InvitationImportRow", "roles" | "organisation_display_name")
+        | ("Membership", "organisation_display_name")
+        | ("Organisation", "can_have_sub_organisations" | "root") => Form::Hidden,
+        (
+            "CreateServiceAccountResponse" | "RotateServiceAccountSecretResponse",
+            "service_account",
+        )
+        | ("GetSenderResponse", "sender")
+        | ("OwnInvitation", "invitation") => Form::Flat,
+        ("InvitationImport", "skipped_lines") => Form::Only("line"),
+        ("Invitation", "roles") => Form::AlsoJoined("role"),
+        ("Application", "for_organisations_below") => Form::TrueIfMissing,
+        _ => Form::Plain,
+    }
+}
