@@ -27,6 +27,7 @@ impl Clock {
     pub fn now(&self) -> Time {
         match self {
             Clock::System => {
+                #[expect(clippy::disallowed_methods, reason = "this is the clock")]
                 let now = Utc::now();
                 now.duration_trunc(TimeDelta::microseconds(1)).unwrap_or(now)
             }

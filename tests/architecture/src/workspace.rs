@@ -7,7 +7,7 @@ use std::{
 
 use cargo_metadata::{Metadata, MetadataCommand};
 
-use crate::source::Source;
+use crate::{licences::Licensed, source::Source};
 
 /// A package of the workspace.
 pub struct Member {
@@ -25,6 +25,8 @@ pub struct Workspace {
     pub members: Vec<Member>,
     /// All Rust files of the members.
     pub sources: Vec<Source>,
+    /// All packages that are built on this machine, with their licences.
+    pub packages: Vec<Licensed>,
     /// The text of `Cargo.lock`.
     pub lock: String,
 }
@@ -39,7 +41,7 @@ impl Workspace {
     pub fn read() -> Self {
         let metadata = MetadataCommand::new()
             .manifest_path(Path::new(env!("CARGO_MANIFEST_DIR")).join("Cargo.toml"))
-            .no_deps()
+            .other_options(["--locked", "--filter-platform", "host-tuple"].map(str::to_owned))
             .exec()
             .expect("cargo metadata answers");
         let root = metadata.workspace_root.as_std_path();
@@ -49,14 +51,18 @@ impl Workspace {
             read_sources(root, &root.join(&member.folder), &mut sources);
         }
         let lock = fs::read_to_string(root.join("Cargo.lock")).expect("Cargo.lock can be read");
-        Self { root: root.to_owned(), members, sources, lock }
+        let packages = metadata.packages.iter().map(|package| Licensed {
+            name: package.name.to_string(),
+            licence: package.license.clone().unwrap_or_default(),
+        });
+        Self { root: root.to_owned(), members, sources, packages: packages.collect(), lock }
     }
 }
 
 fn members(metadata: &Metadata) -> Vec<Member> {
     metadata
-        .packages
-        .iter()
+        .workspace_packages()
+        .into_iter()
         .map(|package| {
             let folder = package
                 .manifest_path

@@ -5,7 +5,7 @@
 use std::sync::LazyLock;
 
 use architecture::{
-    dependencies, domain, engines, frozen, rooms, sizes, sleeps, slices,
+    dependencies, domain, engines, frozen, licences, rooms, sizes, sleeps, slices,
     workspace::{Member, Workspace},
 };
 
@@ -20,7 +20,7 @@ fn assert_rule(rule: &str, violations: &[String]) {
 /// Without any files, every check would succeed.
 #[test]
 fn the_workspace_is_read() {
-    let Workspace { members, sources, lock, .. } = &*WORKSPACE;
+    let Workspace { members, sources, packages, lock, .. } = &*WORKSPACE;
     let of = |name: &str| -> Option<&Member> { members.iter().find(|member| member.name == name) };
     assert_eq!(
         of("organisation").map(|member| member.folder.as_str()),
@@ -34,6 +34,7 @@ fn the_workspace_is_read() {
     ] {
         assert!(sources.iter().any(|source| source.path == path), "{path}");
     }
+    assert!(packages.iter().any(|package| package.name == "ring"));
     assert!(lock.contains("\nname = \"ring\"\n"));
 }
 
@@ -85,6 +86,14 @@ fn ring_is_the_only_provider_of_cryptography_for_tls() {
     assert_rule(
         "TLS uses only rustls with *ring*. Turn off the features that bring another library.",
         &dependencies::on_cryptography(&WORKSPACE.lock),
+    );
+}
+
+#[test]
+fn all_dependencies_have_allowed_licences() {
+    assert_rule(
+        "This licence is not on the list in `tests/architecture/src/licences.rs`.",
+        &licences::not_allowed(&WORKSPACE.packages),
     );
 }
 
