@@ -123,16 +123,11 @@ impl Entry<'_, '_> {
         })
     }
 
-    /// Parses a number within the bounds that its form names.
+    /// Parses a number within its bounds.
     pub(super) fn number<T: TryFrom<u64>>(self) -> T {
-        let form = self.setting.expected;
-        let mut bounds = form.split(" to ").map(|part| {
-            let digits = part.split(|c: char| !c.is_ascii_digit()).next().unwrap_or_default();
-            digits.parse::<u64>().unwrap_or_else(|_| unreachable!("bounds in {form}"))
-        });
-        let (from, to) = (bounds.next().unwrap_or_default(), bounds.next().unwrap_or_default());
+        let bounds = &self.setting.bounds;
         self.parse(|text| {
-            let number = text.parse::<u64>().ok().filter(|number| (from..=to).contains(number));
+            let number = text.parse::<u64>().ok().filter(|number| bounds.contains(number));
             number.and_then(|number| T::try_from(number).ok()).ok_or(())
         })
     }

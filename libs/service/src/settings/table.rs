@@ -1,7 +1,10 @@
 //! The list of all settings, at the end of this file. The struct [`Settings`], the code that reads it, and
 //! the table in `--help` and the documentation come from this list.
 
-use std::{net::SocketAddr, path::PathBuf, str::FromStr as _, sync::Arc, time::Duration};
+use std::{
+    net::SocketAddr, ops::RangeInclusive, path::PathBuf, str::FromStr as _, sync::Arc,
+    time::Duration,
+};
 
 use bus::{BusUrl, RetrySteps};
 use cache::CacheUrl;
@@ -23,7 +26,7 @@ const QUEUEING: &[Role] = &[Identity, Organisation, Notification, Mailer];
 pub struct Setting {
     /// The name in the file; in the environment it has the prefix `USHER_` and is in upper case.
     pub name: &'static str,
-    /// The expected form, as a phrase. The form of a number begins with its bounds: `1 to 500`.
+    /// The expected form, as a phrase.
     pub expected: &'static str,
     /// The value that applies if the setting is left out. Empty if the setting has no default.
     pub default: &'static str,
@@ -33,6 +36,8 @@ pub struct Setting {
     pub about: &'static str,
     /// True if the value is never printed, and `USHER_…_FILE` may name a file that holds it.
     pub secret: bool,
+    /// The smallest and the largest value, if the setting is a number.
+    pub(super) bounds: RangeInclusive<u64>,
 }
 
 /// Settings of earlier versions that have no effect any more, each with a hint. A start with them only warns.
@@ -43,14 +48,23 @@ pub(super) const RETIRED: [(&str, &str); 4] = [
     ("rpc_timeout_seconds", "set rpc_timeout, such as 10s"),
 ];
 
-type Form = (&'static str, &'static str, &'static [Role], bool);
-
-const fn plain(expected: &'static str, default: &'static str, read_by: &'static [Role]) -> Form {
-    (expected, default, read_by, false)
+const fn plain(expected: &'static str, default: &'static str, read_by: &'static [Role]) -> Setting {
+    Setting { name: "", expected, default, read_by, about: "", secret: false, bounds: 0..=0 }
 }
 
-const fn secret(expected: &'static str, default: &'static str, read_by: &'static [Role]) -> Form {
-    (expected, default, read_by, true)
+const fn secret(
+    expected: &'static str,
+    default: &'static str,
+    read_by: &'static [Role],
+) -> Setting {
+    Setting { secret: true, ..plain(expected, default, read_by) }
+}
+
+/// Describes a number. Its bounds also become the beginning of its expected form: `1 to 500`.
+macro_rules! number {
+    ($min:literal..=$max:literal $(and $rule:literal)?, $default:literal, $read_by:expr) => {
+        Setting { bounds: $min..=$max, ..plain(concat!($min, " to ", $max $(, ", ", $rule)?), $default, $read_by) }
+    };
 }
 
 /// Takes entries of the form `name: Type = |it| how it is read; form(expected, default, readers), about;`.
@@ -67,10 +81,7 @@ macro_rules! settings {
         }
 
         /// The documentation of every setting.
-        pub const SETTINGS: &[Setting] = &[$({
-            let (expected, default, read_by, secret) = $form;
-            Setting { name: stringify!($name), expected, default, read_by, about: $about, secret }
-        },)*];
+        pub const SETTINGS: &[Setting] = &[$(Setting { name: stringify!($name), about: $about, ..$form },)*];
 
         impl Reader<'_> {
             /// Reads every setting.
@@ -135,7 +146,7 @@ settings! {
         plain("a mail domain such as example.com", "the domain of mail_from", &[Mailer]),
         "The domain that signs. Mails from other domains are not signed";
     mails_at_once: u16 = |it| it.number();
-        plain("1 to 1000", "48", &[Mailer]),
+        number!(1..=1000, "48", &[Mailer]),
         "Invitation mails that one mailer sends at the same time; of each other kind it sends an eighth. Allow it one and a half times as many connections to the mail server, and four more";
     public_url: String = |it| it.parse(parse_origin);
         plain("http://HOST or https://HOST, without a path", "http://127.0.0.1:8080", ALL),
@@ -198,10 +209,10 @@ settings! {
         plain("http://HOST:4317", "", ALL),
         "The collector of traces (OTLP over gRPC); without it, there are none";
     database_pool: u32 = |it| it.number();
-        plain("1 to 500", "16", STORING),
+        number!(1..=500, "16", STORING),
         "Connections of each service to the database";
     hashing_permits: usize = |it| it.number();
-        plain("1 to 64", "2", &[Identity]),
+        number!(1..=64, "2", &[Identity]),
         "Passwords that are hashed at the same time; each takes 19 MiB and a core";
     session_idle: kernel::Duration = |it| it.parse(parse_session);
         plain("a span such as 30m, 12h or 7d, from 5m to 90d", "12h", &[Identity]),
@@ -213,43 +224,43 @@ settings! {
         plain("a span from 1s to 60s such as 10s", "10s", ALL),
         "The longest duration of a call; a caller's shorter deadline counts instead";
     concurrent_streams: u32 = |it| it.number();
-        plain("1 to 10000", "256", ALL),
+        number!(1..=10000, "256", ALL),
         "gRPC calls at the same time on one connection";
     message_bytes: usize = |it| it.number();
-        plain("1024 to 16777216", "1048576", ALL),
+        number!(1024..=16777216, "1048576", ALL),
         "The largest gRPC message";
     body_bytes: usize = |it| it.number();
-        plain("1024 to 16777216", "65536", &[Gateway]),
+        number!(1024..=16777216, "65536", &[Gateway]),
         "The largest HTTP body";
     retry_steps: RetrySteps = |it| it.parse(RetrySteps::parse);
         plain("1 to 20 spans from 1s to 1d, separated by commas, such as 5s,1m,2h", "5s,1m,5m,30m,2h,5h,10h", QUEUEING),
         "The waiting times before the second and each further attempt to handle a message or to send a mail. After the last, a message is given up. For a delayed mail the last repeats: until its link or code ends, at most five days, and otherwise for 30 hours";
     relay_window: u64 = |it| it.number();
-        plain("1 to 5000", "500", STORING),
+        number!(1..=5000, "500", STORING),
         "Events that are published before Usher waits for their confirmations";
     organisation_depth: u32 = |it| it.number();
-        plain("1 to 8", "2", &[Organisation]),
+        number!(1..=8, "2", &[Organisation]),
         "Levels of the organisation tree";
     invitation_life: kernel::Duration = |it| it.parse(parse_life);
         plain("a span such as 48h or 14d, from 1h to 90d", "48h", &[Organisation]),
         "The time for which an invitation's link works";
     access_request_overdue_days: i64 = |it| it.number();
-        plain("2 to 60, less than access_request_expiry_days", "5", &[Organisation]),
+        number!(2..=60 and "less than access_request_expiry_days", "5", &[Organisation]),
         "Days after which an undecided access request is overdue";
     access_request_expiry_days: i64 = |it| it.number();
-        plain("1 to 365", "90", &[Organisation]),
+        number!(1..=365, "90", &[Organisation]),
         "Days after which an undecided access request expires";
     invitation_reminder: kernel::Duration = |it| it.parse(parse_reminder);
         plain("0, or a span such as 90m, 24h or 3d, at most 30d", "24h", &[Organisation]),
         "The reminder is sent this long before an invitation expires, if the invitation lives at least twice as long; 0 for none";
     invitations_per_inviter_hour: u64 = |it| it.number();
-        plain("1 to 1000000000", "20000", &[Organisation]),
+        number!(1..=1000000000, "20000", &[Organisation]),
         "Invitations, reissues and direct additions by one person or service account in an hour";
     invitations_per_organisation_day: u64 = |it| it.number();
-        plain("1 to 1000000000", "50000", &[Organisation]),
+        number!(1..=1000000000, "50000", &[Organisation]),
         "Invitations, reissues and direct additions of one organisation in a day";
     mails_per_recipient_day: u64 = |it| it.number();
-        plain("1 to 1000000000", "20", &[Organisation, Notification]),
+        number!(1..=1000000000, "20", &[Organisation, Notification]),
         "Mails to one address in a day that somebody asks for: invitations, reissues, additions and repeated mails";
     callback_private_networks: bool = |it| it.parse(bool::from_str);
         plain("true or false", "false", &[Identity, Organisation]),
