@@ -9,6 +9,7 @@ mod locale;
 mod name;
 mod origin;
 mod password;
+mod scopes;
 mod search;
 
 pub use clock::{Clock, ManualClock, Time};
@@ -20,6 +21,7 @@ pub use locale::{Locale, in_language};
 pub use name::{DisplayName, is_blank, misleads, visible};
 pub use origin::parse_origin;
 pub use password::{is_guessable, normalise_password};
+pub use scopes::SCOPES;
 pub use search::{fold, words};
 pub use uuid::Uuid;
 

@@ -1,24 +1,4 @@
-use kernel::Malformed;
-
-/// All scopes that a service account can have. They apply to the whole platform, not to one organisation.
-pub(crate) const SCOPES: &[&str] = &[
-    "users.read",
-    "users.invite",
-    "invitations.mail",
-    "access_requests.mail",
-    "members.mail",
-    "accounts.mail",
-    "deliveries.write",
-    "deliveries.read",
-    "deliveries.resend",
-    "bounces.report",
-    "operations.manage",
-    "templates.read",
-    "templates.update",
-    "permissions.check",
-    "sessions.forward",
-    "verifications.create",
-];
+use kernel::{Malformed, SCOPES};
 
 /// The scopes that the account of one organisation can have. All others hold on the whole platform.
 pub(crate) const BOUND: &[&str] = &["verifications.create"];

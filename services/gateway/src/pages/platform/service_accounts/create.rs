@@ -4,6 +4,7 @@ use api::{
 };
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
+use kernel::SCOPES;
 use service::Auth;
 
 use super::NewSecret;
@@ -11,10 +12,7 @@ use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{
         head::{Head, OWNER_ALONE},
-        platform::{
-            head,
-            programs::{SCOPES, scope_in_words},
-        },
+        platform::{head, programs::scope_in_words},
     },
     say,
     web::{

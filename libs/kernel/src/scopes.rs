@@ -1,0 +1,19 @@
+/// All scopes that a service account can have, in the order in which pages offer them.
+pub const SCOPES: [&str; 16] = [
+    "users.read",
+    "users.invite",
+    "permissions.check",
+    "templates.read",
+    "templates.update",
+    "deliveries.read",
+    "deliveries.resend",
+    "deliveries.write",
+    "invitations.mail",
+    "access_requests.mail",
+    "members.mail",
+    "accounts.mail",
+    "bounces.report",
+    "sessions.forward",
+    "verifications.create",
+    "operations.manage",
+];
