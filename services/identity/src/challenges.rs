@@ -49,7 +49,7 @@ pub(crate) fn parse_token(text: String) -> Result<String, Malformed> {
     }
 }
 
-/// Returns the challenge that a link belongs to. A link for another purpose is invalid (threats t04 and t25).
+/// Returns the challenge that a link belongs to. A link for another purpose is invalid.
 pub(crate) async fn find_by_token(
     identity: &Identity,
     token: &str,

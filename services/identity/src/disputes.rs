@@ -9,7 +9,7 @@
 //! | undecided | when the present address objects, or an administrator suspends the account | when an administrator or an operator decides |
 //!
 //! Until the end, nobody can sign in or choose a new password. Then the address that gets the account also gets a
-//! link for a new password. Each address gets a mail about what happens to it (threat t32).
+//! link for a new password. Each address gets a mail about what happens to it.
 
 pub(crate) mod decide;
 pub(crate) mod end_due;

@@ -148,8 +148,7 @@ impl Engine {
     }
 }
 
-/// Fails if a link or code does not stand alone: text next to it could send it to another address (threat
-/// t30).
+/// Fails if a link or code does not stand alone: text next to it could send it to another address.
 fn require_alone(subject: &str, events: &[Event<'_>], variables: &Variables) -> Result<(), Error> {
     for (name, secret) in variables.secrets() {
         if subject.contains(secret) || !markup::stands_alone(events, secret) {

@@ -1,7 +1,7 @@
-//! Invitations, in the JSON format of source 002.
+//! Invitations.
 //!
-//! A normal response has exactly the eight fields of that source, for clients that refuse others. `view=full`
-//! adds everything else that Usher knows.
+//! A normal response has exactly eight fields, for clients that refuse others. `view=full` adds everything else that
+//! Usher knows.
 
 mod view;
 
@@ -34,8 +34,8 @@ pub(super) fn routes() -> Routes<Gateway> {
         .tagged("invitations")
 }
 
-/// Our names of some fields, each with its name in source 004.
-const SOURCE_004: [(&str, &str); 3] =
+/// Our names of some fields, each with a second name that some clients send.
+const ALIASES: [(&str, &str); 3] =
     [("first_name", "firstName"), ("last_name", "lastName"), ("application_id", "application")];
 
 #[derive(Clone, Copy, Default)]
@@ -53,7 +53,7 @@ const OUTCOMES: [(&str, Outcome); 3] =
 ///
 /// `organisation_id` may be in the query, in the body, or in both with the same value.
 async fn create(mut call: Call) -> Reply {
-    for (ours, theirs) in SOURCE_004 {
+    for (ours, theirs) in ALIASES {
         call.body.alias(ours, theirs);
     }
     read_role(&mut call);

@@ -21,7 +21,7 @@ pub(crate) fn moment(timestamp: Option<Timestamp>) -> Option<Time> {
     Time::from_timestamp(seconds, u32::try_from(nanos).ok()?)
 }
 
-/// Formats a time as `sources/002` does: RFC 3339 in UTC with milliseconds and `Z`.
+/// Formats a time as RFC 3339 in UTC with milliseconds and `Z`.
 pub(crate) fn stamp(time: &Time) -> String {
     time.format("%Y-%m-%dT%H:%M:%S%.3fZ").to_string()
 }

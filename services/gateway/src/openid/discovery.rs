@@ -6,7 +6,7 @@ use crate::{http::clients::Gateway, web::language};
 /// `GET /.well-known/openid-configuration` → 200: returns the metadata of this provider (OpenID Connect
 /// Discovery, section 3, and RFC 8414, section 2).
 ///
-/// All URLs come from the settings, never from the request (threat t15).
+/// All URLs come from the settings, never from the request.
 pub(super) async fn show(State(gateway): State<Gateway>) -> impl IntoResponse {
     let issuer = &*gateway.public_url;
     let at = |path: &str| format!("{issuer}{path}");

@@ -14,7 +14,7 @@ struct Mistake<'a> {
 /// the application must mend.
 ///
 /// It is for requests that must not lead back to the application. Such a request could come from anybody, and
-/// name any URL (threats t20 and t22). `value` is the wrong part of the request; it can be empty.
+/// name any URL. `value` is the wrong part of the request; it can be empty.
 pub(super) fn explain(what: String, value: &str) -> Response {
     page(StatusCode::BAD_REQUEST, &Mistake { what, value })
 }

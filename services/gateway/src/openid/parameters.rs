@@ -14,7 +14,7 @@ use super::error::OAuthError;
 /// The parameters of a request: the query of a GET request, otherwise the form in the body.
 ///
 /// Errors: `invalid_request` if the body is no form, or if a parameter occurs twice. Usher could check one
-/// value while the application reads the other one (threat t20).
+/// value while the application reads the other one.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Parameters(Vec<(String, String)>);
 

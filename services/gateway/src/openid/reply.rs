@@ -21,7 +21,7 @@ pub(super) struct Reply<'a> {
     pub application: &'a str,
     pub redirect_uri: &'a str,
     pub state: &'a str,
-    /// The URL of this site, by which the application knows whose answer it gets (RFC 9207, threat t27).
+    /// The URL of this site, by which the application knows whose answer it gets (RFC 9207).
     pub issuer: &'a str,
     /// True if a form carries the answer (`response_mode=form_post`), and not the query of the URL.
     pub is_form: bool,

@@ -14,7 +14,7 @@ use crate::{
 
 /// Mails a link for a new password to an address, if an account that can sign in has it.
 ///
-/// The answer does not reveal whether there is such an account (threat t18). So the work is the same in both
+/// The answer does not reveal whether there is such an account. So the work is the same in both
 /// cases: one challenge and one event. The mailer learns from [`crate::users::get_mail`] that an unknown
 /// address gets no mail.
 ///

@@ -15,7 +15,7 @@ use crate::{
 
 /// Returns the tokens of a new session, if the person has approved the device login.
 ///
-/// Of several simultaneous calls, one gets the tokens (threat t17). Event: `identity.account.mail.v1`.
+/// Of several simultaneous calls, one gets the tokens. Event: `identity.account.mail.v1`.
 pub(crate) async fn finish(
     identity: &Identity,
     request: FinishDeviceLoginRequest,

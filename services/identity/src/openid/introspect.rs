@@ -10,7 +10,7 @@ use crate::{Identity, error::Error};
 
 /// Says whether a token of the application is valid (RFC 7662).
 ///
-/// About a token of another application, the answer is the same as about nonsense (threat t28). A public
+/// About a token of another application, the answer is the same as about nonsense. A public
 /// application cannot prove who it is, so it gets no answer.
 pub(crate) async fn introspect(
     identity: &Identity,

@@ -28,7 +28,7 @@ const OFFLINE_LIFE: Duration = Duration::days(90);
 /// Exchanges a code or a refresh token for tokens (RFC 6749, 4.1.3 and 6).
 ///
 /// A conditional update allows each of them once. If a code or an old refresh token is used again, somebody may
-/// have a copy. Then all tokens of the sign-in are revoked, and the person must sign in again (threat t26).
+/// have a copy. Then all tokens of the sign-in are revoked, and the person must sign in again.
 ///
 /// The person must still have access to the application. This takes one query, one call to the organisation
 /// service and one update. Every few minutes, another update prolongs the session of the person.

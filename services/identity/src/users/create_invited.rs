@@ -33,7 +33,7 @@ struct AccountRequest {
 ///
 /// An existing account stays as it is. Needs the scope `users.invite`.
 ///
-/// Source 004 wants a new account to have a random password from the start. With `random_password` it gets
+/// Some organisations want a new account to have a random password from the start. With `random_password` it gets
 /// one, which is hashed and forgotten at once. The password is useless for sign-in, because an `invited`
 /// account cannot sign in. Enrolment replaces it with the person's own.
 pub(crate) async fn create_invited(

@@ -1,4 +1,4 @@
-//! Removes accounts that were never used (source 001, "Disposal of User accounts").
+//! Removes accounts that were never used.
 //!
 //! The person of such an account was invited, but has not enrolled. The organisation service says who has no
 //! membership, no access to an application and no pending invitation any more.

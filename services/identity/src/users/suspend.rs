@@ -14,7 +14,7 @@ use crate::{
 
 /// Suspends a user: the person is signed out everywhere at once and cannot sign in.
 ///
-/// The sessions end in the same transaction, so resuming the account revives none (threat t16). The
+/// The sessions end in the same transaction, so resuming the account revives none. The
 /// organisation service then takes away all rights. The platform owner cannot be suspended.
 ///
 /// Needs `users.manage` at the platform. Event: `identity.user.changed.v1`.

@@ -17,8 +17,7 @@ use crate::{
 /// Checks a code that a person has typed.
 ///
 /// Every code for the address that has not expired is right. The wrong ones are counted together, so sending
-/// another code allows no further guesses. Of several simultaneous calls with the right code, one succeeds
-/// (threat t17).
+/// another code allows no further guesses. Of several simultaneous calls with the right code, one succeeds.
 ///
 /// Needs the scope `verifications.create`.
 pub(crate) async fn check_code(

@@ -85,7 +85,7 @@ impl<'a> Button<'a> {
 /// Returns true if a secret (a link or a code) stands alone wherever the mail has it.
 ///
 /// It must be the whole text of a line, or the destination of a link that has no other text in its line. Next
-/// to other text it could become part of another address, and be sent there (threat t30).
+/// to other text it could become part of another address, and be sent there.
 ///
 /// The label of a link belongs to one line, even if it has breaks.
 pub(super) fn stands_alone(events: &[Event<'_>], secret: &str) -> bool {

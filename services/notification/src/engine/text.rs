@@ -39,7 +39,7 @@ pub(super) fn draw(events: &[Event<'_>], variables: &Variables) -> Result<String
 /// Puts an empty line above and below each link or code.
 ///
 /// Some mail readers join lines that look like one long address. A click would then send the reader's link to the
-/// server of the address above it (threat t30).
+/// server of the address above it.
 fn set_apart(text: &str, variables: &Variables) -> String {
     let is_secret = |line: &str| variables.secrets().any(|(_, secret)| line.contains(secret));
     let is_empty = |line: &str| line.trim_matches(['>', ' ']).is_empty();

@@ -24,7 +24,7 @@ use crate::{
 /// Creates an application with its default role.
 ///
 /// The default role gives no permissions at the organisation. Service accounts cannot grant it until somebody
-/// marks it invitable (source 000: no service by default over the API).
+/// marks it invitable.
 ///
 /// It gets a callback secret, and a client secret unless it is public. Only the first answer contains them:
 /// they are not stored, and a repeated request returns none.

@@ -11,7 +11,7 @@ pub(crate) struct Role {
     /// The key as it was created. Compare keys by [`RoleKey::folded`], because case does not matter.
     pub key: String,
     pub permissions: Permissions,
-    /// True if service accounts may give the role (source 000).
+    /// True if service accounts may give the role.
     pub invitable: bool,
     /// Only for a role of an application: true if the organisations below can give it. `None` means that they
     /// can while it is the default role.

@@ -234,7 +234,7 @@ impl Draft {
         CreateInvitedUserRequest {
             email: self.email.to_string(),
             display_name: self.display_name.clone(),
-            // Source 004: organisations that refuse existing accounts create new ones with a random password.
+            // Organisations that refuse existing accounts create new ones with a random password.
             random_password: self.refuses_accounts,
         }
     }

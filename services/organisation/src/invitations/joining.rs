@@ -40,7 +40,7 @@ pub(crate) async fn require_invitee(
 ///
 /// A new member gets the roles for the time that the invitation states. An existing membership keeps its
 /// validity period. The invitee gets the application with its default role only if it is assigned on
-/// invitation (source 000) and they have no access yet. An invitation never reduces anybody's rights.
+/// invitation and they have no access yet. An invitation never reduces anybody's rights.
 ///
 /// Other pending invitations of the invitee in the organisation are accepted if they offer nothing more.
 /// Events: see [`Recipient`].

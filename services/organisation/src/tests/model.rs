@@ -146,7 +146,7 @@ impl Model {
         rights.contains(Permission::OrganisationsRead) && rights.contains(it)
     }
 
-    /// Checks the grant ceiling (t06) for changing and removing roles: the person needs all permissions of
+    /// Checks the grant ceiling for changing and removing roles: the person needs all permissions of
     /// the roles.
     fn covers(&self, person: usize, node: usize, roles: &Roles) -> bool {
         self.all_of(roles).is_subset_of(self.rights(person, node))

@@ -1,4 +1,4 @@
-//! Threat t09: user input must reach a mail as plain text, never as markup, headers or commands.
+//! User input must reach a mail as plain text, never as markup, headers or commands.
 //!
 //! The tests run one story many times. An inviter and an invitee type an attack into every possible field,
 //! over REST and gRPC. In the first run they type harmless words. Every later mail must equal the mail of the

@@ -29,7 +29,7 @@ use crate::{
     },
 };
 
-/// The amount of detail in a response: the eight fields of source 002, or all fields.
+/// The amount of detail in a response: the eight main fields, or all fields.
 #[derive(Clone, Copy, Default)]
 pub(super) enum View {
     #[default]

@@ -98,8 +98,6 @@ pub(super) async fn join_after_sign_in(
 ///
 /// Everybody else sees a page. It shows their roles, the date on which the membership begins, or that
 /// somebody must approve the membership first.
-///
-/// Source: `sources/004`, "Invitation workflow".
 pub(super) async fn join(
     gateway: &Gateway,
     link: &Link,

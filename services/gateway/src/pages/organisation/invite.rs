@@ -1,6 +1,4 @@
 //! The form that invites people into an organisation.
-//!
-//! Source: `sources/004`, "Invitation requirements": form entry.
 
 mod earlier;
 mod name;

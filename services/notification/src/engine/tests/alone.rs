@@ -1,5 +1,5 @@
 //! Random overrides, made of nested links, breaks and conditions. Whatever they are, nobody can lead the reader's
-//! link to another address (threat t30).
+//! link to another address.
 
 use std::cell::Cell;
 

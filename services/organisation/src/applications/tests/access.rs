@@ -160,7 +160,7 @@ async fn a_service_account_can_grant_only_invitable_roles(bench: Bench) {
     let account = stage.account("dashboard", "");
     stage.grant(&account, id(&root), &["admin"]).await;
     let mut client = account.applications();
-    // Source 000: no service by default over the API.
+    // By default, a service account gives nobody access.
     for roles in [&[][..], &["user"], &["guest", "user"]] {
         let refused = client.grant_application_access(grant(&created.id, &root, &ada, roles)).await;
         assert_eq!(reason(refused), "ROLE_NOT_INVITABLE", "{roles:?}");

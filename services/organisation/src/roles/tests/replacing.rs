@@ -1,4 +1,4 @@
-//! A root can say what its users and approvers may do (source 002).
+//! A root can say what its users and approvers may do.
 
 use api::organisation::v1::*;
 use kernel::Uuid;
