@@ -19,7 +19,8 @@ use crate::{
 ///
 /// The link proves that the person reads the mails to an address of their account. It works once: the
 /// challenge is used up in the same transaction. That also ends all sessions and all other links for a new
-/// password. The account must still be active and have the address that the link was sent to. No other address may want it ([`crate::disputes`]).
+/// password. The account must still be active and have the address that the link was sent to. No other address may
+/// want it ([`crate::disputes`]).
 ///
 /// Events: `identity.user.changed.v1`, and `identity.account.mail.v1` for the mail about it.
 pub(crate) async fn reset_password(
