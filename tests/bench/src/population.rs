@@ -91,9 +91,13 @@ impl Population {
         let (numbers, name) = (format!("generate_series(1, {members}) n"), name("n"));
         vec![
             format!(
-                "INSERT INTO people (user_id, email, display_name, search_email) \
-                 SELECT {person}, email, {name}, convert_to(email, 'UTF8') \
+                "INSERT INTO people (user_id, email, display_name, search_email, as_of) \
+                 SELECT {person}, email, {name}, convert_to(email, 'UTF8'), now() \
                  FROM {numbers}, concat('p', n, '-{tag}@example.com') email"
+            ),
+            format!(
+                "INSERT INTO person_words (word, user_id) \
+                 SELECT convert_to({name}, 'UTF8'), {person} FROM {numbers}"
             ),
             format!(
                 "INSERT INTO memberships (subject_id, organisation_id, id, created_at, \
@@ -137,8 +141,8 @@ impl Population {
              FROM {numbers}, unnest(ARRAY['school', {name}]) word"
         ));
         statements.push(format!(
-            "INSERT INTO memberships (subject_id, organisation_id, id, created_at) \
-             SELECT '{everywhere}', {child}, {membership}, now() FROM {numbers}"
+            "INSERT INTO memberships (subject_id, organisation_id, id, created_at, search_name) \
+             SELECT '{everywhere}', {child}, {membership}, now(), 'everywhere' FROM {numbers}"
         ));
         statements.push(format!(
             "INSERT INTO membership_roles (subject_id, organisation_id, role_id) \

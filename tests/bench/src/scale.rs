@@ -2,7 +2,12 @@
 //! million.
 
 use anyhow::{Context as _, Result, ensure};
+use api::organisation::v1::{
+    BatchCheckPermissionsRequest, CheckPermissionRequest,
+    permission_service_client::PermissionServiceClient,
+};
 use sea_orm::{ConnectionTrait as _, Statement};
+use testkit::with_token;
 use tonic_health::pb::{HealthCheckRequest, health_client::HealthClient};
 
 use crate::{
@@ -35,9 +40,12 @@ const CHECKED: [Check; 4] = [
 /// The name of the check for a user who is a member of every child organisation.
 const EVERYWHERE: &str = "of a member of every child";
 
+/// The name of the checks that share one query, as checks do that arrive together.
+const MANY: &str = "of 64 members at depth 8 in one query";
+
 /// Runs all measurements, and prints the report.
 pub async fn measure(members: u32) -> Result<()> {
-    let (stage, plans) = Stage::start().await?;
+    let (stage, plans) = Stage::start(true).await?;
     let small = stage.populate(1, SMALL).await?;
     progress(&format!("{SMALL} members"));
     let baseline = stage.baseline(&small).await?;
@@ -91,6 +99,20 @@ impl Stage {
         })
     }
 
+    /// Checks a permission of 64 different members in one call.
+    async fn check_many(&self, token: &str, population: &Population, round: u32) -> Result<()> {
+        let check = |index: u32| CheckPermissionRequest {
+            subject_id: population.person((round * 64 + index) * 7_919 % population.members + 1),
+            organisation_id: population.deepest.clone(),
+            permission: "organisations.read".to_owned(),
+        };
+        let request = BatchCheckPermissionsRequest { checks: (0..64).map(check).collect() };
+        let mut client = PermissionServiceClient::new(self.channel.clone());
+        let answer = client.batch_check_permissions(with_token(token, request)).await?;
+        ensure!(answer.into_inner().allowed.contains(&true), "{MANY}: nothing is allowed");
+        Ok(())
+    }
+
     /// Measures all checks and lists of a population.
     async fn times(&self, population: &Population) -> Result<Measurements> {
         let checker = self.checker().await;
@@ -111,6 +133,10 @@ impl Stage {
         });
         let (what, times) = (EVERYWHERE, times.await?);
         checks.push(CheckTimes { what, median: times.median(), p99: times.at(99) });
+        let times =
+            Times::of(PAGES, async |index| self.check_many(&checker, population, index).await);
+        let times = times.await?;
+        checks.push(CheckTimes { what: MANY, median: times.median(), p99: times.at(99) });
         let mut measured = Vec::new();
         for listing in listings(population) {
             progress(listing.what);
@@ -189,5 +215,18 @@ impl Stage {
             report.explain_listing(index, both);
         }
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// The population is written with SQL, which no compiler compares with the tables.
+    #[tokio::test(flavor = "multi_thread")]
+    async fn a_population_fits_the_tables() {
+        let (stage, _) = Stage::start(false).await.unwrap();
+        let population = stage.populate(1, 100).await.unwrap();
+        stage.check_many(&stage.checker().await, &population, 0).await.unwrap();
     }
 }

@@ -51,8 +51,9 @@ pub struct Stage {
 impl Stage {
     /// Starts the platform on a new database.
     ///
-    /// Also returns access to the query plans, if the log of the database server is known.
-    pub async fn start() -> Result<(Self, Option<Plans>)> {
+    /// `with_plans` also returns access to the query plans, if the log of the database server is known. That changes
+    /// settings of the whole server.
+    pub async fn start(with_plans: bool) -> Result<(Self, Option<Plans>)> {
         let own = servers::postgres().await;
         let url = own.url();
         // This connection uses the tables of the organisation service, and has no limit for long statements.
@@ -60,7 +61,7 @@ impl Stage {
         for setting in ["statement_timeout = 0", "application_name = 'bench'"] {
             database.write().execute_unprepared(&format!("SET {setting}")).await?;
         }
-        let plans = Plans::prepare(database.read()).await?;
+        let plans = if with_plans { Plans::prepare(database.read()).await? } else { None };
         let mut raw = RawSettings::default();
         raw.set("database_url", url);
         raw.set("organisation_depth", TIERS.to_string());
