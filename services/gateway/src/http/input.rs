@@ -75,9 +75,3 @@ fn parse_word<T: Copy>(text: &str, words: &Words<T, impl AsRef<str>>) -> Result<
         format!("expected one of {}", words.join(", "))
     })
 }
-
-/// Returns the name for a value, or `unknown` if the value comes from a newer version of a service.
-pub(crate) fn word_of<T: PartialEq>(value: T, words: &Words<T>) -> &'static str {
-    let found = words.iter().find(|(_, known)| *known == value);
-    found.map_or("unknown", |(word, _)| word)
-}

@@ -53,7 +53,7 @@ pub(crate) struct Operation {
 enum ResponseBody {
     Message(MessageDescriptor),
     /// A shape of its own: the content type, the schema, and the schemas that it needs.
-    Own(&'static str, RefOr<Schema>, Components),
+    Own(&'static str, Box<RefOr<Schema>>, Components),
 }
 
 impl Operation {
@@ -146,14 +146,14 @@ impl Operation {
     /// Sets the response body to a shape of its own, with this content type.
     pub fn answers_as<T: ToSchema>(mut self, content_type: &'static str) -> Self {
         let schema = Ref::from_schema_name(T::name()).into();
-        self.answer = Some(ResponseBody::Own(content_type, schema, components::<T>()));
+        self.answer = Some(ResponseBody::Own(content_type, Box::new(schema), components::<T>()));
         self
     }
 
     /// Sets the response body to an object whose format is described elsewhere.
     pub fn answers_object(mut self) -> Self {
         let schema = ObjectBuilder::new().schema_type(Type::Object).into();
-        self.answer = Some(ResponseBody::Own(JSON, schema, Vec::new()));
+        self.answer = Some(ResponseBody::Own(JSON, Box::new(schema), Vec::new()));
         self
     }
 
@@ -162,7 +162,7 @@ impl Operation {
         let item = RefOr::<Schema>::from(Ref::from_schema_name(T::name()));
         self.answer = Some(ResponseBody::Own(
             JSON,
-            ArrayBuilder::new().items(item).into(),
+            Box::new(ArrayBuilder::new().items(item).into()),
             components::<T>(),
         ));
         self
@@ -256,7 +256,7 @@ impl Operation {
             }
             Some(ResponseBody::Own(content_type, schema, needed)) => {
                 components.extend(needed);
-                response.content(content_type, Content::new(Some(schema)))
+                response.content(content_type, Content::new(Some(*schema)))
             }
             None => response,
         }
