@@ -236,7 +236,8 @@ pub async fn release(database: &Database, now: Time) -> Result<(), DbErr> {
 
 /// Removes events that the bus has confirmed.
 ///
-/// Returns false if a claim at `now` would find nothing, so that the relay can save it.
+/// Returns false if no other event was due when the removal began, so that the relay can save a claim. An event that
+/// is committed meanwhile wakes the relay of its own process. At worst it waits for the next poll.
 pub async fn finish(database: &Database, ids: &[Uuid], now: Time) -> Result<bool, DbErr> {
     if ids.is_empty() {
         return Ok(true);

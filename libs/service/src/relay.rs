@@ -10,7 +10,11 @@ use bus::{Bus, Message, PublishError, RetrySteps};
 use db::{Database, DbErr, outbox};
 use futures::FutureExt as _;
 use kernel::{Clock, Uuid};
-use tokio::{sync::Semaphore, task::JoinSet, time::sleep};
+use tokio::{
+    sync::Semaphore,
+    task::JoinSet,
+    time::{sleep, timeout},
+};
 use tokio_util::sync::CancellationToken;
 
 use crate::{
@@ -131,22 +135,24 @@ impl Relay {
 
     /// Waits until another claim may find events.
     ///
-    /// A broker takes one batch at a time, so the next batch gathers in the outbox until the last one has left.
+    /// A broker takes one batch at a time, so the next batch gathers in the outbox until the last one has left. A
+    /// batch that hangs holds it up for one poll at most.
     async fn wait_for_events(&self, batches: &mut JoinSet<Next>, stop: &CancellationToken) -> Next {
         let mut next = Next::WaitForEvents;
         while let Bus::RabbitMq(_) = self.bus
-            && let Some(done) = batches.join_next().await
+            && let Ok(Some(done)) = timeout(POLL, batches.join_next()).await
         {
             next = next.max(done.unwrap_or(Next::Claim));
         }
-        while next == Next::WaitForEvents {
-            next = tokio::select! {
-                () = self.database.committed().notified() => Next::Claim,
-                Some(done) = batches.join_next() => done.unwrap_or(Next::Claim),
-                () = pause_for(POLL, stop) => Next::Claim,
-            };
+        if next != Next::WaitForEvents {
+            return next;
         }
-        next
+        tokio::select! {
+            () = self.database.committed().notified() => Next::Claim,
+            // A claim during this batch may have found an event that had to wait for it.
+            Some(done) = batches.join_next() => done.unwrap_or(Next::Claim).max(Next::Claim),
+            () = pause_for(POLL, stop) => Next::Claim,
+        }
     }
 
     /// Waits until the bus is available again, and checks with growing pauses.
