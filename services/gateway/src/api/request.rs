@@ -44,7 +44,9 @@ impl RequestBuilder {
         let Some(mask) = self.find(&["update_mask"]) else { return };
         let fields =
             operation.body.iter().filter(|it| self.target(it).is_some_and(|it| !self.is_own(&it)));
-        let fields: Vec<_> = fields.collect();
+        let mut fields: Vec<_> = fields.collect();
+        // The history shows the mask, and has always had nested objects last.
+        fields.sort_by_key(|field| matches!(field.kind, Kind::Object(_)));
         let changed = body.changes(&fields.iter().map(|it| it.name.as_str()).collect::<Vec<_>>());
         let mut paths = Vec::new();
         for field in fields.iter().filter(|field| changed.contains(&field.name)) {
@@ -178,7 +180,8 @@ fn number(field: &FieldDescriptor, number: i64) -> Option<Value> {
         return Some(Value::I32(number.try_into().unwrap_or(i32::MAX)));
     }
     let seconds = number.saturating_mul(names::unit(field));
-    (seconds != 0).then(|| Value::Message(reflect(&prost_types::Duration { seconds, nanos: 0 })))
+    (seconds != 0 || !names::is_unset_if_zero(field))
+        .then(|| Value::Message(reflect(&prost_types::Duration { seconds, nanos: 0 })))
 }
 
 /// Converts the number of a word. Where an RPC takes several values, REST takes one.

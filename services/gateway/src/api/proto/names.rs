@@ -76,6 +76,11 @@ pub(crate) fn unit(field: &FieldDescriptor) -> i64 {
     if of_field(field).ends_with("_hours") { 3_600 } else { 1 }
 }
 
+/// Returns true if a duration of zero means that the service chooses one.
+pub(crate) fn is_unset_if_zero(field: &FieldDescriptor) -> bool {
+    key(field) == ("CreateInvitationRequest", "life")
+}
+
 /// Returns true if an empty field is `null`. In answers, every time that is not set is `null`, too.
 pub(crate) fn is_nullable(field: &FieldDescriptor) -> bool {
     let (message, name) = key(field);
