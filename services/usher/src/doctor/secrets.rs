@@ -165,6 +165,7 @@ mod tests {
     fn the_examples_are_those_of_the_documentation() {
         let pages = [
             include_str!("../../../../README.md"),
+            include_str!("../../../../proto/README.md"),
             include_str!("../../../../deploy/chart/README.md"),
         ];
         for example in &EXAMPLES[..3] {
