@@ -24,10 +24,9 @@ pub(super) fn routes() -> Routes<Gateway> {
         .tagged("access requests")
 }
 
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy)]
 enum Decision {
     Approve,
-    #[default]
     Reject,
     Withdraw,
 }
@@ -103,8 +102,7 @@ fn about_get() -> Operation {
 /// Only the requester, or the person who proposed it, can withdraw it, without a reason.
 async fn update(mut call: Call) -> Reply {
     let reason = call.body.text("reason");
-    call.body.require_alone("status");
-    match call.body.one_of("status", &DECISIONS) {
+    match call.choice("status", &DECISIONS)? {
         Decision::Approve => {
             let request = call.request()?.map(|it| ApproveAccessRequestRequest { reason, ..it });
             call.answer(service(&call).approve_access_request(request).await)

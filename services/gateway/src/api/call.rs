@@ -18,7 +18,7 @@ use super::{
 use crate::http::{
     bearer::Bearer,
     clients::Gateway,
-    input::{ChangeHeaders, Ids, Object, Query, ensure_valid},
+    input::{ChangeHeaders, Ids, Object, Query, Words, ensure_valid},
     problem::Problem,
 };
 
@@ -75,13 +75,21 @@ impl FromRequest<Gateway> for Call {
 }
 
 impl Call {
-    /// Returns true if the body has this field. Its change is an RPC of its own, so no other field may come with it.
-    pub fn has_alone(&mut self, name: &str) -> bool {
-        let is_present = !self.body.present(&[name]).is_empty();
-        if is_present {
-            self.body.require_alone(name);
-        }
-        is_present
+    /// Returns true if the body has this field, also with the value `null`.
+    pub fn has(&self, name: &str) -> bool {
+        !self.body.present(&[name]).is_empty()
+    }
+
+    /// Reads a word that chooses the RPC. No other field may come with it.
+    ///
+    /// Errors: 400 with all wrong fields, if it is none of these words.
+    pub fn choice<T: Copy>(&mut self, name: &str, words: &Words<T>) -> Result<T, Problem> {
+        self.body.require_alone(name);
+        let words: Vec<_> = words.iter().map(|(word, value)| (*word, Some(*value))).collect();
+        self.body.one_of(name, &words).ok_or_else(|| {
+            self.headers.reject_if_match();
+            self.finish().err().unwrap_or_else(Problem::internal)
+        })
     }
 
     /// Reads the request of an RPC. The handler must have read the fields that the proto does not have.
@@ -89,13 +97,11 @@ impl Call {
     /// Errors: 400 with all wrong fields.
     pub fn request<R: Name + Default>(&mut self) -> Result<tonic::Request<R>, Problem> {
         let mut builder = RequestBuilder::new(proto::descriptor::<R>());
-        builder.read_path(self.operation.path, &self.path);
+        builder.read_path(self.operation.path, &self.path)?;
         builder.read_changes(&self.operation, &mut self.body);
         builder.read_headers(&self.operation, &mut self.headers, &mut self.body);
         builder.read_fields(&self.operation, &mut self.query, &mut self.body);
-        let query = mem::take(&mut self.query).finish();
-        let body = mem::take(&mut self.body).finish();
-        ensure_valid([mem::take(&mut self.headers.fields), query, body])?;
+        self.finish()?;
         self.renames.splice(..0, builder.renames);
         builder.message.transcode_to().map(tonic::Request::new).map_err(|_| Problem::internal())
     }
@@ -108,6 +114,13 @@ impl Call {
     /// Answers with the response of an RPC, or with the part of it that the operation names.
     pub fn answer<T: Name>(&self, response: Result<tonic::Response<T>, Status>) -> Reply {
         self.show(&proto::reflect(&self.response(response)?))
+    }
+
+    /// Refuses the call if a field is wrong, or was not read.
+    fn finish(&mut self) -> Result<(), Problem> {
+        let query = mem::take(&mut self.query).finish();
+        let body = mem::take(&mut self.body).finish();
+        ensure_valid([mem::take(&mut self.headers.fields), query, body])
     }
 
     fn problem(&self, status: Status) -> Problem {

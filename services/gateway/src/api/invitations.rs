@@ -38,11 +38,10 @@ pub(super) fn routes() -> Routes<Gateway> {
 const ALIASES: [(&str, &str); 3] =
     [("first_name", "firstName"), ("last_name", "lastName"), ("application_id", "application")];
 
-#[derive(Clone, Copy, Default)]
+#[derive(Clone, Copy)]
 enum Outcome {
     Accept,
     Decline,
-    #[default]
     Revoke,
 }
 
@@ -136,7 +135,7 @@ fn about_get() -> Operation {
 async fn update(mut call: Call) -> Reply {
     let view = View::read(&mut call.query);
     let mut service = service(&call);
-    let outcome = call.has_alone("status").then(|| call.body.one_of("status", &OUTCOMES));
+    let outcome = call.has("status").then(|| call.choice("status", &OUTCOMES)).transpose()?;
     let response = match outcome {
         Some(Outcome::Accept) => {
             service.accept_invitation(call.request()?).await.map(|it| it.map(|it| it.invitation))

@@ -31,7 +31,7 @@ const STATUSES: [(&str, bool); 2] = [("active", false), ("suspended", true)];
 ///
 /// A person gets a mail about it.
 async fn create(mut call: Call) -> Reply {
-    let response = service(&mut call).create_membership(call.request()?).await;
+    let response = service(&call).create_membership(call.request()?).await;
     call.answer(response)
 }
 
@@ -53,7 +53,7 @@ fn about_create() -> Operation {
 /// `GET /api/organisations/{id}/members`: lists the members of an organisation and the people invited to it, by
 /// default in the order of `created_at`.
 async fn list(mut call: Call) -> Reply {
-    let response = service(&mut call).list_memberships(call.request()?).await;
+    let response = service(&call).list_memberships(call.request()?).await;
     call.answer(response)
 }
 
@@ -67,7 +67,8 @@ fn about_list() -> Operation {
 
 /// `GET /api/organisations/{id}/members/{user_id}`: returns one member. `me` as `user_id` means the caller.
 async fn get(mut call: Call) -> Reply {
-    let response = service(&mut call).get_membership(call.request()?).await;
+    resolve_me(&mut call);
+    let response = service(&call).get_membership(call.request()?).await;
     call.answer(response)
 }
 
@@ -87,8 +88,9 @@ fn about_get() -> Operation {
 /// `{"status": "suspended" | "active"}` suspends or resumes the membership, and cannot be combined with other
 /// fields.
 async fn update(mut call: Call) -> Reply {
-    let mut service = service(&mut call);
-    match call.has_alone("status").then(|| call.body.one_of("status", &STATUSES)) {
+    resolve_me(&mut call);
+    let mut service = service(&call);
+    match call.has("status").then(|| call.choice("status", &STATUSES)).transpose()? {
         Some(true) => {
             let response = service.suspend_membership(call.request()?).await;
             call.answer(response)
@@ -133,7 +135,8 @@ fn about_update() -> Operation {
 ///
 /// The user's account stays. `me` as `user_id` means the caller, who leaves the organisation.
 async fn remove(mut call: Call) -> Reply {
-    let response = service(&mut call).remove_membership(call.request()?).await;
+    resolve_me(&mut call);
+    let response = service(&call).remove_membership(call.request()?).await;
     call.answer(response)
 }
 
@@ -147,7 +150,7 @@ fn about_remove() -> Operation {
 
 /// `GET /api/me/memberships`: lists the caller's own memberships, that of the oldest organisation first.
 async fn list_own(mut call: Call) -> Reply {
-    let response = service(&mut call).list_subject_memberships(call.request()?).await;
+    let response = service(&call).list_subject_memberships(call.request()?).await;
     let page = call.response(response)?;
     call.answer(Ok(ListMembershipsResponse {
         memberships: page.memberships,
@@ -163,8 +166,11 @@ fn about_list_own() -> Operation {
         .answers::<ListMembershipsResponse>()
 }
 
-/// Returns the client. It also empties `me` as `user_id` in the path, which then means the caller.
-fn service(call: &mut Call) -> MembershipServiceClient<Peer> {
-    call.path.retain(|(name, value)| name != "user_id" || value != "me");
+fn service(call: &Call) -> MembershipServiceClient<Peer> {
     call.gateway.memberships(call.auth.clone())
+}
+
+/// Removes `me` as `user_id` from the path. For the service, an empty `user_id` means the caller.
+fn resolve_me(call: &mut Call) {
+    call.path.retain(|(name, value)| name != "user_id" || value != "me");
 }

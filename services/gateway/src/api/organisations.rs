@@ -85,7 +85,11 @@ fn about_get() -> Operation {
 /// `{"archived": true | false}` archives or restores the organisation, and cannot be combined with other fields.
 async fn update(mut call: Call) -> Reply {
     let mut service = service(&call);
-    match call.has_alone("archived").then(|| call.body.flag("archived")) {
+    let archived = call.has("archived").then(|| {
+        call.body.require_alone("archived");
+        call.body.flag("archived")
+    });
+    match archived {
         Some(true) => {
             let response = service.archive_organisation(call.request()?).await;
             call.answer(response)

@@ -8,7 +8,10 @@ use super::{
     openapi::{Field, Kind, Operation},
     proto::{names, own_message, reflect},
 };
-use crate::http::input::{ChangeHeaders, Object, Query, text_from_query_or_body};
+use crate::http::{
+    input::{ChangeHeaders, Object, Query, text_from_query_or_body},
+    problem::Problem,
+};
 
 /// A request that is being filled.
 ///
@@ -28,15 +31,25 @@ impl RequestBuilder {
     }
 
     /// Reads the variables of a path. In `/api/users/{id}`, `{id}` fills the field `id` or else `user_id`.
-    pub fn read_path(&mut self, path: &str, values: &[(String, String)]) {
+    ///
+    /// A variable without a field is a fault of the route. It must not be left out: an empty identifier often means
+    /// the caller, or the whole platform.
+    pub fn read_path(&mut self, path: &str, values: &[(String, String)]) -> Result<(), Problem> {
         let noun = path.split('/').nth(2).unwrap_or_default().trim_end_matches('s');
         let noun_id = format!("{noun}_id");
         for (name, value) in values {
             let other = if name == "id" { &noun_id } else { name };
-            if let Some(field) = self.find(&[name, other]) {
-                self.set(&field, name, Some(Value::String(value.clone())));
-            }
+            let Some(field) = self.find(&[name, other]) else {
+                tracing::error!(
+                    path,
+                    name,
+                    "the request of the RPC has no field for a variable of the path"
+                );
+                return Err(Problem::internal());
+            };
+            self.set(&field, name, Some(Value::String(value.clone())));
         }
+        Ok(())
     }
 
     /// Fills `update_mask` with the fields of the resource that the body has (RFC 7396).
@@ -47,7 +60,10 @@ impl RequestBuilder {
         let mut fields: Vec<_> = fields.collect();
         // The history shows the mask, and has always had nested objects last.
         fields.sort_by_key(|field| matches!(field.kind, Kind::Object(_)));
-        let changed = body.changes(&fields.iter().map(|it| it.name.as_str()).collect::<Vec<_>>());
+        // The error for an empty body also names the changes that the handler reads, such as `status`.
+        let others = operation.body.iter().filter(|it| it.proto.is_none() && it.name != "etag");
+        let names = others.chain(fields.iter().copied()).map(|it| it.name.as_str());
+        let changed = body.changes(&names.collect::<Vec<_>>());
         let mut paths = Vec::new();
         for field in fields.iter().filter(|field| changed.contains(&field.name)) {
             let name = field.proto.as_ref().map_or("", FieldDescriptor::name);
@@ -188,4 +204,20 @@ fn number(field: &FieldDescriptor, number: i64) -> Option<Value> {
 fn word(field: &FieldDescriptor, number: i32) -> Option<Value> {
     let value = Value::EnumNumber(number);
     (number != 0).then(|| if field.is_list() { Value::List(vec![value]) } else { value })
+}
+
+#[cfg(test)]
+mod tests {
+    use api::identity::v1::RevokeUserSessionsRequest;
+
+    use super::*;
+    use crate::api::proto::descriptor;
+
+    #[test]
+    fn a_variable_of_the_path_is_never_left_out() {
+        let mut builder = RequestBuilder::new(descriptor::<RevokeUserSessionsRequest>());
+        let values = [("id".to_owned(), "u1".to_owned())];
+        assert!(builder.read_path("/api/users/{id}/sessions", &values).is_ok());
+        assert!(builder.read_path("/api/people/{id}/sessions", &values).is_err());
+    }
 }

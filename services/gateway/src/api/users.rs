@@ -61,12 +61,13 @@ fn about_get() -> Operation {
 /// dispute between two addresses.
 async fn update(mut call: Call) -> Reply {
     let mut service = service(&call);
-    if call.has_alone("email") {
+    if call.has("email") {
+        call.body.require_alone("email");
         let email = call.body.text("email");
         let request = call.request()?.map(|it| DecideEmailDisputeRequest { email, ..it });
         return call.answer(service.decide_email_dispute(request).await);
     }
-    match call.has_alone("status").then(|| call.body.one_of("status", &STATUSES)) {
+    match call.has("status").then(|| call.choice("status", &STATUSES)).transpose()? {
         Some(true) => {
             let response = service.suspend_user(call.request()?).await;
             call.answer(response)

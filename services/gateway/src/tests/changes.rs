@@ -434,3 +434,44 @@ async fn a_refused_change_gets_the_right_http_status_and_reason() {
     let errors = answer.await.json()["errors"].clone();
     assert_eq!((&errors[0]["field"], &errors[1]["field"]), (&"roles[0]".into(), &"id".into()));
 }
+
+#[tokio::test]
+async fn a_status_that_is_no_known_word_changes_nothing() {
+    let double = Double::start().await;
+    for path in [
+        "/api/organisations/o1/members/u1",
+        "/api/users/u1",
+        "/api/organisation-invitations/i1",
+        "/api/access-requests/r1",
+    ] {
+        for body in [r#"{"status":""}"#, r#"{"status":null}"#, r#"{"status":"x"}"#] {
+            let answer = change(&double, "PATCH", path, "", body).await;
+            answer.is_problem(StatusCode::BAD_REQUEST, "INVALID_ARGUMENT");
+            assert_eq!(answer.json()["errors"][0]["field"], "status", "{path} {body}");
+        }
+    }
+}
+
+#[tokio::test]
+async fn an_empty_change_of_an_invitation_names_the_way_to_accept_it() {
+    let double = Double::start().await;
+    let answer = change(&double, "PATCH", "/api/organisation-invitations/i1", "", "{}").await;
+    answer.says("expected at least one of status, role, expires_at");
+}
+
+/// A repetition with the same `Idempotency-Key` is refused if its RPC differs, also after an upgrade.
+#[tokio::test]
+async fn masks_and_durations_are_sent_as_they_were_released() {
+    let double = Double::start().await;
+    let body = r#"{"external_id":"a","invitation_policy":{"approval_required":true}}"#;
+    change(&double, "PATCH", "/api/organisations/o1", "", body).await;
+    assert_eq!(
+        double.last_request::<UpdateOrganisationRequest>().update_mask,
+        mask(&["external_id", "invitation_policy.approval_required"])
+    );
+    change(&double, "POST", "/api/applications/a1/client-secret", "", "{}").await;
+    let overlap = double.last_request::<RotateClientSecretRequest>().overlap;
+    assert_eq!(overlap, Some(prost_types::Duration::default()));
+    change(&double, "POST", "/api/organisation-invitations", "", r#"{"expires_in":0}"#).await;
+    assert_eq!(double.last_request::<CreateInvitationRequest>().life, None);
+}

@@ -170,7 +170,8 @@ async fn revoke(gateway: &Gateway, session: Auth, request: RevokeCurrentSessionR
 
 /// Deletes the session cookie.
 pub(crate) fn forget_session(gateway: &Gateway, mut answer: Response) -> Response {
-    let (name, attributes) = (cookies::session_name(gateway), cookies::attributes(gateway));
+    let name = cookies::session_name(gateway);
+    let attributes = cookies::attributes(gateway);
     cookies::add(&mut answer, &format!("{name}=; Max-Age=0{attributes}"));
     answer
 }
