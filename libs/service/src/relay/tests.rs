@@ -1,0 +1,232 @@
+use std::sync::atomic::{AtomicU32, Ordering};
+
+use bus::{BusUrl, Handler, Queue};
+use sea_orm::ConnectionTrait as _;
+
+use super::*;
+
+fn relay(database: &Database, bus: Bus, clock: &Clock) -> Relay {
+    Relay {
+        service: "test",
+        database: database.clone(),
+        bus,
+        clock: clock.clone(),
+        steps: RetrySteps::default(),
+        window: 1,
+        instruments: Instruments::new(),
+    }
+}
+
+/// Claims and publishes the events that are due.
+async fn publish(relay: &Relay) -> Next {
+    let rows = relay.claim().await.unwrap();
+    relay.publish(rows, Instant::now(), &Semaphore::new(1)).await
+}
+
+async fn write(database: &Database, clock: &Clock, subject: Uuid) {
+    let tx = database.begin().await.unwrap();
+    crate::publish(&tx, clock, "test.created.v1", subject, &()).await.unwrap();
+    tx.commit().await.unwrap();
+}
+
+const QUEUE: Queue = Queue { name: "test", bindings: &["test.created.v1"], concurrency: 1 };
+
+async fn tables(folder: &tempfile::TempDir) -> Database {
+    let url = db::DatabaseUrl::Sqlite(folder.path().to_owned());
+    let tables = db::migration::Tables::new("test", "");
+    db::migration::migrate(&url, &tables, "test").await.unwrap();
+    Database::connect(&url, "test", 2).await.unwrap()
+}
+
+#[tokio::test]
+async fn an_event_that_a_crashed_process_had_claimed_is_sent_at_once() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = tables(&folder).await;
+    let clock = Clock::Manual(kernel::ManualClock::at(Clock::System.now()));
+    write(&database, &clock, clock.new_id()).await;
+    // A process that has ended had claimed the event. The clock is stopped, so the lease never expires.
+    assert_eq!(outbox::claim(&database, clock.now(), LEASE, 1).await.unwrap().len(), 1);
+
+    let (bus, stop) =
+        (Bus::open(&BusUrl::Memory, None, RetrySteps::default()), CancellationToken::new());
+    let stopping = stop.clone();
+    let handler: Handler = Arc::new(move |_| {
+        stopping.cancel();
+        Box::pin(async { Ok(()) })
+    });
+    let _bound = bus.consume(QUEUE, handler, CancellationToken::new());
+    let relay = relay(&database, bus, &clock);
+    tokio::time::timeout(Duration::from_secs(10), relay.run(stop))
+        .await
+        .expect("the event is handled");
+    assert_eq!(outbox::backlog(&database).await.unwrap().waiting, 0);
+}
+
+#[tokio::test]
+async fn events_of_one_subject_are_sent_without_a_pause_between_them() {
+    let folder = tempfile::tempdir().unwrap();
+    let (database, clock, subject) = (tables(&folder).await, Clock::System, Clock::System.new_id());
+    let events = 20;
+    for _ in 0..events {
+        write(&database, &clock, subject).await;
+    }
+    let (bus, stop) =
+        (Bus::open(&BusUrl::Memory, None, RetrySteps::default()), CancellationToken::new());
+    let (stopping, left) = (stop.clone(), AtomicU32::new(events));
+    let times = Arc::new(std::sync::Mutex::new(Vec::new()));
+    let handler: Handler = Arc::new({
+        let times = times.clone();
+        move |_| {
+            times.lock().unwrap().push(Instant::now());
+            if left.fetch_sub(1, Ordering::SeqCst) == 1 {
+                stopping.cancel();
+            }
+            Box::pin(async { Ok(()) })
+        }
+    });
+    let _bound = bus.consume(QUEUE, handler, CancellationToken::new());
+    let relaying = relay(&database, bus, &clock).run(stop);
+    tokio::time::timeout(Duration::from_secs(60), relaying).await.expect("all events are handled");
+    // A poll waits at least half of its pause.
+    let times = times.lock().unwrap();
+    let mut pauses: Vec<_> = times.windows(2).map(|pair| pair[1] - pair[0]).collect();
+    pauses.sort_unstable();
+    assert!(pauses[pauses.len() * 3 / 4] < POLL / 2, "events wait for polls: {pauses:?}");
+}
+
+#[tokio::test]
+async fn an_event_that_waited_too_long_is_put_back_if_its_lease_still_holds() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = tables(&folder).await;
+    let clock = Clock::Manual(kernel::ManualClock::at(Clock::System.now()));
+    write(&database, &clock, clock.new_id()).await;
+    // No broker answers there, so a published event comes again in a second.
+    let url = BusUrl::parse("amqp://127.0.0.1:1").unwrap();
+    let relay = relay(&database, Bus::open(&url, None, RetrySteps::default()), &clock);
+    for (waited, is_published, is_put_back) in
+        [(19, true, false), (21, false, true), (61, false, false)]
+    {
+        let rows = relay.claim().await.unwrap();
+        assert_eq!(rows.len(), 1);
+        let claimed = Instant::now().checked_sub(Duration::from_secs(waited)).unwrap();
+        let next = relay.publish(rows, claimed, &Semaphore::new(1)).await;
+        assert_eq!(next == Next::WaitForBus, is_published);
+        let rows = relay.claim().await.unwrap();
+        assert_eq!(rows.len(), usize::from(is_put_back), "the event is due now");
+        outbox::release(&database, clock.now()).await.unwrap();
+    }
+}
+
+#[tokio::test]
+async fn the_outcome_of_an_event_is_written_again_after_a_failure() {
+    let folder = tempfile::tempdir().unwrap();
+    let (database, clock) = (tables(&folder).await, Clock::System);
+    write(&database, &clock, clock.new_id()).await;
+    // The trigger makes the first write fail, and records that.
+    database
+        .write()
+        .execute_unprepared(
+            "CREATE TABLE failures (id INTEGER);
+            CREATE TRIGGER away BEFORE DELETE ON outbox WHEN NOT EXISTS (SELECT 1 FROM failures)
+            BEGIN INSERT INTO failures VALUES (1); SELECT RAISE(FAIL, 'away'); END",
+        )
+        .await
+        .unwrap();
+    let bus = Bus::open(&BusUrl::Memory, None, RetrySteps::default());
+    let handler: Handler = Arc::new(|_| Box::pin(async { Ok(()) }));
+    let _bound = bus.consume(QUEUE, handler, CancellationToken::new());
+    publish(&relay(&database, bus, &clock)).await;
+    assert_eq!(outbox::backlog(&database).await.unwrap().waiting, 0);
+}
+
+#[tokio::test]
+async fn an_event_that_must_arrive_stays_in_the_outbox_without_a_queue() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = tables(&folder).await;
+    let clock = Clock::Manual(kernel::ManualClock::at(Clock::System.now()));
+    let tx = database.begin().await.unwrap();
+    crate::publish(&tx, &clock, "test.created.v1", clock.new_id(), &()).await.unwrap();
+    crate::announce(&tx, &clock, "test.created.v1", clock.new_id(), &()).await.unwrap();
+    tx.commit().await.unwrap();
+    assert_eq!(outbox::backlog(&database).await.unwrap().waiting, 2);
+    let bus = Bus::open(&BusUrl::Memory, None, RetrySteps::default());
+    let relay = relay(&database, bus, &clock);
+    for _ in 0..2 {
+        assert_ne!(publish(&relay).await, Next::WaitForBus);
+    }
+    let backlog = outbox::backlog(&database).await.unwrap();
+    assert_eq!((backlog.waiting, backlog.refused), (1, 1));
+    assert!(relay.claim().await.unwrap().is_empty(), "the event waits for its next try");
+}
+
+#[tokio::test]
+async fn an_unroutable_event_uses_none_of_its_attempts_at_the_broker() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = tables(&folder).await;
+    let clock = Clock::Manual(kernel::ManualClock::at(Clock::System.now()));
+    write(&database, &clock, clock.new_id()).await;
+    for (url, attempt) in [("memory:", 2), ("amqp://127.0.0.1:1", 1)] {
+        let bus = Bus::open(&BusUrl::parse(url).unwrap(), None, RetrySteps::default());
+        let relay = relay(&database, bus, &clock);
+        let mut row = outbox::claim(&relay.database, relay.clock.now(), LEASE, 1).await.unwrap();
+        let row = row.pop().expect("an event");
+        assert_eq!(relay.message(&outbox::Model { attempts: 1, ..row.clone() }).attempt, attempt);
+        outbox::postpone(&relay.database, &[row.id], relay.clock.now()).await.unwrap();
+    }
+}
+
+#[tokio::test]
+async fn an_event_is_claimed_once() {
+    let folder = tempfile::tempdir().unwrap();
+    let (database, id, now) = (tables(&folder).await, Clock::System.new_id(), Clock::System.now());
+    for (consumer, claimed) in [("one", true), ("one", false), ("two", true)] {
+        let tx = database.begin().await.unwrap();
+        assert_eq!(db::inbox::claim(&tx, consumer, id, now).await.unwrap(), claimed);
+        tx.commit().await.unwrap();
+    }
+}
+
+#[tokio::test]
+async fn the_relay_claims_again_only_if_an_event_has_waited() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = tables(&folder).await;
+    let clock = Clock::System;
+    let subject = clock.new_id();
+    write(&database, &clock, subject).await;
+    write(&database, &clock, subject).await;
+    let bus = Bus::open(&BusUrl::Memory, None, RetrySteps::default());
+    let handler: Handler = Arc::new(|_| Box::pin(async { Ok(()) }));
+    let _bound = bus.consume(QUEUE, handler, CancellationToken::new());
+    let relay = relay(&database, bus, &clock);
+    assert_eq!(publish(&relay).await, Next::Claim);
+    assert_eq!(publish(&relay).await, Next::WaitForEvents);
+}
+
+#[tokio::test]
+async fn events_gather_while_a_broker_has_a_batch_but_not_for_ever() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = tables(&folder).await;
+    let url = BusUrl::parse("amqp://127.0.0.1:1").unwrap();
+    let relay = relay(&database, Bus::open(&url, None, RetrySteps::default()), &Clock::System);
+    let mut batches = JoinSet::new();
+    batches.spawn(std::future::pending());
+    database.committed().notify_one();
+    tokio::time::pause();
+    let stop = CancellationToken::new();
+    let mut waiting = std::pin::pin!(relay.wait_for_events(&mut batches, &stop));
+    assert!(timeout(POLL / 2, &mut waiting).await.is_err());
+    assert_eq!(timeout(POLL, waiting).await, Ok(Next::Claim));
+}
+
+#[tokio::test]
+async fn on_the_bus_in_the_process_a_claim_follows_each_batch() {
+    let folder = tempfile::tempdir().unwrap();
+    let bus = Bus::open(&BusUrl::Memory, None, RetrySteps::default());
+    let relay = relay(&tables(&folder).await, bus, &Clock::System);
+    let mut batches = JoinSet::new();
+    batches.spawn(async { Next::WaitForEvents });
+    tokio::time::pause();
+    let stop = CancellationToken::new();
+    let next = timeout(POLL / 4, relay.wait_for_events(&mut batches, &stop)).await;
+    assert_eq!(next, Ok(Next::Claim));
+}
