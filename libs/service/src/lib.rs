@@ -48,7 +48,7 @@ pub use management::Management;
 pub use metrics::{Counter, Gauge, Seconds};
 pub use module::{Check, Chore, Consumer, Module, SessionCheck};
 pub use peers::{Auth, Peer, Peers};
-pub use publish::{announce, announce_each, event, publish, publish_each};
+pub use publish::{Event, publish};
 pub use recipient::{RECIPIENT_WINDOW, recipient_key};
 pub use run::{Listeners, run, stop_on_signal};
 pub use settings::{Environment, LogFormat, RawSettings, Role, SETTINGS, Setting, Settings};

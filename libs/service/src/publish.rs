@@ -4,86 +4,49 @@ use prost::Message;
 
 use crate::current_traceparent;
 
-/// Publishes an event that must reach a consumer.
-///
-/// The event is written to the outbox in `tx` and leaves after the commit. It carries the current trace
-/// context, and stays in the outbox until a queue has accepted it.
+/// An event that is about to be published. It continues the trace in which it was created.
+pub struct Event {
+    routing_key: &'static str,
+    subject: Uuid,
+    payload: Vec<u8>,
+    traceparent: Option<String>,
+    must_arrive: bool,
+}
+
+impl Event {
+    /// Creates an event that a consumer needs. It stays in the outbox until a queue has accepted it.
+    pub fn required(routing_key: &'static str, subject: Uuid, data: &impl Message) -> Self {
+        Self {
+            routing_key,
+            subject,
+            payload: data.encode_to_vec(),
+            traceparent: current_traceparent(),
+            must_arrive: true,
+        }
+    }
+
+    /// Creates an event that may have no consumer. It also leaves the outbox if no queue is bound to its key.
+    pub fn optional(routing_key: &'static str, subject: Uuid, data: &impl Message) -> Self {
+        Self { must_arrive: false, ..Self::required(routing_key, subject, data) }
+    }
+}
+
+/// Writes events to the outbox, in one statement. They leave after `tx` has committed.
 pub async fn publish(
     tx: &Transaction,
     clock: &Clock,
-    routing_key: &'static str,
-    subject: Uuid,
-    event: &impl Message,
+    events: impl Into<Vec<Event>>,
 ) -> Result<(), DbErr> {
-    outbox::insert(tx, vec![outgoing(clock, routing_key, subject, event, true)]).await
-}
-
-/// Publishes several events of one type, each with its subject, as [`publish`] does.
-pub async fn publish_each(
-    tx: &Transaction,
-    clock: &Clock,
-    routing_key: &'static str,
-    events: &[(Uuid, impl Message)],
-) -> Result<(), DbErr> {
-    let events = events.iter();
-    let events = events.map(|(subject, event)| outgoing(clock, routing_key, *subject, event, true));
-    outbox::insert(tx, events.collect()).await
-}
-
-/// Publishes an event that need not reach a consumer.
-///
-/// It differs from [`publish`] in one point: the event also leaves the outbox when no queue is bound to its
-/// routing key.
-pub async fn announce(
-    tx: &Transaction,
-    clock: &Clock,
-    routing_key: &'static str,
-    subject: Uuid,
-    event: &impl Message,
-) -> Result<(), DbErr> {
-    outbox::insert(tx, vec![outgoing(clock, routing_key, subject, event, false)]).await
-}
-
-/// Announces several events of one type, each with its subject, as [`announce`] does.
-pub async fn announce_each(
-    tx: &Transaction,
-    clock: &Clock,
-    routing_key: &'static str,
-    events: &[(Uuid, impl Message)],
-) -> Result<(), DbErr> {
-    let events = events.iter();
-    let events =
-        events.map(|(subject, event)| outgoing(clock, routing_key, *subject, event, false));
-    outbox::insert(tx, events.collect()).await
-}
-
-/// Returns the event that [`publish`] would write, for [`outbox::insert`]. So events of several types or traces
-/// can share a statement.
-pub fn event(
-    clock: &Clock,
-    routing_key: &'static str,
-    subject: Uuid,
-    event: &impl Message,
-) -> outbox::Event {
-    outgoing(clock, routing_key, subject, event, true)
-}
-
-fn outgoing(
-    clock: &Clock,
-    routing_key: &'static str,
-    subject: Uuid,
-    event: &impl Message,
-    must_arrive: bool,
-) -> outbox::Event {
-    outbox::Event {
+    let to_row = |event: Event| outbox::Event {
         id: clock.new_id(),
-        routing_key: routing_key.to_owned(),
-        subject,
-        payload: event.encode_to_vec(),
-        traceparent: current_traceparent(),
+        routing_key: event.routing_key.to_owned(),
+        subject: event.subject,
+        payload: event.payload,
+        traceparent: event.traceparent,
         at: clock.now(),
-        must_arrive,
+        must_arrive: event.must_arrive,
         queue: None,
         source: None,
-    }
+    };
+    outbox::insert(tx, events.into().into_iter().map(to_row).collect()).await
 }

@@ -16,7 +16,7 @@ use api::identity::v1::{ServiceAccountChange, ServiceAccountChanged};
 use db::{DbErr, Transaction};
 use kernel::Uuid;
 use sea_orm::{EntityTrait as _, IntoActiveModel as _, QuerySelect as _, sea_query::LockType};
-use service::Caller;
+use service::{Caller, Event};
 
 use crate::{
     Identity,
@@ -80,7 +80,7 @@ async fn publish_change(
         organisation_id: account.organisation_id.map(|id| id.to_string()).unwrap_or_default(),
     };
     let key = "identity.service_account.changed.v1";
-    service::publish(tx, &identity.clock, key, account.id, &event).await
+    service::publish(tx, &identity.clock, [Event::required(key, account.id, &event)]).await
 }
 
 #[cfg(test)]

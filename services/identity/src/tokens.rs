@@ -4,7 +4,7 @@ use kernel::{Duration, SealKey, Sealed, Time, Uuid};
 use sea_orm::{
     ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, QueryFilter as _, sea_query::Expr,
 };
-use service::{Auth, Claims, LIFETIME_SECONDS};
+use service::{Auth, Claims, Event, LIFETIME_SECONDS};
 
 use crate::{
     Identity,
@@ -112,7 +112,12 @@ impl Identity {
         subject: Uuid,
     ) -> Result<(), DbErr> {
         let event = AccountMailDue { mail: mail.into(), subject_id: subject.to_string() };
-        service::publish(tx, &self.clock, "identity.account.mail.v1", subject, &event).await
+        service::publish(
+            tx,
+            &self.clock,
+            [Event::required("identity.account.mail.v1", subject, &event)],
+        )
+        .await
     }
 
     /// Tells every service that the access tokens of these sessions are invalid.

@@ -22,7 +22,7 @@ use api::{
 };
 use db::{DbErr, Transaction};
 use kernel::Uuid;
-use service::Caller;
+use service::{Caller, Event};
 
 use crate::{Identity, entity::user, error::Error};
 
@@ -103,7 +103,12 @@ async fn publish_event(
     user: Uuid,
     event: UserChanged,
 ) -> Result<(), DbErr> {
-    service::publish(tx, &identity.clock, "identity.user.changed.v1", user, &event).await
+    service::publish(
+        tx,
+        &identity.clock,
+        [Event::required("identity.user.changed.v1", user, &event)],
+    )
+    .await
 }
 
 #[cfg(test)]

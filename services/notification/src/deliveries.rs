@@ -18,9 +18,9 @@ mod wanted;
 pub(crate) mod withdraw;
 
 use api::notification::v1::{Delivery, DeliveryChanged, DeliveryState};
-use db::{DbErr, Transaction, outbox};
+use db::{DbErr, Transaction};
 use kernel::Uuid;
-use service::Caller;
+use service::{Caller, Event};
 
 use crate::{
     Notification,
@@ -76,11 +76,11 @@ pub(crate) async fn publish(
     notification: &Notification,
     row: &Model,
 ) -> Result<(), DbErr> {
-    outbox::insert(tx, Vec::from_iter(event(notification, row))).await
+    service::publish(tx, &notification.clock, Vec::from_iter(event(row))).await
 }
 
 /// Returns the event that [`publish`] writes.
-fn event(notification: &Notification, row: &Model) -> Option<outbox::Event> {
+fn event(row: &Model) -> Option<Event> {
     let routing_key = match row.state {
         State::Queued => "notification.delivery.queued.v1",
         State::Sent => "notification.delivery.sent.v1",
@@ -102,7 +102,7 @@ fn event(notification: &Notification, row: &Model) -> Option<outbox::Event> {
         changed_at: Some(api::timestamp(row.updated_at)),
         version: row.version,
     };
-    Some(service::event(&notification.clock, routing_key, row.id, &event))
+    Some(Event::required(routing_key, row.id, &event))
 }
 
 fn id_or_empty(id: Option<Uuid>) -> String {

@@ -9,7 +9,7 @@ mod tests;
 
 use api::notification::v1::SenderChanged;
 use db::{DbErr, Transaction};
-use service::{Caller, CallerKind};
+use service::{Caller, CallerKind, Event};
 
 use crate::{Notification, entity::sender::Model};
 
@@ -27,5 +27,6 @@ async fn publish(
         actor_id: by.subject.to_string(),
         by_service_account: matches!(by.kind, CallerKind::Service { .. }),
     };
-    service::publish(tx, &notification.clock, key, row.organisation_id, &event).await
+    service::publish(tx, &notification.clock, [Event::required(key, row.organisation_id, &event)])
+        .await
 }

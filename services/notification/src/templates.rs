@@ -17,7 +17,7 @@ mod tests;
 use api::notification::v1::{Origin, Template as ApiTemplate, TemplateChanged};
 use db::{DbErr, Transaction};
 use kernel::{Fields, Uuid, parse_id};
-use service::{Caller, CallerKind};
+use service::{Caller, CallerKind, Event};
 
 use crate::{
     Notification,
@@ -169,7 +169,8 @@ async fn publish(
         actor_id: by.subject.to_string(),
         by_service_account: matches!(by.kind, CallerKind::Service { .. }),
     };
-    service::publish(tx, &notification.clock, key, row.organisation_id, &event).await
+    service::publish(tx, &notification.clock, [Event::required(key, row.organisation_id, &event)])
+        .await
 }
 
 /// Fails if the override has changed since the caller read it. An empty etag is always accepted. `v0` is only

@@ -20,7 +20,7 @@ use std::cell::Cell;
 use api::organisation::v1::ApplicationAccessChanged;
 use kernel::{Fields, Malformed, Time, Uuid};
 use sea_orm::{ConnectionTrait, DbErr, EntityTrait as _};
-use service::Webhooks;
+use service::{Event, Webhooks};
 use url::{Host, Position, Url};
 
 use crate::{
@@ -272,5 +272,5 @@ pub(crate) async fn announce_access(
         organisation_id: organisation.to_string(),
         subject_id: subject.to_string(),
     };
-    change.announce(key, application, &event).await
+    change.publish([Event::optional(key, application, &event)]).await
 }

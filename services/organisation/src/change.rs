@@ -1,9 +1,10 @@
 use std::ops::Deref;
 
 use db::{Transaction, request::RequestStatus};
-use kernel::{Time, Uuid};
+use kernel::Time;
 use prost::Message;
 use sea_orm::{DatabaseTransaction, DbErr};
+use service::Event;
 
 use crate::{
     Organisations,
@@ -70,42 +71,9 @@ impl Organisations {
 }
 
 impl Change<'_> {
-    /// Publishes an event that must arrive, because one of Usher's own consumers needs it.
-    pub(crate) async fn publish(
-        &self,
-        key: &'static str,
-        subject: Uuid,
-        event: &impl Message,
-    ) -> Result<(), DbErr> {
-        service::publish(&self.tx, &self.service.clock, key, subject, event).await
-    }
-
-    /// Publishes many events of one kind, each with its subject.
-    pub(crate) async fn publish_each(
-        &self,
-        key: &'static str,
-        events: &[(Uuid, impl Message)],
-    ) -> Result<(), DbErr> {
-        service::publish_each(&self.tx, &self.service.clock, key, events).await
-    }
-
-    /// Announces an event. It may have no consumer.
-    pub(crate) async fn announce(
-        &self,
-        key: &'static str,
-        subject: Uuid,
-        event: &impl Message,
-    ) -> Result<(), DbErr> {
-        service::announce(&self.tx, &self.service.clock, key, subject, event).await
-    }
-
-    /// Announces many events of one kind, each with its subject. They may have no consumer.
-    pub(crate) async fn announce_each(
-        &self,
-        key: &'static str,
-        events: &[(Uuid, impl Message)],
-    ) -> Result<(), DbErr> {
-        service::announce_each(&self.tx, &self.service.clock, key, events).await
+    /// Publishes events with the change.
+    pub(crate) async fn publish(&self, events: impl Into<Vec<Event>>) -> Result<(), DbErr> {
+        service::publish(&self.tx, &self.service.clock, events).await
     }
 
     /// Writes a record of the change into the history.

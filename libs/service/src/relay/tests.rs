@@ -25,7 +25,9 @@ async fn publish(relay: &Relay) -> Next {
 
 async fn write(database: &Database, clock: &Clock, subject: Uuid) {
     let tx = database.begin().await.unwrap();
-    crate::publish(&tx, clock, "test.created.v1", subject, &()).await.unwrap();
+    crate::publish(&tx, clock, [crate::Event::required("test.created.v1", subject, &())])
+        .await
+        .unwrap();
     tx.commit().await.unwrap();
 }
 
@@ -145,8 +147,12 @@ async fn an_event_that_must_arrive_stays_in_the_outbox_without_a_queue() {
     let database = tables(&folder).await;
     let clock = Clock::Manual(kernel::ManualClock::at(Clock::System.now()));
     let tx = database.begin().await.unwrap();
-    crate::publish(&tx, &clock, "test.created.v1", clock.new_id(), &()).await.unwrap();
-    crate::announce(&tx, &clock, "test.created.v1", clock.new_id(), &()).await.unwrap();
+    crate::publish(&tx, &clock, [crate::Event::required("test.created.v1", clock.new_id(), &())])
+        .await
+        .unwrap();
+    crate::publish(&tx, &clock, [crate::Event::optional("test.created.v1", clock.new_id(), &())])
+        .await
+        .unwrap();
     tx.commit().await.unwrap();
     assert_eq!(outbox::backlog(&database).await.unwrap().waiting, 2);
     let bus = Bus::open(&BusUrl::Memory, None, RetrySteps::default());

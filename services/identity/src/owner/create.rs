@@ -2,7 +2,7 @@ use anyhow::Context as _;
 use api::identity::v1::PlatformOwnerCreated;
 use sea_orm::{ActiveValue::Set, entity::prelude::*, sea_query::OnConflict};
 use secrecy::{ExposeSecret as _, SecretString};
-use service::Settings;
+use service::{Event, Settings};
 
 use crate::{
     Identity,
@@ -79,8 +79,12 @@ pub(crate) async fn create(identity: &Identity, settings: &Settings) -> anyhow::
     }
     user_word::write(&*tx, id, NAME).await?;
     let event = PlatformOwnerCreated { user_id: id.to_string() };
-    service::publish(&tx, &identity.clock, "identity.platform_owner.created.v1", id, &event)
-        .await?;
+    service::publish(
+        &tx,
+        &identity.clock,
+        [Event::required("identity.platform_owner.created.v1", id, &event)],
+    )
+    .await?;
     tx.commit().await?;
     Ok(Owner { email: settings.owner_email.to_string(), generated_password: generated })
 }

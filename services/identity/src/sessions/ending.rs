@@ -1,6 +1,7 @@
 use api::identity::v1::ApplicationLogoutDue;
 use db::{DbErr, Transaction};
 use kernel::{Time, Uuid};
+use service::Event;
 
 use crate::{
     Identity,
@@ -57,17 +58,16 @@ impl Identity {
     async fn tell_applications(&self, tx: &Transaction, ended: &[Uuid]) -> Result<(), DbErr> {
         for sessions in ended.chunks(session::PART) {
             let reached = client_session::reached(tx, sessions, self.clock.now()).await?;
-            let events = reached.into_iter().map(|(session, user, application)| {
+            let event = |&(session, user, application): &(Uuid, Uuid, Uuid)| {
                 let event = ApplicationLogoutDue {
                     session_id: session.to_string(),
                     user_id: user.to_string(),
                     application_id: application.to_string(),
                 };
-                (session, event)
-            });
-            let events: Vec<_> = events.collect();
-            for part in events.chunks(EVENTS) {
-                service::publish_each(tx, &self.clock, "identity.session.logout.v1", part).await?;
+                Event::required("identity.session.logout.v1", session, &event)
+            };
+            for part in reached.chunks(EVENTS) {
+                service::publish(tx, &self.clock, Vec::from_iter(part.iter().map(event))).await?;
             }
         }
         Ok(())

@@ -6,6 +6,7 @@ use bus::{DeadLetter, Message};
 use db::{DbErr, Transaction};
 use kernel::{Duration, Time, parse_id};
 use prost::Message as _;
+use service::Event;
 
 use crate::{
     Notification,
@@ -111,7 +112,7 @@ async fn store(
         return Ok(Vec::new());
     }
     let key = "notification.dead_letter.kept.v1";
-    service::announce(&tx, &notification.clock, key, subject, &kept).await?;
+    service::publish(&tx, &notification.clock, [Event::optional(key, subject, &kept)]).await?;
     let ended = match message.filter(|_| is_for_mailer) {
         Some(message) => fail_deliveries(notification, &tx, &message, now).await?,
         None => Vec::new(),
@@ -178,5 +179,5 @@ async fn publish_invitation_failure(
         ..Default::default()
     };
     let key = "notification.delivery.failed.v1";
-    service::publish(tx, &notification.clock, key, message.subject, &event).await
+    service::publish(tx, &notification.clock, [Event::required(key, message.subject, &event)]).await
 }

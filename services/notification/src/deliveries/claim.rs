@@ -4,7 +4,7 @@ use api::notification::v1::{
     BatchClaimDeliveriesRequest, BatchClaimDeliveriesResponse, ClaimDeliveryRequest,
     ClaimDeliveryResponse,
 };
-use db::{Transaction, outbox};
+use db::Transaction;
 use kernel::{Sealed, Time};
 use service::{Caller, batch};
 
@@ -176,8 +176,8 @@ impl Claims<'_> {
         let (claimed, ended): (Vec<_>, Vec<_>) =
             changed.into_iter().partition(|row| row.state == State::Sending);
         attempt::begin(&tx, &claimed, now).await?;
-        outbox::insert(&tx, ended.iter().filter_map(|row| event(notification, row)).collect())
-            .await?;
+        let events: Vec<_> = ended.iter().filter_map(event).collect();
+        service::publish(&tx, &notification.clock, events).await?;
         fault::point("before-claim-commit");
         tx.commit().await?;
         ended.iter().for_each(|row| notification.instruments.delivery(row));

@@ -2,7 +2,7 @@ use api::notification::v1::{
     AttemptOutcome, BatchRecordAttemptsRequest, BatchRecordAttemptsResponse, RecordAttemptRequest,
     RecordAttemptResponse,
 };
-use db::{DbErr, Transaction, outbox};
+use db::{DbErr, Transaction};
 use kernel::{Fields, Malformed, Time, Uuid, parse_id};
 use service::{Caller, ReturnTag, batch};
 
@@ -128,8 +128,8 @@ async fn record_all(
     attempt::save_outcomes(&tx, ended).await?;
     delivery::save_all(&tx, changed.clone()).await?;
     changed.retain(|row| row.state.is_final());
-    outbox::insert(&tx, changed.iter().filter_map(|row| event(notification, row)).collect())
-        .await?;
+    let events: Vec<_> = changed.iter().filter_map(event).collect();
+    service::publish(&tx, &notification.clock, events).await?;
     tx.commit().await?;
     changed.iter().for_each(|row| record_metrics(notification, row, now));
     Ok(outcomes)

@@ -7,6 +7,7 @@ use sea_orm::{
     entity::prelude::*,
     sea_query::{Expr, OnConflict},
 };
+use service::Event;
 
 use super::approvers::find_approvers;
 use crate::{
@@ -190,7 +191,9 @@ pub(crate) async fn publish_mails(
         };
         // The event's subject is the recipient. A slow mail server then delays only its own recipients, and
         // each recipient gets the mails in order.
-        change.publish("organisation.access_request.mail.v1", *recipient, &event).await?;
+        change
+            .publish([Event::required("organisation.access_request.mail.v1", *recipient, &event)])
+            .await?;
     }
     Ok(())
 }
@@ -205,7 +208,7 @@ pub(crate) async fn announce(
         access_request_id: request.id.to_string(),
         organisation_id: request.organisation_id.to_string(),
     };
-    change.announce(key, request.id, &event).await
+    change.publish([Event::optional(key, request.id, &event)]).await
 }
 
 /// Stores the new state. Returns false if the request is no longer pending.

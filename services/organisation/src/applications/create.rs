@@ -3,6 +3,7 @@ use api::organisation::v1::{
 };
 use kernel::{DisplayName, Fields, Time, Uuid, parse_id};
 use sea_orm::{EntityTrait as _, IntoActiveModel as _};
+use service::Event;
 
 use super::{
     new_client_secret, parse_algorithm, parse_return_url, parse_url, read_all, read_callback_hosts,
@@ -141,7 +142,7 @@ pub(crate) async fn create(
         application_id: id.to_string(),
         organisation_id: organisation.to_string(),
     };
-    change.announce("organisation.application.created.v1", id, &event).await?;
+    change.publish([Event::optional("organisation.application.created.v1", id, &event)]).await?;
     change.record(Record::of("application", id, organisation)).await?;
     let callback_secret = created.callback_secret(&service.callback_key);
     // The answer is stored for repeated requests. The secrets must not be stored.

@@ -3,6 +3,7 @@ use api::organisation::v1::{
 };
 use kernel::{Fields, Uuid, parse_id};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
+use service::Event;
 
 use super::find_managed;
 use crate::{
@@ -55,7 +56,7 @@ pub(crate) async fn remove(
         application_id: id.to_string(),
         organisation_id: found.organisation_id.to_string(),
     };
-    change.announce("organisation.application.removed.v1", id, &event).await?;
+    change.publish([Event::optional("organisation.application.removed.v1", id, &event)]).await?;
     change.record(Record::of("application", id, found.organisation_id)).await?;
     change.commit(RemoveApplicationResponse {}).await
 }

@@ -3,6 +3,7 @@ use api::organisation::v1::{
 };
 use kernel::{DisplayName, Fields, Malformed, Uuid, parse_id};
 use sea_orm::{ConnectionTrait, ExprTrait as _, entity::prelude::*, sea_query::Expr};
+use service::Event;
 
 use super::{
     find_managed, parse_algorithm, parse_return_url, parse_url, read_all, read_callback_hosts,
@@ -78,7 +79,7 @@ pub(crate) async fn update(
         application_id: id.to_string(),
         organisation_id: changed.organisation_id.to_string(),
     };
-    change.announce("organisation.application.updated.v1", id, &event).await?;
+    change.publish([Event::optional("organisation.application.updated.v1", id, &event)]).await?;
     let record = Record::of("application", id, changed.organisation_id);
     change.record(record.detail(mask.join(" "))).await?;
     let default = role::by_id(&*change, [changed.default_role_id]).await?.to_string();

@@ -3,6 +3,7 @@ use api::organisation::v1::{
 };
 use kernel::{Fields, Time, parse_id};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
+use service::Event;
 
 use super::{
     acceptance::{self, InviterRights},
@@ -101,7 +102,7 @@ pub(crate) async fn reissue(
         issue: found.issue,
     };
     let key = "organisation.invitation.reissued.v1";
-    change.publish(key, found.id, &event).await?;
+    change.publish([Event::required(key, found.id, &event)]).await?;
     let record = Record::of("invitation", found.id, found.organisation_id).invitation(found.id);
     change.record(record.detail(format!("issue={}", found.issue))).await?;
     change.commit(ReissueInvitationResponse { invitation: Some(found.into_proto(now)) }).await

@@ -1,7 +1,7 @@
 use api::organisation::v1::InvitationReminded;
 use kernel::Time;
 use sea_orm::{entity::prelude::*, sea_query::Expr};
-use service::Timer;
+use service::{Event, Timer};
 
 use crate::{
     Organisations,
@@ -45,10 +45,10 @@ async fn remind(service: &Organisations) -> Result<bool, DbErr> {
             organisation_id: it.organisation_id.to_string(),
             issue: it.issue,
         };
-        (it.id, event)
+        Event::required("organisation.invitation.reminded.v1", it.id, &event)
     };
     let events: Vec<_> = reminded.iter().map(event).collect();
-    change.publish_each("organisation.invitation.reminded.v1", &events).await?;
+    change.publish(events).await?;
     let record =
         |it: &&Model| Record::of("invitation", it.id, it.organisation_id).invitation(it.id);
     change.record_each(reminded.iter().map(record).collect()).await?;

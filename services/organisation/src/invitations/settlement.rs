@@ -8,6 +8,7 @@ use sea_orm::{
     entity::prelude::*,
     sea_query::{Expr, Func, LockType, SelectStatement},
 };
+use service::Event;
 
 use crate::{
     audit::write::Record,
@@ -34,11 +35,15 @@ pub(crate) async fn publish_settled(
         organisation_id: invitation.organisation_id.to_string(),
         state: state.as_str().to_owned(),
     };
-    change.announce("organisation.invitation.settled.v1", invitation.id, &event).await?;
+    change
+        .publish([Event::optional("organisation.invitation.settled.v1", invitation.id, &event)])
+        .await?;
     if invitation.callback_url.is_empty() {
         return Ok(());
     }
-    change.publish("organisation.invitation.callback.v1", invitation.id, &event).await
+    change
+        .publish([Event::required("organisation.invitation.callback.v1", invitation.id, &event)])
+        .await
 }
 
 /// Declines a pending invitation if `is_meant` is true for its row. Returns false if nothing changed.
@@ -130,7 +135,9 @@ pub(crate) async fn expire(change: &Change<'_>, invitation: &Model) -> Result<bo
         organisation_id: invitation.organisation_id.to_string(),
         issue: invitation.issue,
     };
-    change.publish("organisation.invitation.expired.v1", invitation.id, &event).await?;
+    change
+        .publish([Event::required("organisation.invitation.expired.v1", invitation.id, &event)])
+        .await?;
     let record = Record::of("invitation", invitation.id, invitation.organisation_id);
     change.record_as_usher("invitations.expire", record.invitation(invitation.id)).await?;
     Ok(true)

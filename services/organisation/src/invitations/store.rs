@@ -11,7 +11,7 @@ use sea_orm::{
     DatabaseTransaction, IntoActiveModel as _, QuerySelect as _, entity::prelude::*,
     sea_query::OnConflict,
 };
-use service::batch;
+use service::{Event, batch};
 
 use super::{draft::Draft, settlement};
 use crate::{
@@ -165,12 +165,12 @@ async fn record_created(
             issue: row.issue,
         };
         let key = "organisation.invitation.created.v1";
-        events.push(call.span.in_scope(|| service::event(&service.clock, key, row.id, &event)));
+        events.push(call.span.in_scope(|| Event::required(key, row.id, &event)));
         let record = Record::of("invitation", row.id, row.organisation_id);
         let record = record.invitation(row.id).detail(format!("roles={roles}"));
         records.push(caller_row(service, call, record, change.now));
     }
-    db::outbox::insert(change.tx(), events).await?;
+    change.publish(events).await?;
     audit::write::insert(&**change, records).await
 }
 

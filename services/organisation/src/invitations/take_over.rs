@@ -7,6 +7,7 @@ use sea_orm::{
     entity::prelude::*,
     sea_query::{Expr, LockType},
 };
+use service::Event;
 
 use super::acceptance;
 use crate::{
@@ -119,10 +120,10 @@ async fn save(change: &Change<'_>, taken: &[Model], before: &[Model]) -> Result<
             invitation_id: it.id.to_string(),
             organisation_id: it.organisation_id.to_string(),
         };
-        (it.id, event)
+        Event::optional("organisation.invitation.updated.v1", it.id, &event)
     };
     let events: Vec<_> = taken.iter().map(event).collect();
-    change.announce_each("organisation.invitation.updated.v1", &events).await?;
+    change.publish(events).await?;
     let is_taken = |it: &&Model| taken.iter().any(|taken| taken.id == it.id);
     let record = |it: &Model| {
         let record = Record::of("invitation", it.id, it.organisation_id).invitation(it.id);

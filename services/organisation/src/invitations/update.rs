@@ -3,6 +3,7 @@ use api::organisation::v1::{
 };
 use kernel::{Fields, Malformed, Time, parse_id};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
+use service::Event;
 
 use super::offer::Offer;
 use crate::{
@@ -99,7 +100,7 @@ pub(crate) async fn update(
         invitation_id: id.to_string(),
         organisation_id: organisation.to_string(),
     };
-    change.announce("organisation.invitation.updated.v1", id, &event).await?;
+    change.publish([Event::optional("organisation.invitation.updated.v1", id, &event)]).await?;
     let record = Record::of("invitation", id, organisation).invitation(id);
     let record = record.detail(format!("changed={}", mask.join(" ")));
     change.record(record.detail(format!("roles={}", changed.roles))).await?;

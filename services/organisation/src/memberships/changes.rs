@@ -7,6 +7,7 @@ use sea_orm::{
     entity::prelude::*,
     sea_query::{Expr, LockType},
 };
+use service::Event;
 
 use crate::{
     access_requests::leaving,
@@ -109,7 +110,7 @@ pub(crate) async fn announce(
         organisation_id: organisation.to_string(),
         subject_id: subject.to_string(),
     };
-    change.announce(key, organisation, &event).await
+    change.publish([Event::optional(key, organisation, &event)]).await
 }
 
 /// Revokes the pending invitations that a subject has received, and withdraws their access requests, at an

@@ -8,6 +8,7 @@ use api::{
 };
 use kernel::{Fields, Time, Uuid, parse_id};
 use sea_orm::{ConnectionTrait, EntityTrait as _};
+use service::Event;
 use tonic::{Code, Status};
 
 use super::{
@@ -125,7 +126,9 @@ pub(crate) async fn create(
             user_id: subject.to_string(),
             added_by_id: call.subject.to_string(),
         };
-        change.publish("organisation.membership.mail.v1", subject, &mail).await?;
+        change
+            .publish([Event::required("organisation.membership.mail.v1", subject, &mail)])
+            .await?;
     }
     let record = Record::of("membership", subject, organisation);
     change.record(record.detail(format!("roles={}", grant.roles()))).await?;

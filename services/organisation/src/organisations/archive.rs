@@ -3,6 +3,7 @@ use api::organisation::v1::{
 };
 use kernel::{Fields, parse_id};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
+use service::Event;
 
 use super::view::find_proto;
 use crate::{
@@ -56,7 +57,7 @@ pub(crate) async fn archive(
         .exec(&*change)
         .await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
-    change.announce("organisation.organisation.archived.v1", id, &event).await?;
+    change.publish([Event::optional("organisation.organisation.archived.v1", id, &event)]).await?;
     change.record(Record::of("organisation", id, id)).await?;
     let answer = find_proto(&*change, id, &rights).await?;
     change.commit(ArchiveOrganisationResponse { organisation: Some(answer) }).await

@@ -3,6 +3,7 @@ use api::organisation::v1::{
 };
 use kernel::{DisplayName, Fields, Uuid, fold, parse_id};
 use sea_orm::{DbErr, EntityTrait as _, IntoActiveModel as _};
+use service::Event;
 
 use super::policy::{PolicyChange, add_unknown_role, default_role};
 use super::{parse_external_id, view::find_proto, write_error};
@@ -118,7 +119,7 @@ pub(crate) async fn create(
         make_owner(service, call, &change, id).await?;
     }
     let event = OrganisationChanged { organisation_id: id.to_string() };
-    change.announce("organisation.organisation.created.v1", id, &event).await?;
+    change.publish([Event::optional("organisation.organisation.created.v1", id, &event)]).await?;
     change.record(Record::of("organisation", id, id)).await?;
     let answer = find_proto(&*change, id, &rights.at_child()).await?;
     change.commit(CreateOrganisationResponse { organisation: Some(answer) }).await

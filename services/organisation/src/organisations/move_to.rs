@@ -5,6 +5,7 @@ use kernel::{Fields, Uuid, parse_id};
 use sea_orm::{
     ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::Expr,
 };
+use service::Event;
 
 use super::move_plan::{self, MovePlan};
 use super::view::find_proto;
@@ -72,7 +73,7 @@ pub(crate) async fn move_to(
     }
     delete_roles(&change, &plan).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
-    change.announce("organisation.organisation.moved.v1", id, &event).await?;
+    change.publish([Event::optional("organisation.organisation.moved.v1", id, &event)]).await?;
     let record = Record::of("organisation", id, id)
         .detail(format!("from={}", plan.moved.parent_id.unwrap_or(PLATFORM)))
         .detail(format!("to={}", plan.to()))
@@ -159,7 +160,7 @@ async fn delete_roles(change: &Change<'_>, plan: &MovePlan) -> Result<(), DbErr>
     for role in role::of_root(id).all(&**change).await? {
         role::Entity::delete_by_id(role.id).exec(&**change).await?;
         let event = RoleChanged { role_id: role.id.to_string() };
-        change.announce("organisation.role.deleted.v1", role.id, &event).await?;
+        change.publish([Event::optional("organisation.role.deleted.v1", role.id, &event)]).await?;
     }
     Ok(())
 }

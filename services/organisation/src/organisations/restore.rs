@@ -3,6 +3,7 @@ use api::organisation::v1::{
 };
 use kernel::{Fields, Uuid, parse_id};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
+use service::Event;
 
 use super::view::find_proto;
 use crate::{
@@ -53,7 +54,7 @@ pub(crate) async fn restore(
         .exec(&*change)
         .await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
-    change.announce("organisation.organisation.restored.v1", id, &event).await?;
+    change.publish([Event::optional("organisation.organisation.restored.v1", id, &event)]).await?;
     change.record(Record::of("organisation", id, id)).await?;
     // The caller has their full rights again.
     let rights = service.rights(call, &*change, id).await?;

@@ -3,6 +3,7 @@ use api::organisation::v1::{
 };
 use kernel::{DisplayName, Fields, Malformed, Uuid, fold, parse_id};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
+use service::Event;
 
 use super::policy::{PolicyChange, add_unknown_role, default_role};
 use super::{parse_external_id, view::find_proto, write_error};
@@ -94,7 +95,7 @@ pub(crate) async fn update(
     let only_this = (!expected.is_empty()).then_some(found.version);
     write(&change, id, only_this, name, external_id, policy).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
-    change.announce("organisation.organisation.updated.v1", id, &event).await?;
+    change.publish([Event::optional("organisation.organisation.updated.v1", id, &event)]).await?;
     change.record(Record::of("organisation", id, id).detail(mask.join(" "))).await?;
     let answer = find_proto(&*change, id, &rights).await?;
     change.commit(UpdateOrganisationResponse { organisation: Some(answer) }).await

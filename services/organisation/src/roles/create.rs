@@ -3,6 +3,7 @@ use kernel::{DisplayName, Fields, Malformed, Uuid, parse_id};
 use sea_orm::{
     ConnectionTrait, DbErr, EntityTrait as _, IntoActiveModel as _, sea_query::OnConflict,
 };
+use service::Event;
 
 use super::{ONLY_OF_APPLICATION, usage};
 use crate::{
@@ -112,7 +113,7 @@ pub(crate) async fn create(
     rights.require_to_define(replaced.as_ref(), &created.role(), call.giver())?;
     insert(&change, &created).await?;
     let event = RoleChanged { role_id: created.id.to_string() };
-    change.announce("organisation.role.created.v1", created.id, &event).await?;
+    change.publish([Event::optional("organisation.role.created.v1", created.id, &event)]).await?;
     let record = Record::of("role", created.id, organisation)
         .detail(format!("key={}", created.key))
         .detail(format!("permissions={}", created.permission_keys()))

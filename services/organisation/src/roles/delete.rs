@@ -1,6 +1,7 @@
 use api::organisation::v1::{DeleteRoleRequest, DeleteRoleResponse, RoleChanged};
 use kernel::{Fields, parse_id};
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
+use service::Event;
 
 use super::{VisibleRole, usage};
 use crate::{
@@ -82,7 +83,7 @@ pub(crate) async fn delete(
     }
     role::Entity::delete_by_id(id).exec(&*change).await?;
     let event = RoleChanged { role_id: id.to_string() };
-    change.announce("organisation.role.deleted.v1", id, &event).await?;
+    change.publish([Event::optional("organisation.role.deleted.v1", id, &event)]).await?;
     change.record(record).await?;
     change.commit(DeleteRoleResponse {}).await
 }

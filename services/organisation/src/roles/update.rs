@@ -1,6 +1,7 @@
 use api::organisation::v1::{Role, RoleChanged, UpdateRoleRequest, UpdateRoleResponse};
 use kernel::{DisplayName, Fields, Malformed, parse_id};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
+use service::Event;
 
 use super::{ONLY_OF_APPLICATION, VisibleRole};
 use crate::{
@@ -110,7 +111,7 @@ pub(crate) async fn update(
     let changed = role::Entity::find_by_id(id).one(&*change).await?;
     let changed = changed.ok_or(Error::RoleNotFound)?;
     let event = RoleChanged { role_id: id.to_string() };
-    change.announce("organisation.role.updated.v1", id, &event).await?;
+    change.publish([Event::optional("organisation.role.updated.v1", id, &event)]).await?;
     change.record(record(&found, &changed)).await?;
     let answer = VisibleRole { role: changed, ..found }.into_proto();
     change.commit(UpdateRoleResponse { role: Some(answer) }).await
