@@ -19,6 +19,7 @@ mod prune;
 mod refused;
 pub mod request;
 mod transaction;
+mod words;
 
 pub use connect::{Database, DatabaseUrl, Engine};
 pub use count::count;
@@ -27,16 +28,22 @@ pub use probe::{by_keys, key_table, probe};
 pub use prune::prune;
 pub use refused::{last_refusal, note_refusal, refused_writes};
 pub use transaction::Transaction;
+pub use words::Words;
 
-use sea_orm::{ColumnTrait, Condition, RuntimeErr, SqlErr};
+use sea_orm::{ColumnTrait, Condition, RuntimeErr, SqlErr, sea_query::Expr};
 pub use sea_orm::{DbErr, metric::Info as Executed};
 
 /// Returns the condition that a UTF-8 column begins with this text.
 ///
 /// It is a range, which an index can serve. The byte 0xff never occurs in UTF-8, so it marks the end.
 pub fn begins(column: impl ColumnTrait, text: &str) -> Condition {
+    is_beginning(Expr::col(column.as_column_ref()), text)
+}
+
+fn is_beginning(column: Expr, text: &str) -> Condition {
+    use sea_orm::ExprTrait as _;
     let beyond = [text.as_bytes(), &[0xff]].concat();
-    Condition::all().add(column.gte(text.as_bytes().to_vec())).add(column.lt(beyond))
+    Condition::all().add(column.clone().gte(text.as_bytes().to_vec())).add(column.lt(beyond))
 }
 
 /// Returns the etag of a row: it changes with every version.

@@ -8,4 +8,3 @@ pub(crate) mod id_token_key;
 pub(crate) mod service_account;
 pub(crate) mod session;
 pub(crate) mod user;
-pub(crate) mod user_word;

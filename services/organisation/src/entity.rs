@@ -13,8 +13,6 @@ pub(crate) mod invitation_word;
 pub(crate) mod membership;
 pub(crate) mod membership_role;
 pub(crate) mod organisation;
-pub(crate) mod organisation_word;
 pub(crate) mod person;
-pub(crate) mod person_word;
 pub(crate) mod reach;
 pub(crate) mod role;

@@ -1,5 +1,5 @@
 use api::identity::v1 as proto;
-use db::Transaction;
+use db::{Transaction, Words};
 use kernel::{EmailAddress, Time};
 use sea_orm::{
     ExprTrait as _, IntoActiveModel as _, QuerySelect as _,
@@ -57,6 +57,9 @@ pub(crate) enum Status {
 pub(crate) enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
+
+/// The words of the users' names.
+pub(crate) const WORDS: Words = Words { table: "user_words", owner: "user_id" };
 
 impl Model {
     /// Returns true if two addresses want this account. Then nobody can sign in, or choose a new password.

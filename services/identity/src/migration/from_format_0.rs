@@ -2,10 +2,7 @@ use db::{DbErr, migration::Filling};
 use kernel::Uuid;
 use sea_orm::{DatabaseTransaction, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
-use crate::entity::{
-    user::{Column, Entity},
-    user_word,
-};
+use crate::entity::user::{Column, Entity, WORDS};
 
 /// The number of users whose words are written at once. Each has up to 32 words of two parameters, and SQLite
 /// takes 32,766 parameters.
@@ -33,6 +30,6 @@ async fn write_words(tx: &DatabaseTransaction) -> Result<(), DbErr> {
         let users: Vec<(Uuid, String)> = users.into_tuple().all(tx).await?;
         let Some((last, _)) = users.last() else { return Ok(()) };
         after = *last;
-        user_word::insert(tx, users.iter().map(|(id, name)| (*id, name.as_str()))).await?;
+        WORDS.insert(tx, users.iter().map(|(id, name)| (*id, name.as_str()))).await?;
     }
 }

@@ -7,7 +7,7 @@ use service::{Event, Settings};
 use crate::{
     Identity,
     domain::password::{NewPassword, PasswordError},
-    entity::{user, user_word},
+    entity::user,
     error::Error,
     source::Source,
 };
@@ -77,7 +77,7 @@ pub(crate) async fn create(identity: &Identity, settings: &Settings) -> anyhow::
         })?;
         return Ok(Owner { email: owner.email, generated_password: None });
     }
-    user_word::write(&*tx, id, NAME).await?;
+    user::WORDS.replace(&*tx, id, NAME).await?;
     let event = PlatformOwnerCreated { user_id: id.to_string() };
     service::publish(
         &tx,

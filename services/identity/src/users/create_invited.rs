@@ -14,13 +14,7 @@ use sea_orm::{
 use secrecy::SecretString;
 use service::{Caller, batch};
 
-use crate::{
-    Identity,
-    domain::password,
-    entity::{user, user_word},
-    error::Error,
-    source::Source,
-};
+use crate::{Identity, domain::password, entity::user, error::Error, source::Source};
 
 /// One parsed request for an account.
 struct AccountRequest {
@@ -113,7 +107,7 @@ async fn find_or_create(
         let tx = identity.database.begin().await?;
         let created = insert.exec_with_returning(&*tx).await?;
         let names = created.iter().map(|user| (user.id, user.display_name.as_str()));
-        user_word::insert(&*tx, names).await?;
+        user::WORDS.insert(&*tx, names).await?;
         // If two calls invite the same address at once, one of them creates the account. The other reads it.
         if created.len() < new.len() {
             known = of_emails(&*tx, &wanted).await?;

@@ -11,11 +11,7 @@ use service::Auth;
 use tonic::Code;
 
 use crate::{
-    Identity,
-    challenges::parse_token,
-    device::Device,
-    domain::password::NewPassword,
-    entity::{user, user_word},
+    Identity, challenges::parse_token, device::Device, domain::password::NewPassword, entity::user,
     error::Error,
 };
 
@@ -64,7 +60,7 @@ pub(crate) async fn enrol(
     if changed.rows_affected == 0 {
         return Err(Error::AlreadyEnrolled);
     }
-    user_word::write(&*tx, id, name.as_str()).await?;
+    user::WORDS.replace(&*tx, id, name.as_str()).await?;
     let session = identity.begin_session(&tx, user.id, &device).await?;
     tx.commit().await?;
     let tokens = identity.tokens(&user, &session)?;

@@ -7,10 +7,7 @@ use service::Caller;
 use super::require_manager;
 use crate::{
     Identity,
-    entity::{
-        user::{self, Column, Status},
-        user_word,
-    },
+    entity::user::{self, Column, Status},
     error::Error,
 };
 
@@ -56,7 +53,7 @@ pub(crate) async fn list(
         found = found.filter(Column::Email.eq(email));
     } else {
         for word in words(&query) {
-            found = found.filter(Column::Id.in_subquery(user_word::users_with(&word)));
+            found = found.filter(Column::Id.in_subquery(user::WORDS.owners_with(&word)));
         }
     }
     let rows = page.apply(found, None::<Column>, Column::Id).all(identity.database.read()).await?;

@@ -10,7 +10,6 @@ use crate::{
     entity::{
         challenge,
         user::{self, Column},
-        user_word,
     },
     error::Error,
     sessions::password::{lock_own, parse_current},
@@ -84,7 +83,7 @@ pub(crate) async fn update(
     let mut after = before.clone();
     if let Some(name) = name.flatten() {
         after.display_name = name.into();
-        user_word::write(&*tx, id, &after.display_name).await?;
+        user::WORDS.replace(&*tx, id, &after.display_name).await?;
     }
     if let Some(locale) = locale.flatten() {
         after.locale = locale.into();

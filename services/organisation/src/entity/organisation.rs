@@ -1,6 +1,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use api::organisation::v1 as proto;
+use db::Words;
 use kernel::Uuid;
 use sea_orm::{
     Condition, ConnectionTrait, DatabaseTransaction, JoinType, QueryOrder as _, QuerySelect as _,
@@ -65,7 +66,16 @@ pub(crate) enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
 
+/// The words of the organisations' names and external identifiers.
+pub(crate) const WORDS: Words = Words { table: "organisation_words", owner: "organisation_id" };
+
 impl Model {
+    /// Replaces the words by which a search finds the organisation.
+    pub(crate) async fn write_words(&self, tx: &impl ConnectionTrait) -> Result<(), DbErr> {
+        // The words of a text are limited in number, and the identifier matters more than the end of a name.
+        WORDS.replace(tx, self.id, &format!("{} {}", self.external_id, self.display_name)).await
+    }
+
     /// Converts the organisation to its protobuf form.
     ///
     /// `path` contains the organisations above that the caller may see. A caller who sees one of them also

@@ -1,5 +1,6 @@
 use std::{cmp::Reverse, collections::HashMap};
 
+use db::Words;
 use kernel::{Time, Uuid, fold, words};
 use sea_orm::{
     ActiveValue::{NotSet, Set},
@@ -9,7 +10,7 @@ use sea_orm::{
 };
 use service::{Caller, CallerKind};
 
-use super::{membership, person_word};
+use super::membership;
 
 /// The name and address of a user or service account.
 ///
@@ -36,6 +37,9 @@ pub(crate) struct Model {
 pub(crate) enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
+
+/// The words of the people's names.
+pub(crate) const WORDS: Words = Words { table: "person_words", owner: "user_id" };
 
 impl Model {
     fn has(&self, email: &str, display_name: &str) -> bool {
@@ -72,7 +76,7 @@ pub(crate) fn named(text: &str) -> SelectStatement {
     }
     let words = words(text).into_iter();
     let named = words.fold(people, |people, word| {
-        people.filter(Column::UserId.in_subquery(person_word::people_with(&word)))
+        people.filter(Column::UserId.in_subquery(WORDS.owners_with(&word)))
     });
     named.into_query()
 }
@@ -174,7 +178,7 @@ pub(crate) async fn remember(
     if Entity::insert(row).on_conflict(anew).exec_without_returning(tx).await? == 0 {
         return Ok(());
     }
-    person_word::write(tx, user_id, display_name).await?;
+    WORDS.replace(tx, user_id, display_name).await?;
     // Lists of members are ordered by name.
     membership::Entity::update_many()
         .col_expr(membership::Column::SearchName, Expr::value(fold(display_name).into_bytes()))

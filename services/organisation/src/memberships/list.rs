@@ -19,7 +19,7 @@ use crate::{
         role::{Role, RoleKey},
         span::Span,
     },
-    entity::{invitation, invitation_word, membership, membership_role, person, person_word, role},
+    entity::{invitation, invitation_word, membership, membership_role, person, role},
     error::Error,
 };
 
@@ -210,7 +210,7 @@ impl Filter {
         match &self.query {
             None => rows,
             Some(Query::Name(words)) => words.iter().fold(rows, |rows, word| {
-                rows.filter(Column::SubjectId.in_subquery(person_word::people_with(word)))
+                rows.filter(Column::SubjectId.in_subquery(person::WORDS.owners_with(word)))
             }),
             Some(Query::Address(address)) => {
                 let person = Entity::belongs_to(person::Entity)

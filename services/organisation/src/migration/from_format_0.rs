@@ -8,7 +8,7 @@ use super::NAME;
 use crate::entity::{
     invitation, invitation_word,
     organisation::{self, PLATFORM},
-    person, person_word,
+    person,
 };
 
 /// The number of people or invitations whose words are written at once. An invitation has up to 33 words of
@@ -49,7 +49,7 @@ async fn write_words_of_people(tx: &DatabaseTransaction) -> Result<(), DbErr> {
         let people: Vec<(Uuid, String)> = people.into_tuple().all(tx).await?;
         let Some((last, _)) = people.last() else { return Ok(()) };
         after = *last;
-        person_word::insert(tx, people.iter().map(|(id, name)| (*id, name.as_str()))).await?;
+        person::WORDS.insert(tx, people.iter().map(|(id, name)| (*id, name.as_str()))).await?;
     }
 }
 

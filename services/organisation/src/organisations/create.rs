@@ -20,7 +20,7 @@ use crate::{
     entity::{
         ancestor,
         organisation::{self, ExistingAccount, PLATFORM},
-        organisation_word, person,
+        person,
     },
     error::Error,
     memberships::grants::{self, NewMembership},
@@ -114,7 +114,7 @@ pub(crate) async fn create(
         .await
         .map_err(|error| write_error(error, &created.external_id))?;
     ancestor::insert(&*change, id, parent).await?;
-    organisation_word::write(&*change, &created).await?;
+    created.write_words(&*change).await?;
     if is_root {
         make_owner(service, call, &change, id).await?;
     }

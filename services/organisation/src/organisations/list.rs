@@ -2,8 +2,7 @@ use api::organisation::v1::{ListOrganisationsRequest, ListOrganisationsResponse}
 use db::PageRequest;
 use kernel::{Fields, Malformed, Time, Uuid, parse_id, words};
 use sea_orm::{
-    Condition, ConnectionTrait, ExprTrait as _, JoinType, QuerySelect as _, QueryTrait as _,
-    entity::prelude::*,
+    Condition, ConnectionTrait, ExprTrait as _, JoinType, QuerySelect as _, entity::prelude::*,
 };
 
 use super::view::build_protos;
@@ -17,7 +16,7 @@ use crate::{
     entity::{
         ancestor, membership,
         organisation::{self, Column, PLATFORM},
-        organisation_word, reach,
+        reach,
     },
     error::Error,
 };
@@ -98,7 +97,7 @@ pub(crate) async fn list(
         rows = rows.filter(allowing(database, permission, &rights, call.subject, now));
     }
     for word in query {
-        rows = rows.filter(Column::Id.in_subquery(named(&word).into_query()));
+        rows = rows.filter(Column::Id.in_subquery(organisation::WORDS.owners_with(&word)));
     }
     let rows = rows.all(database).await?;
     let page = page.cut_ordered(rows, |row| (row.search_name.clone(), row.id));
@@ -195,12 +194,4 @@ fn allowing(
         allowing = allowing.add(Column::ArchivedBy.is_null());
     }
     allowing
-}
-
-/// Selects the organisations that have a word with this beginning in their name or external identifier.
-fn named(beginning: &str) -> Select<organisation_word::Entity> {
-    organisation_word::Entity::find()
-        .select_only()
-        .column(organisation_word::Column::OrganisationId)
-        .filter(db::begins(organisation_word::Column::Word, beginning))
 }

@@ -13,10 +13,7 @@ use crate::{
     call::Call,
     change::Change,
     domain::{permission::Permission, rights::Denied},
-    entity::{
-        organisation::{self, Column},
-        organisation_word,
-    },
+    entity::organisation::{self, Column},
     error::Error,
 };
 
@@ -148,7 +145,7 @@ async fn write(
     }
     if name.is_some() || external_id.is_some() {
         let changed = organisation::Entity::find_by_id(id).one(&**change).await?;
-        organisation_word::write(&**change, &changed.ok_or(Error::OrganisationNotFound)?).await?;
+        changed.ok_or(Error::OrganisationNotFound)?.write_words(&**change).await?;
     }
     Ok(())
 }
