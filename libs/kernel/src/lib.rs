@@ -11,6 +11,7 @@ mod origin;
 mod password;
 mod scopes;
 mod search;
+mod wording;
 
 pub use clock::{Clock, ManualClock, Time};
 pub use direction::{has_right_to_left, isolate, isolate_in_html, without_isolation};
@@ -24,6 +25,7 @@ pub use password::{is_guessable, normalise_password};
 pub use scopes::SCOPES;
 pub use search::{fold, words};
 pub use uuid::Uuid;
+pub use wording::{role_name, role_names, write_date, write_date_and_time, write_time};
 
 /// A time span, of the type that arithmetic with [`Time`] uses.
 pub use chrono::Duration;

@@ -10,14 +10,6 @@ use crate::{
     cells::{at_most, excerpt},
 };
 
-/// The key of each built-in role, with its names in the languages of the pages.
-const ROLE_NAMES: [(&str, &[&str]); 4] = [
-    ("owner", &["Inhaber"]),
-    ("admin", &["Administrator"]),
-    ("approver", &["Genehmiger"]),
-    ("user", &["Benutzer"]),
-];
-
 /// The roles and organisations that rows can name.
 #[derive(Clone, Debug, Default)]
 pub struct Directory {
@@ -54,8 +46,8 @@ impl DirectoryIndex {
         let usual = default.min_by_key(|it| it.built_in).map_or(&[][..], |it| &it.permissions);
         for role in &directory.roles {
             index.keys.insert(fold(&role.key), role.key.clone());
-            let names = ROLE_NAMES.iter().filter(|(key, _)| *key == role.display_name);
-            for name in names.flat_map(|(_, names)| *names).chain([&role.display_name.as_str()]) {
+            let names = kernel::role_names(&role.display_name).iter();
+            for name in names.chain([&role.display_name.as_str()]) {
                 index.role_names.entry(fold(name)).or_default().insert(role.key.clone());
             }
             if role.permissions.iter().any(|it| !usual.contains(it)) {

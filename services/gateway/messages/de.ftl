@@ -555,11 +555,6 @@ leave-button = Jetzt verlassen
 
 ## Was Rollen und Rechte erlauben
 
-role-name-owner = Inhaber
-role-name-admin = Administrator
-role-name-approver = Genehmiger
-role-name-user = Benutzer
-role-name-support = Support
 role-about = Kann: { $permissions }.
 role-about-nothing = Erlaubt in Usher selbst nichts.
 role-about-owner = Kann hier alles tun und andere zu Inhabern machen.

@@ -555,11 +555,6 @@ leave-button = Leave now
 
 ## What roles and permissions allow
 
-role-name-owner = Owner
-role-name-admin = Administrator
-role-name-approver = Approver
-role-name-user = User
-role-name-support = Support
 role-about = Can { $permissions }.
 role-about-nothing = Allows nothing in Usher itself.
 role-about-owner = Can do everything here, and can make other people owners.

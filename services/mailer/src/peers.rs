@@ -108,21 +108,10 @@ pub(crate) fn rfc3339(at: Option<Timestamp>) -> Option<String> {
 
 /// Lists the names of roles for templates, in the language of the mail.
 ///
-/// The display name of a built-in role is its key, and each language has a word for it. A template takes 2000
-/// characters, and the name of an application can stand beside the list, so a very long list is cut.
+/// A template takes 2000 characters, and the name of an application can stand beside the list, so a very long
+/// list is cut.
 pub(crate) fn role_names(display_names: &[String], locale: &str) -> String {
-    let is_german = locale.split('-').next().is_some_and(|it| it.eq_ignore_ascii_case("de"));
-    let names = display_names.iter().map(|name| match (name.as_str(), is_german) {
-        ("owner", false) => "Owner",
-        ("owner", true) => "Inhaber",
-        ("admin", _) => "Administrator",
-        ("approver", false) => "Approver",
-        ("approver", true) => "Genehmiger",
-        ("user", false) => "User",
-        ("user", true) => "Benutzer",
-        ("support", _) => "Support",
-        (name, _) => name,
-    });
+    let names = display_names.iter().map(|name| kernel::role_name(name, locale));
     names.collect::<Vec<_>>().join(", ").chars().take(1_700).collect()
 }
 

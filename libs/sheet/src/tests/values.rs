@@ -60,12 +60,9 @@ fn only_a_higher_role_that_is_read_by_its_name_needs_a_confirmation() {
 
 #[test]
 fn each_name_of_a_role_on_the_pages_is_read() {
-    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../services/gateway/messages");
-    for file in std::fs::read_dir(folder).unwrap() {
-        let text = std::fs::read_to_string(file.unwrap().path()).unwrap();
-        for (key, name) in
-            text.lines().filter_map(|it| it.strip_prefix("role-name-")?.split_once(" = "))
-        {
+    for language in ["en", "de"] {
+        for key in ["owner", "admin", "approver", "user", "support"] {
+            let name = kernel::role_name(key, language);
             let roles = vec![Role { key: key.into(), display_name: key.into(), ..Role::default() }];
             let directory = Directory { roles, ..Directory::default() }.into();
             assert_eq!(

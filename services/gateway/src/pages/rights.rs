@@ -4,7 +4,11 @@ use api::organisation::v1::{ListRolesRequest, Role};
 use service::Auth;
 use tonic::Status;
 
-use crate::{http::clients::Gateway, say, say_with, web::language::find_message};
+use crate::{
+    http::clients::Gateway,
+    say, say_with,
+    web::language::{self, find_message},
+};
 
 /// Returns the roles of an organisation or an application: the first hundred, with their names for people.
 pub(super) async fn list_roles(
@@ -28,7 +32,7 @@ pub(super) fn permission_in_words(key: &str) -> String {
 /// Returns the name of a role for people. The display name of a built-in role is its key, and each language
 /// has a word for it.
 pub(super) fn role_name(display_name: &str) -> String {
-    find_message(&format!("role-name-{display_name}")).unwrap_or_else(|| display_name.to_owned())
+    kernel::role_name(display_name, language::tag()).to_owned()
 }
 
 /// Returns the names of the roles with these display names, as a list.

@@ -224,31 +224,19 @@ fn find(id: &str, values: &FluentArgs<'_>) -> Option<String> {
     Some(messages.format_pattern(pattern, Some(values), &mut Vec::new()).into_owned())
 }
 
-/// Writes a date: `28 May 2026`, or `28.05.2026` in German.
+/// Writes a date in the reader's language.
 pub(crate) fn date(time: &Time) -> String {
-    let form = match Language::current() {
-        Language::English => "%-d %B %Y",
-        Language::German => "%d.%m.%Y",
-    };
-    time.format(form).to_string()
+    kernel::write_date(time, tag())
 }
 
-/// Writes the time of a day: `16:12 UTC`, or `16:12 Uhr (UTC)` in German.
+/// Writes the time of a day in the reader's language.
 pub(crate) fn time(time: &Time) -> String {
-    let form = match Language::current() {
-        Language::English => "%H:%M UTC",
-        Language::German => "%H:%M Uhr (UTC)",
-    };
-    time.format(form).to_string()
+    kernel::write_time(time, tag())
 }
 
-/// Writes a time: `28 May 2026, 16:12 UTC`, or `28.05.2026, 16:12 Uhr (UTC)` in German.
+/// Writes a date with its time in the reader's language.
 pub(crate) fn date_and_time(time: &Time) -> String {
-    let form = match Language::current() {
-        Language::English => "%-d %B %Y, %H:%M UTC",
-        Language::German => "%d.%m.%Y, %H:%M Uhr (UTC)",
-    };
-    time.format(form).to_string()
+    kernel::write_date_and_time(time, tag())
 }
 
 #[cfg(test)]
@@ -363,7 +351,6 @@ mod tests {
                 "problem-",
                 "permission-",
                 "role-about-",
-                "role-name-",
                 "history-",
                 "mail-template-",
                 "noun-",

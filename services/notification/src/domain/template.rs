@@ -195,12 +195,7 @@ impl Language {
     /// Formats a moment in the style of this language. It is in UTC and says so, because the time zone of the
     /// reader is not known.
     pub(crate) fn moment(&self, time: Time) -> String {
-        let form = match self.base() {
-            "en" => "%-d %B %Y, %H:%M UTC",
-            "de" => "%d.%m.%Y, %H:%M Uhr (UTC)",
-            _ => "%Y-%m-%d %H:%M UTC",
-        };
-        time.format(form).to_string()
+        kernel::write_date_and_time(&time, self.tag())
     }
 
     /// Returns the sentence above a link that can be copied, for mail readers that do not show the button.
