@@ -15,6 +15,7 @@ pub(crate) mod list_own;
 pub(crate) mod remove;
 pub(crate) mod remove_all;
 pub(crate) mod resume;
+mod rules;
 pub(crate) mod span;
 pub(crate) mod suspend;
 #[cfg(test)]

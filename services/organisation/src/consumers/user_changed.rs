@@ -174,8 +174,11 @@ mod tests {
         let ada = stage.member("ada@example.com", &root, &["admin"]).await;
         set_status(&stage, &ada, UserStatus::Suspended, UserChange::Suspended).await;
         assert!(!stage.allows(&ada, &root, "members.read").await);
-        let request =
-            GetMembershipRequest { organisation_id: root.clone(), user_id: ada.id.to_string() };
+        let request = GetMembershipRequest {
+            organisation_id: root.clone(),
+            user_id: ada.id.to_string(),
+            show_allowed_changes: false,
+        };
         let shown = owner.memberships().get_membership(request).await.unwrap().into_inner();
         assert_eq!(shown.membership.unwrap().state(), MembershipState::Suspended);
         // A membership that begins now gives no rights either.

@@ -1,9 +1,19 @@
-use api::organisation::v1::{GetMembershipRequest, GetMembershipResponse};
+use api::organisation::v1::{
+    AllowedMembershipChanges, GetMembershipRequest, GetMembershipResponse,
+};
+use kernel::Uuid;
+use sea_orm::{EntityTrait as _, QueryOrder as _, QuerySelect as _};
 
-use super::{parse_own_or_other_key, view};
-use crate::{Organisations, call::Call, domain::permission::Permission, error::Error};
+use super::{parse_own_or_other_key, rules::Rules, view};
+use crate::{
+    Organisations,
+    call::Call,
+    domain::permission::Permission,
+    entity::{membership, organisation, role},
+    error::Error,
+};
 
-/// Returns one membership.
+/// Returns one membership, and on request the changes that the caller may make.
 ///
 /// Needs `members.read` at the organisation. Members can always read their own membership, even if it is
 /// suspended or has not begun.
@@ -12,7 +22,7 @@ pub(crate) async fn get(
     call: &Call,
     request: GetMembershipRequest,
 ) -> Result<GetMembershipResponse, Error> {
-    let GetMembershipRequest { organisation_id, user_id } = request;
+    let GetMembershipRequest { organisation_id, user_id, show_allowed_changes } = request;
     let (organisation, subject) = parse_own_or_other_key(call, &organisation_id, &user_id)?;
     let (database, now) = (service.database.read(), service.clock.now());
     let found = view::find_proto(database, subject, organisation, now).await?;
@@ -26,5 +36,35 @@ pub(crate) async fn get(
         })?;
     }
     let membership = Some(found.ok_or(Error::MembershipNotFound)?);
-    Ok(GetMembershipResponse { membership })
+    let allowed_changes = match show_allowed_changes {
+        true => Some(allowed_changes(service, call, subject, organisation).await?),
+        false => None,
+    };
+    Ok(GetMembershipResponse { membership, allowed_changes })
+}
+
+/// The most roles of an organisation that are tried.
+const MAX_ROLES: u64 = 1_000;
+
+async fn allowed_changes(
+    service: &Organisations,
+    call: &Call,
+    subject: Uuid,
+    organisation: Uuid,
+) -> Result<AllowedMembershipChanges, Error> {
+    let database = service.database.read();
+    let (rights, member, roles, assignable, policy) = tokio::try_join!(
+        service.rights(call, database, organisation),
+        membership::Entity::find_by_id((subject, organisation)).one(database),
+        membership::roles(database, subject, organisation),
+        role::assignable_at(organisation)
+            .order_by_asc(role::Column::Id)
+            .limit(MAX_ROLES)
+            .all(database),
+        organisation::invitation_policy(database, organisation),
+    )?;
+    let member = &member.ok_or(Error::MembershipNotFound)?;
+    let rules = Rules { call, rights: &rights, member, roles: &roles, now: service.clock.now() };
+    let assignable: Vec<_> = assignable.iter().map(role::Model::role).collect();
+    Ok(rules.allowed_changes(&assignable, policy.approval_required()))
 }

@@ -1,6 +1,6 @@
 use api::organisation::v1::{RemoveMembershipRequest, RemoveMembershipResponse};
 
-use super::{changes, parse_own_or_other_key};
+use super::{changes, parse_own_or_other_key, rules::Rules};
 use crate::{
     Organisations, call::Call, domain::permission::Permission, error::Error,
     invitations::settlement,
@@ -31,9 +31,7 @@ pub(crate) async fn remove(
     if let Some((found, roles)) =
         changes::lock_membership_and_roles(&change, subject, organisation).await?
     {
-        if !is_leaving {
-            rights.require_to_hold(&roles)?;
-        }
+        Rules { call, rights: &rights, member: &found, roles: &roles, now: change.now }.remove()?;
         if !changes::end(&change, &found, &roles).await? {
             return Err(Error::LastOwner);
         }

@@ -1,12 +1,12 @@
 use api::organisation::v1::{ResumeMembershipRequest, ResumeMembershipResponse};
 use sea_orm::sea_query::Expr;
 
-use super::{changes, parse_key, view};
+use super::{changes, parse_key, rules::Rules, view};
 use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
-    domain::{permission::Permission, rights::Denied},
+    domain::permission::Permission,
     entity::membership::{Column, State},
     error::Error,
 };
@@ -29,11 +29,8 @@ pub(crate) async fn resume(
     rights.require(Permission::MembersSuspend)?;
     let locked = changes::lock_membership_and_roles(&change, subject, organisation).await?;
     let (found, roles) = locked.ok_or(Error::MembershipNotFound)?;
-    rights.grant(roles.clone(), call.giver(), found.expires_at)?;
+    Rules { call, rights: &rights, member: &found, roles: &roles, now: change.now }.resume()?;
     if found.state == State::Suspended {
-        if subject == call.subject {
-            return Err(Denied::AboveCeiling(roles.to_string()).into());
-        }
         let resumed = changes::update(&found)
             .col_expr(Column::State, Expr::value(State::Active))
             .exec(&*change)

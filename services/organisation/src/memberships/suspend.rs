@@ -1,7 +1,7 @@
 use api::organisation::v1::{SuspendMembershipRequest, SuspendMembershipResponse};
 use sea_orm::sea_query::Expr;
 
-use super::{changes, parse_key, view};
+use super::{changes, parse_key, rules::Rules, view};
 use crate::{
     Organisations,
     audit::write::Record,
@@ -34,7 +34,7 @@ pub(crate) async fn suspend(
     settlement::lock_offered_below(&change, subject, organisation).await?;
     let locked = changes::lock_membership_and_roles(&change, subject, organisation).await?;
     let (found, roles) = locked.ok_or(Error::MembershipNotFound)?;
-    rights.require_to_hold(&roles)?;
+    Rules { call, rights: &rights, member: &found, roles: &roles, now: change.now }.suspend()?;
     if found.state == State::Active {
         let suspended = changes::update(&found)
             .col_expr(Column::State, Expr::value(State::Suspended))

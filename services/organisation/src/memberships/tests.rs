@@ -2,6 +2,7 @@
 
 mod accounts;
 mod adding;
+mod allowed;
 mod changing;
 mod consent;
 mod last_owner;
@@ -39,6 +40,7 @@ async fn get(by: &Account, organisation: &str, member: &Account) -> Result<Membe
     let request = GetMembershipRequest {
         organisation_id: organisation.to_owned(),
         user_id: member.id.to_string(),
+        show_allowed_changes: false,
     };
     Ok(by.memberships().get_membership(request).await?.into_inner().membership.unwrap())
 }

@@ -9,6 +9,7 @@ use sea_orm::{
 
 use super::{
     changes,
+    rules::Rules,
     span::{AFTER_BEGINNING, read_moment},
     view,
 };
@@ -19,8 +20,8 @@ use crate::{
     change::Change,
     domain::{
         permission::Permission,
-        rights::{Denied, Grant},
-        role::{Role, RoleKey, Roles},
+        rights::Grant,
+        role::{Role, RoleKey},
         span::Span,
     },
     entity::{
@@ -73,16 +74,12 @@ pub(crate) async fn update(
     let locked = changes::lock_membership_and_roles(&change, subject, organisation).await?;
     let (found, before) = locked.ok_or(Error::MembershipNotFound)?;
     let after = after.unwrap_or_else(|| before.clone());
-    let added: Roles = after.iter().filter(|role| !before.contains(role.id)).cloned().collect();
-    rights.require_to_hold(&before)?;
     let span = Span {
         valid_from: valid_from.unwrap_or(found.valid_from),
         expires_at: expires_at.unwrap_or(found.expires_at),
     };
-    // A longer membership gives all its roles for the additional time.
-    let longer = prolongs(&found, span, change.now);
-    let given = if longer { after.clone() } else { added };
-    let grant = rights.grant(given, call.giver(), span.expires_at)?;
+    let rules = Rules { call, rights: &rights, member: &found, roles: &before, now: change.now };
+    let grant = rules.update(&after, span)?;
     if !db::etag_matches(&expected, found.version) {
         return Err(Error::EtagMismatch);
     }
@@ -90,11 +87,7 @@ pub(crate) async fn update(
         fields.reject("membership.expires_at", AFTER_BEGINNING);
         return Err(Error::Invalid(fields));
     }
-    let raises = !rights.given_by_all(&after).is_subset_of(rights.given_by_all(&before));
-    if subject == call.subject && (raises || longer) {
-        return Err(Denied::AboveCeiling(after.to_string()).into());
-    }
-    if raises && !found.is_service_account {
+    if rules.needs_approval(&after) {
         let policy = organisation::invitation_policy(&*change, organisation).await?;
         if policy.approval_required() {
             return Err(Error::ApprovalRequired);
@@ -169,14 +162,6 @@ fn read_request(
     let valid_from = moment("valid_from", "membership.valid_from", valid_from);
     let expires_at = moment("expires_at", "membership.expires_at", expires_at);
     Requested { organisation, subject, keys: keys.flatten(), valid_from, expires_at, etag }
-}
-
-/// Returns true if the membership would begin earlier or end later than before.
-fn prolongs(found: &Model, span: Span, now: Time) -> bool {
-    let waits = found.valid_from.filter(|from| *from > now);
-    let earlier = waits.is_some_and(|from| span.valid_from.is_none_or(|new| new < from));
-    let ends = found.expires_at;
-    earlier || ends.is_some_and(|until| span.expires_at.is_none_or(|new| new > until))
 }
 
 async fn set_span(change: &Change<'_>, found: &Model, span: Span) -> Result<(), Error> {

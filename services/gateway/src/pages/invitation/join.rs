@@ -149,6 +149,7 @@ async fn membership(
     let request = GetMembershipRequest {
         organisation_id: accepted.organisation_id.clone(),
         user_id: String::new(),
+        show_allowed_changes: false,
     };
     match gateway.memberships(invitee.clone()).get_membership(request).await {
         Ok(answer) => answer.into_inner().membership,

@@ -7,8 +7,9 @@ mod seen;
 use std::collections::HashMap;
 
 use api::organisation::v1::{
-    AccessRequestState, GetMembershipRequest, ListAccessRequestsRequest, ListRolesRequest,
-    ListSubjectPermissionsRequest, Membership, MembershipState, Role,
+    AccessRequestState, AllowedMembershipChanges, GetMembershipRequest, GetMembershipResponse,
+    ListAccessRequestsRequest, ListRolesRequest, ListSubjectPermissionsRequest, Membership,
+    MembershipState, Role,
 };
 use askama::Template;
 use axum::{
@@ -21,10 +22,7 @@ use tonic::Status;
 
 pub(super) use change::change;
 
-use self::{
-    offer::{Offer, Rules},
-    seen::Seen,
-};
+use self::{offer::Offer, seen::Seen};
 use super::{
     members::{begun_on, state_in_words},
     sources::{Source, sources},
@@ -55,9 +53,7 @@ struct Member {
     is_oneself: bool,
     /// The roles that can be given here, each with what the signed-in person may do with it.
     roles: Vec<(Role, Offer)>,
-    rules: Rules,
-    /// True if the signed-in person may remove the end of the membership.
-    may_last: bool,
+    allowed: AllowedMembershipChanges,
     sources: Vec<Source>,
     /// The version that the forms of the page change.
     seen: Seen,
@@ -80,6 +76,7 @@ impl Member {
         let request = GetMembershipRequest {
             organisation_id: organisation.clone(),
             user_id: user_id.clone(),
+            show_allowed_changes: true,
         };
         let rights = ListSubjectPermissionsRequest {
             subject_id: user_id.clone(),
@@ -90,31 +87,16 @@ impl Member {
             Head::read(gateway, person, organisation, "members"),
             memberships.get_membership(request),
             permissions.list_subject_permissions(rights),
-            list_roles(gateway, person, all.clone()),
+            list_roles(gateway, person, all),
         )?;
-        let member = member.into_inner().membership.ok_or_else(Problem::internal)?;
-        let grantable = ListRolesRequest { grantable: true, ..all };
-        let until_end =
-            ListRolesRequest { grantable_until: member.expires_at, ..grantable.clone() };
-        let (until_end, without_end, waiting) = tokio::try_join!(
-            list_roles(gateway, person, until_end),
-            async {
-                // Only the end of a membership that has one can be removed.
-                let has_end = member.expires_at.is_some();
-                if has_end { list_roles(gateway, person, grantable).await } else { Ok(Vec::new()) }
-            },
-            waiting_requests(gateway, person, &head, user_id),
-        )?;
+        let GetMembershipResponse { membership, allowed_changes } = member.into_inner();
+        let member = membership.ok_or_else(Problem::internal)?;
+        let allowed = allowed_changes.unwrap_or_default();
+        let waiting = waiting_requests(gateway, person, &head, user_id).await?;
         let is_oneself = user().is_some_and(|user| user.id == *user_id);
-        let rules = Rules::of(&head, &member, is_oneself, &roles, &until_end);
-        let holds = |key: &String| without_end.iter().any(|role| role.key == *key);
-        let may_last = rules.may_set_end && member.roles.iter().all(holds);
         let sources = sources(&head, user_id, rights.into_inner().permissions, &roles);
         let offered = roles.into_iter().map(|role| {
-            let offer = match waiting.get(&role.key) {
-                Some(id) if !member.roles.contains(&role.key) => Offer::Waiting(id.clone()),
-                _ => rules.offer(&member, &role),
-            };
+            let offer = Offer::of(&role.key, &member, &allowed, waiting.get(&role.key));
             (role, offer)
         });
         Ok(Self {
@@ -122,8 +104,7 @@ impl Member {
             head,
             notice: None,
             is_oneself,
-            rules,
-            may_last,
+            allowed,
             sources,
             seen: Seen::of(&member),
             until: moment(member.expires_at)

@@ -35,8 +35,11 @@ pub(super) async fn show(
     let organisation_id = head.organisation.id.clone();
     let user_id = user().unwrap_or_default().id;
     let mut memberships = gateway.memberships(person.clone());
-    let own =
-        GetMembershipRequest { organisation_id: organisation_id.clone(), user_id: user_id.clone() };
+    let own = GetMembershipRequest {
+        organisation_id: organisation_id.clone(),
+        user_id: user_id.clone(),
+        show_allowed_changes: false,
+    };
     let of_roles = ListRolesRequest { organisation_id, ..Default::default() };
     let membership = async {
         match memberships.get_membership(own).await {

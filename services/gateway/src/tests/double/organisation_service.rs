@@ -101,7 +101,17 @@ answering!(MembershipService {
     create_membership(CreateMembershipRequest) -> CreateMembershipResponse =
         CreateMembershipResponse { membership: membership() };
     get_membership(GetMembershipRequest) -> GetMembershipResponse =
-        GetMembershipResponse { membership: membership() };
+        GetMembershipResponse {
+            membership: membership(),
+            allowed_changes: Some(AllowedMembershipChanges {
+                roles_to_give: vec!["admin".to_owned()],
+                may_set_end: true,
+                may_suspend: true,
+                may_resume: true,
+                may_remove: true,
+                ..Default::default()
+            }),
+        };
     list_memberships(ListMembershipsRequest) -> ListMembershipsResponse =
         ListMembershipsResponse {
             memberships: membership().into_iter().collect(),

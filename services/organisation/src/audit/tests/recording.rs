@@ -122,7 +122,11 @@ async fn a_mistake_of_a_caller_with_the_rights_is_not_recorded(bench: Bench) {
     // The owner has rights in the organisation below, but no membership. Somebody else has neither.
     let child = stage.organisation(&owner, "Child", &root).await;
     for user_id in [String::new(), stage.service.clock.new_id().to_string()] {
-        let request = GetMembershipRequest { organisation_id: child.clone(), user_id };
+        let request = GetMembershipRequest {
+            organisation_id: child.clone(),
+            user_id,
+            show_allowed_changes: false,
+        };
         let found = owner.memberships().get_membership(request).await;
         assert_eq!(reason(found), "MEMBERSHIP_NOT_FOUND");
     }

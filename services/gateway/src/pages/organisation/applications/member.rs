@@ -60,7 +60,7 @@ impl Access {
             grantable: true,
             ..of_application.clone()
         };
-        let member = GetMembershipRequest { organisation_id, user_id };
+        let member = GetMembershipRequest { organisation_id, user_id, show_allowed_changes: false };
         let (mut memberships, mut applications) =
             (gateway.memberships(person.clone()), gateway.applications(person.clone()));
         let (place, member, roles, grantable, access) = tokio::try_join!(

@@ -76,8 +76,11 @@ async fn find_name(
     person: &Auth,
     (organisation, user): &(String, String),
 ) -> Option<String> {
-    let request =
-        GetMembershipRequest { organisation_id: organisation.clone(), user_id: user.clone() };
+    let request = GetMembershipRequest {
+        organisation_id: organisation.clone(),
+        user_id: user.clone(),
+        show_allowed_changes: false,
+    };
     let found = gateway.memberships(person.clone()).get_membership(request).await.ok()?;
     let member = found.into_inner().membership?;
     Some(name_or_address(&member.display_name, &member.email).to_owned())

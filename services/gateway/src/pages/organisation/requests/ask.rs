@@ -102,8 +102,11 @@ async fn own_membership(
     person: &Auth,
     organisation: &str,
 ) -> Option<Membership> {
-    let own =
-        GetMembershipRequest { organisation_id: organisation.to_owned(), user_id: String::new() };
+    let own = GetMembershipRequest {
+        organisation_id: organisation.to_owned(),
+        user_id: String::new(),
+        show_allowed_changes: false,
+    };
     let own = gateway.memberships(person.clone()).get_membership(own).await;
     let own = own.ok().and_then(|answer| answer.into_inner().membership);
     own.filter(|own| own.state() == MembershipState::Active)

@@ -1,0 +1,89 @@
+//! `allowed_changes` says beforehand what the changes themselves answer.
+
+use api::organisation::v1::*;
+use kernel::Duration;
+use testkit::Bench;
+
+use super::*;
+use crate::{invitations::tests::policy, testing::Stage};
+
+testkit::on_both_databases!(
+    the_allowed_roles_are_those_that_can_be_given_and_taken,
+    a_role_that_needs_an_approval_can_be_proposed,
+    nobody_may_prolong_or_resume_for_longer_than_their_own_rights,
+);
+
+async fn allowed(by: &Account, organisation: &str, member: &Account) -> AllowedMembershipChanges {
+    let request = GetMembershipRequest {
+        organisation_id: organisation.to_owned(),
+        user_id: member.id.to_string(),
+        show_allowed_changes: true,
+    };
+    by.memberships().get_membership(request).await.unwrap().into_inner().allowed_changes.unwrap()
+}
+
+async fn the_allowed_roles_are_those_that_can_be_given_and_taken(bench: Bench) {
+    let stage = Stage::set(bench).await;
+    let (owner, root) = stage.root("ABC").await;
+    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
+    let ada = stage.member("ada@example.com", &root, &["approver", "user"]).await;
+    let everything = AllowedMembershipChanges {
+        roles_to_give: keys(&["admin"]),
+        roles_to_take: keys(&["approver", "user"]),
+        may_set_end: true,
+        may_suspend: true,
+        may_resume: true,
+        may_remove: true,
+        ..Default::default()
+    };
+    assert_eq!(allowed(&admin, &root, &ada).await, everything);
+    assert_eq!(allowed(&admin, &root, &owner).await, Default::default(), "the owner is above");
+    let only_leave = AllowedMembershipChanges { may_remove: true, ..Default::default() };
+    assert_eq!(allowed(&ada, &root, &ada).await, only_leave);
+
+    set_roles(&admin, &root, &ada, &["user"]).await.unwrap();
+    assert_eq!(allowed(&admin, &root, &ada).await.roles_to_take, [""; 0], "one role must stay");
+    stage.grant(&ada, root.parse().unwrap(), &["approver"]).await;
+    let child = stage.organisation(&owner, "North", &root).await;
+    stage.grant(&admin, child.parse().unwrap(), &["user"]).await;
+    assert_eq!(allowed(&admin, &child, &admin).await.roles_to_give, [""; 0], "not to oneself");
+}
+
+async fn a_role_that_needs_an_approval_can_be_proposed(bench: Bench) {
+    let stage = Stage::set(bench).await;
+    let (owner, root) = stage.root("ABC").await;
+    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
+    let ada = stage.member("ada@example.com", &root, &["approver"]).await;
+    policy(&stage, &root, |row| row.approval_required = true).await;
+    let changes = allowed(&admin, &root, &ada).await;
+    assert_eq!(changes.roles_to_give, ["user"], "it adds no permission");
+    assert_eq!(changes.roles_to_propose, ["admin"]);
+    let request = CreateAccessRequestRequest {
+        organisation_id: root.clone(),
+        role: "admin".to_owned(),
+        member_id: ada.id.to_string(),
+        ..Default::default()
+    };
+    admin.access_requests().create_access_request(request).await.unwrap();
+
+    suspend(&owner, &root, &ada).await.unwrap();
+    assert_eq!(allowed(&admin, &root, &ada).await.roles_to_propose, [""; 0]);
+}
+
+async fn nobody_may_prolong_or_resume_for_longer_than_their_own_rights(bench: Bench) {
+    let stage = Stage::set(bench).await;
+    let (owner, root) = stage.root("ABC").await;
+    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
+    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+    set_end(&owner, &root, &admin, Some(api::timestamp(stage.now() + Duration::days(10))))
+        .await
+        .unwrap();
+    set_end(&owner, &root, &ada, Some(api::timestamp(stage.now() + Duration::days(20))))
+        .await
+        .unwrap();
+    let changes = allowed(&admin, &root, &ada).await;
+    assert!(changes.may_set_end && changes.may_suspend, "{changes:?}");
+    assert!(!changes.may_remove_end && !changes.may_resume, "{changes:?}");
+    assert_eq!(changes.roles_to_give, [""; 0]);
+    assert!(allowed(&owner, &root, &ada).await.may_remove_end);
+}
