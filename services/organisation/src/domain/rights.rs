@@ -126,6 +126,19 @@ impl Rights {
         self.allow_from(1, permission)
     }
 
+    /// Requires the right to move the organisation away: `organisations.move` at its parent.
+    pub(crate) fn require_to_move(&self) -> Result<(), Denied> {
+        let needed = Permission::OrganisationsMove;
+        if self.allow_above(needed) { Ok(()) } else { Err(Denied::Missing(needed)) }
+    }
+
+    /// Requires the right to set external identifiers: `organisations.update` at the root. The organisation has
+    /// this depth, which is 1 for a root.
+    pub(crate) fn require_to_set_external_id(&self, depth: i32) -> Result<(), Denied> {
+        let needed = Permission::OrganisationsUpdate;
+        if self.allow_from(depth - 1, needed) { Ok(()) } else { Err(Denied::Missing(needed)) }
+    }
+
     /// Returns true if the subject has the permission at the organisation that is this many tiers above.
     ///
     /// It does not consider whether that organisation is archived.

@@ -108,6 +108,8 @@ impl Model {
             effective_invitation_policy: None,
             can_have_sub_organisations: false,
             root: false,
+            may_move: false,
+            may_set_external_id: false,
             external_id: self.external_id,
         }
     }

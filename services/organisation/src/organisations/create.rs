@@ -12,11 +12,7 @@ use crate::{
     audit::write::Record,
     call::Call,
     change::Change,
-    domain::{
-        permission::Permission,
-        rights::{Denied, Grant},
-        span::Span,
-    },
+    domain::{permission::Permission, rights::Grant, span::Span},
     entity::{
         ancestor,
         organisation::{self, ExistingAccount, PLATFORM},
@@ -81,9 +77,8 @@ pub(crate) async fn create(
     }
     let above = organisation::Entity::find_by_id(parent).one(&*change).await?;
     let above = above.ok_or(Error::OrganisationNotFound)?;
-    let needed = Permission::OrganisationsUpdate;
-    if !is_root && !external_id.is_empty() && !rights.allow_from(above.depth - 1, needed) {
-        return Err(Denied::Missing(needed).into());
+    if !is_root && !external_id.is_empty() {
+        rights.require_to_set_external_id(above.depth)?;
     }
     let depth = above.depth + 1;
     if depth > service.max_depth {

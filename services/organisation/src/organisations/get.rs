@@ -38,10 +38,12 @@ pub(crate) async fn get(
     }
     let chain = organisation::chain(database, id).await?;
     let mut organisation = build_proto(&chain, &rights)?;
-    let depth = chain.len();
+    let depth = chain.first().map_or(0, |it| it.depth);
     organisation.root = depth == 1;
-    organisation.can_have_sub_organisations =
-        i32::try_from(depth).is_ok_and(|depth| depth < service.max_depth);
+    organisation.can_have_sub_organisations = depth < service.max_depth;
+    organisation.may_move = !rights.archived && rights.require_to_move().is_ok();
+    organisation.may_set_external_id =
+        !rights.archived && rights.require_to_set_external_id(depth).is_ok();
     organisation.effective_invitation_policy = Some(effective_policy(database, chain).await?);
     Ok(GetOrganisationResponse { organisation: Some(organisation) })
 }

@@ -118,9 +118,7 @@ pub(crate) async fn plan(
     organisation::require_not_platform(id)?;
     let rights = service.rights(call, connection, id).await?;
     rights.require(Permission::OrganisationsRead)?;
-    if !rights.allow_above(Permission::OrganisationsMove) {
-        return Err(Denied::Missing(Permission::OrganisationsMove).into());
-    }
+    rights.require_to_move()?;
     if new_parent == Some(PLATFORM) {
         return Err(Error::OrganisationNotFound);
     }

@@ -35,6 +35,8 @@ fn as_listed(organisation: Organisation) -> Organisation {
         effective_invitation_policy: None,
         can_have_sub_organisations: false,
         root: false,
+        may_move: false,
+        may_set_external_id: false,
         ..organisation
     }
 }

@@ -12,7 +12,7 @@ use crate::{
     audit::write::Record,
     call::Call,
     change::Change,
-    domain::{permission::Permission, rights::Denied},
+    domain::permission::Permission,
     entity::organisation::{self, Column},
     error::Error,
 };
@@ -82,9 +82,8 @@ pub(crate) async fn update(
     rights.require(Permission::OrganisationsUpdate)?;
     let found = organisation::Entity::find_by_id(id).one(&*change).await?;
     let found = found.ok_or(Error::OrganisationNotFound)?;
-    let needed = Permission::OrganisationsUpdate;
-    if external_id.is_some() && !rights.allow_from(found.depth - 1, needed) {
-        return Err(Denied::Missing(needed).into());
+    if external_id.is_some() {
+        rights.require_to_set_external_id(found.depth)?;
     }
     if !db::etag_matches(&expected, found.version) {
         return Err(Error::EtagMismatch);

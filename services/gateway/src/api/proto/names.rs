@@ -161,7 +161,8 @@ pub(crate) fn form(field: &FieldDescriptor) -> Form {
         | ("InvitationImport", "inviter_display_name")
         | ("InvitationImportRow", "roles" | "organisation_display_name")
         | ("Membership", "organisation_display_name")
-        | ("Organisation", "can_have_sub_organisations" | "root") => Form::Hidden,
+        | ("Organisation", "can_have_sub_organisations" | "root")
+        | ("Organisation", "may_move" | "may_set_external_id") => Form::Hidden,
         (
             "CreateServiceAccountResponse" | "RotateServiceAccountSecretResponse",
             "service_account",

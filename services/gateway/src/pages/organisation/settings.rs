@@ -11,8 +11,7 @@ mod roles;
 mod sender;
 
 use api::organisation::v1::{
-    ArchiveOrganisationRequest, GetOrganisationRequest, Organisation, RestoreOrganisationRequest,
-    UpdateOrganisationRequest,
+    ArchiveOrganisationRequest, Organisation, RestoreOrganisationRequest, UpdateOrganisationRequest,
 };
 use askama::Template;
 use axum::{
@@ -24,7 +23,6 @@ use axum::{
 };
 use prost_types::FieldMask;
 use service::Auth;
-use tonic::Status;
 
 use crate::{
     http::{
@@ -69,9 +67,6 @@ struct Settings {
     display_name: String,
     /// The external identifier in the form.
     external_id: String,
-    /// True if the person may change the external identifier.
-    may_identify: bool,
-    may_move: bool,
     /// True after a change.
     is_saved: bool,
     errors: Errors,
@@ -90,16 +85,10 @@ impl Settings {
     async fn read(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
         let head = Head::read(gateway, person, id, "settings").await?;
         let organisation = &head.organisation;
-        let (may_move, may_identify) = tokio::try_join!(
-            move_to::may_move(gateway, person, organisation),
-            may_identify(gateway, person, &head),
-        )?;
         Ok(Self {
-            may_move: may_move && !organisation.archived,
             display_name: organisation.display_name.clone(),
             external_id: organisation.external_id.clone(),
             head,
-            may_identify,
             is_saved: false,
             errors: Errors::default(),
         })
@@ -114,28 +103,11 @@ impl Settings {
             ("invitations", "settings-rules", self.head.may("organisations.update")),
             ("roles", "settings-roles", manages_roles),
             ("mails", "settings-mails", self.head.may("templates.read")),
-            ("move", "settings-move", self.may_move),
+            ("move", "settings-move", self.head.organisation.may_move),
         ];
         let subjects = subjects.map(|(path, title, is_shown)| Subject { path, title, is_shown });
         subjects.into_iter().filter(|subject| subject.is_shown)
     }
-}
-
-/// Returns true if the person may change the external identifier. That of a sub-organisation needs the
-/// permission at its root, too.
-async fn may_identify(gateway: &Gateway, person: &Auth, head: &Head) -> Result<bool, Status> {
-    let update = "organisations.update";
-    if head.organisation.root || !head.may(update) {
-        return Ok(head.may(update));
-    }
-    // The topmost organisation that the person sees may be below the root.
-    let Some(top) = head.organisation.path.first() else { return Ok(false) };
-    let mut organisations = gateway.organisations(person.clone());
-    let (found, allowed) = tokio::try_join!(
-        organisations.get_organisation(GetOrganisationRequest { id: top.id.clone() }),
-        gateway.allows(person.clone(), &top.id, update),
-    )?;
-    Ok(allowed && found.into_inner().organisation.is_some_and(|top| top.root))
 }
 
 /// `GET /organisations/{id}/settings`: shows the name, and the pages for everything else.

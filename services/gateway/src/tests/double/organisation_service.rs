@@ -75,7 +75,12 @@ answering!(OrganisationService as services {
     create_organisation(CreateOrganisationRequest) -> CreateOrganisationResponse =
         CreateOrganisationResponse { organisation: organisation() };
     get_organisation(GetOrganisationRequest) -> GetOrganisationResponse =
-        GetOrganisationResponse { organisation: organisation() };
+        GetOrganisationResponse {
+            organisation: organisation().map(|it| {
+                let is_allowed = !services.0.lock().unwrap().denies;
+                Organisation { may_move: is_allowed, may_set_external_id: is_allowed, ..it }
+            }),
+        };
     list_organisations(ListOrganisationsRequest) -> ListOrganisationsResponse =
         ListOrganisationsResponse {
             organisations: services.repeat(organisation()),
@@ -104,11 +109,10 @@ answering!(MembershipService {
         GetMembershipResponse {
             membership: membership(),
             allowed_changes: Some(AllowedMembershipChanges {
-                roles_to_give: vec!["admin".to_owned()],
+                roles_to_give: ["teacher", "owner"].map(str::to_owned).to_vec(),
                 may_set_end: true,
                 may_suspend: true,
                 may_resume: true,
-                may_remove: true,
                 ..Default::default()
             }),
         };

@@ -4,13 +4,14 @@ use testkit::Bench;
 use tonic::Status;
 
 use super::{deep, get, move_organisation, names, preview};
-use crate::testing::{Account, reason, violations};
+use crate::testing::{Account, Stage, reason, violations};
 
 testkit::on_both_databases!(
     an_organisation_is_found_by_its_external_identifier,
     an_external_identifier_is_unique_in_the_tree_of_a_root,
     a_school_cannot_take_the_external_identifier_of_another,
     a_move_cannot_duplicate_an_external_identifier,
+    an_organisation_says_who_may_move_it_and_set_its_identifier,
 );
 
 async fn create(
@@ -116,4 +117,20 @@ async fn a_move_cannot_duplicate_an_external_identifier(bench: Bench) {
     assert_eq!(reason(identify(&platform, &twin.id, "136742").await), "EXTERNAL_ID_EXISTS");
     // Nobody has it in the old tree any more.
     create(&platform, "Next", &north, &school.external_id).await.unwrap();
+}
+
+async fn an_organisation_says_who_may_move_it_and_set_its_identifier(bench: Bench) {
+    let stage = Stage::set(bench).await;
+    let (owner, root) = stage.root("Trust").await;
+    let school = stage.organisation(&owner, "School", &root).await;
+    let head = stage.member("head@example.com", &school, &["owner"]).await;
+    let allowed = async |who: &Account, id: &str| {
+        let organisation = get(who, id).await.unwrap();
+        [organisation.may_move, organisation.may_set_external_id]
+    };
+    assert_eq!(allowed(&owner, &school).await, [true, true]);
+    assert_eq!(allowed(&owner, &root).await, [false, true], "a root moves only from the platform");
+    assert_eq!(allowed(&head, &school).await, [false, false]);
+    super::archive(&owner, &school).await.unwrap();
+    assert_eq!(allowed(&owner, &school).await, [false, false]);
 }

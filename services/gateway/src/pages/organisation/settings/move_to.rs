@@ -84,20 +84,6 @@ impl Preview {
     }
 }
 
-/// Returns true if the person may move the organisation away from its parent.
-pub(super) async fn may_move(
-    gateway: &Gateway,
-    person: &Auth,
-    organisation: &Organisation,
-) -> Result<bool, Status> {
-    if organisation.root {
-        return gateway.allows_at_platform(person.clone(), "organisations.move").await;
-    }
-    // Nobody has permissions at a parent that they may not see.
-    let parent = &organisation.parent_id;
-    Ok(!parent.is_empty() && gateway.allows(person.clone(), parent, "organisations.move").await?)
-}
-
 /// `GET /organisations/{id}/settings/move?query=&page_token=&to=`: lists the organisations that can become
 /// the parent. With `to`, shows who would gain and who would lose access.
 ///
@@ -139,7 +125,7 @@ async fn choose(
         organisations.list_organisations(request),
         gateway.allows_at_platform(person.clone(), "organisations.move"),
     )?;
-    if !may_move(gateway, person, &head.organisation).await? {
+    if refused.is_none() && !head.organisation.may_move {
         return Err(Problem::new(
             StatusCode::FORBIDDEN,
             "PERMISSION_MISSING",
