@@ -94,7 +94,7 @@ struct State {
     /// The user of every answer: the invitee, and the signed-in person.
     user: User,
     refusals: HashMap<&'static str, Status>,
-    /// True if a check of one permission answers that the caller lacks it.
+    /// True if a check of one permission answers that the caller lacks it, and resources allow nothing.
     denies: bool,
     calls: Vec<String>,
     /// The last request of each type that was kept whole, for tests that look at all its fields.
@@ -373,7 +373,15 @@ impl FakeServices {
 
     fn invitation(&self) -> Option<Invitation> {
         let invitation = self.0.lock().unwrap().invitation.clone();
-        Some(Invitation { role_display_names: invitation.roles.clone(), ..invitation })
+        let is_allowed = !self.0.lock().unwrap().denies;
+        let is_pending = invitation.state() == InvitationState::Pending;
+        Some(Invitation {
+            role_display_names: invitation.roles.clone(),
+            may_update: is_allowed && is_pending,
+            may_reissue: is_allowed
+                && (is_pending || invitation.state() == InvitationState::Expired),
+            ..invitation
+        })
     }
 
     fn access_request(&self) -> Option<AccessRequest> {

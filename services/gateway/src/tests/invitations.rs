@@ -258,8 +258,7 @@ async fn an_invitation_is_sent_again_or_taken_back() {
     page.says("A new mail to ada@example.com is on its way.");
     submit_signed_in(&double.gateway, path, "action=revoke").await;
     assert_eq!(double.last_request::<RevokeInvitationRequest>().id, "i1");
-    // Nobody sends an offer of more rights than they have.
-    double.roles_are(&["user"]);
+    double.deny_permissions();
     browse_signed_in(&double.gateway, path).await.does_not_say("value=\"reissue\"");
 }
 
@@ -314,15 +313,11 @@ async fn nobody_gets_a_form_that_the_service_would_refuse() {
     let page = browse_signed_in(&double.gateway, "/invite/o1").await;
     page.says("You cannot give any role here");
     page.does_not_say("name=\"email\"");
-    // First the invitation offers more than the person may give. Then it is settled.
-    let invitation = (StatusCode::SEE_OTHER, "/organisations/o1/invitations/i1");
-    let answer = browse_signed_in(&double.gateway, CHANGE).await;
-    assert_eq!((answer.status, answer.header("location")), invitation);
-    double.roles_are(&["approver", "user"]);
     browse_signed_in(&double.gateway, CHANGE).await.is_page(StatusCode::OK);
-    double.invitation_is(InvitationState::Accepted);
+    double.deny_permissions();
     let answer = browse_signed_in(&double.gateway, CHANGE).await;
-    assert_eq!((answer.status, answer.header("location")), invitation);
+    assert_eq!(answer.status, StatusCode::SEE_OTHER);
+    assert_eq!(answer.header("location"), "/organisations/o1/invitations/i1");
 
     double.permissions_are(&["organisations.read", "invitations.read"]);
     browse_signed_in(&double.gateway, "/invite/o1").await.is_page(StatusCode::FORBIDDEN);

@@ -160,6 +160,8 @@ impl Model {
             issue: self.issue,
             delivery_state: DeliveryState::to_proto(self.delivery_state).into(),
             delivery_reason: self.delivery_reason,
+            may_reissue: false,
+            may_update: false,
             acceptable: state == proto::InvitationState::Pending,
             obstacle: String::new(),
             inviter_display_name: String::new(),

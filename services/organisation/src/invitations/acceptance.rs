@@ -1,7 +1,7 @@
 //! Decides if an offer can be accepted now. The link's page, the lists and the acceptance itself all use this
 //! answer.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeSet, HashMap};
 
 use api::organisation::v1 as proto;
 use kernel::{EmailAddress, Time, Uuid};
@@ -10,6 +10,7 @@ use sea_orm::{ConnectionTrait, entity::prelude::*};
 use super::offer::{OfferGrant, ResolvedOffer};
 use crate::{
     applications::Grantor,
+    call::Call,
     domain::{
         invitation_policy::InvitationPolicy,
         permission::Permission,
@@ -78,47 +79,54 @@ pub(crate) async fn evaluate(
 }
 
 /// Converts invitations to their API form, with the names of the roles. Each shows the obstacle that prevents
-/// its acceptance, if there is one.
+/// its acceptance, if there is one. With a call, each also says what its caller may do.
 pub(crate) async fn build_protos(
     connection: &impl ConnectionTrait,
     rows: Vec<Model>,
+    call: Option<&Call>,
     now: Time,
 ) -> Result<Vec<proto::Invitation>, DbErr> {
-    let pending = rows.iter().filter(|row| row.state_at(now) == State::Pending).cloned();
-    let pending: Vec<_> = pending.collect();
-    let (mut obstacles, mut to_approve) = (HashMap::new(), HashSet::new());
-    if !pending.is_empty() {
-        let pairs: Vec<_> = pending.iter().map(|it| (it.inviter_id, it.organisation_id)).collect();
-        let inviters = membership::rights_of_all(connection, &pairs, now).await?;
-        let decisions = evaluate(connection, &pending, &inviters, now).await?;
-        for (offer, decision) in pending.iter().zip(decisions) {
-            match decision {
-                Ok(it) if it.policy.approval_required() => {
-                    to_approve.insert(offer.id);
-                }
-                Ok(_) => {}
+    let is_open = |row: &&Model| match row.state_at(now) {
+        State::Pending => true,
+        State::Expired => call.is_some(),
+        _ => false,
+    };
+    let open: Vec<_> = rows.iter().filter(is_open).cloned().collect();
+    let roles = find_roles(connection, &rows).await?;
+    let to_proto = |row: Model| proto::Invitation {
+        role_display_names: roles.names(row.organisation_id, row.roles.split_whitespace()),
+        ..row.into_proto(now)
+    };
+    let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
+    let mut invitations: Vec<_> = rows.into_iter().map(to_proto).collect();
+    if open.is_empty() {
+        return Ok(invitations);
+    }
+    let mut pairs = BTreeSet::new();
+    for offer in &open {
+        pairs.insert((offer.inviter_id, offer.organisation_id));
+        pairs.extend(call.map(|call| (call.subject, offer.organisation_id)));
+    }
+    let rights = membership::rights_of_all(connection, &Vec::from_iter(pairs), now).await?;
+    let facts = Facts::read(connection, &open).await?;
+    for (id, invitation) in ids.iter().zip(&mut invitations) {
+        let Some(offer) = open.iter().find(|it| it.id == *id) else { continue };
+        let rights_of = |subject| rights.get(&(subject, offer.organisation_id)).cloned();
+        if invitation.acceptable {
+            match facts.evaluate(offer, &rights_of(offer.inviter_id).unwrap_or_default(), now) {
+                Ok(it) => invitation.approval_required = it.policy.approval_required(),
                 Err(error) => {
-                    obstacles.insert(offer.id, error.reason().unwrap_or("INVITER_LOST_RIGHT"));
+                    invitation.acceptable = false;
+                    invitation.obstacle = error.reason().unwrap_or("INVITER_LOST_RIGHT").to_owned();
                 }
             }
         }
-    }
-    let roles = find_roles(connection, &rows).await?;
-    let to_proto = |row: Model| {
-        let role_display_names = roles.names(row.organisation_id, row.roles.split_whitespace());
-        let obstacle = obstacles.get(&row.id).copied().unwrap_or_default();
-        let approval_required = to_approve.contains(&row.id);
-        let invitation = row.into_proto(now);
-        let acceptable = invitation.acceptable && obstacle.is_empty();
-        proto::Invitation {
-            acceptable,
-            obstacle: obstacle.to_owned(),
-            approval_required,
-            role_display_names,
-            ..invitation
+        if let Some(call) = call {
+            let rights = rights_of(call.subject).unwrap_or_default();
+            facts.add_allowed(invitation, offer, call, &call.usable(rights, offer.organisation_id));
         }
-    };
-    Ok(rows.into_iter().map(to_proto).collect())
+    }
+    Ok(invitations)
 }
 
 /// Removes the callback URL and the source id, which are only for the inviting application.
@@ -132,9 +140,10 @@ pub(crate) fn for_invitee(invitation: proto::Invitation) -> proto::Invitation {
 pub(crate) async fn build_proto(
     connection: &impl ConnectionTrait,
     row: Model,
+    call: Option<&Call>,
     now: Time,
 ) -> Result<Option<proto::Invitation>, DbErr> {
-    Ok(build_protos(connection, vec![row], now).await?.pop())
+    Ok(build_protos(connection, vec![row], call, now).await?.pop())
 }
 
 impl Facts {
@@ -217,6 +226,28 @@ impl Facts {
         }
         let grant = resolved.grant(&grantor, until).map_err(|_| Error::InviterLostRight)?;
         Ok(Acceptance { grant, policy })
+    }
+
+    /// Says in a pending or expired invitation if a caller with these rights may reissue it or change it.
+    fn add_allowed(
+        &self,
+        invitation: &mut proto::Invitation,
+        offer: &Model,
+        call: &Call,
+        rights: &Rights,
+    ) {
+        let chain = self.chains.get(&offer.organisation_id);
+        let Some(resolved) = chain.and_then(|chain| self.resolve(offer, chain)) else { return };
+        let until = offer.membership_expires_at;
+        // A change can remove the application, so only the roles count for it.
+        invitation.may_update = invitation.state() == proto::InvitationState::Pending
+            && rights.allow(Permission::InvitationsUpdate)
+            && rights.grant(resolved.roles.clone(), call.giver(), until).is_ok();
+        let grantor =
+            Grantor { kind: call.giver(), rights, to_self: offer.invitee_id == call.subject };
+        invitation.may_reissue = !offer.email.is_empty()
+            && rights.allow(Permission::InvitationsReissue)
+            && resolved.grant(&grantor, until).is_ok();
     }
 
     /// Returns the roles and the application of an offer as they are now. `None` if one of the roles no

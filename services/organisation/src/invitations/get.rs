@@ -22,14 +22,14 @@ pub(crate) async fn get(
     let (database, now) = (service.database.read(), service.clock.now());
     if let Some((found, _)) = invitations::find_visible_to(database, id, call, now).await? {
         let names = find_names(database, &found).await?;
-        let invitation = acceptance::build_proto(database, found, now).await?;
+        let invitation = acceptance::build_proto(database, found, Some(call), now).await?;
         return Ok(GetInvitationResponse { invitation: invitation.map(|it| names.add_to(it)) });
     }
     let own = invitation::Entity::find_by_id(id).one(database).await?;
     let own = own.filter(|it| call.is_about_caller(it.invitee_id));
     let own = own.ok_or(Error::InvitationNotFound)?;
     let names = find_names(database, &own).await?;
-    let invitation = acceptance::build_proto(database, own, now).await?;
+    let invitation = acceptance::build_proto(database, own, None, now).await?;
     let invitation = invitation.map(|it| acceptance::for_invitee(names.add_to(it)));
     Ok(GetInvitationResponse { invitation })
 }
@@ -67,15 +67,19 @@ impl Names {
 
 #[cfg(test)]
 mod tests {
+    use api::organisation::v1::ListInvitationsRequest;
     use testkit::Bench;
 
     use super::*;
     use crate::{
-        invitations::tests::{application, invite_with},
-        testing::Stage,
+        invitations::tests::{application, invite, invite_with, reissue, revoke, update},
+        testing::{Account, Stage},
     };
 
-    testkit::on_both_databases!(an_invitation_names_its_inviter_and_its_application);
+    testkit::on_both_databases!(
+        an_invitation_names_its_inviter_and_its_application,
+        an_invitation_says_who_may_reissue_and_change_it,
+    );
 
     async fn an_invitation_names_its_inviter_and_its_application(bench: Bench) {
         let stage = Stage::set(bench).await;
@@ -90,5 +94,36 @@ mod tests {
         let inviter = person::of(stage.service.database.read(), &[owner.id]).await.unwrap();
         assert_eq!(read.inviter_display_name, inviter[&owner.id].display_name);
         assert_eq!(read.application_display_name, "Shop");
+    }
+
+    async fn an_invitation_says_who_may_reissue_and_change_it(bench: Bench) {
+        let stage = Stage::set(bench).await;
+        let (owner, root) = stage.root("ABC Holdings").await;
+        let admin = stage.member("admin@example.com", &root, &["admin"]).await;
+        let as_user = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap().id;
+        let as_owner = invite(&owner, &root, "grace@example.com", &["owner"]).await.unwrap().id;
+        // The answer, the list and the calls themselves must agree.
+        let allowed = async |who: &Account, id: &str| {
+            let request = GetInvitationRequest { id: id.to_owned() };
+            let found = who.invitations().get_invitation(request).await.unwrap().into_inner();
+            let found = found.invitation.unwrap();
+            let request =
+                ListInvitationsRequest { organisation_id: root.clone(), ..Default::default() };
+            let list = who.invitations().list_invitations(request).await.unwrap().into_inner();
+            let listed = list.invitations.iter().find(|it| it.id == id).unwrap();
+            let allowed = [found.may_update, found.may_reissue];
+            assert_eq!([listed.may_update, listed.may_reissue], allowed);
+            let is_updated = update(who, found, &["locale"]).await.is_ok();
+            assert_eq!([is_updated, reissue(who, id).await.is_ok()], allowed);
+            allowed
+        };
+        assert_eq!(allowed(&admin, &as_user).await, [true, true]);
+        assert_eq!(allowed(&admin, &as_owner).await, [false, false]);
+        assert_eq!(allowed(&owner, &as_owner).await, [true, true]);
+        revoke(&owner, &as_owner).await.unwrap();
+        assert_eq!(allowed(&owner, &as_owner).await, [false, false]);
+        stage.pass(stage.service.link_life);
+        let admin = stage.person(&admin.email);
+        assert_eq!(allowed(&admin, &as_user).await, [false, true], "it has expired");
     }
 }

@@ -43,7 +43,9 @@ pub(crate) async fn inspect_link(
         });
     }
     Ok(InspectInvitationLinkResponse {
-        invitation: acceptance::build_proto(database, invitation, now).await?.map(for_invitee),
+        invitation: acceptance::build_proto(database, invitation, None, now)
+            .await?
+            .map(for_invitee),
         organisation_display_name: organisation_name,
         application_display_name: application.map(|it| it.display_name).unwrap_or_default(),
         redirect_url,

@@ -103,7 +103,7 @@ pub(crate) async fn list(
         rows.reverse();
     }
     let page = page.cut(rows, |row| row.id);
-    let mut invitations = acceptance::build_protos(database, page.rows, now).await?;
+    let mut invitations = acceptance::build_protos(database, page.rows, Some(call), now).await?;
     invitations.retain(|it| obstacle.is_empty() || it.obstacle == obstacle);
     let total_size = if show_total { count(database, parts).await? } else { 0 };
     Ok(ListInvitationsResponse { invitations, next_page_token: page.next_page_token, total_size })

@@ -44,7 +44,8 @@ pub(crate) async fn list_own(
     let page = page.cut(rows, |(row, _)| row.id);
     let names = find_names(database, &page.rows).await?;
     let (rows, organisations): (Vec<_>, Vec<_>) = page.rows.into_iter().unzip();
-    let rows = acceptance::build_protos(database, rows, now).await?.into_iter().zip(organisations);
+    let rows =
+        acceptance::build_protos(database, rows, None, now).await?.into_iter().zip(organisations);
     let invitations = rows.map(|row| build_own(row, &names)).collect();
     Ok(ListOwnInvitationsResponse { invitations, next_page_token: page.next_page_token })
 }

@@ -68,7 +68,7 @@ pub(crate) async fn create(
     Ok(answer.invitation.unwrap())
 }
 
-/// Reads an invitation, without the names that only `GetInvitation` returns.
+/// Reads an invitation, without the fields that only `GetInvitation` returns.
 pub(crate) async fn get(by: &Account, id: &str) -> Invitation {
     let request = GetInvitationRequest { id: id.to_owned() };
     let read = by.invitations().get_invitation(request).await.unwrap().into_inner();
@@ -76,6 +76,8 @@ pub(crate) async fn get(by: &Account, id: &str) -> Invitation {
         inviter_display_name: String::new(),
         application_display_name: String::new(),
         role_display_names: Vec::new(),
+        may_reissue: false,
+        may_update: false,
         ..read.invitation.unwrap()
     }
 }

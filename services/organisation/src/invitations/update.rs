@@ -104,7 +104,7 @@ pub(crate) async fn update(
     let record = Record::of("invitation", id, organisation).invitation(id);
     let record = record.detail(format!("changed={}", mask.join(" ")));
     change.record(record.detail(format!("roles={}", changed.roles))).await?;
-    let invitation = acceptance::build_proto(&*change, changed, now).await?;
+    let invitation = acceptance::build_proto(&*change, changed, None, now).await?;
     change.commit(UpdateInvitationResponse { invitation }).await
 }
 

@@ -158,6 +158,7 @@ pub(crate) enum Form {
 pub(crate) fn form(field: &FieldDescriptor) -> Form {
     match key(field) {
         ("GetSenderResponse", "organisation_id")
+        | ("Invitation", "may_reissue" | "may_update")
         | ("InvitationImport", "inviter_display_name")
         | ("InvitationImportRow", "roles" | "organisation_display_name")
         | ("Membership", "organisation_display_name")

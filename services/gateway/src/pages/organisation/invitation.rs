@@ -13,9 +13,7 @@ use axum::{
 use service::Auth;
 
 use self::mails::{Mail, read_mails};
-use super::invitations::{
-    apply, done_in_words, mail_in_words, may_offer, state_in_words, valid_until,
-};
+use super::invitations::{apply, done_in_words, mail_in_words, state_in_words, valid_until};
 use crate::{
     http::{
         clients::Gateway,
@@ -42,8 +40,6 @@ use crate::{
 struct OneInvitation {
     head: Head,
     invitation: Invitation,
-    /// The roles that the signed-in person may give.
-    grantable: Vec<Role>,
     /// The newest mails. `None` if the person may not see them, or if they cannot be read at the moment.
     mails: Option<Vec<Mail>>,
     /// What has just been done, as markup.
@@ -62,15 +58,9 @@ impl OneInvitation {
         errors: Errors,
     ) -> Result<Self, Problem> {
         let mut invitations = gateway.invitations(person.clone());
-        let of_roles = ListRolesRequest {
-            organisation_id: organisation.clone(),
-            grantable: true,
-            ..Default::default()
-        };
-        let (head, found, grantable) = tokio::try_join!(
+        let (head, found) = tokio::try_join!(
             Head::read(gateway, person, organisation, "invitations"),
             invitations.get_invitation(GetInvitationRequest { id: id.clone() }),
-            list_roles(gateway, person, of_roles),
         )?;
         let invitation = found.into_inner().invitation.ok_or_else(Problem::internal)?;
         let mails = match head.may("deliveries.read") {
@@ -79,7 +69,7 @@ impl OneInvitation {
         };
         let (notice, has_mailbox) = (String::new(), gateway.has_mailbox);
         let request_id = gateway.clock.new_id().to_string();
-        Ok(Self { head, invitation, grantable, mails, notice, has_mailbox, request_id, errors })
+        Ok(Self { head, invitation, mails, notice, has_mailbox, request_id, errors })
     }
 
     fn is_pending(&self) -> bool {

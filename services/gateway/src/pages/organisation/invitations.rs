@@ -18,7 +18,7 @@ use service::Auth;
 use tonic::Status;
 
 pub(super) use self::{
-    apply::{apply, may_offer},
+    apply::apply,
     words::{
         done_in_words, mail_in_words, state_in_words, until_in_words, valid_until, with_reason,
     },
@@ -84,8 +84,6 @@ struct Invitations {
     counts: Vec<i32>,
     invitations: Vec<Invitation>,
     next_page_token: String,
-    /// The roles that the signed-in person may give.
-    grantable: Vec<Role>,
     /// What has just been done, as markup.
     notice: String,
     has_mailbox: bool,
@@ -118,17 +116,10 @@ impl Invitations {
             let listed = gateway.invitations(person.clone()).list_invitations(request).await?;
             Ok::<_, Status>((is_chosen, listed.into_inner()))
         }));
-        let of_roles = ListRolesRequest {
-            organisation_id: id.to_owned(),
-            grantable: true,
-            ..Default::default()
-        };
-        let (head, groups, grantable, notice) = tokio::try_join!(
-            Head::read(gateway, person, id, "invitations"),
-            groups,
-            list_roles(gateway, person, of_roles),
-            async { Ok::<_, Status>(notice(gateway, person, &wanted).await) },
-        )?;
+        let (head, groups, notice) =
+            tokio::try_join!(Head::read(gateway, person, id, "invitations"), groups, async {
+                Ok::<_, Status>(notice(gateway, person, &wanted).await)
+            },)?;
         let counts = groups.iter().map(|(_, listed)| listed.total_size).collect();
         let chosen = groups.into_iter().find(|(is_chosen, _)| *is_chosen);
         let ListInvitationsResponse { invitations, next_page_token, total_size: _ } =
@@ -141,7 +132,6 @@ impl Invitations {
             counts,
             invitations,
             next_page_token,
-            grantable,
             notice,
             has_mailbox: gateway.has_mailbox,
             request_id,

@@ -20,7 +20,7 @@ use self::{
     recipients::{Recipient, read_recipients},
     results::{Results, invite},
 };
-use super::invitations::{mail_in_words, may_offer, until_in_words, valid_until};
+use super::invitations::{mail_in_words, until_in_words, valid_until};
 use crate::{
     http::{
         clients::Gateway,

@@ -1,6 +1,4 @@
-use api::organisation::v1::{
-    GetInvitationRequest, Invitation, InvitationState, UpdateInvitationRequest,
-};
+use api::organisation::v1::{GetInvitationRequest, Invitation, UpdateInvitationRequest};
 use askama::Template;
 use axum::{
     extract::{Path, State},
@@ -18,10 +16,7 @@ use crate::{
     },
     pages::{
         head::{Head, name_or_address},
-        organisation::{
-            invitations::may_offer,
-            invite::{offers::Offers, results::field_errors},
-        },
+        organisation::invite::{offers::Offers, results::field_errors},
     },
     say,
     web::{
@@ -154,13 +149,6 @@ impl Edit {
         Ok(Self { head, offers, invitation, typed, before, changed_by_others, errors })
     }
 
-    /// Returns true if the person may change the invitation as it is now.
-    fn may_save(&self) -> bool {
-        self.invitation.state() == InvitationState::Pending
-            && self.head.may("invitations.update")
-            && may_offer(&self.offers.roles, &self.invitation)
-    }
-
     /// Puts the typed texts into the form. Fields that the person has not touched follow changes that others
     /// have made since the person opened the form.
     fn keep(&mut self, typed: Texts, before: &Texts) {
@@ -197,7 +185,7 @@ pub(in super::super) async fn show(
     Path(ids): Path<(String, String)>,
 ) -> Result<Response, Problem> {
     let content = Edit::read(&gateway, &person, &ids).await?;
-    if !content.may_save() {
+    if !content.invitation.may_update {
         let (organisation, id) = ids;
         let its_page = format!("/organisations/{organisation}/invitations/{id}");
         return Ok(Redirect::to(&its_page).into_response());

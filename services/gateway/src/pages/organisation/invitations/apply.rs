@@ -1,4 +1,4 @@
-use api::organisation::v1::{Invitation, ReissueInvitationRequest, RevokeInvitationRequest, Role};
+use api::organisation::v1::{ReissueInvitationRequest, RevokeInvitationRequest};
 use service::Auth;
 
 use crate::{
@@ -6,16 +6,6 @@ use crate::{
     pages::{organisation::invite::results::refusal_of_address, rights::role_name},
     say, say_with,
 };
-
-/// Returns true if a person who may give these roles may send an invitation again or change it.
-///
-/// Nobody sends an offer of more rights than they have.
-pub(in crate::pages::organisation) fn may_offer(
-    grantable: &[Role],
-    invitation: &Invitation,
-) -> bool {
-    invitation.roles.iter().all(|key| grantable.iter().any(|role| role.key == *key))
-}
 
 /// Sends an invitation again. With the action `revoke`, takes it back instead.
 ///
