@@ -1,6 +1,7 @@
 //! Roles: named sets of permissions. Custom roles belong to a root organisation or to an application.
 
 pub(crate) mod create;
+mod definition;
 pub(crate) mod delete;
 pub(crate) mod get;
 pub(crate) mod list;
@@ -29,9 +30,6 @@ use crate::{
         reach, role,
     },
 };
-
-/// The error for `given_below` of another role.
-const ONLY_OF_APPLICATION: Malformed = Malformed("only for a role of an application");
 
 /// A role that the caller may see, and the caller's rights where it belongs.
 pub(crate) struct VisibleRole {

@@ -1,7 +1,7 @@
 use kernel::Malformed;
 use url::Url;
 
-use super::parse_plain_url;
+use super::settings::parse_plain_url;
 
 /// The URL at which an application is informed of the outcome of an invitation.
 ///

@@ -20,7 +20,7 @@ use crate::domain::{
 pub(crate) use by_place::{ByPlace, Place, find_at_each};
 
 /// A role. It belongs to the platform (built-in roles), to a root organisation, or to an application.
-#[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "roles")]
 pub(crate) struct Model {
     #[sea_orm(primary_key, auto_increment = false)]

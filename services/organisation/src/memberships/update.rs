@@ -1,5 +1,5 @@
 use api::organisation::v1::{Membership, UpdateMembershipRequest, UpdateMembershipResponse};
-use kernel::{Fields, Malformed, Time, Uuid, parse_id};
+use kernel::{Fields, Malformed, Mask, Time, Uuid, parse_id};
 use prost_types::Timestamp;
 use sea_orm::{
     ActiveValue::Set,
@@ -50,7 +50,11 @@ pub(crate) async fn update(
 ) -> Result<UpdateMembershipResponse, Error> {
     let UpdateMembershipRequest { membership, update_mask, request_id: _ } = request;
     let mut fields = Fields::default();
-    let mask = update_mask.unwrap_or_default().paths;
+    let mask = Mask::read(
+        &mut fields,
+        update_mask.unwrap_or_default().paths,
+        &["roles", "valid_from", "expires_at"],
+    );
     let membership = membership.unwrap_or_default();
     let Requested { organisation, subject, keys, valid_from, expires_at, etag: expected } =
         read_request(&mut fields, membership, &mask, service.clock.now());
@@ -102,7 +106,7 @@ pub(crate) async fn update(
     let key = "organisation.membership.updated.v1";
     changes::announce(&change, key, subject, organisation).await?;
     let record = Record::of("membership", subject, organisation);
-    let record = record.detail(format!("changed={}", mask.join(" ")));
+    let record = record.detail(format!("changed={mask}"));
     change
         .record(record.detail(format!("before={before}")).detail(format!("roles={after}")))
         .await?;
@@ -120,12 +124,7 @@ struct Requested {
     etag: String,
 }
 
-fn read_request(
-    fields: &mut Fields,
-    membership: Membership,
-    mask: &[String],
-    now: Time,
-) -> Requested {
+fn read_request(fields: &mut Fields, membership: Membership, mask: &Mask, now: Time) -> Requested {
     let Membership {
         organisation_id,
         user_id,
@@ -142,22 +141,17 @@ fn read_request(
         organisation_display_name: _,
         role_display_names: _,
     } = membership;
-    let names = |path: &str| mask.iter().any(|it| it == path);
-    let known = |path: &String| ["roles", "valid_from", "expires_at"].contains(&path.as_str());
-    if mask.is_empty() || !mask.iter().all(known) {
-        fields.reject("update_mask", Malformed("some of roles, valid_from and expires_at"));
-    }
     let organisation = fields.read("membership.organisation_id", parse_id(&organisation_id));
     let subject = fields.read("membership.user_id", parse_id(&user_id));
-    if names("roles") && roles.is_empty() {
+    if mask.has("roles") && roles.is_empty() {
         fields.reject(
             "membership.roles",
             Malformed("at least one role; remove the membership instead"),
         );
     }
-    let keys = names("roles").then(|| RoleKey::read_all(fields, "membership.roles", &roles));
+    let keys = mask.has("roles").then(|| RoleKey::read_all(fields, "membership.roles", &roles));
     let mut moment = |path: &str, field: &str, at: Option<Timestamp>| {
-        names(path).then(|| read_moment(fields, field, at, now)).flatten()
+        mask.has(path).then(|| read_moment(fields, field, at, now)).flatten()
     };
     let valid_from = moment("valid_from", "membership.valid_from", valid_from);
     let expires_at = moment("expires_at", "membership.expires_at", expires_at);

@@ -1,7 +1,7 @@
 use api::organisation::v1::{
     Organisation, OrganisationChanged, UpdateOrganisationRequest, UpdateOrganisationResponse,
 };
-use kernel::{DisplayName, Fields, Malformed, Uuid, fold, parse_id};
+use kernel::{DisplayName, Fields, Mask, Uuid, fold, parse_id};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 use service::Event;
 
@@ -50,21 +50,18 @@ pub(crate) async fn update(
         organisation.unwrap_or_default();
     let mut fields = Fields::default();
     let id = fields.read("organisation.id", parse_id(&id));
-    let mask = update_mask.unwrap_or_default().paths;
-    if mask.is_empty() || mask.iter().any(|path| !PATHS.contains(&path.as_str())) {
-        let expected = "display_name, external_id, invitation_policy or a field of it";
-        fields.reject("update_mask", Malformed(expected));
-    }
-    let named = |path: &str| mask.iter().any(|named| named == path);
-    let name = named("display_name")
+    let mask = Mask::read(&mut fields, update_mask.unwrap_or_default().paths, PATHS);
+    let name = mask
+        .has("display_name")
         .then(|| fields.read("organisation.display_name", DisplayName::parse(&display_name)))
         .flatten();
-    let external_id = named("external_id")
+    let external_id = mask
+        .has("external_id")
         .then(|| fields.read("organisation.external_id", parse_external_id(&external_id)))
         .flatten();
     let policy =
         PolicyChange::read(&mut fields, POLICY, invitation_policy.unwrap_or_default(), |field| {
-            named("invitation_policy") || named(&format!("invitation_policy.{field}"))
+            mask.has("invitation_policy") || mask.has(&format!("invitation_policy.{field}"))
         });
     let Some(id) = id else { return Err(Error::Invalid(fields)) };
     organisation::require_not_platform(id)?;
@@ -92,7 +89,7 @@ pub(crate) async fn update(
     write(&change, id, only_this, name, external_id, policy).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.updated.v1", id, &event)]).await?;
-    change.record(Record::of("organisation", id, id).detail(mask.join(" "))).await?;
+    change.record(Record::of("organisation", id, id).detail(mask.to_string())).await?;
     let answer = find_proto(&*change, id, &rights).await?;
     change.commit(UpdateOrganisationResponse { organisation: Some(answer) }).await
 }

@@ -1,19 +1,18 @@
-use api::organisation::v1::{CreateRoleRequest, CreateRoleResponse, RoleChanged};
-use kernel::{DisplayName, Fields, Malformed, Uuid, parse_id};
+use api::organisation::v1::{CreateRoleRequest, CreateRoleResponse, Role, RoleChanged};
+use kernel::{DisplayName, Fields, Malformed, Mask, Uuid, parse_id};
 use sea_orm::{
     ConnectionTrait, DbErr, EntityTrait as _, IntoActiveModel as _, sea_query::OnConflict,
 };
 use service::Event;
 
-use super::{ONLY_OF_APPLICATION, usage};
+use super::{definition, usage};
 use crate::{
     Organisations, applications,
     audit::write::Record,
     call::Call,
     change::Change,
     domain::{
-        application_permission,
-        permission::{Permission, Permissions},
+        permission::Permission,
         rights::Rights,
         role::{BuiltIn, RoleKey},
     },
@@ -61,20 +60,16 @@ pub(crate) async fn create(
     let owner = read_owner(&mut fields, &organisation_id, &application_id);
     let key = fields.read("key", RoleKey::parse(&key));
     let name = fields.read("display_name", DisplayName::parse_optional(&display_name));
-    let is_application_role = matches!(owner, Some(Owner::Application(_)));
-    let permissions = if is_application_role {
-        let own = application_permission::read_all(&mut fields, "permissions", &permissions);
-        own.map(|own| (Permissions::NONE, own))
-    } else {
-        let read = Permission::read_all(&mut fields, "permissions", &permissions);
-        read.map(|read| (read, String::new()))
+    let mut created = role::Model {
+        id: service.clock.new_id(),
+        is_application_role: matches!(owner, Some(Owner::Application(_))),
+        version: 1,
+        ..Default::default()
     };
-    if given_below.is_some() && !is_application_role {
-        fields.reject("given_below", ONLY_OF_APPLICATION);
-    }
-    let (Some(owner), Some(key), Some(name), Some((permissions, application_permissions)), true) =
-        (owner, key, name, permissions, fields.violations().is_empty())
-    else {
+    let paths = ["permissions", "invitable"].into_iter().chain(given_below.map(|_| "given_below"));
+    let from = Role { permissions, invitable, given_below, ..Default::default() };
+    definition::read(&mut fields, "", &Mask::of(&Vec::from_iter(paths)), &from, &mut created);
+    let (Some(owner), Some(key), Some(name), []) = (owner, key, name, fields.violations()) else {
         if let Some(Owner::Root(id)) = owner
             && let Some(rights) = readable(service, call, service.database.read(), id).await?
             && !rights.1
@@ -95,19 +90,13 @@ pub(crate) async fn create(
         _ => key.as_str().to_owned(),
     };
     let created = role::Model {
-        id: service.clock.new_id(),
         owner_id,
-        is_application_role,
         folded_key: key.to_ascii_lowercase(),
         display_name: name.map_or_else(|| key.clone(), String::from),
         key,
-        permissions: permissions.bits(),
-        application_permissions,
-        invitable,
-        given_below,
-        version: 1,
         created_at: now,
         updated_at: now,
+        ..created
     };
     let replaced = created.replaces().map(BuiltIn::role);
     rights.require_to_define(replaced.as_ref(), &created.role(), call.giver())?;

@@ -1,0 +1,31 @@
+use crate::Fields;
+
+/// The fields that a request changes (AIP-134).
+pub struct Mask(Vec<String>);
+
+impl Mask {
+    /// Reads the paths of an `update_mask`. Notes a violation if there is none, or if one is not `changeable`.
+    pub fn read(fields: &mut Fields, paths: Vec<String>, changeable: &[&str]) -> Self {
+        if paths.is_empty() || paths.iter().any(|path| !changeable.contains(&path.as_str())) {
+            fields.reject("update_mask", format!("expected some of {}", changeable.join(", ")));
+        }
+        Self(paths)
+    }
+
+    /// Returns the mask of these fields, for a request that creates a resource.
+    pub fn of(paths: &[&str]) -> Self {
+        Self(paths.iter().map(|&path| path.to_owned()).collect())
+    }
+
+    /// Returns true if the request changes this field.
+    pub fn has(&self, path: &str) -> bool {
+        self.0.iter().any(|it| it == path)
+    }
+}
+
+/// Writes the paths with spaces between them, for the history.
+impl std::fmt::Display for Mask {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&self.0.join(" "))
+    }
+}

@@ -1,0 +1,201 @@
+//! Reads the settings of an application, for the request that creates it and for the one that changes it.
+
+use std::cell::Cell;
+
+use api::organisation::v1::Application;
+use kernel::{DisplayName, Fields, Malformed, Mask};
+use sea_orm::ActiveValue::Set;
+use url::{Host, Url};
+
+use crate::{
+    domain::{client_scope, role::RoleKey},
+    entity::application::{ActiveModel, IdTokenAlgorithm},
+};
+
+/// The fields of an application that callers set.
+pub(super) const FIELDS: &[&str] = &[
+    "display_name",
+    "redirect_urls",
+    "callback_hosts",
+    "default_role",
+    "assign_on_invite",
+    "open",
+    "organisation_needed",
+    "logout_urls",
+    "initiate_login_url",
+    "id_token_algorithm",
+    "backchannel_logout_url",
+    "scopes",
+    "for_organisations_below",
+];
+
+/// The maximum of entries in a list, such as the redirect URLs.
+const MAX_ENTRIES: usize = 20;
+
+/// The settings that a request names.
+#[derive(Default)]
+pub(super) struct Settings {
+    /// The columns of the settings. All others are not set.
+    pub row: ActiveModel,
+    pub default_role: Option<RoleKey>,
+}
+
+impl Settings {
+    /// Reads the fields that the mask names. Violations have `prefix` before the name of their field. After a
+    /// violation the settings must not be used.
+    pub fn read(fields: &mut Fields, prefix: &str, mask: &Mask, from: &Application) -> Self {
+        let mut settings = Self::default();
+        for field in FIELDS.iter().filter(|field| mask.has(field)) {
+            settings.read_field(fields, field, &format!("{prefix}{field}"), from);
+        }
+        settings
+    }
+
+    fn read_field(
+        &mut self,
+        fields: &mut Fields,
+        field: &str,
+        path: &str,
+        from: &Application,
+    ) -> Option<()> {
+        let row = &mut self.row;
+        let mut lines = |texts: &[String], parse: fn(&str) -> Result<String, Malformed>| {
+            read_all(fields, path, texts, parse)
+        };
+        match field {
+            "display_name" => {
+                row.display_name =
+                    Set(fields.read(path, DisplayName::parse(&from.display_name))?.into());
+            }
+            "redirect_urls" => {
+                row.redirect_urls = Set(lines(&from.redirect_urls, parse_return_url)?.join("\n"));
+            }
+            "logout_urls" => {
+                row.logout_urls = Set(lines(&from.logout_urls, parse_return_url)?.join("\n"))
+            }
+            "callback_hosts" => {
+                row.callback_hosts = Set(lines(&from.callback_hosts, parse_host)?.join("\n"))
+            }
+            "scopes" => {
+                row.scopes = Set(client_scope::to_text(&lines(&from.scopes, client_scope::parse)?))
+            }
+            "default_role" => {
+                self.default_role = fields.read(path, RoleKey::parse(&from.default_role))
+            }
+            "initiate_login_url" => {
+                let url = fields.read_optional(path, &from.initiate_login_url, parse_url)?;
+                row.initiate_login_url = Set(url.unwrap_or_default());
+            }
+            "backchannel_logout_url" => {
+                let url = fields.read_optional(path, &from.backchannel_logout_url, parse_url)?;
+                row.backchannel_logout_url = Set(url.unwrap_or_default());
+            }
+            "id_token_algorithm" => {
+                row.id_token_algorithm =
+                    Set(fields.read(path, parse_algorithm(&from.id_token_algorithm))?);
+            }
+            "assign_on_invite" => row.assign_on_invite = Set(from.assign_on_invite),
+            "open" => row.is_open = Set(from.open),
+            "organisation_needed" => row.is_organisation_needed = Set(from.organisation_needed),
+            "for_organisations_below" => {
+                row.for_organisations_below = Set(from.for_organisations_below.unwrap_or(true));
+            }
+            _ => unreachable!("{field} is in FIELDS, and needs an arm here"),
+        }
+        Some(())
+    }
+}
+
+/// Parses a list and removes duplicates. Returns `None` if an entry is wrong or there are too many.
+fn read_all(
+    fields: &mut Fields,
+    field: &str,
+    texts: &[String],
+    read: impl Fn(&str) -> Result<String, Malformed>,
+) -> Option<Vec<String>> {
+    if texts.len() > MAX_ENTRIES {
+        fields.reject(field, Malformed("at most 20"));
+        return None;
+    }
+    let mut values: Vec<String> = Vec::with_capacity(texts.len());
+    let mut all_valid = true;
+    for (index, text) in texts.iter().enumerate() {
+        match fields.read(format!("{field}[{index}]"), read(text)) {
+            Some(value) if values.contains(&value) => {}
+            Some(value) => values.push(value),
+            None => all_valid = false,
+        }
+    }
+    all_valid.then_some(values)
+}
+
+/// Parses a callback host: a host name or IP address, with an optional port.
+///
+/// It is stored as [`Url`] writes it: in lower case, and without the default port of `https`.
+fn parse_host(text: &str) -> Result<String, Malformed> {
+    const EXPECTED: Malformed =
+        Malformed("a host with an optional port, such as hooks.example.com:8443");
+    let is_plain = |b: u8| b.is_ascii_alphanumeric() || b"-.:[]".contains(&b);
+    if text.len() > 255 || !text.bytes().all(is_plain) {
+        return Err(EXPECTED);
+    }
+    let url = Url::parse(&format!("https://{text}/")).map_err(|_| EXPECTED)?;
+    let host: Host<&str> = url.host().ok_or(EXPECTED)?;
+    Ok(url.port().map_or_else(|| host.to_string(), |port| format!("{host}:{port}")))
+}
+
+/// Parses a URL that people may be sent to. See [`parse_plain_url`] for the rules.
+///
+/// It is stored exactly as it was written, because such URLs are compared character by character.
+fn parse_url(text: &str) -> Result<String, Malformed> {
+    const EXPECTED: Malformed = Malformed(
+        "an absolute https URL (http for this machine) without fragment and user \
+         information, of at most 2000 characters",
+    );
+    parse_plain_url(text).map(|_| text.to_owned()).ok_or(EXPECTED)
+}
+
+/// Parses a URL to which people come back after they have signed in or out.
+///
+/// It can also belong to an app on people's devices, such as `com.example.app:/callback` (RFC 8252, 7.1). The
+/// scheme of such a URL has a dot, because it is the name of a domain.
+fn parse_return_url(text: &str) -> Result<String, Malformed> {
+    // `example.com:8443/callback` belongs to no app: its https is missing.
+    let is_of_app = |url: Url| url.scheme().contains('.') && !url.cannot_be_a_base();
+    match parse_exact_url(text).is_some_and(is_of_app) {
+        true => Ok(text.to_owned()),
+        false => parse_url(text),
+    }
+}
+
+/// Parses the algorithm that signs ID tokens. Empty means `RS256`, which every client understands.
+fn parse_algorithm(text: &str) -> Result<IdTokenAlgorithm, Malformed> {
+    match text {
+        "" | "RS256" => Ok(IdTokenAlgorithm::Rs256),
+        "ES256" => Ok(IdTokenAlgorithm::Es256),
+        _ => Err(Malformed("RS256 or ES256")),
+    }
+}
+
+/// Parses an https URL, or an http URL of this machine. See [`parse_exact_url`] for the other rules.
+pub(super) fn parse_plain_url(text: &str) -> Option<Url> {
+    let url = parse_exact_url(text)?;
+    let host = url.host_str()?;
+    let is_local = matches!(host, "127.0.0.1" | "localhost" | "[::1]");
+    let is_secure = url.scheme() == "https" || url.scheme() == "http" && is_local;
+    (is_secure && !host.split('.').any(str::is_empty)).then_some(url)
+}
+
+/// Parses a URL that all programs understand in the same way.
+///
+/// It is absolute. It has at most 2,000 visible ASCII characters, and no user information or fragment. It
+/// contains nothing that a browser would have to repair.
+fn parse_exact_url(text: &str) -> Option<Url> {
+    let is_repaired = Cell::new(false);
+    let repair = |_| is_repaired.set(true);
+    let url = Url::options().syntax_violation_callback(Some(&repair)).parse(text).ok()?;
+    let is_plain = text.len() <= 2_000 && text.bytes().all(|b| b.is_ascii_graphic());
+    let names_user = !url.username().is_empty() || url.password().is_some();
+    let is_valid = is_plain && !names_user && !is_repaired.get();
+    (is_valid && url.fragment().is_none()).then_some(url)
+}
