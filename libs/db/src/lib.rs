@@ -24,7 +24,7 @@ mod words;
 pub use connect::{Database, DatabaseUrl, Engine};
 pub use count::count;
 pub use page::{Page, PageRequest};
-pub use probe::{by_keys, key_table, probe};
+pub use probe::{among, by_keys, filter_first, key_table, probe};
 pub use prune::prune;
 pub use refused::{last_refusal, note_refusal, refused_writes};
 pub use transaction::Transaction;

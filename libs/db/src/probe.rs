@@ -3,9 +3,11 @@
 use std::collections::BTreeSet;
 
 use sea_orm::{
-    ColumnTrait as _, Condition, ConnectionTrait, DbBackend, EntityTrait, ExprTrait as _, JoinType,
+    ColumnTrait, Condition, ConnectionTrait, DbBackend, EntityTrait, ExprTrait as _, JoinType,
     QueryFilter as _, QueryTrait, Select,
-    sea_query::{Alias, Asterisk, Expr, IntoValueTuple, Query, TableRef, ValueTuple},
+    sea_query::{
+        Alias, Asterisk, Expr, IntoValueTuple, Query, SelectStatement, TableRef, ValueTuple,
+    },
 };
 
 /// Selects the rows whose columns have one of these keys, with one index lookup for each key.
@@ -67,4 +69,41 @@ pub fn probe<E: EntityTrait, T: EntityTrait>(
         }
     }
     rows
+}
+
+/// Returns the condition that a column is among the results of a subquery, which runs only once.
+///
+/// For `IN`, PostgreSQL may run the subquery for each row, or compare each row with each result. It does so if it
+/// expects few of them.
+pub fn among(
+    connection: &impl ConnectionTrait,
+    column: impl ColumnTrait,
+    results: SelectStatement,
+) -> Expr {
+    match connection.get_database_backend() {
+        DbBackend::Postgres => {
+            let parts = [Expr::col(column.as_column_ref()), Expr::from(results)];
+            Expr::cust_with_exprs("$1 = ANY (ARRAY $2)", parts)
+        }
+        _ => column.in_subquery(results),
+    }
+}
+
+/// Returns a query that finds all its rows before they are sorted.
+///
+/// Otherwise PostgreSQL walks along the index of the order, and expects matches to be spread evenly. Names that
+/// begin with the same letter are not: it would test all rows before them.
+pub fn filter_first<E: EntityTrait>(
+    connection: &impl ConnectionTrait,
+    rows: Select<E>,
+) -> Select<E> {
+    if connection.get_database_backend() != DbBackend::Postgres {
+        return rows;
+    }
+    let mut outer = E::find();
+    let name = Alias::new(E::default().table_name());
+    QueryTrait::query(&mut outer)
+        .from_clear()
+        .from_subquery(rows.into_query().offset(0).take(), name);
+    outer
 }

@@ -51,7 +51,7 @@ pub(crate) fn of_all(
     ancestor::Entity::find()
         .select_only()
         .column(ancestor::Column::OrganisationId)
-        .filter(ancestor::Column::AncestorId.in_subquery(given_at))
+        .filter(db::among(connection, ancestor::Column::AncestorId, given_at))
         .into_query()
 }
 

@@ -162,12 +162,16 @@ impl Filter {
         let mut rows = Vec::new();
         if self.state != Invited {
             let key = page.key().map(|_| membership::Column::SearchName);
-            let members = page.apply(self.members(), key, membership::Column::Id);
+            let members = match (&self.query, key) {
+                (Some(_), Some(_)) => db::filter_first(connection, self.members()),
+                _ => self.members(),
+            };
+            let members = page.apply(members, key, membership::Column::Id);
             rows.extend(members.all(connection).await?.into_iter().map(Row::Member));
         }
         if [Invited, Unspecified].contains(&self.state) {
             let key = page.key().map(|_| invitation::Column::SearchName);
-            let invited = page.apply(self.invited(), key, invitation::Column::Id);
+            let invited = page.apply(self.invited(connection), key, invitation::Column::Id);
             rows.extend(invited.all(connection).await?.into_iter().map(Box::new).map(Row::Invited));
         }
         let by_key = page.key().is_some();
@@ -189,7 +193,7 @@ impl Filter {
             total += db::count(connection, self.members()).await?;
         }
         if [Invited, Unspecified].contains(&self.state) {
-            total += db::count(connection, self.invited()).await?;
+            total += db::count(connection, self.invited(connection)).await?;
         }
         Ok(std::cmp::min(total, 1_000))
     }
@@ -246,7 +250,7 @@ impl Filter {
     }
 
     /// Selects the pending invitations of people who are not members.
-    fn invited(&self) -> Select<invitation::Entity> {
+    fn invited(&self, connection: &impl ConnectionTrait) -> Select<invitation::Entity> {
         use invitation::{Column, Entity};
         let membership = membership::Entity::find()
             .select_only()
@@ -273,7 +277,11 @@ impl Filter {
         }
         let found = |rows: Select<Entity>, beginning: &str| {
             let here = invitation_word::Column::OrganisationId.eq(self.organisation);
-            rows.filter(Column::Id.in_subquery(invitation_word::invitations_with(beginning, here)))
+            rows.filter(db::among(
+                connection,
+                Column::Id,
+                invitation_word::invitations_with(beginning, here),
+            ))
         };
         match &self.query {
             None => rows,
