@@ -14,6 +14,7 @@ mod overlap;
 mod own_invitations;
 mod password;
 mod platform;
+mod refusals;
 mod registration;
 mod requests;
 mod rights;

@@ -10,6 +10,7 @@ pub(crate) mod form;
 pub(crate) mod language;
 pub(crate) mod layout;
 pub(crate) mod notice;
+pub(crate) mod refusal;
 pub(crate) mod session;
 pub(crate) mod sign_in_form;
 pub(crate) mod style;

@@ -8,8 +8,8 @@ use askama::Template;
 use axum::{
     Router,
     extract::{Path, State},
-    http::{StatusCode, header::LOCATION},
-    response::{IntoResponse as _, Response},
+    http::StatusCode,
+    response::{IntoResponse as _, Redirect, Response},
     routing::get,
 };
 use service::Auth;
@@ -20,11 +20,13 @@ use super::{
 };
 use crate::{
     http::{clients::Gateway, problem::Problem},
+    pages::refusals,
     say, say_with,
     web::{
         errors::Errors,
         form::{Form, Submitted},
         layout::page,
+        refusal::Refusal,
         session::SignedIn,
         top::user,
     },
@@ -170,41 +172,21 @@ async fn show(
 async fn decide(
     State(gateway): State<Gateway>,
     Path(id): Path<String>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let reason = form.text("reason").trim().replace("\r\n", "\n");
-    let mut errors = Errors::default();
-    if is_kept {
-        let content = Page::read(&gateway, &person, &id).await?;
-        return Ok(page(StatusCode::OK, &Page { reason, ..content }));
-    }
-    if form.text("decision") == "reject" && reason.is_empty() {
-        errors.add("reason", say("enter-reason"));
-    }
-    if errors.is_empty() {
-        let decided = settle(&gateway, &person, &id, &form, &reason).await;
-        let Err(problem) = decided else {
-            let again = [(LOCATION, format!("/access-requests/{id}"))];
-            return Ok((StatusCode::SEE_OTHER, again).into_response());
-        };
-        match &*problem.reason {
-            "ACCESS_REQUEST_SETTLED" => errors.add("reason", say("request-settled")),
-            "GRANT_CEILING_EXCEEDED" => errors.add("reason", say("request-above-ceiling")),
-            "OWN_REQUEST" => errors.add("reason", say("request-obstacle-involved")),
-            "MEMBER_REQUIRED" => errors.add("reason", say("request-no-member")),
-            "ROLE_NOT_FOUND" | "APPLICATION_NOT_FOUND" => {
-                errors.add("reason", say("request-gone"));
-            }
-            "DOMAIN_NOT_ALLOWED" => {
-                let domain = problem.metadata.get("domain").map_or("", String::as_str);
-                errors.add("reason", say_with("request-domain", "domain", domain));
-            }
-            "INVALID_ARGUMENT" => errors.add("reason", say("reason-long")),
-            _ => return Err(problem),
+    let decide = async {
+        if form.text("decision") == "reject" && reason.is_empty() {
+            return Err(Refusal::Typed(Errors::one("reason", say("enter-reason"))));
         }
-    }
+        Ok(settle(&gateway, &person, &id, &form, &reason).await?)
+    };
+    let Err(refusal) = form.submit(decide).await else {
+        return Ok(Redirect::to(&format!("/access-requests/{id}")).into_response());
+    };
+    let errors = refusal.explain(refusals::DECISION)?;
     let content = Page::read(&gateway, &person, &id).await?;
-    Ok(page(StatusCode::UNPROCESSABLE_ENTITY, &Page { reason, errors, ..content }))
+    Ok(page(errors.status(), &Page { reason, errors, ..content }))
 }
 
 async fn settle(

@@ -35,13 +35,7 @@ use crate::{
         timestamp::moment,
     },
     say,
-    web::{
-        errors::{Errors, try_again_in},
-        language,
-        layout::page,
-        session::SignedIn,
-        top,
-    },
+    web::{errors::Errors, language, layout::page, session::SignedIn, top},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
@@ -181,20 +175,6 @@ async fn show(
 /// Shows the account with these errors, if there are any.
 async fn show_with(gateway: &Gateway, person: &Auth, errors: Errors) -> Result<Response, Problem> {
     Ok(Account::read(gateway, person, errors).await?.page())
-}
-
-/// Adds the error for a missing or wrong current password at its field.
-fn refuse_password(problem: &Problem, errors: &mut Errors, field: &str) {
-    if problem.errors.iter().any(|it| ["password", "current_password"].contains(&&*it.field)) {
-        errors.add(field, say("enter-password"));
-    }
-    match &*problem.reason {
-        "CREDENTIALS_INVALID" => errors.add(field, say("join-wrong-password")),
-        "TOO_MANY_ATTEMPTS" => {
-            errors.add(field, try_again_in(problem.retry_after_seconds().unwrap_or(1)));
-        }
-        _ => {}
-    }
 }
 
 /// Leads back to the account, which says that the change is saved.

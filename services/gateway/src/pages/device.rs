@@ -6,24 +6,20 @@ use api::identity::v1::{
     ApproveDeviceLoginRequest, DenyDeviceLoginRequest, DeviceLogin, GetDeviceLoginRequest,
 };
 use askama::Template;
-use axum::{
-    Router,
-    extract::State,
-    http::{StatusCode, header::RETRY_AFTER},
-    response::Response,
-    routing::get,
-};
+use axum::{Router, extract::State, http::StatusCode, response::Response, routing::get};
 use service::Auth;
 
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, timestamp::moment},
+    pages::refusals,
     say,
     web::{
-        errors::{Errors, try_again_in},
+        errors::Errors,
         form::Submitted,
         language,
         layout::page,
         notice::notice,
+        refusal::{Refusal, show_again},
         session::SignedIn,
     },
 };
@@ -80,30 +76,31 @@ async fn show(
 /// Errors: 422 with the form for a wrong code; 429 with the form and the waiting time.
 async fn decide(
     State(gateway): State<Gateway>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let code = form.text("code");
-    if is_kept {
-        return offer(&gateway, &person, code).await;
-    }
-    let (mut logins, user_code) = (gateway.device_logins(person), code.to_owned());
-    let decided = match form.text("decision") {
-        "approve" => {
-            let request = ApproveDeviceLoginRequest { user_code };
-            let approved = logins.approve_device_login(request).await;
-            approved.map(|_| notice(StatusCode::OK, "device-approved", Some("/account")))
-        }
-        "deny" => {
-            let denied = logins.deny_device_login(DenyDeviceLoginRequest { user_code }).await;
-            denied.map(|_| notice(StatusCode::OK, "device-denied", Some("/")))
-        }
-        _ => {
-            return Err(Problem::malformed(
+    let user_code = code.to_owned();
+    let mut logins = gateway.device_logins(person.clone());
+    let decide = async {
+        match form.text("decision") {
+            "approve" => {
+                logins.approve_device_login(ApproveDeviceLoginRequest { user_code }).await?;
+                Ok(notice(StatusCode::OK, "device-approved", Some("/account")))
+            }
+            "deny" => {
+                logins.deny_device_login(DenyDeviceLoginRequest { user_code }).await?;
+                Ok(notice(StatusCode::OK, "device-denied", Some("/")))
+            }
+            _ => Err(Problem::malformed(
                 "The form has no decision. Open the page again and use one of its buttons.",
-            ));
+            )),
         }
     };
-    decided.or_else(|status| refused(code, status.into()))
+    match form.submit(decide).await {
+        Ok(response) => Ok(response),
+        Err(Refusal::Service(problem)) => refused(code, problem),
+        Err(_) => offer(&gateway, &person, code).await,
+    }
 }
 
 /// Shows the program that has a code.
@@ -120,19 +117,7 @@ async fn offer(gateway: &Gateway, person: &Auth, code: &str) -> Result<Response,
 
 /// Shows the form for the code again.
 fn refused(code: &str, problem: Problem) -> Result<Response, Problem> {
-    let mut errors = Errors::default();
-    match &*problem.reason {
-        "CODE_WRONG" => {
-            errors.add("code", say("device-code-wrong"));
-            Ok(page(StatusCode::UNPROCESSABLE_ENTITY, &Code { code, errors }))
-        }
-        "TOO_MANY_ATTEMPTS" => {
-            let seconds = problem.retry_after_seconds().unwrap_or(1);
-            errors.add("code", try_again_in(seconds));
-            let mut answer = page(StatusCode::TOO_MANY_REQUESTS, &Code { code, errors });
-            answer.headers_mut().insert(RETRY_AFTER, seconds.into());
-            Ok(answer)
-        }
-        _ => Err(problem),
-    }
+    show_again(problem, refusals::DEVICE_CODE, |errors| {
+        page(errors.status(), &Code { code, errors })
+    })
 }

@@ -22,7 +22,7 @@ use super::{
 use crate::{
     http::{clients::Gateway, problem::Problem},
     markup_with,
-    web::form::Submitted,
+    web::{form::Submitted, refusal::Refusal},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
@@ -76,31 +76,32 @@ pub(super) async fn waiting(gateway: &Gateway, person: &Auth) -> Result<Vec<Offe
 async fn decide(
     State(gateway): State<Gateway>,
     Path(id): Path<String>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Response> {
     let mut next = "/".to_owned();
     let mut invitations = gateway.invitations(person);
-    if is_kept {
-        // The person has just signed in again, and sees the invitation on the start page.
-    } else if form.text("decision") == "decline" {
-        let request = DeclineInvitationRequest { id, ..Default::default() };
-        invitations.decline_invitation(request).await.map_err(refused)?;
-    } else {
-        let request = AcceptInvitationRequest { id, ..Default::default() };
-        let accepted = invitations.accept_invitation(request).await.map_err(refused)?.into_inner();
-        let asked = accepted.invitation.unwrap_or_default().access_request_id;
-        if !asked.is_empty() {
-            next = format!("/access-requests/{asked}");
-        } else if !accepted.redirect_url.is_empty() {
-            next = accepted.redirect_url;
+    let decide = async {
+        if form.text("decision") == "decline" {
+            let request = DeclineInvitationRequest { id, ..Default::default() };
+            return invitations.decline_invitation(request).await.map(drop);
         }
-    }
+        let request = AcceptInvitationRequest { id, ..Default::default() };
+        let answer = invitations.accept_invitation(request).await?.into_inner();
+        let access_request = answer.invitation.unwrap_or_default().access_request_id;
+        if !access_request.is_empty() {
+            next = format!("/access-requests/{access_request}");
+        } else if !answer.redirect_url.is_empty() {
+            next = answer.redirect_url;
+        }
+        Ok(())
+    };
+    // A person who has just signed in again sees the invitation on the start page.
+    form.submit(decide).await.or_else(Refusal::fail_unless_kept).map_err(refused)?;
     Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response())
 }
 
 /// Says why an invitation cannot be answered any more, as the page behind its link does.
-fn refused(status: Status) -> Response {
-    let problem = Problem::from(status);
+fn refused(problem: Problem) -> Response {
     match DeadEnd::of(&problem.reason) {
         Some(end) => LinkError::from(end).into_response(),
         None => problem.into_response(),

@@ -3,10 +3,7 @@
 use axum::{
     Router,
     extract::State,
-    http::{
-        StatusCode,
-        header::{LOCATION, RETRY_AFTER},
-    },
+    http::{StatusCode, header::LOCATION},
     response::{IntoResponse as _, Response},
     routing::{get, post},
 };
@@ -14,10 +11,12 @@ use axum::{
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
     openid::{application_of, asks_again},
-    say, say_with,
+    pages::refusals,
+    say,
     web::{
-        errors::{Errors, try_again_in, waiting_time},
+        errors::Errors,
         form::Form,
+        refusal::show_again,
         session::{NewSession, Session, end_session, forget_session, local_path},
         sign_in_form::SignInForm,
     },
@@ -89,37 +88,7 @@ async fn sign_out(State(gateway): State<Gateway>, Session(session): Session, _: 
 }
 
 fn refused(typed: &Form, problem: Problem) -> Result<Response, Problem> {
-    let mut errors = Errors::default();
-    match &*problem.reason {
-        // An address or a password that breaks the rules is simply a wrong one.
-        "CREDENTIALS_INVALID" | "INVALID_ARGUMENT" => {
-            errors.add("password", say("sign-in-wrong"));
-            Ok(form_again(StatusCode::UNPROCESSABLE_ENTITY, typed, errors))
-        }
-        "PASSWORD_CHANGE_REQUIRED" => {
-            errors.add("password", say("sign-in-new-password"));
-            Ok(form_again(StatusCode::UNPROCESSABLE_ENTITY, typed, errors))
-        }
-        "EMAIL_DISPUTED" => {
-            errors.add("password", say("sign-in-disputed"));
-            Ok(form_again(StatusCode::UNPROCESSABLE_ENTITY, typed, errors))
-        }
-        "TOO_MANY_ATTEMPTS" => {
-            let seconds = problem.retry_after_seconds().unwrap_or(1);
-            errors.add("password", try_again_in(seconds));
-            let mut answer = form_again(StatusCode::TOO_MANY_REQUESTS, typed, errors);
-            answer.headers_mut().insert(RETRY_AFTER, seconds.into());
-            Ok(answer)
-        }
-        "BUSY" => {
-            let seconds = problem.retry_after_seconds().unwrap_or(1);
-            errors.add("password", say_with("sign-in-busy", "wait", &waiting_time(seconds)));
-            let mut answer = form_again(StatusCode::SERVICE_UNAVAILABLE, typed, errors);
-            answer.headers_mut().insert(RETRY_AFTER, seconds.into());
-            Ok(answer)
-        }
-        _ => Err(problem),
-    }
+    show_again(problem, refusals::SIGN_IN, |errors| form_again(errors.status(), typed, errors))
 }
 
 fn form_again(status: StatusCode, typed: &Form, errors: Errors) -> Response {

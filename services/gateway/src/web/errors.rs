@@ -1,13 +1,23 @@
 use axum::http::StatusCode;
 use kernel::Fields;
 
-use crate::{say_count, say_with};
+use crate::say_count;
 
 /// The errors of a form: one sentence for each wrong field.
 #[derive(Default)]
 pub(crate) struct Errors(Fields);
 
 impl Errors {
+    /// Returns the errors of a form with one wrong field.
+    pub fn one(field: &str, sentence: String) -> Self {
+        Self(Fields::rejected(field, sentence))
+    }
+
+    /// Fails with the errors, if there are any.
+    pub fn require_none(self) -> Result<(), Self> {
+        if self.is_empty() { Ok(()) } else { Err(self) }
+    }
+
     pub fn add(&mut self, field: &str, sentence: String) {
         self.0.reject(field, sentence);
     }
@@ -30,11 +40,6 @@ impl Errors {
     pub fn of(&self, field: &str) -> Option<&str> {
         self.all().find(|(wrong, _)| *wrong == field).map(|(_, sentence)| sentence)
     }
-}
-
-/// Says that there were too many attempts, and when to try again. The waiting time is rounded up.
-pub(crate) fn try_again_in(seconds: u64) -> String {
-    say_with("too-many-attempts", "wait", &waiting_time(seconds))
 }
 
 /// Writes a waiting time in words, rounded up: "2 minutes".
@@ -61,7 +66,7 @@ mod tests {
             (61, "2 minutes"),
             (3_600, "60 minutes"),
         ] {
-            let sentence = try_again_in(seconds);
+            let sentence = crate::say_with("too-many-attempts", "wait", &waiting_time(seconds));
             assert!(sentence.ends_with(&format!("Try again in {expected}.")), "{sentence}");
         }
     }

@@ -12,6 +12,7 @@ use kernel::Uuid;
 use service::Auth;
 
 use super::{
+    refusal::Refusal,
     session::{Session, local_path},
     sign_in_form::SignInForm,
 };
@@ -23,43 +24,61 @@ pub(crate) use upload::Upload;
 /// JavaScript.
 ///
 /// Errors: 403 for a form of another site, 415 for another content type, 413 for a body that is too large.
-pub(crate) struct Form(Vec<(String, String)>);
+pub(crate) struct Form {
+    fields: Vec<(String, String)>,
+    /// True if the form comes back from the sign-in page.
+    is_kept: bool,
+}
 
 /// The form of a signed-in person.
 ///
 /// If the session has ended, the person gets the sign-in page, which keeps the typed text. After the same
-/// person has signed in, the form comes back filled, but it is not submitted yet: `is_kept` is true, and the
-/// handler must show the form again.
+/// person has signed in, the form comes back filled, but it is not submitted yet. So a handler makes its calls
+/// through [`Form::submit`].
 pub(crate) struct Submitted {
     pub person: Auth,
     pub form: Form,
-    pub is_kept: bool,
 }
 
 /// The beginning of the names of the fields that the sign-in page keeps.
 const KEPT: &str = "kept.";
 
 impl Form {
+    fn new(fields: Vec<(String, String)>) -> Self {
+        Self { fields, is_kept: false }
+    }
+
+    /// Runs the checks and calls that the form asks for.
+    ///
+    /// For a form that the sign-in page has kept, it runs nothing and refuses without errors. So the handler shows
+    /// the form with the typed text, as after every refusal.
+    pub async fn submit<T, E: Into<Refusal>>(
+        &self,
+        calls: impl Future<Output = Result<T, E>>,
+    ) -> Result<T, Refusal> {
+        if self.is_kept { Err(Refusal::Kept) } else { calls.await.map_err(Into::into) }
+    }
+
     /// Returns the fields that the sign-in page keeps for the next page. Passwords are never kept.
     pub fn kept(&self) -> Vec<(String, String)> {
-        let kept = self.0.iter().filter(|(name, _)| name.starts_with(KEPT));
+        let kept = self.fields.iter().filter(|(name, _)| name.starts_with(KEPT));
         kept.cloned().collect()
     }
 
     /// Returns the fields under the names by which the sign-in page keeps them.
     fn to_keep(&self) -> Vec<(String, String)> {
-        let typed = self.0.iter().filter(|(name, _)| !name.contains("password"));
+        let typed = self.fields.iter().filter(|(name, _)| !name.contains("password"));
         typed.map(|(name, text)| (format!("{KEPT}{name}"), text.clone())).collect()
     }
 
     /// Returns the text of a field; empty if the form does not have the field.
     pub fn text(&self, name: &str) -> &str {
-        self.0.iter().find(|(given, _)| given == name).map_or("", |(_, text)| text)
+        self.fields.iter().find(|(given, _)| given == name).map_or("", |(_, text)| text)
     }
 
     /// Returns the texts of all fields with this name, such as ticked boxes.
     pub fn texts(&self, name: &str) -> impl Iterator<Item = &str> {
-        let same = self.0.iter().filter(move |(given, _)| given == name);
+        let same = self.fields.iter().filter(move |(given, _)| given == name);
         same.map(|(_, text)| text.as_str())
     }
 }
@@ -107,7 +126,7 @@ impl<S: Send + Sync> FromRequest<S> for Form {
     async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
         require_own_site(request.headers())?;
         let rejection = match Pairs::from_request(request, state).await {
-            Ok(Pairs(pairs)) => return Ok(Self(pairs)),
+            Ok(Pairs(pairs)) => return Ok(Self::new(pairs)),
             Err(rejection) => rejection.into_response(),
         };
         Err(match rejection.status() {
@@ -145,8 +164,8 @@ impl FromRequest<Gateway> for Submitted {
         };
         let kept = form.kept().into_iter();
         let kept: Vec<_> = kept.map(|(name, text)| (name[KEPT.len()..].to_owned(), text)).collect();
-        let is_kept = !kept.is_empty();
-        Ok(Self { person, form: if is_kept { Form(kept) } else { form }, is_kept })
+        let form = if kept.is_empty() { form } else { Form { fields: kept, is_kept: true } };
+        Ok(Self { person, form })
     }
 }
 

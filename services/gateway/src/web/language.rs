@@ -6,7 +6,7 @@
 //! The language of a request is known everywhere in its task ([`follow_reader`]), as in most web frameworks.
 //! REST endpoints always answer in English.
 
-use std::{cell::Cell, sync::LazyLock};
+use std::{cell::Cell, collections::BTreeMap, sync::LazyLock};
 
 use askama::filters::escape;
 use axum::{
@@ -183,6 +183,12 @@ pub(crate) fn say_with(id: &str, name: &str, value: &str) -> String {
     let mut values = FluentArgs::new();
     values.set(name, kernel::isolate(value));
     find(id, &values).unwrap_or_else(|| id.to_owned())
+}
+
+/// Returns a message with any number of variables.
+pub(crate) fn say_with_all(id: &str, values: &BTreeMap<String, String>) -> String {
+    let values = values.iter().map(|(name, value)| (name.as_str(), kernel::isolate(value)));
+    find(id, &values.collect()).unwrap_or_else(|| id.to_owned())
 }
 
 /// Returns a message whose words depend on the variable `count`.

@@ -15,17 +15,18 @@ use axum::{
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{Account, done, refuse_password, show_with};
+use super::{Account, done, show_with};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     markup,
-    pages::challenge,
+    pages::{challenge, refusals},
     say,
     web::{
         errors::Errors,
         form::{Form, Submitted},
         layout::page,
         notice::notice,
+        refusal::Refusal,
         session::{Session, redirect_to_sign_in},
         top::user,
     },
@@ -49,22 +50,21 @@ pub(super) async fn request(
 /// the address.
 pub(super) async fn request_recovery(
     State(gateway): State<Gateway>,
-    form: Submitted,
+    submitted: Submitted,
 ) -> Result<Response, Problem> {
-    if form.is_kept || form.form.text("remove").is_empty() {
-        return request_change(&gateway, form, true).await;
+    if submitted.form.text("remove").is_empty() {
+        return request_change(&gateway, submitted, true).await;
     }
+    let Submitted { person, form } = submitted;
     let request = UpdateUserRequest {
         user: Some(User::default()),
         update_mask: Some(FieldMask { paths: vec!["recovery_email".to_owned()] }),
-        password: form.form.text("recovery_password").to_owned(),
+        password: form.text("recovery_password").to_owned(),
     };
-    let Err(status) = gateway.users(form.person.clone()).update_user(request).await else {
+    let Err(refusal) = form.submit(gateway.users(person.clone()).update_user(request)).await else {
         return Ok(done());
     };
-    let (problem, mut errors) = (Problem::from(status), Errors::default());
-    refuse_password(&problem, &mut errors, "recovery_password");
-    if errors.is_empty() { Err(problem) } else { show_with(&gateway, &form.person, errors).await }
+    show_with(&gateway, &person, refusal.explain(&refusals::password("recovery_password"))?).await
 }
 
 /// Mails the link, and shows the account with a notice.
@@ -72,7 +72,7 @@ pub(super) async fn request_recovery(
 /// Errors: 422 with the page, the typed address and all errors.
 async fn request_change(
     gateway: &Gateway,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
     is_recovery: bool,
 ) -> Result<Response, Problem> {
     let (field, password) = match is_recovery {
@@ -80,32 +80,23 @@ async fn request_change(
         false => ("new_email", "email_password"),
     };
     let email = form.text(field).trim().to_owned();
-    let mut errors = Errors::default();
-    if !is_kept {
-        let request = RequestEmailChangeRequest {
-            email: email.clone(),
-            password: form.text(password).to_owned(),
-            is_recovery,
-        };
-        let asked = gateway.challenges(person.clone()).request_email_change(request).await;
-        let Err(status) = asked else {
-            let mut account = Account::read(gateway, &person, errors).await?;
-            let mut notice = markup("address-sent", "email", &email);
-            if gateway.has_mailbox {
-                notice = format!("{notice} {}", say("home-mailbox"));
-            }
-            account.notice = Some(notice);
-            return Ok(account.page());
-        };
-        let problem = Problem::from(status);
-        if problem.errors.iter().any(|wrong| wrong.field == "email") {
-            errors.add(field, say("account-wrong-address"));
+    let request = RequestEmailChangeRequest {
+        email: email.clone(),
+        password: form.text(password).to_owned(),
+        is_recovery,
+    };
+    let mut challenges = gateway.challenges(person.clone());
+    let Err(refusal) = form.submit(challenges.request_email_change(request)).await else {
+        let mut account = Account::read(gateway, &person, Errors::default()).await?;
+        let mut notice = markup("address-sent", "email", &email);
+        if gateway.has_mailbox {
+            notice = format!("{notice} {}", say("home-mailbox"));
         }
-        refuse_password(&problem, &mut errors, password);
-        if errors.is_empty() {
-            return Err(problem);
-        }
-    }
+        account.notice = Some(notice);
+        return Ok(account.page());
+    };
+    let rows = [&refusals::new_address(field)[..], &refusals::password(password)].concat();
+    let errors = refusal.explain(&rows)?;
     let mut account = Account::read(gateway, &person, errors).await?;
     account.typed[usize::from(is_recovery)] = email;
     Ok(account.page())
@@ -194,21 +185,18 @@ fn dispute_page(token: &str, link: &Challenge, dispute: &EmailDispute) -> Respon
 async fn confirm(
     State(gateway): State<Gateway>,
     Path(token): Path<String>,
-    Submitted { person, is_kept, .. }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let link = challenge::inspect(&gateway, &token).await?;
-    if is_kept {
-        return Ok(link_page(&token, &link));
-    }
     let request = ConfirmEmailRequest { link_token: token.clone() };
-    let Err(status) = gateway.challenges(person).confirm_email(request).await else {
-        return Ok(notice(StatusCode::OK, "address-confirmed", Some("/account")));
-    };
-    let problem = Problem::from(status);
-    if problem.reason == "LINK_INVALID" && link.state() == ChallengeState::Pending {
-        return Ok(of_another(&token));
+    match form.submit(gateway.challenges(person).confirm_email(request)).await {
+        Ok(_) => Ok(notice(StatusCode::OK, "address-confirmed", Some("/account"))),
+        Err(refusal) if refusal.is("LINK_INVALID") && link.state() == ChallengeState::Pending => {
+            Ok(of_another(&token))
+        }
+        Err(Refusal::Service(problem)) => refused(problem),
+        Err(_) => Ok(link_page(&token, &link)),
     }
-    refused(problem)
 }
 
 /// Says that the link belongs to another account than that of the signed-in person.

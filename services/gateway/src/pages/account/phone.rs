@@ -2,11 +2,11 @@ use api::identity::v1::{UpdateUserRequest, User};
 use axum::{extract::State, response::Response};
 use prost_types::FieldMask;
 
-use super::{Account, done, refuse_password};
+use super::{Account, done};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    say,
-    web::{errors::Errors, form::Submitted},
+    pages::refusals,
+    web::form::Submitted,
 };
 
 /// `POST /account/phone`: changes or removes the phone number, and leads back to the page (303).
@@ -14,28 +14,19 @@ use crate::{
 /// Errors: 422 with the page, the typed number and all errors.
 pub(super) async fn change(
     State(gateway): State<Gateway>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let phone = form.text("phone").trim().to_owned();
-    let mut errors = Errors::default();
-    if !is_kept {
-        let request = UpdateUserRequest {
-            user: Some(User { phone: phone.clone(), ..Default::default() }),
-            update_mask: Some(FieldMask { paths: vec!["phone".to_owned()] }),
-            password: form.text("phone_password").to_owned(),
-        };
-        let Err(status) = gateway.users(person.clone()).update_user(request).await else {
-            return Ok(done());
-        };
-        let problem = Problem::from(status);
-        if problem.errors.iter().any(|wrong| wrong.field == "user.phone") {
-            errors.add("phone", say("phone-wrong"));
-        }
-        refuse_password(&problem, &mut errors, "phone_password");
-        if errors.is_empty() {
-            return Err(problem);
-        }
-    }
+    let request = UpdateUserRequest {
+        user: Some(User { phone: phone.clone(), ..Default::default() }),
+        update_mask: Some(FieldMask { paths: vec!["phone".to_owned()] }),
+        password: form.text("phone_password").to_owned(),
+    };
+    let Err(refusal) = form.submit(gateway.users(person.clone()).update_user(request)).await else {
+        return Ok(done());
+    };
+    let errors =
+        refusal.explain(&[refusals::PHONE, &refusals::password("phone_password")].concat())?;
     let account = Account::read(&gateway, &person, errors).await?;
     Ok(Account { phone, ..account }.page())
 }

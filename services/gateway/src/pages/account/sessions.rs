@@ -4,23 +4,23 @@ use axum::{extract::State, response::Response};
 use super::done;
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    web::form::Submitted,
+    web::{form::Submitted, refusal::Refusal},
 };
 
 /// `POST /account/sessions`: ends one session, or all others, and leads back to the page (303).
 pub(super) async fn revoke(
     State(gateway): State<Gateway>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let mut sessions = gateway.sessions(person);
-    match form.text("id") {
-        _ if is_kept => {}
-        "" => {
-            sessions.revoke_other_sessions(RevokeOtherSessionsRequest {}).await?;
+    let revoke = async {
+        match form.text("id").to_owned() {
+            id if id.is_empty() => {
+                sessions.revoke_other_sessions(RevokeOtherSessionsRequest {}).await.map(drop)
+            }
+            id => sessions.revoke_session(RevokeSessionRequest { id }).await.map(drop),
         }
-        id => {
-            sessions.revoke_session(RevokeSessionRequest { id: id.to_owned() }).await?;
-        }
-    }
+    };
+    form.submit(revoke).await.or_else(Refusal::fail_unless_kept)?;
     Ok(done())
 }

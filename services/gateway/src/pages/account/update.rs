@@ -5,8 +5,8 @@ use prost_types::FieldMask;
 use super::{Account, done};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    say,
-    web::{errors::Errors, form::Submitted},
+    pages::refusals,
+    web::form::Submitted,
 };
 
 /// `POST /account`: changes the name and the language, and leads back to the page (303).
@@ -14,30 +14,23 @@ use crate::{
 /// Errors: 422 with the page, the typed text and all errors.
 pub(super) async fn update(
     State(gateway): State<Gateway>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let typed = User {
         display_name: form.text("display_name").trim().to_owned(),
         locale: form.text("locale").to_owned(),
         ..Default::default()
     };
-    let mut errors = Errors::default();
-    if !is_kept {
-        let paths = vec!["display_name".to_owned(), "locale".to_owned()];
-        let request = UpdateUserRequest {
-            user: Some(typed.clone()),
-            update_mask: Some(FieldMask { paths }),
-            ..Default::default()
-        };
-        let Err(status) = gateway.users(person.clone()).update_user(request).await else {
-            return Ok(done());
-        };
-        let problem = Problem::from(status);
-        if !problem.errors.iter().any(|wrong| wrong.field == "user.display_name") {
-            return Err(problem);
-        }
-        errors.add("display_name", say("name-wrong"));
-    }
+    let paths = vec!["display_name".to_owned(), "locale".to_owned()];
+    let request = UpdateUserRequest {
+        user: Some(typed.clone()),
+        update_mask: Some(FieldMask { paths }),
+        ..Default::default()
+    };
+    let Err(refusal) = form.submit(gateway.users(person.clone()).update_user(request)).await else {
+        return Ok(done());
+    };
+    let errors = refusal.explain(refusals::OWN_NAME)?;
     let mut account = Account::read(&gateway, &person, errors).await?;
     let User { display_name, locale, .. } = typed;
     account.user = User { display_name, locale, ..account.user };

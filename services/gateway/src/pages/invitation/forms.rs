@@ -2,18 +2,12 @@
 
 use super::link::Link;
 use crate::{
-    http::{headers::allow_redirects, problem::Problem},
-    web::{
-        errors::{Errors, try_again_in},
-        layout::page,
-    },
+    http::headers::allow_redirects,
+    web::{errors::Errors, layout::page},
 };
 use api::organisation::v1::Invitation;
 use askama::Template;
-use axum::{
-    http::{StatusCode, header::RETRY_AFTER},
-    response::Response,
-};
+use axum::{http::StatusCode, response::Response};
 
 #[derive(Template)]
 #[template(path = "invitation/enrol.html")]
@@ -86,14 +80,4 @@ pub(super) fn sign_in_instead(link: &Link) -> Response {
 fn form(status: StatusCode, link: &Link, template: &impl Template) -> Response {
     let response = page(status, template);
     if link.redirect_url.is_some() { allow_redirects(response) } else { response }
-}
-
-/// The sign-in form after too many wrong passwords. It says when to try again.
-pub(super) fn sign_in_later(link: &Link, problem: &Problem) -> Response {
-    let seconds = problem.retry_after_seconds().unwrap_or(1);
-    let mut errors = Errors::default();
-    errors.add("password", try_again_in(seconds));
-    let mut response = sign_in(StatusCode::TOO_MANY_REQUESTS, link, errors);
-    response.headers_mut().insert(RETRY_AFTER, seconds.into());
-    response
 }

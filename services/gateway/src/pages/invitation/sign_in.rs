@@ -3,8 +3,9 @@ use axum::{http::StatusCode, response::Response};
 use super::{error::LinkError, forms, link::Link};
 use crate::{
     http::{clients::Gateway, problem::Problem, visitor::Visitor},
+    pages::refusals,
     say,
-    web::{errors::Errors, form::Form, session::NewSession},
+    web::{errors::Errors, form::Form, refusal::show_again, session::NewSession},
 };
 
 /// Signs the invitee in with the invited address and the typed password.
@@ -32,16 +33,8 @@ pub(super) async fn sign_in(
 }
 
 fn refused(link: &Link, problem: Problem) -> LinkError {
-    match &*problem.reason {
-        // A password that breaks the rules for passwords is simply a wrong one.
-        "CREDENTIALS_INVALID" | "INVALID_ARGUMENT" => {
-            form_again(link, say("join-wrong-password")).into()
-        }
-        "PASSWORD_CHANGE_REQUIRED" => form_again(link, say("sign-in-new-password")).into(),
-        "EMAIL_DISPUTED" => form_again(link, say("sign-in-disputed")).into(),
-        "TOO_MANY_ATTEMPTS" => forms::sign_in_later(link, &problem).into(),
-        _ => problem.into(),
-    }
+    let show = |errors: Errors| forms::sign_in(errors.status(), link, errors);
+    show_again(problem, refusals::SIGN_IN_TO_JOIN, show).map_or_else(Into::into, Into::into)
 }
 
 fn form_again(link: &Link, sentence: String) -> Response {

@@ -173,8 +173,7 @@ impl Typed {
     }
 
     /// Returns the errors that the person can correct, each at its field and with the wrong line.
-    fn errors(&self, problem: &Problem) -> Errors {
-        let mut errors = Errors::default();
+    fn add_errors(&self, problem: &Problem, errors: &mut Errors) {
         if problem.reason == "ADDRESS_FORBIDDEN" {
             let host = problem.metadata.get("host").map_or("", String::as_str);
             // The service names a host in lower case, and without the default port.
@@ -193,10 +192,6 @@ impl Typed {
                 "logout_urls" => &self.logout_urls,
                 "initiate_login_url" => &self.initiate_login_url,
                 "backchannel_logout_url" => &self.backchannel_logout_url,
-                "display_name" => {
-                    errors.add(field, say("application-wrong-name"));
-                    continue;
-                }
                 _ => continue,
             };
             let index = index.trim_end_matches(']').parse::<usize>().ok();
@@ -211,7 +206,6 @@ impl Typed {
             };
             errors.add(field, sentence);
         }
-        errors
     }
 }
 

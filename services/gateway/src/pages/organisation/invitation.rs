@@ -1,9 +1,7 @@
 pub(super) mod edit;
 mod mails;
 
-use api::organisation::v1::{
-    GetInvitationRequest, Invitation, InvitationState, ListRolesRequest, Role,
-};
+use api::organisation::v1::{GetInvitationRequest, Invitation, InvitationState};
 use askama::Template;
 use axum::{
     extract::{Path, State},
@@ -13,7 +11,9 @@ use axum::{
 use service::Auth;
 
 use self::mails::{Mail, read_mails};
-use super::invitations::{apply, done_in_words, mail_in_words, state_in_words, valid_until};
+use super::invitations::{
+    apply, done_in_words, explain, mail_in_words, state_in_words, valid_until,
+};
 use crate::{
     http::{
         clients::Gateway,
@@ -23,7 +23,7 @@ use crate::{
     },
     pages::{
         head::{Head, name_or_address},
-        rights::{list_roles, role_list},
+        rights::role_list,
     },
     say,
     web::{
@@ -137,19 +137,16 @@ pub(super) async fn show(
 pub(super) async fn change(
     State(gateway): State<Gateway>,
     Path(ids): Path<(String, String)>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let mut errors = Errors::default();
-    if !is_kept {
-        let action = if form.text("action") == "revoke" { "revoke" } else { "reissue" };
-        let (id, request_id) = (ids.1.clone(), form.text("request_id").to_owned());
-        let done = apply(&gateway, &person, action, (id, request_id)).await?;
-        let Err(sentence) = done else {
-            let next = format!("/organisations/{}/invitations/{}?done={action}", ids.0, ids.1);
-            return Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response());
-        };
-        errors.add("actions", sentence);
-    }
-    let status = if is_kept { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    Ok(page(status, &OneInvitation::read(&gateway, &person, &ids, errors).await?))
+    let action = if form.text("action") == "revoke" { "revoke" } else { "reissue" };
+    let request_id = form.text("request_id").to_owned();
+    let Err(refusal) =
+        form.submit(apply(&gateway, &person, action, ids.1.clone(), request_id)).await
+    else {
+        let next = format!("/organisations/{}/invitations/{}?done={action}", ids.0, ids.1);
+        return Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response());
+    };
+    let errors = explain(refusal, "actions")?;
+    Ok(page(errors.status(), &OneInvitation::read(&gateway, &person, &ids, errors).await?))
 }

@@ -4,7 +4,6 @@ mod words;
 
 use api::organisation::v1::{
     GetInvitationRequest, Invitation, ListInvitationsRequest, ListInvitationsResponse,
-    ListRolesRequest, Role,
 };
 use askama::Template;
 use axum::{
@@ -18,7 +17,7 @@ use service::Auth;
 use tonic::Status;
 
 pub(super) use self::{
-    apply::apply,
+    apply::{apply, explain},
     words::{
         done_in_words, mail_in_words, state_in_words, until_in_words, valid_until, with_reason,
     },
@@ -32,10 +31,7 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    pages::{
-        head::{Head, name_or_address},
-        rights::list_roles,
-    },
+    pages::head::{Head, name_or_address},
     web::{
         errors::Errors,
         form::{Submitted, request_id_for},
@@ -198,20 +194,20 @@ pub(super) async fn change(
     State(gateway): State<Gateway>,
     Path(id): Path<String>,
     asked: Query,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let wanted = Wanted::read(asked)?;
     let action = if form.text("revoke").is_empty() { "reissue" } else { "revoke" };
     let invitation = form.text(action);
-    if is_kept || invitation.is_empty() {
+    if invitation.is_empty() {
         return Ok(page(StatusCode::OK, &Invitations::read(&gateway, &person, &id, wanted).await?));
     }
     let request_id = request_id_for(form.text("request_id"), invitation);
-    let done = apply(&gateway, &person, action, (invitation.to_owned(), request_id)).await?;
-    if let Err(sentence) = done {
-        let mut content = Invitations::read(&gateway, &person, &id, wanted).await?;
-        content.errors.add("invitations", sentence);
-        return Ok(page(StatusCode::UNPROCESSABLE_ENTITY, &content));
+    let change = apply(&gateway, &person, action, invitation.to_owned(), request_id);
+    if let Err(refusal) = form.submit(change).await {
+        let errors = explain(refusal, "invitations")?;
+        let content = Invitations::read(&gateway, &person, &id, wanted).await?;
+        return Ok(page(errors.status(), &Invitations { errors, ..content }));
     }
     let (state, query) = (wanted.group.word, wanted.encoded_query());
     let next = format!(

@@ -38,6 +38,7 @@ use crate::{
         form::{Form, Submitted},
         language,
         layout::page,
+        refusal::Refusal,
         session::SignedIn,
     },
 };
@@ -220,24 +221,26 @@ pub(super) async fn show(
 pub(super) async fn create(
     State(gateway): State<Gateway>,
     Path(organisation): Path<String>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let mut typed = TypedInvitation::read(&form);
-    if is_kept {
-        let content = Invite::read(&gateway, &person, &organisation, typed).await?;
-        return Ok(page(StatusCode::OK, &content));
-    }
-    let recipients = read_recipients(&typed.email);
-    let mut errors = typed.errors(&recipients);
-    let mut results = Results::default();
-    if errors.is_empty() {
-        results = invite(&gateway, &person, &organisation, (&typed, recipients)).await?;
-        errors = std::mem::take(&mut results.errors);
-        let left = results.left.iter().map(Recipient::to_string);
-        typed.email = left.collect::<Vec<_>>().join("\n");
-        // The corrected form is a new request.
-        typed.request_id = gateway.clock.new_id().to_string();
-    }
+    let send = async {
+        let recipients = read_recipients(&typed.email);
+        typed.errors(&recipients).require_none()?;
+        Ok::<_, Refusal>(invite(&gateway, &person, &organisation, (&typed, recipients)).await?)
+    };
+    let mut results = match form.submit(send).await {
+        Ok(results) => results,
+        Err(refusal) => {
+            let errors = refusal.explain(&[])?;
+            let content = Invite::read(&gateway, &person, &organisation, typed).await?;
+            return Ok(page(errors.status(), &Invite { errors, ..content }));
+        }
+    };
+    let errors = std::mem::take(&mut results.errors);
+    typed.email = results.left.iter().map(Recipient::to_string).collect::<Vec<_>>().join("\n");
+    // The corrected form is a new request.
+    typed.request_id = gateway.clock.new_id().to_string();
     let status =
         if errors.is_empty() { StatusCode::CREATED } else { StatusCode::UNPROCESSABLE_ENTITY };
     let head = Head::read(&gateway, &person, &organisation, "invitations").await?;

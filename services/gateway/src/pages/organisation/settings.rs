@@ -30,7 +30,7 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    pages::head::Head,
+    pages::{head::Head, refusals},
     say, say_with,
     web::{
         errors::Errors,
@@ -132,32 +132,23 @@ async fn show(
 async fn change(
     State(gateway): State<Gateway>,
     Path(id): Path<String>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let refused = match is_kept {
-        true => None,
-        false => match apply(&gateway, &person, &id, &form).await {
-            Ok(()) => return Ok(saved(&id, "")),
-            Err(problem) => Some(problem),
-        },
+    let Err(refusal) = form.submit(apply(&gateway, &person, &id, &form)).await else {
+        return Ok(saved(&id, ""));
     };
     let mut settings = Settings::read(&gateway, &person, &id).await?;
-    if let Some(problem) = refused {
-        for (field, sentence) in explain(&problem, &settings.head.organisation, &form) {
-            settings.errors.add(field, sentence);
-        }
-        if settings.errors.is_empty() {
-            return Err(problem);
-        }
-    }
+    settings.errors = match refusal.is("ETAG_MISMATCH") {
+        true => changes(&settings.head.organisation, &form),
+        false => refusal.explain(refusals::ORGANISATION)?,
+    };
     if form.text("action") == "rename" {
         form.text("display_name").trim().clone_into(&mut settings.display_name);
         if let Some(typed) = external_id(&form) {
             typed.clone_into(&mut settings.external_id);
         }
     }
-    let status = if is_kept { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    Ok(page(status, &settings))
+    Ok(page(settings.errors.status(), &settings))
 }
 
 /// Returns the typed external identifier. `None` if the form has no field for it, because the person may not
@@ -166,32 +157,17 @@ fn external_id(form: &Form) -> Option<&str> {
     form.texts("external_id").next().map(str::trim)
 }
 
-/// Returns the errors that the person can correct, each with its field.
-fn explain(problem: &Problem, current: &Organisation, form: &Form) -> Vec<(&'static str, String)> {
-    match &*problem.reason {
-        "INVALID_ARGUMENT" => {
-            let wrong = problem.errors.iter().map(|wrong| match &*wrong.field {
-                "organisation.external_id" => ("external_id", "settings-external-id-wrong"),
-                _ => ("display_name", "create-wrong-name"),
-            });
-            wrong.map(|(field, message)| (field, say(message))).collect()
-        }
-        "EXTERNAL_ID_EXISTS" => vec![("external_id", say("settings-external-id-taken"))],
-        "ETAG_MISMATCH" => {
-            let now = |value: &str| {
-                let value = if value.is_empty() { say("none") } else { value.to_owned() };
-                say_with("settings-changed", "value", &value)
-            };
-            let mut changed = vec![("display_name", now(&current.display_name))];
-            if external_id(form).is_some_and(|typed| typed != current.external_id) {
-                changed.push(("external_id", now(&current.external_id)));
-            }
-            changed
-        }
-        "ORGANISATION_ARCHIVED" => vec![("actions", say("settings-archived-above"))],
-        "PERMISSION_MISSING" => vec![("actions", say("problem-forbidden"))],
-        _ => Vec::new(),
+/// Says beside the fields what somebody else has saved since the form was opened.
+fn changes(current: &Organisation, form: &Form) -> Errors {
+    let now = |value: &str| {
+        let value = if value.is_empty() { say("none") } else { value.to_owned() };
+        say_with("settings-changed", "value", &value)
+    };
+    let mut errors = Errors::one("display_name", now(&current.display_name));
+    if external_id(form).is_some_and(|typed| typed != current.external_id) {
+        errors.add("external_id", now(&current.external_id));
     }
+    errors
 }
 
 async fn apply(gateway: &Gateway, person: &Auth, id: &str, form: &Form) -> Result<(), Problem> {

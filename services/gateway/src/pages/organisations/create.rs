@@ -5,8 +5,8 @@ use api::{
 use askama::Template;
 use axum::{
     extract::State,
-    http::{StatusCode, header::LOCATION},
-    response::{IntoResponse as _, Response},
+    http::StatusCode,
+    response::{IntoResponse as _, Redirect, Response},
 };
 use kernel::DisplayName;
 use prost_types::FieldMask;
@@ -15,11 +15,13 @@ use tonic::Status;
 
 use crate::{
     http::{clients::Gateway, problem::Problem},
+    pages::refusals,
     say,
     web::{
         errors::Errors,
         form::Submitted,
         layout::page,
+        refusal::Refusal,
         session::SignedIn,
         top::{set_user, user},
     },
@@ -76,22 +78,20 @@ pub(super) async fn show(
 /// Errors: 422 with the form if a name is not valid.
 pub(super) async fn create(
     State(gateway): State<Gateway>,
-    Submitted { person, form: sent, is_kept }: Submitted,
+    Submitted { person, form: sent }: Submitted,
 ) -> Result<Response, Problem> {
     let typed = ["display_name", "your_name"].map(|field| sent.text(field).trim().to_owned());
-    let mut errors = Errors::default();
-    if is_kept {
-        return Ok(form(&gateway, StatusCode::OK, typed, errors));
-    }
     let [display_name, your_name] = &typed;
-    if DisplayName::parse(display_name).is_err() {
-        errors.add("display_name", say("create-wrong-name"));
-    }
-    if needs_name() && DisplayName::parse(your_name).is_err() {
-        let message = if your_name.is_empty() { "enter-name" } else { "name-wrong" };
-        errors.add("your_name", say(message));
-    }
-    if errors.is_empty() {
+    let create = async {
+        let mut errors = Errors::default();
+        if DisplayName::parse(display_name).is_err() {
+            errors.add("display_name", say("create-wrong-name"));
+        }
+        if needs_name() && DisplayName::parse(your_name).is_err() {
+            let message = if your_name.is_empty() { "enter-name" } else { "name-wrong" };
+            errors.add("your_name", say(message));
+        }
+        errors.require_none()?;
         if needs_name() {
             save_name(&gateway, &person, your_name).await?;
         }
@@ -100,20 +100,14 @@ pub(super) async fn create(
             request_id: sent.text("request_id").to_owned(),
             ..Default::default()
         };
-        let problem = match gateway.organisations(person).create_organisation(request).await {
-            Ok(answer) => {
-                let id = answer.into_inner().organisation.unwrap_or_default().id;
-                let invite = [(LOCATION, format!("/invite/{id}"))];
-                return Ok((StatusCode::SEE_OTHER, invite).into_response());
-            }
-            Err(status) => Problem::from(status),
-        };
-        if problem.errors.is_empty() {
-            return Err(problem);
-        }
-        errors.add("display_name", say("create-wrong-name"));
-    }
-    Ok(form(&gateway, StatusCode::UNPROCESSABLE_ENTITY, typed, errors))
+        let answer = gateway.organisations(person).create_organisation(request).await?;
+        Ok::<_, Refusal>(answer.into_inner().organisation.unwrap_or_default().id)
+    };
+    let errors = match sent.submit(create).await {
+        Ok(id) => return Ok(Redirect::to(&format!("/invite/{id}")).into_response()),
+        Err(refusal) => refusal.explain(refusals::NEW_ORGANISATION)?,
+    };
+    Ok(form(&gateway, errors.status(), typed, errors))
 }
 
 async fn save_name(gateway: &Gateway, person: &Auth, name: &str) -> Result<(), Status> {

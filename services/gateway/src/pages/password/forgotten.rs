@@ -1,20 +1,13 @@
 use askama::Template;
-use axum::{
-    extract::State,
-    http::{StatusCode, header::RETRY_AFTER},
-    response::Response,
-};
+use axum::{extract::State, http::StatusCode, response::Response};
 
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
-    pages::invitation::{Link, LinkError, LinkToken},
-    say,
-    web::{
-        errors::{Errors, try_again_in},
-        form::Form,
-        layout::page,
-        session::local_path,
+    pages::{
+        invitation::{Link, LinkError, LinkToken},
+        refusals,
     },
+    web::{errors::Errors, form::Form, layout::page, refusal::show_again, session::local_path},
 };
 
 #[derive(Template)]
@@ -59,22 +52,9 @@ pub(super) async fn send(
     let Err(status) = gateway.request_password_reset(&visitor, email, next).await else {
         return Ok(page(StatusCode::OK, &Sent { email, has_mailbox: gateway.has_mailbox }));
     };
-    let (problem, mut errors) = (Problem::from(status), Errors::default());
-    match &*problem.reason {
-        "INVALID_ARGUMENT" => {
-            errors.add("email", say("wrong-address"));
-            Ok(page(StatusCode::UNPROCESSABLE_ENTITY, &Forgotten { email, next, errors }))
-        }
-        "TOO_MANY_ATTEMPTS" => {
-            let seconds = problem.retry_after_seconds().unwrap_or(1);
-            errors.add("email", try_again_in(seconds));
-            let again = Forgotten { email, next, errors };
-            let mut answer = page(StatusCode::TOO_MANY_REQUESTS, &again);
-            answer.headers_mut().insert(RETRY_AFTER, seconds.into());
-            Ok(answer)
-        }
-        _ => Err(problem),
-    }
+    show_again(status.into(), refusals::FORGOTTEN_PASSWORD, |errors| {
+        page(errors.status(), &Forgotten { email, next, errors })
+    })
 }
 
 /// `POST /invitations/{token}/forgotten-password`: mails the invitee a link for a new password. Afterwards,

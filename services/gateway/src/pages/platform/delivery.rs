@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
-    pages::head::Head,
+    pages::{head::Head, refusals},
     say,
     web::{
         errors::Errors,
@@ -99,27 +99,14 @@ pub(super) async fn show(
 pub(super) async fn resend(
     State(gateway): State<Gateway>,
     Path(id): Path<String>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let mut errors = Errors::default();
-    if !is_kept {
-        let force = form.text("action") == "send-twice";
-        let request = ResendDeliveryRequest { id: id.clone(), force };
-        let Err(status) = gateway.deliveries(person.clone()).resend_delivery(request).await else {
-            return Ok(Redirect::to(&format!("/platform/deliveries/{id}")).into_response());
-        };
-        let problem = Problem::from(status);
-        errors.add(
-            "actions",
-            say(match &*problem.reason {
-                "ADDRESS_SUPPRESSED" => "delivery-suppressed",
-                "DELIVERY_SUPERSEDED" => "delivery-superseded",
-                "DELIVERY_NOT_RESENDABLE" | "DELIVERY_CLAIMED" => "delivery-changed",
-                "DELIVERY_RESENT_TOO_OFTEN" | "TOO_MANY_MAILS" => "delivery-too-often",
-                "PERMISSION_MISSING" => "problem-forbidden",
-                _ => return Err(problem),
-            }),
-        );
-    }
+    let request =
+        ResendDeliveryRequest { id: id.clone(), force: form.text("action") == "send-twice" };
+    let mut deliveries = gateway.deliveries(person.clone());
+    let Err(refusal) = form.submit(deliveries.resend_delivery(request)).await else {
+        return Ok(Redirect::to(&format!("/platform/deliveries/{id}")).into_response());
+    };
+    let errors = refusal.explain(refusals::DELIVERY)?;
     Ok(page(errors.status(), &OneDelivery::read(&gateway, &person, &id, errors).await?))
 }

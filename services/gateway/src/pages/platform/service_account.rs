@@ -16,9 +16,11 @@ use service::Auth;
 use super::{head, programs::scope_in_words, service_accounts::NewSecret};
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
-    pages::{head::Head, overlap},
-    say,
-    web::{errors::Errors, form::Submitted, language, layout::page, session::SignedIn},
+    pages::{head::Head, overlap, refusals},
+    web::{
+        errors::Errors, form::Submitted, language, layout::page, refusal::Refusal,
+        session::SignedIn,
+    },
 };
 
 #[derive(Template)]
@@ -84,52 +86,36 @@ pub(super) async fn show(
 pub(super) async fn change(
     State(gateway): State<Gateway>,
     Path(id): Path<String>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let mut errors = Errors::default();
-    if is_kept {
-        return Ok(page(StatusCode::OK, &OneAccount::read(&gateway, &person, &id, errors).await?));
-    }
-    let (mut accounts, action) = (gateway.service_accounts(person.clone()), form.text("action"));
-    let outcome = match action {
-        "rotate" => {
-            let overlap = overlap::chosen(form.text("overlap"));
-            let request = RotateServiceAccountSecretRequest { id: id.clone(), overlap };
-            match accounts.rotate_service_account_secret(request).await {
-                Ok(answer) => {
-                    let answer = answer.into_inner();
-                    let account = answer.service_account.unwrap_or_default();
-                    let new = NewSecret { account, secret: answer.secret };
-                    return Ok(page(StatusCode::OK, &new));
-                }
-                Err(status) => Err(status),
+    let mut accounts = gateway.service_accounts(person.clone());
+    let change = async {
+        let id = id.clone();
+        let mut next = format!("/platform/service-accounts/{id}");
+        match form.text("action") {
+            "rotate" => {
+                let overlap = overlap::chosen(form.text("overlap"));
+                let request = RotateServiceAccountSecretRequest { id, overlap };
+                let answer = accounts.rotate_service_account_secret(request).await?.into_inner();
+                let account = answer.service_account.unwrap_or_default();
+                return Ok(page(StatusCode::OK, &NewSecret { account, secret: answer.secret }));
             }
+            "delete" => {
+                accounts.delete_service_account(DeleteServiceAccountRequest { id }).await?;
+                next = "/platform/service-accounts".to_owned();
+            }
+            action @ ("enable" | "disable") => {
+                let request = UpdateServiceAccountRequest { id, disabled: action == "disable" };
+                accounts.update_service_account(request).await?;
+            }
+            // No button sends anything else.
+            _ => {}
         }
-        "delete" => {
-            let request = DeleteServiceAccountRequest { id: id.clone() };
-            accounts.delete_service_account(request).await.map(|_| ())
-        }
-        "enable" | "disable" => {
-            let disabled = action == "disable";
-            let request = UpdateServiceAccountRequest { id: id.clone(), disabled };
-            accounts.update_service_account(request).await.map(|_| ())
-        }
-        // No button sends anything else.
-        _ => Ok(()),
+        Ok::<_, Refusal>(Redirect::to(&next).into_response())
     };
-    let Err(status) = outcome else {
-        let next = match action {
-            "delete" => "/platform/service-accounts".to_owned(),
-            _ => format!("/platform/service-accounts/{id}"),
-        };
-        return Ok(Redirect::to(&next).into_response());
+    let errors = match form.submit(change).await {
+        Ok(response) => return Ok(response),
+        Err(refusal) => refusal.explain(refusals::SERVICE_ACCOUNT)?,
     };
-    match Problem::from(status) {
-        problem if problem.reason == "SERVICE_ACCOUNT_BUILT_IN" => {
-            errors.add("actions", say("account-built-in-about"));
-        }
-        problem => return Err(problem),
-    }
-    let content = OneAccount::read(&gateway, &person, &id, errors).await?;
-    Ok(page(StatusCode::UNPROCESSABLE_ENTITY, &content))
+    Ok(page(errors.status(), &OneAccount::read(&gateway, &person, &id, errors).await?))
 }

@@ -80,16 +80,15 @@ pub(super) async fn list(
 /// `POST /platform/suppressions`: takes an address off the list, and leads back to the list (303).
 pub(super) async fn remove(
     State(gateway): State<Gateway>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    if !is_kept {
-        let request = DeleteSuppressionRequest { email: form.text("remove").to_owned() };
-        let removed = gateway.suppressions(person).delete_suppression(request).await;
-        match removed.map_err(Problem::from) {
-            // Somebody else may have taken the address off the list a moment ago.
-            Err(problem) if problem.reason != "SUPPRESSION_NOT_FOUND" => return Err(problem),
-            _ => {}
-        }
+    let request = DeleteSuppressionRequest { email: form.text("remove").to_owned() };
+    // Somebody else may have taken the address off the list a moment ago.
+    if let Err(refusal) =
+        form.submit(gateway.suppressions(person).delete_suppression(request)).await
+        && !refusal.is("SUPPRESSION_NOT_FOUND")
+    {
+        refusal.fail_unless_kept()?;
     }
     Ok(Redirect::to("/platform/suppressions").into_response())
 }

@@ -18,8 +18,10 @@ use tonic::Status;
 use super::{head, users::status_in_words};
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
-    pages::head::{Head, name_or_address},
-    say, say_with,
+    pages::{
+        head::{Head, name_or_address},
+        refusals,
+    },
     web::{errors::Errors, form::Submitted, language, layout::page, session::SignedIn, top},
 };
 
@@ -98,41 +100,22 @@ pub(super) async fn show(
 pub(super) async fn change(
     State(gateway): State<Gateway>,
     Path(id): Path<String>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let mut errors = Errors::default();
-    if is_kept {
-        return Ok(page(StatusCode::OK, &OneUser::read(&gateway, &person, &id, errors).await?));
-    }
     let action = form.text("action");
-    let winner = form.text("winner");
-    let applied = match winner {
-        "" => apply(&gateway, &person, &id, action).await,
-        email => decide(&gateway, &person, &id, email).await,
+    let (outcome, rows) = match form.text("winner") {
+        "" => (form.submit(apply(&gateway, &person, &id, action)).await, refusals::USER),
+        email => (form.submit(decide(&gateway, &person, &id, email)).await, refusals::DISPUTE),
     };
-    let Err(status) = applied else {
+    let Err(refusal) = outcome else {
         let next = match action {
             "erase" => "/platform/users".to_owned(),
             _ => format!("/platform/users/{id}"),
         };
         return Ok(Redirect::to(&next).into_response());
     };
-    let problem = Problem::from(status);
-    let organisation = problem.metadata.get("organisation").map_or("", String::as_str);
-    errors.add(
-        "actions",
-        match &*problem.reason {
-            "LAST_OWNER" => say_with("user-last-owner", "organisation", organisation),
-            "USER_NOT_ENROLLED" => say("user-not-enrolled"),
-            "PLATFORM_OWNER" => say("user-platform-owner"),
-            "EMAIL_TAKEN" => say("user-dispute-taken"),
-            "INVALID_ARGUMENT" if !winner.is_empty() => say("user-dispute-settled"),
-            "PERMISSION_MISSING" => say("problem-forbidden"),
-            _ => return Err(problem),
-        },
-    );
-    let content = OneUser::read(&gateway, &person, &id, errors).await?;
-    Ok(page(StatusCode::UNPROCESSABLE_ENTITY, &content))
+    let errors = refusal.explain(rows)?;
+    Ok(page(errors.status(), &OneUser::read(&gateway, &person, &id, errors).await?))
 }
 
 /// Gives the account to one of the two addresses that want it.

@@ -52,7 +52,7 @@ impl FromRequest<Gateway> for Upload {
         let most = if sender.is_ok() { MAX_BYTES } else { 0 };
         let body = read(body, most).await.map_err(Problem::into_response)?;
         let person = sender?;
-        let (form, file_name) = (Form(Vec::new()), String::new());
+        let (form, file_name) = (Form::new(Vec::new()), String::new());
         let Some(body) = body else { return Ok(Self { person, form, file_name, content: None }) };
         let content_type = parts.headers.get(CONTENT_TYPE).and_then(|it| it.to_str().ok());
         let boundary = parse_boundary(content_type.unwrap_or_default());
@@ -62,7 +62,7 @@ impl FromRequest<Gateway> for Upload {
         };
         let (pairs, mut file_name, mut content) =
             form.await.map_err(|_| damaged().into_response())?;
-        let form = Form(pairs);
+        let form = Form::new(pairs);
         if content.is_empty() {
             let decoded = BASE64_STANDARD.decode(form.text("file_base64"));
             content = decoded.map_err(|_| damaged().into_response())?;

@@ -9,7 +9,7 @@ use axum::{
 use super::{Typed, lines};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::head::Head,
+    pages::{head::Head, refusals},
     say_with,
     web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
 };
@@ -62,59 +62,51 @@ pub(super) async fn show(
 pub(super) async fn create(
     State(gateway): State<Gateway>,
     Path(id): Path<String>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let (typed, public) = (Typed::read(&form), !form.text("public").is_empty());
     let head = Head::read(&gateway, &person, &id, "applications").await?;
-    let mut errors = Errors::default();
-    if !is_kept {
-        let request = CreateApplicationRequest {
-            organisation_id: id,
-            display_name: typed.display_name.clone(),
-            redirect_urls: lines(&typed.redirect_urls),
-            callback_hosts: lines(&typed.callback_hosts),
-            default_role: String::new(),
-            assign_on_invite: typed.assign_on_invite,
-            request_id: form.text("request_id").to_owned(),
-            public,
-            open: typed.open,
-            organisation_needed: typed.organisation_needed,
-            logout_urls: lines(&typed.logout_urls),
-            initiate_login_url: typed.initiate_login_url.clone(),
-            // The default is what every application understands.
-            id_token_algorithm: String::new(),
-            backchannel_logout_url: typed.backchannel_logout_url.clone(),
-            // The settings can change the default.
-            scopes: Vec::new(),
-            for_organisations_below: typed.for_organisations_below,
-        };
-        match gateway.applications(person).create_application(request).await {
-            Ok(answer) => {
-                let CreateApplicationResponse { application, callback_secret, client_secret } =
-                    answer.into_inner();
-                let application = application.ok_or_else(Problem::internal)?;
-                let name = &application.display_name;
-                let content = Secrets {
-                    heading: say_with("application-created", "application", name),
-                    head,
-                    application,
-                    issuer: gateway.public_url.to_string(),
-                    client_secret,
-                    callback_secret,
-                };
-                return Ok(page(StatusCode::CREATED, &content));
-            }
-            Err(status) => {
-                let problem = Problem::from(status);
-                errors = typed.errors(&problem);
-                if errors.is_empty() {
-                    return Err(problem);
-                }
-            }
+    let request = CreateApplicationRequest {
+        organisation_id: id,
+        display_name: typed.display_name.clone(),
+        redirect_urls: lines(&typed.redirect_urls),
+        callback_hosts: lines(&typed.callback_hosts),
+        default_role: String::new(),
+        assign_on_invite: typed.assign_on_invite,
+        request_id: form.text("request_id").to_owned(),
+        public,
+        open: typed.open,
+        organisation_needed: typed.organisation_needed,
+        logout_urls: lines(&typed.logout_urls),
+        initiate_login_url: typed.initiate_login_url.clone(),
+        // The default is what every application understands.
+        id_token_algorithm: String::new(),
+        backchannel_logout_url: typed.backchannel_logout_url.clone(),
+        // The settings can change the default.
+        scopes: Vec::new(),
+        for_organisations_below: typed.for_organisations_below,
+    };
+    let refusal = match form.submit(gateway.applications(person).create_application(request)).await
+    {
+        Ok(answer) => {
+            let CreateApplicationResponse { application, callback_secret, client_secret } =
+                answer.into_inner();
+            let application = application.ok_or_else(Problem::internal)?;
+            let content = Secrets {
+                heading: say_with("application-created", "application", &application.display_name),
+                head,
+                application,
+                issuer: gateway.public_url.to_string(),
+                client_secret,
+                callback_secret,
+            };
+            return Ok(page(StatusCode::CREATED, &content));
         }
-    }
-    let status = if is_kept { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
+        Err(refusal) => refusal,
+    };
+    let errors = refusal
+        .explain_with(refusals::APPLICATION, |problem, errors| typed.add_errors(problem, errors))?;
     // The corrected form is a new request.
     let request_id = gateway.clock.new_id().to_string();
-    Ok(page(status, &New { head, typed, public, request_id, errors }))
+    Ok(page(errors.status(), &New { head, typed, public, request_id, errors }))
 }

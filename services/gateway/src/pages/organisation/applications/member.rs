@@ -18,7 +18,7 @@ use crate::{
         rights::{list_roles, role_names},
     },
     say,
-    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
+    web::{errors::Errors, form::Submitted, layout::page, refusal::Refusal, session::SignedIn},
 };
 
 /// The access of one member to an application.
@@ -118,44 +118,41 @@ pub(super) async fn show(
 pub(super) async fn change(
     State(gateway): State<Gateway>,
     Path(ids): Path<Ids>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let ticked: Vec<_> = form.texts("role").map(str::to_owned).collect();
-    let (organisation, application, user) = ids.clone();
-    let mut errors = Errors::default();
-    if is_kept {
-        let content = Access::read(&gateway, &person, &ids).await?;
-        return Ok(page(StatusCode::OK, &Access { ticked, ..content }));
-    }
+    let (organisation_id, application_id, user_id) = ids.clone();
+    let next = format!("/organisations/{organisation_id}/applications/{application_id}");
     let mut service = gateway.applications(person.clone());
-    let there = format!("/organisations/{organisation}/applications/{application}");
-    let changed = if form.text("action") == "take" {
-        let request = WithdrawApplicationAccessRequest {
-            application_id: application,
-            organisation_id: organisation,
-            user_id: user,
-            request_id: String::new(),
-        };
-        service.withdraw_application_access(request).await.map(|_| ())
-    } else if ticked.is_empty() {
-        errors.add("role", say("access-no-role"));
+    let change = async {
+        let request_id = String::new();
+        if form.text("action") == "take" {
+            let request = WithdrawApplicationAccessRequest {
+                application_id,
+                organisation_id,
+                user_id,
+                request_id,
+            };
+            service.withdraw_application_access(request).await?;
+        } else if ticked.is_empty() {
+            return Err(Refusal::Typed(Errors::one("role", say("access-no-role"))));
+        } else {
+            let roles = ticked.clone();
+            let request = GrantApplicationAccessRequest {
+                application_id,
+                organisation_id,
+                user_id,
+                roles,
+                request_id,
+            };
+            service.grant_application_access(request).await?;
+        }
         Ok(())
-    } else {
-        let request = GrantApplicationAccessRequest {
-            application_id: application,
-            organisation_id: organisation,
-            user_id: user,
-            roles: ticked.clone(),
-            request_id: String::new(),
-        };
-        service.grant_application_access(request).await.map(|_| ())
     };
-    if let Err(status) = changed {
-        errors = correctable(status.into(), &ids.2)?;
-    }
-    if errors.is_empty() {
-        return Ok(Redirect::to(&there).into_response());
-    }
+    let Err(refusal) = form.submit(change).await else {
+        return Ok(Redirect::to(&next).into_response());
+    };
+    let errors = correctable(refusal, &ids.2)?;
     let content = Access::read(&gateway, &person, &ids).await?;
-    Ok(page(StatusCode::UNPROCESSABLE_ENTITY, &Access { ticked, errors, ..content }))
+    Ok(page(errors.status(), &Access { ticked, errors, ..content }))
 }

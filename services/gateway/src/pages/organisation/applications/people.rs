@@ -21,10 +21,13 @@ use crate::{
     },
     pages::{
         head::name_or_address,
+        refusals,
         rights::{list_roles, role_names},
     },
-    say,
-    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn, top::user},
+    web::{
+        errors::Errors, form::Submitted, layout::page, refusal::Refusal, session::SignedIn,
+        top::user,
+    },
 };
 
 #[derive(Template)]
@@ -143,14 +146,10 @@ pub(super) async fn list(
 pub(super) async fn give(
     State(gateway): State<Gateway>,
     Path(ids): Path<(String, String)>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let (organisation, application) = &ids;
     let query = form.text("query").to_owned();
-    if is_kept {
-        let content = People::read(&gateway, &person, &ids, query, String::new()).await?;
-        return Ok(page(StatusCode::OK, &content));
-    }
     let request = GrantApplicationAccessRequest {
         application_id: application.clone(),
         organisation_id: organisation.clone(),
@@ -158,34 +157,21 @@ pub(super) async fn give(
         roles: Vec::new(),
         request_id: String::new(),
     };
-    let given = gateway.applications(person.clone()).grant_application_access(request).await;
-    let Err(status) = given else {
+    let mut service = gateway.applications(person.clone());
+    let Err(refusal) = form.submit(service.grant_application_access(request)).await else {
         let member = form.text("give");
         let there =
             format!("/organisations/{organisation}/applications/{application}/members/{member}");
         return Ok(Redirect::to(&there).into_response());
     };
-    let errors = correctable(status.into(), form.text("give"))?;
+    let errors = correctable(refusal, form.text("give"))?;
     let content = People::read(&gateway, &person, &ids, query, String::new()).await?;
-    Ok(page(StatusCode::UNPROCESSABLE_ENTITY, &People { errors, ..content }))
+    Ok(page(errors.status(), &People { errors, ..content }))
 }
 
 /// Returns the reason why this member cannot get access. Other problems have their own page.
-pub(super) fn correctable(problem: Problem, member: &str) -> Result<Errors, Problem> {
+pub(super) fn correctable(refusal: Refusal, member: &str) -> Result<Errors, Problem> {
     let is_oneself = user().is_some_and(|user| user.id == member);
-    let mut errors = Errors::default();
-    errors.add(
-        "access",
-        match &*problem.reason {
-            "GRANT_CEILING_EXCEEDED" if is_oneself => say("access-to-oneself"),
-            "GRANT_CEILING_EXCEEDED" => say("access-above-ceiling"),
-            "APPROVAL_REQUIRED" => say("access-approval-required"),
-            "MEMBERSHIP_NOT_FOUND" | "MEMBER_REQUIRED" | "USER_NOT_FOUND" => {
-                say("access-no-member")
-            }
-            "INVALID_ARGUMENT" => say("access-no-role"),
-            _ => return Err(problem),
-        },
-    );
-    Ok(errors)
+    let own = if is_oneself { refusals::OWN_APPLICATION_ACCESS } else { &[] };
+    refusal.explain(&[own, refusals::APPLICATION_ACCESS].concat())
 }

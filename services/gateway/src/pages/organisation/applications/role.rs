@@ -10,14 +10,10 @@ use axum::{
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{
-    Place, read_yes_or_no,
-    roles::{are_permissions_wrong, read_permissions},
-};
+use super::{Place, read_yes_or_no, roles::read_permissions};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::rights::list_roles,
-    say,
+    pages::{refusals, rights::list_roles},
     web::{
         errors::Errors,
         form::{Form, Submitted},
@@ -92,30 +88,15 @@ pub(super) async fn show(
 pub(super) async fn change(
     State(gateway): State<Gateway>,
     Path(ids): Path<Ids>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let mut errors = Errors::default();
-    // A deletion has no typed text.
-    let mut keeps_text = form.text("action") != "delete";
-    if !is_kept {
-        let Err(problem) = apply(&gateway, &person, &ids.2, &form).await else {
-            let back = format!("/organisations/{}/applications/{}/roles", ids.0, ids.1);
-            return Ok(Redirect::to(&back).into_response());
-        };
-        let (field, message) = match &*problem.reason {
-            "ROLE_HELD" => ("replacement", "application-role-held"),
-            "ETAG_MISMATCH" => ("display_name", "application-role-changed"),
-            "INVALID_ARGUMENT" if are_permissions_wrong(&problem) => {
-                ("permissions", "application-role-wrong-permissions")
-            }
-            "INVALID_ARGUMENT" => ("display_name", "application-wrong-name"),
-            _ => return Err(problem),
-        };
-        // Saved with the new etag, the typed text would undo the other person's change.
-        keeps_text &= problem.reason != "ETAG_MISMATCH";
-        errors.add(field, say(message));
-    }
-    let status = if is_kept { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
+    let Err(refusal) = form.submit(apply(&gateway, &person, &ids.2, &form)).await else {
+        let back = format!("/organisations/{}/applications/{}/roles", ids.0, ids.1);
+        return Ok(Redirect::to(&back).into_response());
+    };
+    // A deletion has no typed text. Saved with a new etag, the text would undo another person's change.
+    let keeps_text = form.text("action") != "delete" && !refusal.is("ETAG_MISMATCH");
+    let errors = refusal.explain(refusals::APPLICATION_ROLE)?;
     let mut content = OneRole::read(&gateway, &person, &ids).await?;
     if keeps_text {
         content.display_name = form.text("display_name").to_owned();
@@ -125,7 +106,7 @@ pub(super) async fn change(
             content.given_below = read_yes_or_no(&form, "given_below");
         }
     }
-    Ok(page(status, &OneRole { errors, ..content }))
+    Ok(page(errors.status(), &OneRole { errors, ..content }))
 }
 
 async fn apply(gateway: &Gateway, person: &Auth, id: &str, form: &Form) -> Result<(), Problem> {

@@ -14,7 +14,7 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    say,
+    pages::refusals,
     web::{
         errors::Errors,
         form::{Form, Submitted},
@@ -78,12 +78,6 @@ pub(super) fn read_permissions(form: &Form) -> Vec<String> {
     form.text("permissions").split_whitespace().map(str::to_owned).collect()
 }
 
-/// Returns true if a permission is wrong, or if there are too many.
-pub(super) fn are_permissions_wrong(problem: &Problem) -> bool {
-    let mut fields = problem.errors.iter().map(|wrong| wrong.field.trim_start_matches("role."));
-    fields.any(|field| field.starts_with("permissions"))
-}
-
 /// `GET /organisations/{id}/applications/{application_id}/roles?page_token=`: lists the roles.
 ///
 /// Errors: 303 to the sign-in page without a session; 404 if the person may not see the application.
@@ -104,44 +98,24 @@ pub(super) async fn list(
 pub(super) async fn create(
     State(gateway): State<Gateway>,
     Path(ids): Path<(String, String)>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let (display_name, key) = (form.text("display_name").trim(), form.text("key").trim());
-    let mut errors = Errors::default();
-    if !is_kept {
-        let request = CreateRoleRequest {
-            application_id: ids.1.clone(),
-            key: key.to_owned(),
-            display_name: display_name.to_owned(),
-            permissions: read_permissions(&form),
-            request_id: form.text("request_id").to_owned(),
-            ..Default::default()
-        };
-        let Err(status) = gateway.roles(person.clone()).create_role(request).await else {
-            let back = format!("/organisations/{}/applications/{}/roles", ids.0, ids.1);
-            return Ok(Redirect::to(&back).into_response());
-        };
-        let problem = Problem::from(status);
-        let is_about = |field: &str| problem.errors.iter().any(|wrong| wrong.field == field);
-        if is_about("display_name") {
-            errors.add("display_name", say("application-wrong-name"));
-        }
-        if is_about("key") {
-            errors.add("key", say("application-role-wrong-key"));
-        }
-        if are_permissions_wrong(&problem) {
-            errors.add("permissions", say("application-role-wrong-permissions"));
-        }
-        if problem.reason == "ROLE_EXISTS" {
-            errors.add("key", say("application-role-exists"));
-        }
-        if errors.is_empty() {
-            return Err(problem);
-        }
-    }
-    let status = if is_kept { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
+    let display_name = form.text("display_name").trim().to_owned();
+    let key = form.text("key").trim().to_owned();
+    let request = CreateRoleRequest {
+        application_id: ids.1.clone(),
+        key: key.clone(),
+        display_name: display_name.clone(),
+        permissions: read_permissions(&form),
+        request_id: form.text("request_id").to_owned(),
+        ..Default::default()
+    };
+    let Err(refusal) = form.submit(gateway.roles(person.clone()).create_role(request)).await else {
+        let back = format!("/organisations/{}/applications/{}/roles", ids.0, ids.1);
+        return Ok(Redirect::to(&back).into_response());
+    };
+    let errors = refusal.explain(refusals::APPLICATION_ROLE)?;
     let content = Roles::read(&gateway, &person, &ids, String::new()).await?;
-    let (display_name, key) = (display_name.to_owned(), key.to_owned());
     let permissions = form.text("permissions").to_owned();
-    Ok(page(status, &Roles { display_name, key, permissions, errors, ..content }))
+    Ok(page(errors.status(), &Roles { display_name, key, permissions, errors, ..content }))
 }

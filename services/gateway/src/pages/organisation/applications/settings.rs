@@ -17,7 +17,7 @@ use super::{Place, Typed, create::Secrets, lines};
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
     pages::{
-        overlap,
+        overlap, refusals,
         rights::{list_roles, role_names},
     },
     say, say_with,
@@ -26,6 +26,7 @@ use crate::{
         form::{Form, Submitted},
         language,
         layout::page,
+        refusal::Refusal,
         session::SignedIn,
     },
 };
@@ -99,18 +100,23 @@ impl Settings {
 
     /// Shows the typed text again. If somebody else has changed the application since, each field with
     /// another value says so.
-    fn again(mut self, typed: Typed, default_role: String, problem: Option<&Problem>) -> Self {
-        if let Some(problem) = problem {
-            self.errors = typed.errors(problem);
-        }
-        if problem.is_some_and(|problem| problem.reason == "ETAG_MISMATCH") {
-            self.errors.add("changed", say("application-changed"));
+    fn again(
+        mut self,
+        typed: Typed,
+        default_role: String,
+        refusal: Refusal,
+    ) -> Result<Self, Problem> {
+        let is_changed = refusal.is("ETAG_MISMATCH");
+        self.errors = refusal.explain_with(refusals::APPLICATION, |problem, errors| {
+            typed.add_errors(problem, errors)
+        })?;
+        if is_changed {
             self.add_changes(&typed, &default_role);
         }
         // A form of an earlier version does not have this field.
         let for_organisations_below =
             typed.for_organisations_below.or(self.typed.for_organisations_below);
-        Self { typed: Typed { for_organisations_below, ..typed }, default_role, ..self }
+        Ok(Self { typed: Typed { for_organisations_below, ..typed }, default_role, ..self })
     }
 
     /// Says at each field that differs from the stored value what is stored.
@@ -192,44 +198,43 @@ pub(super) async fn show(
 pub(super) async fn change(
     State(gateway): State<Gateway>,
     Path(ids): Path<(String, String)>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let (organisation, id) = ids.clone();
-    let (action, request_id) = (form.text("action"), form.text("request_id").to_owned());
-    if is_kept && !action.is_empty() {
-        // The form of these buttons has no settings, so there is no typed text to show.
-        return Ok(page(StatusCode::OK, &Settings::read(&gateway, &person, &ids).await?));
-    }
+    let (organisation, id) = &ids;
+    let typed = Typed::read(&form);
     let mut service = gateway.applications(person.clone());
-    let onward = match action {
-        "secret" | "client-secret" => return make_secret(&gateway, &person, ids, &form).await,
-        "remove" => {
-            let request = RemoveApplicationRequest { id, request_id };
-            service.remove_application(request).await?;
-            format!("/organisations/{organisation}/applications")
-        }
-        _ => {
-            let typed = Typed::read(&form);
-            let default_role = form.text("default_role").to_owned();
-            let saved = match is_kept {
-                true => None,
-                false => Some(service.update_application(update(id, &typed, &form)).await),
-            };
-            if !matches!(saved, Some(Ok(_))) {
-                let problem = saved.and_then(Result::err).map(Problem::from);
-                let problem = problem.map(|it| it.renaming("application.", ""));
-                let content = Settings::read(&gateway, &person, &ids).await?;
-                let content = content.again(typed, default_role, problem.as_ref());
-                return match problem {
-                    Some(problem) if content.errors.is_empty() => Err(problem),
-                    Some(_) => Ok(page(StatusCode::UNPROCESSABLE_ENTITY, &content)),
-                    None => Ok(page(StatusCode::OK, &content)),
-                };
+    let change = async {
+        let next = match form.text("action") {
+            "secret" | "client-secret" => {
+                return make_secret(&gateway, &person, ids.clone(), &form).await;
             }
-            format!("/organisations/{organisation}/applications/{}", ids.1)
-        }
+            "remove" => {
+                let request_id = form.text("request_id").to_owned();
+                service
+                    .remove_application(RemoveApplicationRequest { id: id.clone(), request_id })
+                    .await?;
+                format!("/organisations/{organisation}/applications")
+            }
+            _ => {
+                let updated = service.update_application(update(id.clone(), &typed, &form)).await;
+                updated.map_err(|status| Problem::from(status).renaming("application.", ""))?;
+                format!("/organisations/{organisation}/applications/{id}")
+            }
+        };
+        Ok(Redirect::to(&next).into_response())
     };
-    Ok(Redirect::to(&onward).into_response())
+    let refusal = match form.submit(change).await {
+        Ok(response) => return Ok(response),
+        Err(refusal) => refusal,
+    };
+    let mut content = Settings::read(&gateway, &person, &ids).await?;
+    if form.text("action").is_empty() {
+        content = content.again(typed, form.text("default_role").to_owned(), refusal)?;
+    } else {
+        // The form of these buttons has no settings, so there is no typed text to show.
+        refusal.fail_unless_kept()?;
+    }
+    Ok(page(content.errors.status(), &content))
 }
 
 /// Makes a new secret, and shows it.

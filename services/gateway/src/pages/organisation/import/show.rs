@@ -228,34 +228,36 @@ pub(super) async fn show(
 pub(super) async fn change(
     State(gateway): State<Gateway>,
     Path((organisation, id)): Path<(String, String)>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let mut imports = gateway.invitation_imports(person);
     let mut next = format!("/organisations/{organisation}/imports/{id}");
     let action = form.text("action");
     let request_id = request_id_for(form.text("request_id"), action);
-    let done = match action {
-        // The person has signed in again, and sees the page before anything happens.
-        _ if is_kept => Ok(()),
-        "start" => {
-            let confirm_roles = form.text("confirm_roles") == "yes";
-            let request = StartInvitationImportRequest { id, request_id, confirm_roles };
-            imports.start_invitation_import(request).await.map(|_| ())
+    let change = async {
+        match action {
+            "start" => {
+                let confirm_roles = form.text("confirm_roles") == "yes";
+                let request = StartInvitationImportRequest { id, request_id, confirm_roles };
+                imports.start_invitation_import(request).await.map(drop)
+            }
+            "stop" => {
+                let request = StopInvitationImportRequest { id, request_id };
+                imports.stop_invitation_import(request).await.map(drop)
+            }
+            "delete" => {
+                next = format!("/organisations/{organisation}/imports");
+                let request = DeleteInvitationImportRequest { id, request_id };
+                imports.delete_invitation_import(request).await.map(drop)
+            }
+            _ => Ok(()),
         }
-        "stop" => {
-            let request = StopInvitationImportRequest { id, request_id };
-            imports.stop_invitation_import(request).await.map(|_| ())
-        }
-        "delete" => {
-            next = format!("/organisations/{organisation}/imports");
-            let request = DeleteInvitationImportRequest { id, request_id };
-            imports.delete_invitation_import(request).await.map(|_| ())
-        }
-        _ => Ok(()),
     };
-    match done.map_err(Problem::from) {
-        // The page shows the state that the import has now.
-        Err(problem) if problem.reason != "INVITATION_IMPORT_NOT_READY" => Err(problem),
-        _ => Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response()),
+    // The page shows the state that the import has now.
+    if let Err(refusal) = form.submit(change).await
+        && !refusal.is("INVITATION_IMPORT_NOT_READY")
+    {
+        refusal.fail_unless_kept()?;
     }
+    Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response())
 }

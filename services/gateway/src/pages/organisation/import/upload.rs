@@ -12,10 +12,12 @@ use super::{
 };
 use crate::{
     http::{clients::Gateway, problem::Problem},
+    pages::refusals,
     say,
     web::{
         form::{Upload, request_id_for},
         layout::page,
+        refusal::Refusal,
     },
 };
 
@@ -83,7 +85,11 @@ pub(super) async fn upload(
             let import = answer.into_inner().invitation_import.unwrap_or_default();
             Ok(Redirect::to(&format!("/organisations/{id}/imports/{}", import.id)).into_response())
         }
-        Err(status) => Ok(refuse(list, file_problem(status.into())?)),
+        Err(status) => {
+            let mut list = list;
+            list.errors = Refusal::from(status).explain(refusals::IMPORT_FILE)?;
+            Ok(page(list.errors.status(), &list))
+        }
     }
 }
 
@@ -91,24 +97,4 @@ pub(super) async fn upload(
 fn refuse(mut list: Imports, sentence: String) -> Response {
     list.errors.add("file", sentence);
     page(StatusCode::UNPROCESSABLE_ENTITY, &list)
-}
-
-/// Returns the problem of a file in words. Other problems have their own page.
-fn file_problem(problem: Problem) -> Result<String, Problem> {
-    let why = problem.metadata.get("problem").map_or("", String::as_str);
-    Ok(say(match (&*problem.reason, why) {
-        ("TOO_MANY_IMPORTS", _) => "import-too-many",
-        ("IMPORT_FILE_UNUSABLE", "empty") => "import-file-empty",
-        ("IMPORT_FILE_UNUSABLE", "workbook") => "import-file-workbook",
-        ("IMPORT_FILE_UNUSABLE", "no_email_column") => "import-file-no-email",
-        ("IMPORT_FILE_UNUSABLE", "column_repeated") => "import-file-repeated",
-        ("IMPORT_FILE_UNUSABLE", "too_many_rows") => "import-file-long",
-        ("IMPORT_FILE_UNUSABLE", "too_large") => "import-file-unpacked",
-        ("IMPORT_FILE_UNUSABLE", "too_many_organisations") => "import-file-organisations",
-        ("IMPORT_FILE_UNUSABLE", _) => "import-file-unreadable",
-        ("INVALID_ARGUMENT", _) if problem.errors.iter().any(|it| it.field == "content") => {
-            "import-file-large"
-        }
-        _ => return Err(problem),
-    }))
 }

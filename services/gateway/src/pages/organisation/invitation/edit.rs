@@ -2,7 +2,7 @@ use api::organisation::v1::{GetInvitationRequest, Invitation, UpdateInvitationRe
 use askama::Template;
 use axum::{
     extract::{Path, State},
-    http::{StatusCode, header::LOCATION},
+    http::StatusCode,
     response::{IntoResponse as _, Redirect, Response},
 };
 use prost_types::{FieldMask, Timestamp};
@@ -16,7 +16,8 @@ use crate::{
     },
     pages::{
         head::{Head, name_or_address},
-        organisation::invite::{offers::Offers, results::field_errors},
+        organisation::invite::offers::Offers,
+        refusals,
     },
     say,
     web::{
@@ -24,6 +25,7 @@ use crate::{
         form::{Form, Submitted},
         language,
         layout::page,
+        refusal::Refusal,
         session::SignedIn,
     },
 };
@@ -201,59 +203,39 @@ pub(in super::super) async fn show(
 pub(in super::super) async fn save(
     State(gateway): State<Gateway>,
     Path(ids): Path<(String, String)>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let (typed, before) = (Texts::read(&form, ""), Texts::read(&form, "before."));
-    let mut errors = Errors::default();
-    let invitation = Invitation {
-        id: ids.1.clone(),
-        etag: form.text("etag").to_owned(),
-        ..typed.to_invitation(&mut errors)
+    let typed = Texts::read(&form, "");
+    let before = Texts::read(&form, "before.");
+    let save = async {
+        let mut errors = Errors::default();
+        let invitation = Invitation {
+            id: ids.1.clone(),
+            etag: form.text("etag").to_owned(),
+            ..typed.to_invitation(&mut errors)
+        };
+        if invitation.roles.is_empty() {
+            errors.add("role", say("invite-choose-role"));
+        }
+        errors.require_none()?;
+        let paths: Vec<_> = typed.differing(&before).map(|at| FIELDS[at].2.to_owned()).collect();
+        if !paths.is_empty() {
+            let request = UpdateInvitationRequest {
+                invitation: Some(invitation),
+                update_mask: Some(FieldMask { paths }),
+                ..Default::default()
+            };
+            let saved = gateway.invitations(person.clone()).update_invitation(request).await;
+            saved.map_err(|status| Problem::from(status).renaming("invitation.", ""))?;
+        }
+        Ok::<_, Refusal>(())
     };
-    let paths: Vec<_> = typed.differing(&before).map(|at| FIELDS[at].2.to_owned()).collect();
-    if invitation.roles.is_empty() {
-        errors.add("role", say("invite-choose-role"));
-    }
-    if errors.is_empty() && !is_kept {
-        let is_changed = !paths.is_empty();
-        let request = UpdateInvitationRequest {
-            invitation: Some(invitation),
-            update_mask: Some(FieldMask { paths }),
-            ..Default::default()
-        };
-        let mut invitations = gateway.invitations(person.clone());
-        let saved = match is_changed {
-            true => invitations.update_invitation(request).await.map(|_| ()),
-            false => Ok(()),
-        };
-        let Err(status) = saved else {
-            let next = format!("/organisations/{}/invitations/{}", ids.0, ids.1);
-            return Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response());
-        };
-        errors = errors_of(Problem::from(status).renaming("invitation.", ""))?;
-    }
-    let status = if is_kept { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
+    let Err(refusal) = form.submit(save).await else {
+        let next = format!("/organisations/{}/invitations/{}", ids.0, ids.1);
+        return Ok(Redirect::to(&next).into_response());
+    };
+    let errors = refusal.explain(&[refusals::OFFER, refusals::EXISTING_INVITATION].concat())?;
     let mut content = Edit::read(&gateway, &person, &ids).await?;
     content.keep(typed, &before);
-    content.errors = errors;
-    Ok(page(status, &content))
-}
-
-/// Says what the person can correct. Returns the problem if there is no such thing.
-fn errors_of(problem: Problem) -> Result<Errors, Problem> {
-    let mut errors = Errors::default();
-    for (field, sentence) in field_errors(&problem) {
-        errors.add(field, sentence);
-    }
-    match &*problem.reason {
-        "ETAG_MISMATCH" => errors.add("changed", say("invitation-changed")),
-        "ALREADY_MEMBER" => errors.add("role", say("invite-member")),
-        "INVITATION_ACCEPTED"
-        | "INVITATION_DECLINED"
-        | "INVITATION_REVOKED"
-        | "INVITATION_EXPIRED" => errors.add("changed", say("invitation-settled")),
-        _ if errors.is_empty() => return Err(problem),
-        _ => {}
-    }
-    Ok(errors)
+    Ok(page(errors.status(), &Edit { errors, ..content }))
 }

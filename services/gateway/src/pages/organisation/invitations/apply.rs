@@ -1,42 +1,34 @@
 use api::organisation::v1::{ReissueInvitationRequest, RevokeInvitationRequest};
 use service::Auth;
+use tonic::Status;
 
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::{organisation::invite::results::refusal_of_address, rights::role_name},
-    say, say_with,
+    pages::refusals,
+    web::{errors::Errors, refusal::Refusal},
 };
 
 /// Sends an invitation again. With the action `revoke`, takes it back instead.
-///
-/// The inner error is a sentence for the page. The outer one is a problem that people cannot correct.
 pub(in crate::pages::organisation) async fn apply(
     gateway: &Gateway,
     person: &Auth,
     action: &str,
-    (id, request_id): (String, String),
-) -> Result<Result<(), String>, Problem> {
+    id: String,
+    request_id: String,
+) -> Result<(), Status> {
     let mut invitations = gateway.invitations(person.clone());
-    let done = if action == "revoke" {
-        let request = RevokeInvitationRequest { id, request_id };
-        invitations.revoke_invitation(request).await.map(|_| ())
+    if action == "revoke" {
+        invitations.revoke_invitation(RevokeInvitationRequest { id, request_id }).await.map(drop)
     } else {
-        let request = ReissueInvitationRequest { id, request_id };
-        invitations.reissue_invitation(request).await.map(|_| ())
-    };
-    let Err(status) = done else { return Ok(Ok(())) };
-    let problem = Problem::from(status);
-    if let Some(sentence) = refusal_of_address(&problem) {
-        return Ok(Err(sentence));
+        invitations.reissue_invitation(ReissueInvitationRequest { id, request_id }).await.map(drop)
     }
-    let role = problem.metadata.get("role").map_or("", String::as_str);
-    Ok(Err(match &*problem.reason {
-        "GRANT_CEILING_EXCEEDED" => say_with("invite-above-ceiling", "role", &role_name(role)),
-        "INVITATION_ACCEPTED"
-        | "INVITATION_DECLINED"
-        | "INVITATION_REVOKED"
-        | "INVITATION_EXPIRED" => say("invitation-settled"),
-        "PERMISSION_MISSING" => say("problem-forbidden"),
-        _ => return Err(problem),
-    }))
+}
+
+/// Says beside this field why [`apply`] was refused.
+pub(in crate::pages::organisation) fn explain(
+    refusal: Refusal,
+    field: &'static str,
+) -> Result<Errors, Problem> {
+    let rows = [refusals::INVITED_ADDRESS, refusals::OFFER, refusals::EXISTING_INVITATION];
+    refusal.explain(&refusals::beside(field, &rows))
 }

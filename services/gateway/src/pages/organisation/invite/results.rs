@@ -7,9 +7,9 @@ use service::Auth;
 use super::{TypedInvitation, recipients::Recipient};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::rights::role_name,
-    say, say_with,
-    web::{errors::Errors, form::request_id_for},
+    pages::refusals,
+    say_with,
+    web::{errors::Errors, form::request_id_for, refusal::sentences},
 };
 
 /// The maximum of calls that one form makes at the same time.
@@ -69,15 +69,15 @@ pub(super) async fn invite(
             }
             Err(problem) => problem,
         };
-        let of_fields = field_errors(&problem);
-        match refusal_of_address(&problem) {
-            Some(why) => refused.entry(why).or_default().push(recipient.email.clone()),
+        let of_fields = sentences(&problem, refusals::OFFER);
+        match sentences(&problem, refusals::INVITED_ADDRESS).of("email") {
+            Some(why) => refused.entry(why.to_owned()).or_default().push(recipient.email.clone()),
             None if of_fields.is_empty() => other = Some(problem),
             None => {}
         }
-        for (field, sentence) in of_fields {
+        for (field, sentence) in of_fields.all() {
             if results.errors.of(field).is_none() {
-                results.errors.add(field, sentence);
+                results.errors.add(field, sentence.to_owned());
             }
         }
         results.left.push(recipient);
@@ -147,49 +147,4 @@ async fn create(
     let pending = invitations.get_invitation(GetInvitationRequest { id }).await;
     let pending = pending.ok().and_then(|answer| answer.into_inner().invitation);
     pending.map(Outcome::Pending).ok_or(refused)
-}
-
-/// Says why an address was not invited. `None` if the reason is not about the address or its owner.
-pub(in super::super) fn refusal_of_address(problem: &Problem) -> Option<String> {
-    let value = |name: &str| problem.metadata.get(name).map_or("", String::as_str);
-    if problem.errors.iter().any(|wrong| wrong.field == "email") {
-        return Some(say("wrong-address"));
-    }
-    Some(match &*problem.reason {
-        "INVITATION_PENDING" => say("invite-pending"),
-        "ACCOUNT_EXISTS" => say("invite-account-exists"),
-        "DOMAIN_NOT_ALLOWED" => say_with("invite-domain", "domain", value("domain")),
-        "MEMBERSHIP_SUSPENDED" => say("invite-suspended"),
-        "TOO_MANY_INVITATIONS" => say("invite-too-many"),
-        _ => return None,
-    })
-}
-
-/// Returns the errors that are about the other fields of the form.
-pub(in super::super) fn field_errors(problem: &Problem) -> Vec<(&'static str, String)> {
-    let mut errors = Vec::new();
-    for wrong in &problem.errors {
-        let (field, message) = match wrong.field.split('[').next().unwrap_or_default() {
-            "first_name" | "display_name" => ("first_name", "name-wrong"),
-            "last_name" => ("last_name", "name-wrong"),
-            "institution" => ("institution", "name-wrong"),
-            "roles" => ("role", "invite-wrong-role"),
-            "application_id" => ("application", "invite-wrong-application"),
-            "personal_message" => ("message", "reason-long"),
-            "membership_valid_from" => ("begins", "invitation-wrong-begin"),
-            "membership_expires_at" => ("ends", "invitation-wrong-end"),
-            "expires_at" => ("valid_until", "invitation-wrong-life"),
-            _ => continue,
-        };
-        errors.push((field, say(message)));
-    }
-    let role = problem.metadata.get("role").map_or("", String::as_str);
-    match &*problem.reason {
-        "GRANT_CEILING_EXCEEDED" => {
-            errors.push(("role", say_with("invite-above-ceiling", "role", &role_name(role))));
-        }
-        "APPLICATION_WITHOUT_REDIRECT" => errors.push(("application", say("invite-no-redirect"))),
-        _ => {}
-    }
-    errors
 }

@@ -14,11 +14,13 @@ use service::Auth;
 use super::{Member, gone, seen::Seen};
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::parse_stamp},
-    pages::{head::name_or_address, organisation::members},
+    pages::{head::name_or_address, organisation::members, refusals},
     say, say_with,
     web::{
+        errors::Errors,
         form::{Form, Submitted},
         layout::page,
+        refusal::Refusal,
         top::user,
     },
 };
@@ -31,14 +33,13 @@ use crate::{
 pub(in crate::pages::organisation) async fn change(
     State(gateway): State<Gateway>,
     Path(ids): Path<(String, String)>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let is_oneself = user().is_some_and(|user| user.id == ids.1);
     let removes_another = form.text("action") == "remove" && !is_oneself;
     // Nobody can look up the name after the removal.
     let removed = if removes_another { find_name(&gateway, &person, &ids).await } else { None };
-    let done = if is_kept { None } else { Some(apply(&gateway, &person, &ids, &form).await) };
-    if let Some(Ok(())) = done {
+    let Err(refusal) = form.submit(apply(&gateway, &person, &ids, &form)).await else {
         if removes_another {
             let notice = match removed {
                 Some(name) => say_with("member-removed", "person", &name),
@@ -55,7 +56,7 @@ pub(in crate::pages::organisation) async fn change(
             format!("/organisations/{}/members/{}{}", ids.0, ids.1, notice_for(&form))
         };
         return Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response());
-    }
+    };
     let mut content = match Member::read(&gateway, &person, &ids).await {
         Ok(content) => content,
         Err(problem) => return gone(&ids.0, problem),
@@ -64,10 +65,8 @@ pub(in crate::pages::organisation) async fn change(
     if form.text("action") == "until" {
         content.until = form.text("until").to_owned();
     }
-    let Some(Err(problem)) = done else { return Ok(page(StatusCode::OK, &content)) };
-    let (field, sentence) = explain(&problem, &form, &content).ok_or(problem)?;
-    content.errors.add(field, sentence);
-    Ok(page(StatusCode::UNPROCESSABLE_ENTITY, &content))
+    content.errors = explain(refusal, &form, &content)?;
+    Ok(page(content.errors.status(), &content))
 }
 
 /// Returns the name of a member, or the address if there is no name.
@@ -98,35 +97,21 @@ fn notice_for(form: &Form) -> String {
 }
 
 /// Returns the field that an error belongs to, and says what to do. `None` for an unexpected error.
-fn explain(problem: &Problem, form: &Form, now: &Member) -> Option<(&'static str, String)> {
-    let value = |name: &str| problem.metadata.get(name).map_or("", String::as_str);
-    let (is_end, is_wanted) = (form.text("action") == "until", !form.text("ask").is_empty());
-    let field = match (is_end, is_wanted) {
-        (true, _) => "until",
-        (_, true) => "reason",
-        _ => "roles",
+fn explain(refusal: Refusal, form: &Form, now: &Member) -> Result<Errors, Problem> {
+    let (field, first_rows) = match form.text("action") {
+        "until" => ("until", refusals::MEMBER_END),
+        _ if !form.text("ask").is_empty() => ("reason", refusals::PROPOSAL),
+        _ => ("roles", &[][..]),
     };
-    let sentence = match &*problem.reason {
-        "ETAG_MISMATCH" => match Seen::read(form).changes(&now.seen, |key| now.role_names(key)) {
+    if refusal.is("ETAG_MISMATCH") {
+        let sentence = match Seen::read(form).changes(&now.seen, |key| now.role_names(key)) {
             changes if changes.is_empty() => say("member-changed"),
             changes => say_with("member-changed-so", "changes", &changes),
-        },
-        "GRANT_CEILING_EXCEEDED" if is_end => say("member-until-too-long"),
-        "GRANT_CEILING_EXCEEDED" => {
-            say_with("member-above-ceiling", "role", &now.role_names(value("role")))
-        }
-        "LAST_OWNER" => say("member-last-owner"),
-        "INVALID_ARGUMENT" | "BODY_MALFORMED" if is_end => say("member-until-wrong"),
-        "INVALID_ARGUMENT" if is_wanted => say("reason-long"),
-        "INVALID_ARGUMENT" => say("member-last-role"),
-        "APPROVAL_REQUIRED" => say("member-needs-approval"),
-        "ACCESS_REQUEST_PENDING" => say("member-asked-already"),
-        "DOMAIN_NOT_ALLOWED" => say_with("access-ask-domain", "domain", value("domain")),
-        "ALREADY_GRANTED" | "MEMBER_REQUIRED" | "REQUEST_ID_REUSED" => say("member-changed"),
-        "PERMISSION_MISSING" => say("problem-forbidden"),
-        _ => return None,
-    };
-    Some((field, sentence))
+        };
+        return Ok(Errors::one(field, sentence));
+    }
+    let rows = refusals::beside(field, &[first_rows, refusals::MEMBER]);
+    refusal.map_value("role", |keys| now.role_names(keys)).explain(&rows)
 }
 
 async fn apply(

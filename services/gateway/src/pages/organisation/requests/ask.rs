@@ -7,8 +7,8 @@ use api::organisation::v1::{
 use askama::Template;
 use axum::{
     extract::{Path, State},
-    http::{StatusCode, header::LOCATION},
-    response::{IntoResponse as _, Response},
+    http::StatusCode,
+    response::{IntoResponse as _, Redirect, Response},
 };
 use service::Auth;
 
@@ -17,10 +17,11 @@ use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{
         head::Head,
+        refusals,
         rights::{list_roles, role_in_words},
     },
-    say, say_with,
-    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
+    say,
+    web::{errors::Errors, form::Submitted, layout::page, refusal::Refusal, session::SignedIn},
 };
 
 #[derive(Template)]
@@ -134,20 +135,16 @@ pub(super) async fn show(
 pub(super) async fn create(
     State(gateway): State<Gateway>,
     Path(id): Path<String>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let (chosen, reason) = (form.text("choice").to_owned(), form.text("reason").to_owned());
-    let mut errors = Errors::default();
-    let (application_id, role) = match chosen.split(':').collect::<Vec<_>>()[..] {
-        ["role", role] => (String::new(), role.to_owned()),
-        ["application", application, role] => (application.to_owned(), role.to_owned()),
-        _ if is_kept => Default::default(),
-        _ => {
-            errors.add("choice", say("access-ask-choose"));
-            Default::default()
-        }
-    };
-    if errors.is_empty() && !is_kept {
+    let chosen = form.text("choice").to_owned();
+    let reason = form.text("reason").to_owned();
+    let ask = async {
+        let (application_id, role) = match chosen.split(':').collect::<Vec<_>>()[..] {
+            ["role", role] => (String::new(), role.to_owned()),
+            ["application", application, role] => (application.to_owned(), role.to_owned()),
+            _ => return Err(Refusal::Typed(Errors::one("choice", say("access-ask-choose")))),
+        };
         let request = CreateAccessRequestRequest {
             organisation_id: id.clone(),
             role,
@@ -156,38 +153,13 @@ pub(super) async fn create(
             request_id: form.text("request_id").to_owned(),
             member_id: String::new(),
         };
-        let created = gateway.access_requests(person.clone()).create_access_request(request).await;
-        match created {
-            Ok(answer) => {
-                let created = answer.into_inner().access_request.unwrap_or_default();
-                let there = format!("/access-requests/{}", created.id);
-                return Ok((StatusCode::SEE_OTHER, [(LOCATION, there)]).into_response());
-            }
-            Err(status) => errors = correctable(status.into())?,
-        }
-    }
-    let status = if is_kept { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
+        let answer = gateway.access_requests(person.clone()).create_access_request(request).await?;
+        Ok(answer.into_inner().access_request.unwrap_or_default().id)
+    };
+    let errors = match form.submit(ask).await {
+        Ok(id) => return Ok(Redirect::to(&format!("/access-requests/{id}")).into_response()),
+        Err(refusal) => refusal.explain(refusals::ACCESS_REQUEST)?,
+    };
     let content = Ask::read(&gateway, &person, &id).await?;
-    Ok(page(status, &Ask { chosen, reason, errors, ..content }))
-}
-
-/// Returns the error that the person can correct, at its field. Other problems have their own page.
-fn correctable(problem: Problem) -> Result<Errors, Problem> {
-    let mut errors = Errors::default();
-    let is_about = |field: &str| problem.errors.iter().any(|wrong| wrong.field == field);
-    match &*problem.reason {
-        "INVALID_ARGUMENT" if is_about("reason") => errors.add("reason", say("reason-long")),
-        "INVALID_ARGUMENT" | "APPLICATION_NOT_FOUND" => {
-            errors.add("choice", say("access-ask-choose"))
-        }
-        "ACCESS_REQUEST_PENDING" => errors.add("choice", say("access-ask-pending")),
-        "ALREADY_GRANTED" => errors.add("choice", say("access-ask-granted")),
-        "MEMBER_REQUIRED" => errors.add("choice", say("access-ask-member")),
-        "DOMAIN_NOT_ALLOWED" => {
-            let domain = problem.metadata.get("domain").map_or("", String::as_str);
-            errors.add("choice", say_with("access-ask-domain", "domain", domain));
-        }
-        _ => return Err(problem),
-    }
-    Ok(errors)
+    Ok(page(errors.status(), &Ask { chosen, reason, errors, ..content }))
 }

@@ -209,59 +209,53 @@ pub(super) async fn show(
 pub(super) async fn change(
     State(gateway): State<Gateway>,
     Path(id): Path<String>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let typed = read_rules(&form);
-    let mut refused = None;
-    if !is_kept {
-        let organisation = Organisation {
-            id: id.clone(),
-            invitation_policy: Some(typed.clone()),
-            etag: form.text("etag").to_owned(),
-            ..Default::default()
-        };
-        let request = UpdateOrganisationRequest {
-            organisation: Some(organisation),
-            update_mask: Some(FieldMask { paths: vec!["invitation_policy".to_owned()] }),
-            request_id: String::new(),
-        };
-        match gateway.organisations(person.clone()).update_organisation(request).await {
-            Ok(_) => return Ok(saved(&id, "invitations")),
-            Err(status) => refused = Some(Problem::from(status)),
-        }
-    }
-    let rules = Rules::read(&gateway, &person, &id).await?;
+    let organisation = Organisation {
+        id: id.clone(),
+        invitation_policy: Some(typed.clone()),
+        etag: form.text("etag").to_owned(),
+        ..Default::default()
+    };
+    let request = UpdateOrganisationRequest {
+        organisation: Some(organisation),
+        update_mask: Some(FieldMask { paths: vec!["invitation_policy".to_owned()] }),
+        request_id: String::new(),
+    };
+    let mut organisations = gateway.organisations(person.clone());
+    let Err(refusal) = form.submit(organisations.update_organisation(request)).await else {
+        return Ok(saved(&id, "invitations"));
+    };
     let domains = form.text("allowed_domains").to_owned();
-    let mut rules = Rules { typed, domains, ..rules };
-    if let Some(problem) = refused {
-        for wrong in &problem.errors {
-            let field = wrong.field.trim_start_matches("organisation.invitation_policy.");
-            match field.split_once('[') {
-                Some((field, index)) => {
-                    let index = index.trim_end_matches(']').parse().unwrap_or(0_usize);
-                    let domain = rules.typed.allowed_domains.get(index).cloned();
-                    let sentence =
-                        say_with("rules-wrong-domain", "domain", &domain.unwrap_or_default());
-                    rules.errors.add(field, sentence);
-                }
-                None if field == "allowed_domains" => {
-                    rules.errors.add(field, say("rules-many-domains"));
-                }
-                None => rules.errors.add("default_role", say("invite-wrong-role")),
-            }
-        }
-        if problem.reason == "ETAG_MISMATCH" {
-            rules.show_changes();
-        }
-        match (rules.errors.is_empty(), &*problem.reason) {
-            (false, _) => {}
+    let mut rules = Rules { typed, domains, ..Rules::read(&gateway, &person, &id).await? };
+    if refusal.is("ETAG_MISMATCH") {
+        rules.show_changes();
+        if rules.errors.is_empty() {
             // Somebody else has just saved the same rules.
-            (true, "ETAG_MISMATCH") => return Ok(saved(&id, "invitations")),
-            (true, _) => return Err(problem),
+            return Ok(saved(&id, "invitations"));
+        }
+    } else {
+        rules.errors = refusal
+            .explain_with(&[], |problem, errors| add_errors(problem, &rules.typed, errors))?;
+    }
+    Ok(page(rules.errors.status(), &rules))
+}
+
+/// Adds a sentence for each wrong rule. That for a domain quotes it.
+fn add_errors(problem: &Problem, typed: &InvitationPolicy, errors: &mut Errors) {
+    for wrong in &problem.errors {
+        let field = wrong.field.trim_start_matches("organisation.invitation_policy.");
+        match field.split_once('[') {
+            Some((field, index)) => {
+                let index = index.trim_end_matches(']').parse().unwrap_or(0_usize);
+                let domain = typed.allowed_domains.get(index).map_or("", String::as_str);
+                errors.add(field, say_with("rules-wrong-domain", "domain", domain));
+            }
+            None if field == "allowed_domains" => errors.add(field, say("rules-many-domains")),
+            None => errors.add("default_role", say("invite-wrong-role")),
         }
     }
-    let status = if is_kept { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    Ok(page(status, &rules))
 }
 
 fn read_rules(form: &Form) -> InvitationPolicy {

@@ -27,12 +27,14 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    say, say_with,
+    pages::refusals,
+    say_with,
     web::{
         errors::Errors,
         form::{Form, Submitted},
         language,
         layout::page,
+        refusal::Refusal,
         session::SignedIn,
     },
 };
@@ -73,26 +75,26 @@ impl Mail {
         })
     }
 
-    /// Adds the errors of the text, each at its field and with its line.
-    fn refuse(&mut self, problem: &Problem) {
-        for wrong in problem.errors.iter().filter(|wrong| wrong.field == "source") {
-            let description = wrong.description.trim_start_matches("line ");
-            let (line, what) = description.split_once(": ").unwrap_or(("1", description));
-            let what = error_in_words(what);
-            match line.parse().unwrap_or(1_usize).checked_sub(LINES_ABOVE) {
-                Some(line @ 1..) => {
-                    let line = say_with("mail-line", "line", &line.to_string());
-                    self.errors.add("body", format!("{line}: {what}"));
-                }
-                _ => self.errors.add("subject", what),
-            }
-        }
-    }
-
     fn show(&self) -> Response {
         let status = self.errors.status();
         // The preview is in a frame that can do nothing. Mails have inline styles.
         allow_inline_styles(page(status, self))
+    }
+}
+
+/// Adds the errors of the text, each at its field and with its line.
+fn add_errors(problem: &Problem, errors: &mut Errors) {
+    for wrong in problem.errors.iter().filter(|wrong| wrong.field == "source") {
+        let description = wrong.description.trim_start_matches("line ");
+        let (line, what) = description.split_once(": ").unwrap_or(("1", description));
+        let what = error_in_words(what);
+        match line.parse().unwrap_or(1_usize).checked_sub(LINES_ABOVE) {
+            Some(line @ 1..) => {
+                let line = say_with("mail-line", "line", &line.to_string());
+                errors.add("body", format!("{line}: {what}"));
+            }
+            _ => errors.add("subject", what),
+        }
     }
 }
 
@@ -136,39 +138,32 @@ pub(super) async fn show(
 pub(super) async fn change(
     State(gateway): State<Gateway>,
     Path((organisation_id, template)): Path<(String, String)>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let language = form.text("language").to_lowercase();
     let at = MailKey { organisation_id, template, language };
-    let typed = Text::read(&form);
-    let action = if is_kept { "preview" } else { form.text("action") };
-    let changed = match action {
-        "preview" => None,
-        action => Some(apply(&gateway, &person, &at, action, &form).await),
-    };
-    if let Some(Ok(())) = changed {
-        let MailKey { organisation_id: id, language, .. } = at;
-        let list = format!("/organisations/{id}/settings/mails?mail_language={language}&saved=1");
-        return Ok(Redirect::to(&list).into_response());
-    }
-    let mut mail = Mail::read(&gateway, &person, at).await?;
-    let now = std::mem::replace(&mut mail.text, typed);
-    match changed {
-        Some(Err(problem)) if problem.reason == "ETAG_MISMATCH" => {
-            mail.errors.add("body", say("mail-changed"));
-            mail.saved = Some(now);
-        }
-        Some(Err(problem)) => {
-            mail.refuse(&problem);
-            if mail.errors.is_empty() {
-                return Err(problem);
+    let refusal = match form.text("action") {
+        "preview" => Refusal::Kept,
+        action => match form.submit(apply(&gateway, &person, &at, action, &form)).await {
+            Ok(()) => {
+                let MailKey { organisation_id: id, language, .. } = at;
+                let list =
+                    format!("/organisations/{id}/settings/mails?mail_language={language}&saved=1");
+                return Ok(Redirect::to(&list).into_response());
             }
-        }
-        _ => match mail.at.preview(&gateway, &person, &mail.text).await {
+            Err(refusal) => refusal,
+        },
+    };
+    let mut mail = Mail::read(&gateway, &person, at).await?;
+    let stored = std::mem::replace(&mut mail.text, Text::read(&form));
+    mail.saved = refusal.is("ETAG_MISMATCH").then_some(stored);
+    mail.errors = refusal.explain_with(refusals::MAIL_TEXT, add_errors)?;
+    if mail.errors.is_empty() {
+        match mail.at.preview(&gateway, &person, &mail.text).await {
             Ok(preview) => mail.preview = Some(preview),
             Err(problem) if problem.errors.is_empty() => return Err(problem),
-            Err(problem) => mail.refuse(&problem),
-        },
+            Err(problem) => add_errors(&problem, &mut mail.errors),
+        }
     }
     Ok(mail.show())
 }

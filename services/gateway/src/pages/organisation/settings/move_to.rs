@@ -1,7 +1,7 @@
 use api::organisation::v1::{
     AccessChange, GetOrganisationRequest, ListOrganisationsRequest, ListRolesRequest,
     MoveOrganisationRequest, Organisation, OrganisationName, PreviewOrganisationMoveRequest,
-    PreviewOrganisationMoveResponse, Role,
+    PreviewOrganisationMoveResponse,
 };
 use askama::Template;
 use axum::{
@@ -21,10 +21,11 @@ use crate::{
     },
     pages::{
         head::name_or_address,
+        refusals,
         rights::{list_roles, role_names},
     },
-    say, say_count, say_with,
-    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
+    say, say_count,
+    web::{errors::Errors, form::Submitted, layout::page, refusal::Refusal, session::SignedIn},
 };
 
 /// The value of `to` for an organisation that becomes a root.
@@ -99,17 +100,18 @@ pub(super) async fn show(
     let page_token = asked.text("page_token");
     ensure_valid([asked.fields])?;
     if to.is_empty() {
-        return choose(&gateway, &person, &id, (query, page_token), None).await;
+        return choose(&gateway, &person, &id, query, page_token, None).await;
     }
-    preview(&gateway, &person, (&id, to), page_token, Errors::default()).await
+    preview(&gateway, &person, &id, to, page_token, Errors::default()).await
 }
 
 async fn choose(
     gateway: &Gateway,
     person: &Auth,
     id: &str,
-    (query, page_token): (String, String),
-    refused: Option<Problem>,
+    query: String,
+    page_token: String,
+    refusal: Option<Problem>,
 ) -> Result<Response, Problem> {
     let request = ListOrganisationsRequest {
         recursive: true,
@@ -125,7 +127,7 @@ async fn choose(
         organisations.list_organisations(request),
         gateway.allows_at_platform(person.clone(), "organisations.move"),
     )?;
-    if refused.is_none() && !head.organisation.may_move {
+    if refusal.is_none() && !head.organisation.may_move && !head.organisation.archived {
         return Err(Problem::new(
             StatusCode::FORBIDDEN,
             "PERMISSION_MISSING",
@@ -139,9 +141,14 @@ async fn choose(
         other.id != id && other.id != head.organisation.parent_id && !is_below
     });
     let mut errors = Errors::default();
-    if let Some(problem) = &refused {
-        let of_roles = ListRolesRequest { organisation_id: id.to_owned(), ..Default::default() };
-        errors.add("query", why_not(problem, &list_roles(gateway, person, of_roles).await?));
+    if let Some(problem) = refusal {
+        let request = ListRolesRequest { organisation_id: id.to_owned(), ..Default::default() };
+        let roles = list_roles(gateway, person, request).await?;
+        let refusal =
+            Refusal::from(problem).map_value("role", |key| role_names(&roles, &[key.to_owned()]));
+        errors = refusal
+            .explain(refusals::MOVE)
+            .unwrap_or_else(|_| Errors::one("query", say("move-refused")));
     }
     let may_make_root = at_platform && !head.organisation.root;
     let choose = Choose {
@@ -152,31 +159,14 @@ async fn choose(
         may_make_root,
         errors,
     };
-    let status = if refused.is_some() { StatusCode::UNPROCESSABLE_ENTITY } else { StatusCode::OK };
-    Ok(page(status, &choose))
-}
-
-/// Says why an organisation cannot move, and what to do about it. `roles` are those that it uses now.
-fn why_not(problem: &Problem, roles: &[Role]) -> String {
-    let role = problem.metadata.get("role").cloned().unwrap_or_default();
-    match &*problem.reason {
-        "DEPTH_EXCEEDED" => say("move-too-deep"),
-        "EXTERNAL_ID_EXISTS" => {
-            let taken = problem.metadata.get("external_id").cloned().unwrap_or_default();
-            say_with("move-external-id", "id", &taken)
-        }
-        "ROLE_LEFT_BEHIND" => say_with("move-role", "role", &role_names(roles, &[role])),
-        "LAST_OWNER" => say("move-no-owner"),
-        "MOVE_POINTLESS" => say("move-pointless"),
-        "ORGANISATION_ARCHIVED" => say("move-archived"),
-        _ => say("move-refused"),
-    }
+    Ok(page(choose.errors.status(), &choose))
 }
 
 async fn preview(
     gateway: &Gateway,
     person: &Auth,
-    (id, to): (&str, String),
+    id: &str,
+    to: String,
     page_token: String,
     errors: Errors,
 ) -> Result<Response, Problem> {
@@ -195,7 +185,7 @@ async fn preview(
             if problem.status != StatusCode::CONFLICT {
                 return Err(problem);
             }
-            return choose(gateway, person, id, Default::default(), Some(problem)).await;
+            return choose(gateway, person, id, String::new(), String::new(), Some(problem)).await;
         }
     };
     let parent = async {
@@ -219,30 +209,26 @@ async fn preview(
 pub(super) async fn move_to(
     State(gateway): State<Gateway>,
     Path(id): Path<String>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let to = form.text("to").to_owned();
-    if is_kept {
-        return preview(&gateway, &person, (&id, to), String::new(), Errors::default()).await;
-    }
     let request = MoveOrganisationRequest {
         id: id.clone(),
         new_parent_id: if to == ROOT { String::new() } else { to.clone() },
         etag: form.text("etag").to_owned(),
         request_id: form.text("request_id").to_owned(),
     };
-    let status = match gateway.organisations(person.clone()).move_organisation(request).await {
+    let errors = match form
+        .submit(gateway.organisations(person.clone()).move_organisation(request))
+        .await
+    {
         Ok(_) => return Ok(saved(&id, "")),
-        Err(status) => status,
+        Err(refusal) if refusal.is("ETAG_MISMATCH") => Errors::one("preview", say("move-changed")),
+        Err(Refusal::Service(problem)) if problem.status == StatusCode::CONFLICT => {
+            return choose(&gateway, &person, &id, String::new(), String::new(), Some(problem))
+                .await;
+        }
+        Err(refusal) => refusal.explain(&[])?,
     };
-    let problem = Problem::from(status);
-    if problem.reason == "ETAG_MISMATCH" {
-        let mut errors = Errors::default();
-        errors.add("preview", say("move-changed"));
-        return preview(&gateway, &person, (&id, to), String::new(), errors).await;
-    }
-    if problem.status != StatusCode::CONFLICT {
-        return Err(problem);
-    }
-    choose(&gateway, &person, &id, Default::default(), Some(problem)).await
+    preview(&gateway, &person, &id, to, String::new(), errors).await
 }

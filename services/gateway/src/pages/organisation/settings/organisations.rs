@@ -14,7 +14,7 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    say,
+    pages::refusals,
     web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
 };
 
@@ -97,29 +97,24 @@ pub(super) async fn list(
 pub(super) async fn create(
     State(gateway): State<Gateway>,
     Path(id): Path<String>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let display_name = form.text("display_name").trim().to_owned();
-    let mut errors = Errors::default();
-    if !is_kept {
-        let request = CreateOrganisationRequest {
-            display_name: display_name.clone(),
-            parent_id: id.clone(),
-            request_id: form.text("request_id").to_owned(),
-            ..Default::default()
-        };
-        match gateway.organisations(person.clone()).create_organisation(request).await {
+    let request = CreateOrganisationRequest {
+        display_name: display_name.clone(),
+        parent_id: id.clone(),
+        request_id: form.text("request_id").to_owned(),
+        ..Default::default()
+    };
+    let errors =
+        match form.submit(gateway.organisations(person.clone()).create_organisation(request)).await
+        {
             Ok(answer) => {
-                let created = answer.into_inner().organisation.unwrap_or_default().id;
-                return Ok(Redirect::to(&format!("/organisations/{created}")).into_response());
+                let id = answer.into_inner().organisation.unwrap_or_default().id;
+                return Ok(Redirect::to(&format!("/organisations/{id}")).into_response());
             }
-            Err(status) => match Problem::from(status) {
-                problem if problem.errors.is_empty() => return Err(problem),
-                _ => errors.add("display_name", say("create-wrong-name")),
-            },
-        }
-    }
-    let status = if is_kept { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
+            Err(refusal) => refusal.explain(refusals::NEW_ORGANISATION)?,
+        };
     let below = Below::read(&gateway, &person, &id, String::new(), String::new()).await?;
-    Ok(page(status, &Below { display_name, errors, ..below }))
+    Ok(page(errors.status(), &Below { display_name, errors, ..below }))
 }

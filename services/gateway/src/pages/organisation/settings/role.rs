@@ -14,8 +14,11 @@ use service::Auth;
 use super::{Head, roles::REPLACEABLE, saved};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::rights::{list_roles, permission_in_words, role_in_words, role_name},
-    say, say_with,
+    pages::{
+        refusals,
+        rights::{list_roles, permission_in_words, role_in_words, role_name},
+    },
+    say_with,
     web::{
         errors::Errors,
         form::{Form, Submitted},
@@ -127,7 +130,7 @@ pub(super) async fn show(
 pub(super) async fn change(
     State(gateway): State<Gateway>,
     Path(ids): Path<(String, String)>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let typed = Role {
         display_name: form.text("display_name").trim().to_owned(),
@@ -135,44 +138,25 @@ pub(super) async fn change(
         invitable: !form.text("invitable").is_empty(),
         ..Role::default()
     };
-    let refused = match is_kept {
-        true => None,
-        false => match apply(&gateway, &person, &ids, &form, &typed).await {
-            Ok(()) => return Ok(saved(&ids.0, "roles")),
-            Err(problem) => Some(problem),
-        },
+    let Err(refusal) = form.submit(apply(&gateway, &person, &ids, &form, &typed)).await else {
+        return Ok(saved(&ids.0, "roles"));
     };
     let mut content = RolePage::read(&gateway, &person, &ids).await?;
-    if let Some(problem) = refused {
-        let (field, sentence) = match &*problem.reason {
-            "INVALID_ARGUMENT" if problem.errors.iter().any(|it| it.field == "replacement") => {
-                ("replacement", say("invite-wrong-role"))
-            }
-            "INVALID_ARGUMENT" => ("display_name", say("name-wrong")),
-            "ROLE_EXISTS" => ("display_name", say("role-exists")),
-            "ROLE_HELD" => ("replacement", say("role-held")),
-            "ROLE_NOT_INVITABLE" | "GRANT_CEILING_EXCEEDED" => {
-                ("permissions", say("role-above-ceiling"))
-            }
-            "ETAG_MISMATCH" => {
-                let now = format!(
-                    "{}: {}",
-                    kernel::isolate(&content.role.display_name),
-                    role_in_words(&content.role)
-                );
-                let now = now.trim_end_matches('.');
-                ("display_name", say_with("settings-changed", "value", now))
-            }
-            _ => return Err(problem),
-        };
-        content.errors.add(field, sentence);
-    }
+    content.errors = if refusal.is("ETAG_MISMATCH") {
+        let role = &content.role;
+        let now = format!("{}: {}", kernel::isolate(&role.display_name), role_in_words(role));
+        Errors::one(
+            "display_name",
+            say_with("settings-changed", "value", now.trim_end_matches('.')),
+        )
+    } else {
+        refusal.explain(refusals::ROLE)?
+    };
     if form.text("action") != "delete" {
         let Role { display_name, permissions, invitable, .. } = typed;
         content.role = Role { display_name, permissions, invitable, ..content.role };
     }
-    let status = if is_kept { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    Ok(page(status, &content))
+    Ok(page(content.errors.status(), &content))
 }
 
 async fn apply(

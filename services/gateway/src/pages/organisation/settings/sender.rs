@@ -10,7 +10,8 @@ use service::Auth;
 use super::{Head, own_etag, saved};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    say, say_with,
+    pages::refusals,
+    say_with,
     web::{
         errors::Errors,
         form::{Form, Submitted},
@@ -81,49 +82,26 @@ pub(super) async fn show(
 pub(super) async fn change(
     State(gateway): State<Gateway>,
     Path(id): Path<String>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let typed = Sender {
         display_name: form.text("display_name").trim().to_owned(),
         reply_to: form.text("reply_to").trim().to_owned(),
         from_address: form.text("from_address").trim().to_owned(),
     };
-    let refused = match is_kept {
-        true => None,
-        false => match apply(&gateway, &person, &id, &form, &typed).await {
-            Ok(()) => return Ok(saved(&id, "mails")),
-            Err(problem) => Some(problem),
-        },
+    let Err(refusal) = form.submit(apply(&gateway, &person, &id, &form, &typed)).await else {
+        return Ok(saved(&id, "mails"));
     };
-    let mut sender = SenderPage::read(&gateway, &person, &id).await?;
-    if let Some(problem) = refused {
-        for wrong in &problem.errors {
-            match &*wrong.field {
-                "sender.display_name" => sender.errors.add("display_name", say("name-wrong")),
-                "sender.reply_to" => sender.errors.add("reply_to", say("wrong-address")),
-                "sender.from_address" => {
-                    sender.errors.add("from_address", say("sender-wrong-address"));
-                }
-                _ => {}
-            }
-        }
-        match &*problem.reason {
-            "ETAG_MISMATCH" => {
-                let now = &sender.typed;
-                let now = [&*now.display_name, &now.reply_to, &now.from_address];
-                let now = now.into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>();
-                let sentence = say_with("settings-changed", "value", &now.join(", "));
-                sender.errors.add("display_name", sentence);
-            }
-            "PERMISSION_MISSING" => sender.errors.add("from_address", say("problem-forbidden")),
-            _ => {}
-        }
-        if sender.errors.is_empty() {
-            return Err(problem);
-        }
-    }
-    let status = if is_kept { StatusCode::OK } else { StatusCode::UNPROCESSABLE_ENTITY };
-    Ok(page(status, &SenderPage { typed, ..sender }))
+    let sender = SenderPage::read(&gateway, &person, &id).await?;
+    let errors = if refusal.is("ETAG_MISMATCH") {
+        let Sender { display_name, reply_to, from_address } = &sender.typed;
+        let now = [display_name, reply_to, from_address].map(String::as_str);
+        let now = now.into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>();
+        Errors::one("display_name", say_with("settings-changed", "value", &now.join(", ")))
+    } else {
+        refusal.explain(refusals::SENDER)?
+    };
+    Ok(page(errors.status(), &SenderPage { typed, errors, ..sender }))
 }
 
 async fn apply(

@@ -13,12 +13,14 @@ use crate::{
     pages::{
         head::{Head, OWNER_ALONE},
         platform::{head, programs::scope_in_words},
+        refusals,
     },
     say,
     web::{
         errors::Errors,
         form::{Form, Submitted},
         layout::page,
+        refusal::Refusal,
         session::SignedIn,
     },
 };
@@ -72,48 +74,30 @@ pub(in crate::pages::platform) async fn show(
 /// Errors: 422 with the form, the typed text and a message for every error that the person can correct.
 pub(in crate::pages::platform) async fn create(
     State(gateway): State<Gateway>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let (typed, mut errors) = (TypedAccount::read(&form), Errors::default());
-    let organisation_id = match is_kept {
-        true => None,
-        false => find_organisation(&gateway, &person, &typed.organisation, &mut errors).await?,
-    };
-    if let Some(organisation_id) = organisation_id {
+    let typed = TypedAccount::read(&form);
+    let create = async {
+        let mut errors = Errors::default();
+        let found = find_organisation(&gateway, &person, &typed.organisation, &mut errors).await?;
         let request = CreateServiceAccountRequest {
             name: typed.name.clone(),
             scopes: typed.scopes.iter().map(|scope| (*scope).to_owned()).collect(),
-            organisation_id,
+            organisation_id: found.ok_or(errors)?,
         };
-        match gateway.service_accounts(person.clone()).create_service_account(request).await {
-            Ok(answer) => {
-                let answer = answer.into_inner();
-                let account = answer.service_account.unwrap_or_default();
-                return Ok(page(
-                    StatusCode::CREATED,
-                    &NewSecret { account, secret: answer.secret },
-                ));
-            }
-            Err(status) => add_errors(Problem::from(status), &mut errors)?,
+        let answer =
+            gateway.service_accounts(person.clone()).create_service_account(request).await?;
+        Ok::<_, Refusal>(answer.into_inner())
+    };
+    let errors = match form.submit(create).await {
+        Ok(answer) => {
+            let account = answer.service_account.unwrap_or_default();
+            return Ok(page(StatusCode::CREATED, &NewSecret { account, secret: answer.secret }));
         }
-    }
+        Err(refusal) => refusal.explain(refusals::SERVICE_ACCOUNT)?,
+    };
     let head = head(&gateway, &person, "service-accounts").await?;
     Ok(page(errors.status(), &NewAccount { head, typed, errors }))
-}
-
-/// Adds the errors that the person can correct. Returns any other problem.
-fn add_errors(problem: Problem, errors: &mut Errors) -> Result<(), Problem> {
-    for wrong in &problem.errors {
-        match wrong.field.split('[').next().unwrap_or_default() {
-            "name" => errors.add("name", say("account-wrong-name")),
-            "scopes" => errors.add("scopes", say("account-wrong-scopes")),
-            _ => errors.add("organisation", say("organisations-not-found")),
-        }
-    }
-    if problem.reason == "SERVICE_ACCOUNT_EXISTS" {
-        errors.add("name", say("account-exists"));
-    }
-    if errors.is_empty() { Err(problem) } else { Ok(()) }
 }
 
 /// Returns the identifier of the organisation with this name or identifier. Empty for an empty name.

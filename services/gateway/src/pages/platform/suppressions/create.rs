@@ -8,8 +8,7 @@ use axum::{
 
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::{head::Head, platform::head},
-    say,
+    pages::{head::Head, platform::head, refusals},
     web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
 };
 
@@ -42,27 +41,16 @@ pub(in crate::pages::platform) async fn show(
 /// Errors: 422 with the form and the typed text.
 pub(in crate::pages::platform) async fn create(
     State(gateway): State<Gateway>,
-    Submitted { person, form, is_kept }: Submitted,
+    Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let (email, note) = (form.text("email").trim().to_owned(), form.text("note").trim().to_owned());
-    let mut errors = Errors::default();
-    if !is_kept {
-        let request = CreateSuppressionRequest { email: email.clone(), note: note.clone() };
-        let created = gateway.suppressions(person.clone()).create_suppression(request).await;
-        let Err(status) = created else {
-            return Ok(Redirect::to("/platform/suppressions").into_response());
-        };
-        let problem = Problem::from(status);
-        for wrong in &problem.errors {
-            match wrong.field.as_str() {
-                "email" => errors.add("email", say("wrong-address")),
-                _ => errors.add("note", say("suppression-wrong-note")),
-            }
-        }
-        if errors.is_empty() {
-            return Err(problem);
-        }
-    }
+    let email = form.text("email").trim().to_owned();
+    let note = form.text("note").trim().to_owned();
+    let request = CreateSuppressionRequest { email: email.clone(), note: note.clone() };
+    let mut suppressions = gateway.suppressions(person.clone());
+    let Err(refusal) = form.submit(suppressions.create_suppression(request)).await else {
+        return Ok(Redirect::to("/platform/suppressions").into_response());
+    };
+    let errors = refusal.explain(refusals::SUPPRESSION)?;
     let head = head(&gateway, &person, "deliveries").await?;
     Ok(page(errors.status(), &NewSuppression { head, email, note, errors }))
 }
