@@ -16,6 +16,7 @@ pub(crate) mod sign_in_form;
 pub(crate) mod style;
 pub(crate) mod top;
 
+use crate::http::bounds;
 use axum::{Router, middleware::from_fn};
 
 /// Lets all routes know the language and the person of a request, and shows errors to a browser as pages.
@@ -23,5 +24,7 @@ pub(crate) fn apply(router: Router) -> Router {
     router
         .layer(from_fn(failure::show_problems_as_pages))
         .layer(from_fn(top::follow_user))
+        // Pages are rendered in the layer above, after their handlers have returned.
+        .layer(bounds::catch_panics())
         .layer(from_fn(language::follow_reader))
 }

@@ -23,7 +23,12 @@ pub(crate) fn apply(router: Router, settings: &Settings) -> Router {
         .layer(DefaultBodyLimit::max(settings.body_bytes))
         .layer(from_fn_with_state(settings.rpc_timeout, with_deadline))
         .layer(from_fn_with_state(places, shed))
-        .layer(CatchPanicLayer::custom(panic_response))
+        .layer(catch_panics())
+}
+
+/// Returns the layer that answers a panic with 500.
+pub(crate) fn catch_panics() -> CatchPanicLayer<fn(Box<dyn Any + Send>) -> Response> {
+    CatchPanicLayer::custom(panic_response)
 }
 
 /// Ends a request when its time is over. Every call that the request makes gets the same deadline.
@@ -59,13 +64,27 @@ mod tests {
     use tower::ServiceExt as _;
 
     use super::*;
-    use crate::tests::{self, Answer};
+    use crate::{
+        tests::{self, Answer},
+        web::layout::page,
+    };
+
+    #[derive(askama::Template)]
+    #[template(source = "{{ self.text() }}", ext = "html")]
+    struct Panicking;
+
+    impl Panicking {
+        fn text(&self) -> &str {
+            panic!("secret")
+        }
+    }
 
     fn router() -> Router {
         let settings = tests::settings(&[("concurrent_streams", "1")]);
         let settings = Settings { rpc_timeout: Duration::from_millis(50), ..settings };
         let routes = Router::new()
             .route("/api/panic", get(async || -> &str { panic!("secret") }))
+            .route("/page", get(async || page(StatusCode::OK, Panicking)))
             .route("/api/left", get(async || format!("{:?}", deadline::remaining().is_some())))
             .route("/api/stuck", get(future::pending::<()>));
         crate::surround(routes, &settings)
@@ -78,9 +97,11 @@ mod tests {
 
     #[tokio::test]
     async fn a_panic_is_answered_without_its_message() {
-        let answer = get_from(router(), "/api/panic").await;
-        answer.is_problem(StatusCode::INTERNAL_SERVER_ERROR, "INTERNAL");
-        assert!(!answer.text.contains("secret"));
+        for path in ["/api/panic", "/page"] {
+            let answer = get_from(router(), path).await;
+            answer.is_problem(StatusCode::INTERNAL_SERVER_ERROR, "INTERNAL");
+            assert!(!answer.text.contains("secret"));
+        }
     }
 
     #[tokio::test]

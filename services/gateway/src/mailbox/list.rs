@@ -26,5 +26,5 @@ pub(super) async fn list(
     let to = query.text("to");
     ensure_valid([query.fields])?;
     let mails = mails(mailbox, recipient(to.clone())).await?;
-    Ok(page(StatusCode::OK, &List { to, mails }))
+    Ok(page(StatusCode::OK, List { to, mails }))
 }

@@ -35,7 +35,7 @@ pub(super) async fn show(State(mailbox): State<Mailbox>, Id(id): Id) -> Result<R
     let text = pieces(&mail.text);
     let html = mail.html.replace("<a ", "<a target=\"_blank\" rel=\"noreferrer\" ");
     // The frame can do nothing but open links in a new tab.
-    Ok(allow_inline_styles(page(StatusCode::OK, &Show { mail, html, text })))
+    Ok(allow_inline_styles(page(StatusCode::OK, Show { mail, html, text })))
 }
 
 /// Splits a text into plain text and links.

@@ -54,14 +54,14 @@ struct ChooseOrganisation {
 
 #[derive(Template)]
 #[template(path = "openid/confirm.html")]
-struct Confirm<'a> {
+struct Confirm {
     application: String,
     /// True if the application wants to invite and manage people for the person.
     uses_api: bool,
     /// True if the application wants to act for the person while they are away.
     is_offline: bool,
     /// The request that the person confirms.
-    fields: &'a [(String, String)],
+    fields: Vec<(String, String)>,
     back: Back,
 }
 
@@ -109,22 +109,23 @@ pub(super) async fn authorise(
         }
         Next::Access(_) => {
             let (back, sign_in) = (reply.deny(), sign_in_path(&parameters.to_path(PATH)));
-            page(StatusCode::FORBIDDEN, &NoAccess { application, sign_in, back })
+            page(StatusCode::FORBIDDEN, NoAccess { application, sign_in, back })
         }
         Next::Organisation(needed) => {
             let choice = |id: &str| parameters.with("organisation", id).to_path(PATH);
             let organisations = needed.organisations.into_iter();
             let organisations = organisations.map(|it| (it.display_name, choice(&it.id))).collect();
             let back = reply.deny();
-            page(StatusCode::OK, &ChooseOrganisation { application, organisations, back })
+            page(StatusCode::OK, ChooseOrganisation { application, organisations, back })
         }
         Next::Confirmation(ConfirmationNeeded { uses_api, scope }) => {
             // An identity service before 0.2.0 names no scopes. During an upgrade, it may still run.
             let scope = if scope.is_empty() { parameters.text("scope") } else { &scope };
             let is_offline = scope.split(' ').any(|it| it == "offline_access");
-            let (back, fields) = (reply.deny(), parameters.pairs());
+            let fields = parameters.pairs().to_vec();
+            let back = reply.deny();
             let content = Confirm { application, uses_api, is_offline, fields, back };
-            allow_redirects(page(StatusCode::OK, &content))
+            allow_redirects(page(StatusCode::OK, content))
         }
     };
     // The way back can be a form, too.

@@ -28,11 +28,11 @@ pub(super) const PATH: &str = "/oauth2/logout";
 
 #[derive(Template)]
 #[template(path = "openid/sign_out.html")]
-struct SignOut<'a> {
+struct SignOut {
     /// The name of the application that has sent the person. May be empty.
     application: String,
     /// The request that the person confirms.
-    fields: &'a [(String, String)],
+    fields: Vec<(String, String)>,
 }
 
 /// `GET /oauth2/logout` and `POST`: signs a person out for an application (OpenID Connect RP-Initiated Logout).
@@ -59,9 +59,9 @@ pub(super) async fn sign_out(
     };
     if let Some(person) = person {
         if checked.confirmation_needed && !confirmed {
-            let (application, fields) = (checked.application_display_name, parameters.pairs());
-            let content = SignOut { application, fields };
-            return Ok(allow_redirects(page(StatusCode::OK, &content)));
+            let fields = parameters.pairs().to_vec();
+            let content = SignOut { application: checked.application_display_name, fields };
+            return Ok(allow_redirects(page(StatusCode::OK, content)));
         }
         end_session(&gateway, person).await;
         set_user(None);

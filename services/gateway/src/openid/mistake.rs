@@ -5,9 +5,9 @@ use crate::web::layout::page;
 
 #[derive(Template)]
 #[template(path = "openid/mistake.html")]
-struct Mistake<'a> {
+struct Mistake {
     what: String,
-    value: &'a str,
+    value: String,
 }
 
 /// Shows a mistake of an application to the person whom it has sent (400). The page says what the makers of
@@ -16,5 +16,5 @@ struct Mistake<'a> {
 /// It is for requests that must not lead back to the application. Such a request could come from anybody, and
 /// name any URL. `value` is the wrong part of the request; it can be empty.
 pub(super) fn explain(what: String, value: &str) -> Response {
-    page(StatusCode::BAD_REQUEST, &Mistake { what, value })
+    page(StatusCode::BAD_REQUEST, Mistake { what, value: value.to_owned() })
 }

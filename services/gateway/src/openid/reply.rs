@@ -55,7 +55,7 @@ impl Reply<'_> {
         }
         // Nobody sees this page for long, so it does not wait for the bar.
         set_user(None);
-        let page = page(StatusCode::OK, &FormPost { back, script: SCRIPT });
+        let page = page(StatusCode::OK, FormPost { back, script: SCRIPT });
         let page = allow_script(allow_redirects(page), SCRIPT);
         // With our usual policy, the form would come from the origin `null`, which applications may refuse.
         ([(REFERRER_POLICY, "strict-origin")], page).into_response()

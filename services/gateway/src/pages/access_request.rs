@@ -161,7 +161,7 @@ async fn show(
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {
-    Ok(page(StatusCode::OK, &Page::read(&gateway, &person, &id).await?))
+    Ok(page(StatusCode::OK, Page::read(&gateway, &person, &id).await?))
 }
 
 /// `POST /access-requests/{id}`: approves, rejects or withdraws the access request, and leads back to its
@@ -186,7 +186,7 @@ async fn decide(
     };
     let errors = refusal.explain(refusals::DECISION)?;
     let content = Page::read(&gateway, &person, &id).await?;
-    Ok(page(errors.status(), &Page { reason, errors, ..content }))
+    Ok(page(errors.status(), Page { reason, errors, ..content }))
 }
 
 async fn settle(

@@ -127,7 +127,7 @@ impl Account {
         })
     }
 
-    fn page(&self) -> Response {
+    fn page(self) -> Response {
         // Accepting an invitation can lead to an application.
         allow_redirects(page(self.errors.status(), self))
     }

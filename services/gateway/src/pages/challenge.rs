@@ -67,5 +67,5 @@ pub(super) fn dead_end(message: &str, again: Option<&'static str>) -> Response {
         _ => StatusCode::GONE,
     };
     let why = say(&format!("{message}.why"));
-    page(status, &DeadEnd { heading: say(message), why, again })
+    page(status, DeadEnd { heading: say(message), why, again })
 }

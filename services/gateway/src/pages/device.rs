@@ -31,8 +31,8 @@ pub(super) fn routes() -> Router<Gateway> {
 /// The form for the code.
 #[derive(Template)]
 #[template(path = "device/code.html")]
-struct Code<'a> {
-    code: &'a str,
+struct Code {
+    code: String,
     errors: Errors,
 }
 
@@ -66,7 +66,7 @@ async fn show(
     mut query: Query,
 ) -> Result<Response, Problem> {
     match &*query.text("code") {
-        "" => Ok(page(StatusCode::OK, &Code { code: "", errors: Errors::default() })),
+        "" => Ok(page(StatusCode::OK, Code { code: String::new(), errors: Errors::default() })),
         code => offer(&gateway, &person, code).await,
     }
 }
@@ -109,7 +109,7 @@ async fn offer(gateway: &Gateway, person: &Auth, code: &str) -> Result<Response,
     match gateway.device_logins(person.clone()).get_device_login(request).await {
         Ok(answer) => {
             let login = answer.into_inner().device_login.ok_or_else(Problem::internal)?;
-            Ok(page(StatusCode::OK, &Approve { login }))
+            Ok(page(StatusCode::OK, Approve { login }))
         }
         Err(status) => refused(code, status.into()),
     }
@@ -118,6 +118,6 @@ async fn offer(gateway: &Gateway, person: &Auth, code: &str) -> Result<Response,
 /// Shows the form for the code again.
 fn refused(code: &str, problem: Problem) -> Result<Response, Problem> {
     show_again(problem, refusals::DEVICE_CODE, |errors| {
-        page(errors.status(), &Code { code, errors })
+        page(errors.status(), Code { code: code.to_owned(), errors })
     })
 }

@@ -51,7 +51,7 @@ async fn home(
 ) -> Result<Response, Problem> {
     let has_mailbox = gateway.has_mailbox;
     let Some(person) = session else {
-        return Ok(page(StatusCode::OK, &Welcome { has_mailbox }));
+        return Ok(page(StatusCode::OK, Welcome { has_mailbox }));
     };
     let own = ListOrganisationsRequest {
         order_by: "display_name".to_owned(),
@@ -80,7 +80,7 @@ async fn home(
         may_begin,
         is_staff,
     };
-    Ok(allow_redirects(page(StatusCode::OK, &home)))
+    Ok(allow_redirects(page(StatusCode::OK, home)))
 }
 
 /// Finds the page where the person invites people. If they may invite into several organisations, they choose

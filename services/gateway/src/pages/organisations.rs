@@ -55,5 +55,5 @@ async fn list(
     )?;
     let found = found.into_inner();
     let (organisations, next_page_token) = (found.organisations, found.next_page_token);
-    Ok(page(StatusCode::OK, &List { query, organisations, next_page_token, may_create }))
+    Ok(page(StatusCode::OK, List { query, organisations, next_page_token, may_create }))
 }

@@ -58,7 +58,7 @@ async fn show(
     if !works {
         return Ok(challenge::dead_end_of(&link, None));
     }
-    Ok(allow_redirects(page(StatusCode::OK, &Registration { token, link })))
+    Ok(allow_redirects(page(StatusCode::OK, Registration { token, link })))
 }
 
 /// `POST /registrations/{token}`: confirms the registration, and leads back to the application (303).

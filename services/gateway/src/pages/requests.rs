@@ -137,7 +137,7 @@ async fn show(
         own: own.access_requests,
         next_own_token: own.next_page_token,
     };
-    Ok(page(StatusCode::OK, &content))
+    Ok(page(StatusCode::OK, content))
 }
 
 /// Returns a page of the requests that the person may decide, and the token of the next page.
@@ -183,5 +183,5 @@ async fn choose(
         let there = format!("/organisations/{}/requests/new", only.organisation_id);
         return Ok((StatusCode::SEE_OTHER, [(LOCATION, there)]).into_response());
     }
-    Ok(page(StatusCode::OK, &Choose { memberships, next_page_token }))
+    Ok(page(StatusCode::OK, Choose { memberships, next_page_token }))
 }

@@ -34,8 +34,13 @@ async fn show(State(gateway): State<Gateway>, _: Session, mut query: Query) -> R
     let next = query.text("next");
     let next = local_path(&next);
     let application = &application_of(&gateway, next).await;
-    SignInForm { next, application, is_needed: asks_again(next), ..Default::default() }
-        .show(StatusCode::OK)
+    SignInForm {
+        next: next.to_owned(),
+        application: application.to_owned(),
+        is_needed: asks_again(next),
+        ..Default::default()
+    }
+    .show(StatusCode::OK)
 }
 
 /// `POST /sign-in`: signs a person in at this browser. An earlier session of the browser ends.
@@ -95,6 +100,13 @@ fn form_again(status: StatusCode, typed: &Form, errors: Errors) -> Response {
     let (email, next) = (typed.text("email").trim(), local_path(typed.text("next")));
     // The name comes from our own page, because forms of other sites are refused.
     let application = typed.text("application");
-    SignInForm { email, next, application, is_needed: asks_again(next), kept: typed.kept(), errors }
-        .show(status)
+    SignInForm {
+        email: email.to_owned(),
+        next: next.to_owned(),
+        application: application.to_owned(),
+        is_needed: asks_again(next),
+        kept: typed.kept(),
+        errors,
+    }
+    .show(status)
 }

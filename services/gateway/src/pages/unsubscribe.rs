@@ -48,7 +48,7 @@ impl<S: Send + Sync> FromRequestParts<S> for Token {
 /// Errors: 404 for an unknown link.
 async fn offer(State(gateway): State<Gateway>, token: Token) -> Result<Response, Problem> {
     call(&gateway, token, true).await?;
-    Ok(page(StatusCode::OK, &Offer))
+    Ok(page(StatusCode::OK, Offer))
 }
 
 /// `POST /unsubscribe/{token}`: stops reminders to the address that got the link. Repeating it changes
@@ -66,7 +66,7 @@ async fn offer(State(gateway): State<Gateway>, token: Token) -> Result<Response,
 /// Errors: 404 for an unknown link.
 async fn stop(State(gateway): State<Gateway>, token: Token) -> Result<Response, Problem> {
     call(&gateway, token, false).await?;
-    Ok(page(StatusCode::OK, &Done))
+    Ok(page(StatusCode::OK, Done))
 }
 
 /// Calls the notification service without an access token: the link's token is the credential.

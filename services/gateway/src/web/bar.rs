@@ -7,26 +7,18 @@ use std::time::Duration;
 
 use api::organisation::v1::{ListAccessRequestsRequest, ListOrganisationsRequest, Organisation};
 use askama::Template;
-use axum::{
-    body::{Body, to_bytes},
-    http::header::{CONTENT_LENGTH, CONTENT_TYPE},
-    response::{IntoResponse as _, Response},
-};
 use service::{Auth, deadline};
 use tokio::task::JoinHandle;
 use tracing::Instrument as _;
 
-use crate::http::{clients::Gateway, problem::Problem};
-
-/// The mark in `base.html` that the bar replaces. Names cannot contain it, because templates escape them.
-const PLACE: &str = "<!--bar-->";
+use crate::http::clients::Gateway;
 
 /// The longest time that a call for the bar may take.
 const TIME: Duration = Duration::from_millis(500);
 
 #[derive(Template)]
 #[template(path = "bar.html")]
-struct Bar {
+pub(crate) struct Bar {
     person: String,
     /// The identifier of the organisation whose page this is. Empty on other pages.
     current: String,
@@ -77,7 +69,7 @@ impl Calls {
     }
 
     /// Waits for all answers, and begins the calls that have not begun.
-    async fn finish(mut self, person: String) -> Bar {
+    pub(super) async fn finish(mut self, person: String) -> Bar {
         if self.organisations.is_none() {
             self.list_own();
         }
@@ -117,24 +109,4 @@ async fn waiting(gateway: Gateway, person: Auth) -> i32 {
     let mut requests = gateway.access_requests(person);
     let answer = deadline::within(TIME, requests.list_access_requests(request)).await;
     answer.and_then(Result::ok).map(|it| it.into_inner().total_size).unwrap_or_default()
-}
-
-/// Puts the bar into a page. Other responses stay as they are.
-pub(crate) async fn complete(
-    answer: Response,
-    person: Option<String>,
-    calls: Option<Calls>,
-) -> Response {
-    let kind = answer.headers().get(CONTENT_TYPE).map(|kind| kind.as_bytes());
-    let is_page = kind.is_some_and(|kind| kind.starts_with(b"text/html"));
-    let (Some(person), Some(calls), true) = (person, calls, is_page) else { return answer };
-    let bar = calls.finish(person).await;
-    let (mut parts, body) = answer.into_parts();
-    let (Ok(bar), Ok(page)) = (bar.render(), to_bytes(body, usize::MAX).await) else {
-        tracing::error!("the bar cannot be put into a page");
-        return Problem::internal().into_response();
-    };
-    parts.headers.remove(CONTENT_LENGTH);
-    let page = String::from_utf8_lossy(&page).replacen(PLACE, &kernel::isolate_in_html(bar), 1);
-    Response::from_parts(parts, Body::from(page))
 }

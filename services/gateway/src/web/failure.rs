@@ -1,10 +1,7 @@
 use askama::Template;
 use axum::{
     extract::Request,
-    http::{
-        StatusCode,
-        header::{ACCEPT, CONTENT_LENGTH, CONTENT_TYPE},
-    },
+    http::{StatusCode, header::ACCEPT},
     middleware::Next,
     response::Response,
 };
@@ -67,7 +64,7 @@ fn accepts_html(request: &Request) -> bool {
     accepted.filter_map(|value| value.to_str().ok()).any(|value| value.contains("text/html"))
 }
 
-fn failure_page(problem: &Problem, response: Response, asked: &str) -> Response {
+fn failure_page(problem: &Problem, mut response: Response, asked: &str) -> Response {
     let heading = match problem.status {
         StatusCode::NOT_FOUND => "failure-not-found",
         StatusCode::TOO_MANY_REQUESTS | StatusCode::SERVICE_UNAVAILABLE => "failure-busy",
@@ -92,15 +89,11 @@ fn failure_page(problem: &Problem, response: Response, asked: &str) -> Response 
     // A rare problem has no message of its own. Its detail is in English.
     let detail =
         detail.unwrap_or_else(|| language::say_with("problem-other", "detail", &problem.detail));
-    let page = page(problem.status, &Failure { heading: say(heading), detail, refused });
-    let (parts, body) = page.into_parts();
+    let (parts, _) =
+        page(problem.status, Failure { heading: say(heading), detail, refused }).into_parts();
     // `Retry-After` and `Allow` are correct for the page too.
-    let mut response = response.map(|_| body);
-    let headers = response.headers_mut();
-    headers.remove(CONTENT_LENGTH);
-    if let Some(content_type) = parts.headers.get(CONTENT_TYPE) {
-        headers.insert(CONTENT_TYPE, content_type.clone());
-    }
+    response.headers_mut().extend(parts.headers);
+    response.extensions_mut().extend(parts.extensions);
     response
 }
 

@@ -158,8 +158,11 @@ impl FromRequest<Gateway> for Submitted {
         let form = Form::from_request(Request::from_parts(parts, body), at).await;
         let form = form.map_err(Problem::into_response)?;
         let Some(person) = session else {
-            let sign_in =
-                SignInForm { next: local_path(&path), kept: form.to_keep(), ..Default::default() };
+            let sign_in = SignInForm {
+                next: local_path(&path).to_owned(),
+                kept: form.to_keep(),
+                ..Default::default()
+            };
             return Err(sign_in.show(StatusCode::OK));
         };
         let kept = form.kept().into_iter();

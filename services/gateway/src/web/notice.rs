@@ -6,17 +6,17 @@ use crate::say;
 
 #[derive(Template)]
 #[template(path = "notice.html")]
-struct Notice<'a> {
+struct Notice {
     heading: String,
     about: String,
     /// The page to go on with, and the words of its link.
-    next: Option<(&'a str, String)>,
+    next: Option<(String, String)>,
 }
 
 /// Shows a page that only says something. The message has the attributes `about` and, if there is a page to
 /// go on with, `next`.
 pub(crate) fn notice(status: StatusCode, message: &str, next: Option<&str>) -> Response {
     let part = |name: &str| say(&format!("{message}.{name}"));
-    let next = next.map(|path| (path, part("next")));
-    page(status, &Notice { heading: say(message), about: part("about"), next })
+    let next = next.map(|path| (path.to_owned(), part("next")));
+    page(status, Notice { heading: say(message), about: part("about"), next })
 }

@@ -7,12 +7,12 @@ use crate::http::headers::allow_redirects;
 /// The sign-in page. Every form can lead to it, because a session can end at any time.
 #[derive(Default, Template)]
 #[template(path = "sign_in.html")]
-pub(crate) struct SignInForm<'a> {
-    pub email: &'a str,
+pub(crate) struct SignInForm {
+    pub email: String,
     /// The page to which the person goes next.
-    pub next: &'a str,
+    pub next: String,
     /// The name of the application that has sent the person. Empty if they go to a page of this site.
-    pub application: &'a str,
+    pub application: String,
     /// True if the person must sign in although they may be signed in already.
     pub is_needed: bool,
     /// The typed text of a form whose session had ended.
@@ -20,9 +20,9 @@ pub(crate) struct SignInForm<'a> {
     pub errors: Errors,
 }
 
-impl SignInForm<'_> {
+impl SignInForm {
     /// Shows the page. Its form can end at the application.
-    pub fn show(&self, status: StatusCode) -> Response {
+    pub fn show(self, status: StatusCode) -> Response {
         allow_redirects(page(status, self))
     }
 }

@@ -8,7 +8,7 @@ use std::cell::RefCell;
 use api::identity::v1::User;
 use axum::{extract::Request, middleware::Next, response::Response};
 
-use super::bar::{self, Calls};
+use super::{bar::Calls, layout::Page};
 
 tokio::task_local! {
     static READER: Reader;
@@ -21,12 +21,16 @@ struct Reader {
     bar: RefCell<Option<Calls>>,
 }
 
-/// A middleware that lets the pages of a request know who is signed in, and puts the bar into them.
+/// A middleware that lets the pages of a request know who is signed in, and renders them with the bar.
 pub(crate) async fn follow_user(request: Request, next: Next) -> Response {
     let answer = async {
-        let answer = next.run(request).await;
-        let calls = READER.with(|reader| reader.bar.take());
-        bar::complete(answer, person(), calls).await
+        let mut response = next.run(request).await;
+        let Some(page) = response.extensions_mut().remove::<Page>() else { return response };
+        let bar = match person().zip(READER.with(|reader| reader.bar.take())) {
+            Some((person, calls)) => Some(calls.finish(person).await),
+            None => None,
+        };
+        page.render(response, bar)
     };
     READER.scope(Reader::default(), answer).await
 }

@@ -157,7 +157,7 @@ fn link_page(token: &str, link: &Challenge) -> Response {
         about: markup(message, "email", &link.email),
         button: say(&format!("{message}.button")),
     };
-    page(StatusCode::OK, &content)
+    page(StatusCode::OK, content)
 }
 
 /// Shows how the dispute about an account stands. The present address can object with the link that it got.
@@ -175,7 +175,7 @@ fn dispute_page(token: &str, link: &Challenge, dispute: &EmailDispute) -> Respon
         about: markup("address-keep", "email", &dispute.former_email),
         button: say("address-keep.button"),
     };
-    page(StatusCode::OK, &content)
+    page(StatusCode::OK, content)
 }
 
 /// `POST /confirm-address/{token}`: gives the account of the signed-in person its new address.

@@ -29,5 +29,5 @@ pub(super) async fn decline(
     let request = InspectInvitationLinkRequest { link_token: link_token.clone() };
     let link = invitations.inspect_invitation_link(request).await?.into_inner();
     invitations.decline_invitation_link(DeclineInvitationLinkRequest { link_token }).await?;
-    Ok(page(StatusCode::OK, &Declined { organisation: link.organisation_display_name }))
+    Ok(page(StatusCode::OK, Declined { organisation: link.organisation_display_name }))
 }

@@ -128,7 +128,7 @@ impl From<Status> for LinkError {
 impl IntoResponse for LinkError {
     fn into_response(self) -> Response {
         match self {
-            Self::DeadEnd(end) => page(end.status(), &end.page()),
+            Self::DeadEnd(end) => page(end.status(), end.page()),
             Self::Failed(problem) => problem.into_response(),
             Self::Form(form) => *form,
         }

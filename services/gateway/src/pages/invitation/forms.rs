@@ -11,16 +11,16 @@ use axum::{http::StatusCode, response::Response};
 
 #[derive(Template)]
 #[template(path = "invitation/enrol.html")]
-struct EnrolForm<'a> {
-    link: &'a Link,
-    display_name: &'a str,
+struct EnrolForm {
+    link: Link,
+    display_name: String,
     errors: Errors,
 }
 
 #[derive(Template)]
 #[template(path = "invitation/sign_in.html")]
-struct SignInForm<'a> {
-    link: &'a Link,
+struct SignInForm {
+    link: Link,
     /// True if the person submitted the enrolment form, but has enrolled before.
     has_enrolled_before: bool,
     errors: Errors,
@@ -28,30 +28,30 @@ struct SignInForm<'a> {
 
 #[derive(Template)]
 #[template(path = "invitation/accept.html")]
-struct AcceptForm<'a> {
-    link: &'a Link,
+struct AcceptForm {
+    link: Link,
 }
 
 #[derive(Template)]
 #[template(path = "invitation/other_person.html")]
-struct OtherPerson<'a> {
-    link: &'a Link,
+struct OtherPerson {
+    link: Link,
     /// The name of the person who is signed in.
     person: String,
     /// The name of the invitee, or the address if there is no name.
-    invitee: &'a str,
+    invitee: String,
 }
 
 /// The question who wants to go on, if the person who is signed in is not the invitee.
 pub(super) fn other_person(link: &Link, person: String) -> Response {
     let Invitation { display_name, email, .. } = &link.invitation;
     let invitee = if display_name.is_empty() { email } else { display_name };
-    page(StatusCode::OK, &OtherPerson { link, person, invitee })
+    page(StatusCode::OK, OtherPerson { link: link.clone(), person, invitee: invitee.clone() })
 }
 
 /// The buttons for an invitee who is signed in.
 pub(super) fn acceptance(link: &Link) -> Response {
-    form(StatusCode::OK, link, &AcceptForm { link })
+    form(StatusCode::OK, link, AcceptForm { link: link.clone() })
 }
 
 /// The enrolment form, for a person without a password. It never contains a typed password.
@@ -61,23 +61,35 @@ pub(super) fn enrolment(
     display_name: &str,
     errors: Errors,
 ) -> Response {
-    form(status, link, &EnrolForm { link, display_name, errors })
+    form(
+        status,
+        link,
+        EnrolForm { link: link.clone(), display_name: display_name.to_owned(), errors },
+    )
 }
 
 /// The sign-in form, for a person with a password.
 pub(super) fn sign_in(status: StatusCode, link: &Link, errors: Errors) -> Response {
-    form(status, link, &SignInForm { link, has_enrolled_before: false, errors })
+    form(status, link, SignInForm { link: link.clone(), has_enrolled_before: false, errors })
 }
 
 /// The sign-in form for a person who submitted the enrolment form but has enrolled before, perhaps a moment
 /// ago in another window.
 pub(super) fn sign_in_instead(link: &Link) -> Response {
     let errors = Errors::default();
-    form(StatusCode::CONFLICT, link, &SignInForm { link, has_enrolled_before: true, errors })
+    form(
+        StatusCode::CONFLICT,
+        link,
+        SignInForm { link: link.clone(), has_enrolled_before: true, errors },
+    )
 }
 
 /// Renders a page whose form may redirect to the application.
-fn form(status: StatusCode, link: &Link, template: &impl Template) -> Response {
+fn form(
+    status: StatusCode,
+    link: &Link,
+    template: impl Template + Send + Sync + 'static,
+) -> Response {
     let response = page(status, template);
     if link.redirect_url.is_some() { allow_redirects(response) } else { response }
 }

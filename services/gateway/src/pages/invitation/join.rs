@@ -119,7 +119,7 @@ pub(super) async fn join(
         let dates = terms(&accepted, gateway.clock.now());
         let no_approvers = no_approvers(gateway, invitee, accepted.access_request_id).await;
         let email = accepted.email;
-        return Ok(page(StatusCode::OK, &Waiting { organisation, email, no_approvers, dates }));
+        return Ok(page(StatusCode::OK, Waiting { organisation, email, no_approvers, dates }));
     };
     let begins = moment(membership.valid_from).filter(|from| *from > gateway.clock.now());
     let onward = link.redirect_url.as_deref().map(HeaderValue::from_str);
@@ -130,7 +130,7 @@ pub(super) async fn join(
         (_, begins) => {
             let begins = begins.map(|from| (language::date(&from), stamp(&from)));
             let invitation = accepted;
-            page(StatusCode::OK, &Welcome { organisation, invitation, membership, begins })
+            page(StatusCode::OK, Welcome { organisation, invitation, membership, begins })
         }
     })
 }

@@ -42,6 +42,7 @@ impl<S: Send + Sync> FromRequestParts<S> for LinkToken {
 }
 
 /// A valid link, and what the pages show about its invitation.
+#[derive(Clone)]
 pub(in crate::pages) struct Link {
     pub token: String,
     pub invitation: Invitation,

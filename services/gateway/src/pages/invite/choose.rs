@@ -50,5 +50,5 @@ pub(super) async fn choose(
         return Ok(Redirect::to("/organisations/new").into_response());
     }
     let (organisations, next_page_token) = (found.organisations, found.next_page_token);
-    Ok(page(StatusCode::OK, &Choose { query, organisations, next_page_token }))
+    Ok(page(StatusCode::OK, Choose { query, organisations, next_page_token }))
 }

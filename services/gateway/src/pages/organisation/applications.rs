@@ -69,7 +69,7 @@ async fn list(
     )?;
     let listed = listed.into_inner();
     let (applications, next_page_token) = (listed.applications, listed.next_page_token);
-    Ok(page(StatusCode::OK, &Applications { head, applications, next_page_token }))
+    Ok(page(StatusCode::OK, Applications { head, applications, next_page_token }))
 }
 
 /// The top of each page of an application: the organisation, and the application with its own tabs.

@@ -85,7 +85,7 @@ async fn list(
     let (days, next_page_token) = Default::default();
     let mut content = History { head, choice, people, days, next_page_token, errors };
     if !content.errors.is_empty() {
-        return Ok(page(StatusCode::UNPROCESSABLE_ENTITY, &content));
+        return Ok(page(StatusCode::UNPROCESSABLE_ENTITY, content));
     }
     if content.people.is_empty() {
         let request =
@@ -102,7 +102,7 @@ async fn list(
         content.days = by_day(&names, &id, &listed.records);
         content.next_page_token = listed.next_page_token;
     }
-    Ok(page(StatusCode::OK, &content))
+    Ok(page(StatusCode::OK, content))
 }
 
 /// Returns the names of the roles of an organisation by their keys.

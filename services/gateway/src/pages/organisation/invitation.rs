@@ -127,7 +127,7 @@ pub(super) async fn show(
     ensure_valid([asked.fields])?;
     let content = OneInvitation::read(&gateway, &person, &ids, Errors::default()).await?;
     let notice = done_in_words(&done, 1, &content.invitation);
-    Ok(page(StatusCode::OK, &OneInvitation { notice, ..content }))
+    Ok(page(StatusCode::OK, OneInvitation { notice, ..content }))
 }
 
 /// `POST /organisations/{id}/invitations/{invitation_id}`: sends an invitation again or takes it back, and
@@ -148,5 +148,5 @@ pub(super) async fn change(
         return Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response());
     };
     let errors = explain(refusal, "actions")?;
-    Ok(page(errors.status(), &OneInvitation::read(&gateway, &person, &ids, errors).await?))
+    Ok(page(errors.status(), OneInvitation::read(&gateway, &person, &ids, errors).await?))
 }

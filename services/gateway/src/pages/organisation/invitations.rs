@@ -183,7 +183,7 @@ pub(super) async fn list(
     asked: Query,
 ) -> Result<Response, Problem> {
     let wanted = Wanted::read(asked)?;
-    Ok(page(StatusCode::OK, &Invitations::read(&gateway, &person, &id, wanted).await?))
+    Ok(page(StatusCode::OK, Invitations::read(&gateway, &person, &id, wanted).await?))
 }
 
 /// `POST /organisations/{id}/invitations?state=&query=`: sends one of the invitations again or takes it back,
@@ -200,14 +200,14 @@ pub(super) async fn change(
     let action = if form.text("revoke").is_empty() { "reissue" } else { "revoke" };
     let invitation = form.text(action);
     if invitation.is_empty() {
-        return Ok(page(StatusCode::OK, &Invitations::read(&gateway, &person, &id, wanted).await?));
+        return Ok(page(StatusCode::OK, Invitations::read(&gateway, &person, &id, wanted).await?));
     }
     let request_id = request_id_for(form.text("request_id"), invitation);
     let change = apply(&gateway, &person, action, invitation.to_owned(), request_id);
     if let Err(refusal) = form.submit(change).await {
         let errors = explain(refusal, "invitations")?;
         let content = Invitations::read(&gateway, &person, &id, wanted).await?;
-        return Ok(page(errors.status(), &Invitations { errors, ..content }));
+        return Ok(page(errors.status(), Invitations { errors, ..content }));
     }
     let (state, query) = (wanted.group.word, wanted.encoded_query());
     let next = format!(

@@ -208,7 +208,7 @@ pub(super) async fn show(
     if !content.offers.roles.iter().any(|role| role.key == content.typed.role) {
         content.typed.role = content.offers.first_choice(&content.head.organisation).to_owned();
     }
-    Ok(page(StatusCode::OK, &content))
+    Ok(page(StatusCode::OK, content))
 }
 
 /// `POST /invite/{organisation_id}`: invites up to 100 people, and leads to the list of invitations (303).
@@ -234,7 +234,7 @@ pub(super) async fn create(
         Err(refusal) => {
             let errors = refusal.explain(&[])?;
             let content = Invite::read(&gateway, &person, &organisation, typed).await?;
-            return Ok(page(errors.status(), &Invite { errors, ..content }));
+            return Ok(page(errors.status(), Invite { errors, ..content }));
         }
     };
     let errors = std::mem::take(&mut results.errors);
@@ -249,7 +249,7 @@ pub(super) async fn create(
     }
     let offers = Offers::read(&gateway, &person, &organisation).await?;
     let has_mailbox = gateway.has_mailbox;
-    Ok(page(status, &Invite { head, offers, typed, results, has_mailbox, errors }))
+    Ok(page(status, Invite { head, offers, typed, results, has_mailbox, errors }))
 }
 
 /// Returns the page to go on with if everybody was invited: the list of invitations, which says so.

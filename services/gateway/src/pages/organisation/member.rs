@@ -202,7 +202,7 @@ pub(super) async fn show(
         Err(problem) => return gone(&ids.0, problem),
     };
     content.notice = content.say_changed(&saved, &role);
-    Ok(page(StatusCode::OK, &content))
+    Ok(page(StatusCode::OK, content))
 }
 
 /// Says that somebody is no longer a member. The service tells this only to people who may see the members.

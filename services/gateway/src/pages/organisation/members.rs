@@ -164,5 +164,5 @@ pub(super) async fn show(
         total: usize::try_from(members.total_size).unwrap_or_default(),
         next_page_token: members.next_page_token,
     };
-    Ok(page(StatusCode::OK, &content))
+    Ok(page(StatusCode::OK, content))
 }

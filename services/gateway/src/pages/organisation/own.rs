@@ -53,5 +53,5 @@ pub(super) async fn show(
     let sources = sources(&head, &user_id, head.permissions.clone(), &roles);
     let held = |role: &Role| membership.as_ref().is_some_and(|it| it.roles.contains(&role.key));
     roles.retain(held);
-    Ok(page(StatusCode::OK, &Own { head, membership, roles, sources }))
+    Ok(page(StatusCode::OK, Own { head, membership, roles, sources }))
 }

@@ -104,5 +104,5 @@ async fn list(
         let listed = service.list_access_requests(request).await?.into_inner();
         (requests, next_page_token) = (listed.access_requests, listed.next_page_token);
     }
-    Ok(page(StatusCode::OK, &Requests { head, state, requests, next_page_token, own }))
+    Ok(page(StatusCode::OK, Requests { head, state, requests, next_page_token, own }))
 }

@@ -122,7 +122,7 @@ async fn show(
     let is_saved = !asked.text("saved").is_empty();
     ensure_valid([asked.fields])?;
     let settings = Settings::read(&gateway, &person, &id).await?;
-    Ok(page(StatusCode::OK, &Settings { is_saved, ..settings }))
+    Ok(page(StatusCode::OK, Settings { is_saved, ..settings }))
 }
 
 /// `POST /organisations/{id}/settings`: renames, archives or restores the organisation, or changes its external
@@ -148,7 +148,7 @@ async fn change(
             typed.clone_into(&mut settings.external_id);
         }
     }
-    Ok(page(settings.errors.status(), &settings))
+    Ok(page(settings.errors.status(), settings))
 }
 
 /// Returns the typed external identifier. `None` if the form has no field for it, because the person may not

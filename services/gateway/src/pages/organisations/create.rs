@@ -55,7 +55,7 @@ fn form(
 ) -> Response {
     let your_name = needs_name().then_some(your_name);
     let request_id = gateway.clock.new_id().to_string();
-    page(status, &CreateForm { display_name, your_name, request_id, errors })
+    page(status, CreateForm { display_name, your_name, request_id, errors })
 }
 
 /// `GET /organisations/new`: shows the form for a new organisation that is below no other.

@@ -12,25 +12,29 @@ use crate::{
 
 #[derive(Template)]
 #[template(path = "password/forgotten.html")]
-struct Forgotten<'a> {
-    email: &'a str,
+struct Forgotten {
+    email: String,
     /// The page to which the person goes after choosing a new password.
-    next: &'a str,
+    next: String,
     errors: Errors,
 }
 
 #[derive(Template)]
 #[template(path = "password/sent.html")]
-struct Sent<'a> {
-    email: &'a str,
+struct Sent {
+    email: String,
     has_mailbox: bool,
 }
 
 /// `GET /forgotten-password?next=`: asks for the address of the account.
 pub(super) async fn show(mut query: Query) -> Response {
     let next = query.text("next");
-    let form = Forgotten { email: "", next: local_path(&next), errors: Errors::default() };
-    page(StatusCode::OK, &form)
+    let form = Forgotten {
+        email: String::new(),
+        next: local_path(&next).to_owned(),
+        errors: Errors::default(),
+    };
+    page(StatusCode::OK, form)
 }
 
 /// `POST /forgotten-password`: mails a link for a new password. The page is the same whether or not there is
@@ -44,16 +48,17 @@ pub(super) async fn send(
     visitor: Visitor,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (email, next) = (form.text("email").trim(), local_path(form.text("next")));
+    let email = form.text("email").trim().to_owned();
+    let next = local_path(form.text("next")).to_owned();
     if !form.text("ask").is_empty() {
         let errors = Errors::default();
-        return Ok(page(StatusCode::OK, &Forgotten { email, next, errors }));
+        return Ok(page(StatusCode::OK, Forgotten { email, next, errors }));
     }
-    let Err(status) = gateway.request_password_reset(&visitor, email, next).await else {
-        return Ok(page(StatusCode::OK, &Sent { email, has_mailbox: gateway.has_mailbox }));
+    let Err(status) = gateway.request_password_reset(&visitor, &email, &next).await else {
+        return Ok(page(StatusCode::OK, Sent { email, has_mailbox: gateway.has_mailbox }));
     };
     show_again(status.into(), refusals::FORGOTTEN_PASSWORD, |errors| {
-        page(errors.status(), &Forgotten { email, next, errors })
+        page(errors.status(), Forgotten { email, next, errors })
     })
 }
 
@@ -68,7 +73,7 @@ pub(super) async fn send_to_invitee(
     _: Form,
 ) -> Result<Response, LinkError> {
     let link = Link::read(&gateway, token).await?;
-    let email = &link.invitation.email;
+    let email = link.invitation.email.clone();
     gateway.request_password_reset(&visitor, &link.account_email, "/").await?;
-    Ok(page(StatusCode::OK, &Sent { email, has_mailbox: gateway.has_mailbox }))
+    Ok(page(StatusCode::OK, Sent { email, has_mailbox: gateway.has_mailbox }))
 }

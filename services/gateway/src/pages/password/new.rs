@@ -29,14 +29,14 @@ struct Link {
 
 #[derive(Template)]
 #[template(path = "password/new.html")]
-struct NewPassword<'a> {
-    link: &'a Link,
+struct NewPassword {
+    link: Link,
     errors: Errors,
 }
 
-impl NewPassword<'_> {
+impl NewPassword {
     /// Shows the page. Its form can end at an application.
-    fn show(&self, status: StatusCode) -> Response {
+    fn show(self, status: StatusCode) -> Response {
         allow_redirects(page(status, self))
     }
 }
@@ -53,7 +53,7 @@ pub(super) async fn show(
         return Ok(dead_end_of(&challenge, AGAIN));
     }
     let link = Link { token, challenge };
-    Ok(NewPassword { link: &link, errors: Errors::default() }.show(StatusCode::OK))
+    Ok(NewPassword { link, errors: Errors::default() }.show(StatusCode::OK))
 }
 
 /// Returns true if a link is for a new password and in one of these states.
@@ -83,7 +83,7 @@ pub(super) async fn save(
     let mut errors = Errors::default();
     check(&form, &mut errors);
     if !errors.is_empty() {
-        return Ok(NewPassword { link: &link, errors }.show(StatusCode::UNPROCESSABLE_ENTITY));
+        return Ok(NewPassword { link, errors }.show(StatusCode::UNPROCESSABLE_ENTITY));
     }
     let password = form.text("password");
     let session = match gateway.reset_password(&visitor, &link.token, password).await {
@@ -91,7 +91,7 @@ pub(super) async fn save(
         Err(status) => match Problem::from(status) {
             problem if problem.reason == "INVALID_ARGUMENT" => {
                 refuse(&problem, "password", &mut errors);
-                let again = NewPassword { link: &link, errors };
+                let again = NewPassword { link, errors };
                 return Ok(again.show(StatusCode::UNPROCESSABLE_ENTITY));
             }
             problem if problem.reason == "LINK_USED" => {

@@ -102,5 +102,5 @@ pub(super) async fn list(
     })?;
     let (deliveries, next_page_token) = (found.deliveries, found.next_page_token);
     let content = Deliveries { head, recipient, state, deliveries, next_page_token, errors };
-    Ok(page(content.errors.status(), &content))
+    Ok(page(content.errors.status(), content))
 }

@@ -90,7 +90,7 @@ pub(super) async fn show(
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {
     let content = OneDelivery::read(&gateway, &person, &id, Errors::default()).await?;
-    Ok(page(StatusCode::OK, &content))
+    Ok(page(StatusCode::OK, content))
 }
 
 /// `POST /platform/deliveries/{id}`: sends a mail again, and leads back to its page (303).
@@ -108,5 +108,5 @@ pub(super) async fn resend(
         return Ok(Redirect::to(&format!("/platform/deliveries/{id}")).into_response());
     };
     let errors = refusal.explain(refusals::DELIVERY)?;
-    Ok(page(errors.status(), &OneDelivery::read(&gateway, &person, &id, errors).await?))
+    Ok(page(errors.status(), OneDelivery::read(&gateway, &person, &id, errors).await?))
 }

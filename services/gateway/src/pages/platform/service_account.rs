@@ -76,7 +76,7 @@ pub(super) async fn show(
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {
     let content = OneAccount::read(&gateway, &person, &id, Errors::default()).await?;
-    Ok(page(StatusCode::OK, &content))
+    Ok(page(StatusCode::OK, content))
 }
 
 /// `POST /platform/service-accounts/{id}`: does what the pressed button says. A new secret is shown at once.
@@ -98,7 +98,7 @@ pub(super) async fn change(
                 let request = RotateServiceAccountSecretRequest { id, overlap };
                 let answer = accounts.rotate_service_account_secret(request).await?.into_inner();
                 let account = answer.service_account.unwrap_or_default();
-                return Ok(page(StatusCode::OK, &NewSecret { account, secret: answer.secret }));
+                return Ok(page(StatusCode::OK, NewSecret { account, secret: answer.secret }));
             }
             "delete" => {
                 accounts.delete_service_account(DeleteServiceAccountRequest { id }).await?;
@@ -117,5 +117,5 @@ pub(super) async fn change(
         Ok(response) => return Ok(response),
         Err(refusal) => refusal.explain(refusals::SERVICE_ACCOUNT)?,
     };
-    Ok(page(errors.status(), &OneAccount::read(&gateway, &person, &id, errors).await?))
+    Ok(page(errors.status(), OneAccount::read(&gateway, &person, &id, errors).await?))
 }

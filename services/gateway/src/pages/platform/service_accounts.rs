@@ -47,5 +47,5 @@ pub(super) async fn list(
         Ok(accounts.list_service_accounts(request).await?.into_inner())
     })?;
     let (accounts, next_page_token) = (listed.service_accounts, listed.next_page_token);
-    Ok(page(StatusCode::OK, &ServiceAccounts { head, accounts, next_page_token }))
+    Ok(page(StatusCode::OK, ServiceAccounts { head, accounts, next_page_token }))
 }

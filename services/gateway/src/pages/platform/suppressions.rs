@@ -74,7 +74,7 @@ pub(super) async fn list(
     })?;
     let (suppressions, next_page_token) = (found.suppressions, found.next_page_token);
     let content = Suppressions { head, email, suppressions, next_page_token, errors };
-    Ok(page(content.errors.status(), &content))
+    Ok(page(content.errors.status(), content))
 }
 
 /// `POST /platform/suppressions`: takes an address off the list, and leads back to the list (303).

@@ -90,7 +90,7 @@ pub(super) async fn show(
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {
     let content = OneUser::read(&gateway, &person, &id, Errors::default()).await?;
-    Ok(page(StatusCode::OK, &content))
+    Ok(page(StatusCode::OK, content))
 }
 
 /// `POST /platform/users/{id}`: does what the pressed button says, and leads back to the page, or to the list
@@ -115,7 +115,7 @@ pub(super) async fn change(
         return Ok(Redirect::to(&next).into_response());
     };
     let errors = refusal.explain(rows)?;
-    Ok(page(errors.status(), &OneUser::read(&gateway, &person, &id, errors).await?))
+    Ok(page(errors.status(), OneUser::read(&gateway, &person, &id, errors).await?))
 }
 
 /// Gives the account to one of the two addresses that want it.

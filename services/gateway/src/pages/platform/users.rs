@@ -73,5 +73,5 @@ pub(super) async fn list(
         Ok(users.list_users(request).await?.into_inner())
     })?;
     let (users, next_page_token) = (found.users, found.next_page_token);
-    Ok(page(StatusCode::OK, &Users { head, query, status, users, next_page_token }))
+    Ok(page(StatusCode::OK, Users { head, query, status, users, next_page_token }))
 }

@@ -53,7 +53,7 @@ pub(super) async fn show(
     head.require("applications.manage")?;
     let request_id = gateway.clock.new_id().to_string();
     let (typed, public, errors) = Default::default();
-    Ok(page(StatusCode::OK, &New { head, typed, public, request_id, errors }))
+    Ok(page(StatusCode::OK, New { head, typed, public, request_id, errors }))
 }
 
 /// `POST /organisations/{id}/applications/new`: creates an application, and shows its secrets.
@@ -100,7 +100,7 @@ pub(super) async fn create(
                 client_secret,
                 callback_secret,
             };
-            return Ok(page(StatusCode::CREATED, &content));
+            return Ok(page(StatusCode::CREATED, content));
         }
         Err(refusal) => refusal,
     };
@@ -108,5 +108,5 @@ pub(super) async fn create(
         .explain_with(refusals::APPLICATION, |problem, errors| typed.add_errors(problem, errors))?;
     // The corrected form is a new request.
     let request_id = gateway.clock.new_id().to_string();
-    Ok(page(errors.status(), &New { head, typed, public, request_id, errors }))
+    Ok(page(errors.status(), New { head, typed, public, request_id, errors }))
 }

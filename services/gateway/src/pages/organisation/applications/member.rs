@@ -108,7 +108,7 @@ pub(super) async fn show(
     SignedIn(person): SignedIn,
     Path(ids): Path<Ids>,
 ) -> Result<Response, Problem> {
-    Ok(page(StatusCode::OK, &Access::read(&gateway, &person, &ids).await?))
+    Ok(page(StatusCode::OK, Access::read(&gateway, &person, &ids).await?))
 }
 
 /// `POST /organisations/{id}/applications/{application_id}/members/{user_id}`: gives the member the ticked
@@ -154,5 +154,5 @@ pub(super) async fn change(
     };
     let errors = correctable(refusal, &ids.2)?;
     let content = Access::read(&gateway, &person, &ids).await?;
-    Ok(page(errors.status(), &Access { ticked, errors, ..content }))
+    Ok(page(errors.status(), Access { ticked, errors, ..content }))
 }

@@ -136,7 +136,7 @@ pub(super) async fn list(
 ) -> Result<Response, Problem> {
     let (query, page_token) = (asked.text("query").trim().to_owned(), asked.text("page_token"));
     ensure_valid([asked.fields])?;
-    Ok(page(StatusCode::OK, &People::read(&gateway, &person, &ids, query, page_token).await?))
+    Ok(page(StatusCode::OK, People::read(&gateway, &person, &ids, query, page_token).await?))
 }
 
 /// `POST /organisations/{id}/applications/{application_id}`: gives a member access with the default role, and
@@ -166,7 +166,7 @@ pub(super) async fn give(
     };
     let errors = correctable(refusal, form.text("give"))?;
     let content = People::read(&gateway, &person, &ids, query, String::new()).await?;
-    Ok(page(errors.status(), &People { errors, ..content }))
+    Ok(page(errors.status(), People { errors, ..content }))
 }
 
 /// Returns the reason why this member cannot get access. Other problems have their own page.

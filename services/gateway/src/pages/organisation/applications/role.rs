@@ -77,7 +77,7 @@ pub(super) async fn show(
     SignedIn(person): SignedIn,
     Path(ids): Path<Ids>,
 ) -> Result<Response, Problem> {
-    Ok(page(StatusCode::OK, &OneRole::read(&gateway, &person, &ids).await?))
+    Ok(page(StatusCode::OK, OneRole::read(&gateway, &person, &ids).await?))
 }
 
 /// `POST /organisations/{id}/applications/{application_id}/roles/{role_id}`: changes or deletes the role, and
@@ -106,7 +106,7 @@ pub(super) async fn change(
             content.given_below = read_yes_or_no(&form, "given_below");
         }
     }
-    Ok(page(errors.status(), &OneRole { errors, ..content }))
+    Ok(page(errors.status(), OneRole { errors, ..content }))
 }
 
 async fn apply(gateway: &Gateway, person: &Auth, id: &str, form: &Form) -> Result<(), Problem> {

@@ -89,7 +89,7 @@ pub(super) async fn list(
 ) -> Result<Response, Problem> {
     let page_token = asked.text("page_token");
     ensure_valid([asked.fields])?;
-    Ok(page(StatusCode::OK, &Roles::read(&gateway, &person, &ids, page_token).await?))
+    Ok(page(StatusCode::OK, Roles::read(&gateway, &person, &ids, page_token).await?))
 }
 
 /// `POST /organisations/{id}/applications/{application_id}/roles`: creates a role, and leads back (303).
@@ -117,5 +117,5 @@ pub(super) async fn create(
     let errors = refusal.explain(refusals::APPLICATION_ROLE)?;
     let content = Roles::read(&gateway, &person, &ids, String::new()).await?;
     let permissions = form.text("permissions").to_owned();
-    Ok(page(errors.status(), &Roles { display_name, key, permissions, errors, ..content }))
+    Ok(page(errors.status(), Roles { display_name, key, permissions, errors, ..content }))
 }

@@ -186,7 +186,7 @@ pub(super) async fn show(
     SignedIn(person): SignedIn,
     Path(ids): Path<(String, String)>,
 ) -> Result<Response, Problem> {
-    Ok(page(StatusCode::OK, &Settings::read(&gateway, &person, &ids).await?))
+    Ok(page(StatusCode::OK, Settings::read(&gateway, &person, &ids).await?))
 }
 
 /// `POST /organisations/{id}/applications/{application_id}/settings`: saves the settings, makes a new
@@ -234,7 +234,7 @@ pub(super) async fn change(
         // The form of these buttons has no settings, so there is no typed text to show.
         refusal.fail_unless_kept()?;
     }
-    Ok(page(content.errors.status(), &content))
+    Ok(page(content.errors.status(), content))
 }
 
 /// Makes a new secret, and shows it.
@@ -261,7 +261,7 @@ async fn make_secret(
     };
     let issuer = gateway.public_url.to_string();
     let content = Secrets { heading, head, application, issuer, client_secret, callback_secret };
-    Ok(page(StatusCode::OK, &content))
+    Ok(page(StatusCode::OK, content))
 }
 
 /// Returns the request that saves all settings of the form, if nobody else has changed them since.

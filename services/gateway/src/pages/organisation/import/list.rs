@@ -91,5 +91,5 @@ pub(super) async fn list(
     let page_token = asked.text("page_token");
     ensure_valid([asked.fields])?;
     let content = Imports::read(&gateway, &person, &id, page_token, Invitation::default()).await?;
-    Ok(page(StatusCode::OK, &content))
+    Ok(page(StatusCode::OK, content))
 }

@@ -47,7 +47,7 @@ pub(super) struct Questions {
 }
 
 impl Questions {
-    pub fn show(&self) -> Response {
+    pub fn show(self) -> Response {
         page(self.list.errors.status(), self)
     }
 

@@ -214,9 +214,10 @@ pub(super) async fn show(
     let (rows, next_page_token) = (listed.rows, listed.next_page_token);
     let content =
         Import { head, file, roles, chosen, rows, next_page_token, refreshes, request_id };
-    let mut answer = page(StatusCode::OK, &content);
-    if refreshes && content.progress().is_some() {
-        let is_paused = content.file.paused_until.is_some();
+    let is_running = content.progress().is_some();
+    let is_paused = content.file.paused_until.is_some();
+    let mut answer = page(StatusCode::OK, content);
+    if refreshes && is_running {
         let seconds = HeaderValue::from_static(if is_paused { "60" } else { "2" });
         answer.headers_mut().insert(REFRESH, seconds);
     }

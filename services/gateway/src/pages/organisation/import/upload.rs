@@ -88,7 +88,7 @@ pub(super) async fn upload(
         Err(status) => {
             let mut list = list;
             list.errors = Refusal::from(status).explain(refusals::IMPORT_FILE)?;
-            Ok(page(list.errors.status(), &list))
+            Ok(page(list.errors.status(), list))
         }
     }
 }
@@ -96,5 +96,5 @@ pub(super) async fn upload(
 /// Shows the form again, with a sentence beside the file.
 fn refuse(mut list: Imports, sentence: String) -> Response {
     list.errors.add("file", sentence);
-    page(StatusCode::UNPROCESSABLE_ENTITY, &list)
+    page(StatusCode::UNPROCESSABLE_ENTITY, list)
 }

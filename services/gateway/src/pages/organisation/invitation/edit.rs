@@ -192,7 +192,7 @@ pub(in super::super) async fn show(
         let its_page = format!("/organisations/{organisation}/invitations/{id}");
         return Ok(Redirect::to(&its_page).into_response());
     }
-    Ok(page(StatusCode::OK, &content))
+    Ok(page(StatusCode::OK, content))
 }
 
 /// `POST /organisations/{id}/invitations/{invitation_id}/change`: changes an invitation, and leads back to
@@ -237,5 +237,5 @@ pub(in super::super) async fn save(
     let errors = refusal.explain(&[refusals::OFFER, refusals::EXISTING_INVITATION].concat())?;
     let mut content = Edit::read(&gateway, &person, &ids).await?;
     content.keep(typed, &before);
-    Ok(page(errors.status(), &Edit { errors, ..content }))
+    Ok(page(errors.status(), Edit { errors, ..content }))
 }

@@ -66,7 +66,7 @@ pub(in crate::pages::organisation) async fn change(
         content.until = form.text("until").to_owned();
     }
     content.errors = explain(refusal, &form, &content)?;
-    Ok(page(content.errors.status(), &content))
+    Ok(page(content.errors.status(), content))
 }
 
 /// Returns the name of a member, or the address if there is no name.

@@ -125,7 +125,7 @@ pub(super) async fn show(
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {
-    Ok(page(StatusCode::OK, &Ask::read(&gateway, &person, &id).await?))
+    Ok(page(StatusCode::OK, Ask::read(&gateway, &person, &id).await?))
 }
 
 /// `POST /organisations/{id}/requests/new`: asks for a role or an application, and leads to the request
@@ -161,5 +161,5 @@ pub(super) async fn create(
         Err(refusal) => refusal.explain(refusals::ACCESS_REQUEST)?,
     };
     let content = Ask::read(&gateway, &person, &id).await?;
-    Ok(page(errors.status(), &Ask { chosen, reason, errors, ..content }))
+    Ok(page(errors.status(), Ask { chosen, reason, errors, ..content }))
 }

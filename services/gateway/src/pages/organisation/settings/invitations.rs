@@ -199,7 +199,7 @@ pub(super) async fn show(
     let is_saved = !asked.text("saved").is_empty();
     ensure_valid([asked.fields])?;
     let rules = Rules::read(&gateway, &person, &id).await?;
-    Ok(page(StatusCode::OK, &Rules { is_saved, ..rules }))
+    Ok(page(StatusCode::OK, Rules { is_saved, ..rules }))
 }
 
 /// `POST /organisations/{id}/settings/invitations`: changes the rules, and leads back to the page (303).
@@ -239,7 +239,7 @@ pub(super) async fn change(
         rules.errors = refusal
             .explain_with(&[], |problem, errors| add_errors(problem, &rules.typed, errors))?;
     }
-    Ok(page(rules.errors.status(), &rules))
+    Ok(page(rules.errors.status(), rules))
 }
 
 /// Adds a sentence for each wrong rule. That for a domain quotes it.

@@ -75,7 +75,7 @@ impl Mail {
         })
     }
 
-    fn show(&self) -> Response {
+    fn show(self) -> Response {
         let status = self.errors.status();
         // The preview is in a frame that can do nothing. Mails have inline styles.
         allow_inline_styles(page(status, self))

@@ -99,5 +99,5 @@ pub(super) async fn list(
         templates,
         is_saved,
     };
-    Ok(page(StatusCode::OK, &mails))
+    Ok(page(StatusCode::OK, mails))
 }

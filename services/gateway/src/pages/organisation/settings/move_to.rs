@@ -159,7 +159,7 @@ async fn choose(
         may_make_root,
         errors,
     };
-    Ok(page(choose.errors.status(), &choose))
+    Ok(page(choose.errors.status(), choose))
 }
 
 async fn preview(
@@ -199,7 +199,7 @@ async fn preview(
     let (head, parent) = tokio::try_join!(Head::read(gateway, person, id, "settings"), parent)?;
     let status = errors.status();
     let request_id = gateway.clock.new_id().to_string();
-    Ok(page(status, &Preview { head, to, parent, preview, request_id, errors }))
+    Ok(page(status, Preview { head, to, parent, preview, request_id, errors }))
 }
 
 /// `POST /organisations/{id}/settings/move`: moves the organisation as the preview has shown, and leads to

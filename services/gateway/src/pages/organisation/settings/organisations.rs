@@ -87,7 +87,7 @@ pub(super) async fn list(
     let (query, page_token) = (asked.text("query"), asked.text("page_token"));
     ensure_valid([asked.fields])?;
     let below = Below::read(&gateway, &person, &id, query, page_token).await?;
-    Ok(page(StatusCode::OK, &below))
+    Ok(page(StatusCode::OK, below))
 }
 
 /// `POST /organisations/{id}/settings/organisations`: creates an organisation below this one, and leads to it
@@ -116,5 +116,5 @@ pub(super) async fn create(
             Err(refusal) => refusal.explain(refusals::NEW_ORGANISATION)?,
         };
     let below = Below::read(&gateway, &person, &id, String::new(), String::new()).await?;
-    Ok(page(errors.status(), &Below { display_name, errors, ..below }))
+    Ok(page(errors.status(), Below { display_name, errors, ..below }))
 }

@@ -120,7 +120,7 @@ pub(super) async fn show(
     SignedIn(person): SignedIn,
     Path(ids): Path<(String, String)>,
 ) -> Result<Response, Problem> {
-    Ok(page(StatusCode::OK, &RolePage::read(&gateway, &person, &ids).await?))
+    Ok(page(StatusCode::OK, RolePage::read(&gateway, &person, &ids).await?))
 }
 
 /// `POST /organisations/{id}/settings/roles/{role}`: creates, changes or deletes a role, and leads to the
@@ -156,7 +156,7 @@ pub(super) async fn change(
         let Role { display_name, permissions, invitable, .. } = typed;
         content.role = Role { display_name, permissions, invitable, ..content.role };
     }
-    Ok(page(content.errors.status(), &content))
+    Ok(page(content.errors.status(), content))
 }
 
 async fn apply(

@@ -61,5 +61,5 @@ pub(super) async fn list(
     )?;
     let listed = listed.into_inner();
     let (roles, next_page_token) = (listed.roles, listed.next_page_token);
-    Ok(page(StatusCode::OK, &Roles { head, roles, next_page_token, is_saved }))
+    Ok(page(StatusCode::OK, Roles { head, roles, next_page_token, is_saved }))
 }

@@ -72,7 +72,7 @@ pub(super) async fn show(
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {
-    Ok(page(StatusCode::OK, &SenderPage::read(&gateway, &person, &id).await?))
+    Ok(page(StatusCode::OK, SenderPage::read(&gateway, &person, &id).await?))
 }
 
 /// `POST /organisations/{id}/settings/sender`: changes the sender, or goes back to the inherited one. Both
@@ -101,7 +101,7 @@ pub(super) async fn change(
     } else {
         refusal.explain(refusals::SENDER)?
     };
-    Ok(page(errors.status(), &SenderPage { typed, errors, ..sender }))
+    Ok(page(errors.status(), SenderPage { typed, errors, ..sender }))
 }
 
 async fn apply(

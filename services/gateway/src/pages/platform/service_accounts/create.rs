@@ -66,7 +66,7 @@ pub(in crate::pages::platform) async fn show(
     let head = head(&gateway, &person, "service-accounts").await?;
     head.require(OWNER_ALONE)?;
     let (typed, errors) = Default::default();
-    Ok(page(StatusCode::OK, &NewAccount { head, typed, errors }))
+    Ok(page(StatusCode::OK, NewAccount { head, typed, errors }))
 }
 
 /// `POST /platform/service-accounts/new`: creates an account, and shows its secret.
@@ -92,12 +92,12 @@ pub(in crate::pages::platform) async fn create(
     let errors = match form.submit(create).await {
         Ok(answer) => {
             let account = answer.service_account.unwrap_or_default();
-            return Ok(page(StatusCode::CREATED, &NewSecret { account, secret: answer.secret }));
+            return Ok(page(StatusCode::CREATED, NewSecret { account, secret: answer.secret }));
         }
         Err(refusal) => refusal.explain(refusals::SERVICE_ACCOUNT)?,
     };
     let head = head(&gateway, &person, "service-accounts").await?;
-    Ok(page(errors.status(), &NewAccount { head, typed, errors }))
+    Ok(page(errors.status(), NewAccount { head, typed, errors }))
 }
 
 /// Returns the identifier of the organisation with this name or identifier. Empty for an empty name.

@@ -33,7 +33,7 @@ pub(in crate::pages::platform) async fn show(
     let head = head(&gateway, &person, "deliveries").await?;
     head.require("operations.manage")?;
     let (email, note, errors) = Default::default();
-    Ok(page(StatusCode::OK, &NewSuppression { head, email, note, errors }))
+    Ok(page(StatusCode::OK, NewSuppression { head, email, note, errors }))
 }
 
 /// `POST /platform/suppressions/new`: blocks an address, and leads to the list (303).
@@ -52,5 +52,5 @@ pub(in crate::pages::platform) async fn create(
     };
     let errors = refusal.explain(refusals::SUPPRESSION)?;
     let head = head(&gateway, &person, "deliveries").await?;
-    Ok(page(errors.status(), &NewSuppression { head, email, note, errors }))
+    Ok(page(errors.status(), NewSuppression { head, email, note, errors }))
 }
