@@ -23,7 +23,7 @@ mod members;
 pub(crate) mod openapi;
 mod organisations;
 mod permissions;
-mod proto;
+pub(crate) mod proto;
 mod request;
 mod roles;
 mod service_accounts;

@@ -30,6 +30,7 @@ use axum::{
 };
 use service::{Environment, HttpBoundary, Infra, Mail, Module, Settings};
 
+pub use crate::api::proto::command_json;
 use crate::{
     http::{bounds, clients::Gateway, fallback, headers},
     web::language::{markup, markup_with, say, say_count, say_with},

@@ -46,3 +46,8 @@ pub(super) fn comment(file: &FileDescriptor, path: &[i32]) -> Option<String> {
         text.split("\n\n").map(|it| it.split_whitespace().collect::<Vec<_>>().join(" "));
     Some(paragraphs.collect::<Vec<_>>().join("\n\n"))
 }
+
+/// Returns a message as the command line prints it: as REST shows it, but with exact times.
+pub fn command_json<T: Name>(message: &T) -> impl serde::Serialize + use<T> {
+    Json::with_exact_times(&reflect(message))
+}

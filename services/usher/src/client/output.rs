@@ -71,6 +71,11 @@ pub(super) fn json_line(out: Out<'_>, value: &impl Serialize) -> io::Result<()> 
     out.write_all(b"\n")
 }
 
+/// Prints messages as JSON, with the fields that REST shows.
+pub(super) fn json_list(out: Out<'_>, messages: &[impl prost::Name]) -> io::Result<()> {
+    json(out, &messages.iter().map(gateway::command_json).collect::<Vec<_>>())
+}
+
 /// Prints a value as indented JSON.
 pub(crate) fn json(out: Out<'_>, value: &impl Serialize) -> io::Result<()> {
     serde_json::to_writer_pretty(&mut *out, value)?;

@@ -5,11 +5,10 @@ use api::notification::v1::{
     suppression_service_client::SuppressionServiceClient,
 };
 use clap::Subcommand;
-use serde::Serialize;
 
 use super::{
     Options,
-    output::{Out, Output, Table, json, moment, word},
+    output::{Out, Output, Table, json_list, moment, word},
     paging::read_pages,
     refusal::to_error,
     session::Session,
@@ -79,36 +78,14 @@ async fn remove(mut client: Client, email: String) -> anyhow::Result<()> {
     client.delete_suppression(request).await.map(|_| ()).map_err(|it| to_error(&it))
 }
 
-/// A suppression, as JSON.
-#[derive(Serialize)]
-struct Line {
-    email: String,
-    reason: String,
-    note: String,
-    delivery_id: String,
-    created_at: String,
-}
-
-impl From<Suppression> for Line {
-    fn from(it: Suppression) -> Self {
-        Self {
-            reason: word(it.reason().as_str_name(), "SUPPRESSION_REASON_"),
-            email: it.email,
-            note: it.note,
-            delivery_id: it.delivery_id,
-            created_at: moment(it.created_at),
-        }
-    }
-}
-
 fn print(found: Vec<Suppression>, output: Output, out: Out<'_>) -> anyhow::Result<()> {
-    let lines: Vec<_> = found.into_iter().map(Line::from).collect();
     if output == Output::Json {
-        return Ok(json(out, &lines)?);
+        return Ok(json_list(out, &found)?);
     }
     let mut table = Table::new(["ADDRESS", "REASON", "SINCE", "NOTE"]);
-    for Line { email, reason, created_at, note, .. } in &lines {
-        table.row([email, reason, created_at, note]);
+    for it in &found {
+        let reason = word(it.reason().as_str_name(), "SUPPRESSION_REASON_");
+        table.row([&it.email, &reason, &moment(it.created_at), &it.note]);
     }
     Ok(table.print(out)?)
 }

@@ -1,5 +1,6 @@
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use prost_reflect::{DynamicMessage, FieldDescriptor, ReflectMessage as _, Value};
+use prost_types::Timestamp;
 use serde::{Serialize, Serializer};
 use serde_json::{Map, json};
 
@@ -40,6 +41,19 @@ impl Json {
                 _ => None,
             })
         })
+    }
+
+    /// Converts a message whose own times keep all their digits. A missing time is an empty text.
+    pub fn with_exact_times(message: &DynamicMessage) -> Self {
+        let mut json = Self::of(message);
+        for field in message.descriptor().fields().filter(is_time) {
+            let value = message.get_field(&field);
+            let time = value.as_message().filter(|_| message.has_field(&field));
+            let time = time.and_then(|it| it.transcode_to::<Timestamp>().ok());
+            let text = time.map(|it| it.to_string()).unwrap_or_default();
+            json.set(names::of_field(&field), Member::Plain(json!(text)));
+        }
+        json
     }
 
     fn add(&mut self, message: &DynamicMessage) {

@@ -3,10 +3,9 @@ use api::organisation::v1::{
     WithdrawApplicationAccessRequest, application_service_client::ApplicationServiceClient,
 };
 use clap::{Args, Subcommand};
-use serde::Serialize;
 
 use crate::client::{
-    output::{Out, Output, Table, json, moment},
+    output::{Out, Output, Table, json_list, moment},
     paging::read_pages,
     refusal::to_error,
     session::Session,
@@ -116,40 +115,13 @@ async fn list(
     .await
 }
 
-/// The access of a member, as JSON.
-#[derive(Serialize)]
-struct Line {
-    application_id: String,
-    organisation_id: String,
-    user_id: String,
-    email: String,
-    display_name: String,
-    roles: Vec<String>,
-    created_at: String,
-}
-
-impl From<ApplicationAccess> for Line {
-    fn from(access: ApplicationAccess) -> Self {
-        Self {
-            application_id: access.application_id,
-            organisation_id: access.organisation_id,
-            user_id: access.user_id,
-            email: access.email,
-            display_name: access.display_name,
-            roles: access.roles,
-            created_at: moment(access.created_at),
-        }
-    }
-}
-
 fn print(access: Vec<ApplicationAccess>, output: Output, out: Out<'_>) -> anyhow::Result<()> {
-    let lines: Vec<_> = access.into_iter().map(Line::from).collect();
     if output == Output::Json {
-        return Ok(json(out, &lines)?);
+        return Ok(json_list(out, &access)?);
     }
     let mut table = Table::new(["USER", "EMAIL", "NAME", "ROLES", "SINCE"]);
-    for Line { user_id, email, display_name, roles, created_at, .. } in &lines {
-        table.row([user_id, email, display_name, &roles.join(" "), created_at]);
+    for ApplicationAccess { user_id, email, display_name, roles, created_at, .. } in &access {
+        table.row([user_id, email, display_name, &roles.join(" "), &moment(*created_at)]);
     }
     Ok(table.print(out)?)
 }

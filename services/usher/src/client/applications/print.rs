@@ -3,7 +3,7 @@ use std::io;
 use api::organisation::v1::Application;
 use serde::Serialize;
 
-use crate::client::output::{Out, Output, Table, json, moment, plain};
+use crate::client::output::{Out, Output, Table, json, json_list, moment, plain};
 
 /// The new secrets of an application. An empty one is not printed.
 #[derive(Default, Serialize)]
@@ -14,75 +14,22 @@ pub(super) struct Secrets {
     pub(super) callback_secret: String,
 }
 
-/// An application as JSON.
-#[derive(Serialize)]
-struct Line {
-    id: String,
-    organisation_id: String,
-    display_name: String,
-    redirect_urls: Vec<String>,
-    logout_urls: Vec<String>,
-    initiate_login_url: String,
-    backchannel_logout_url: String,
-    callback_hosts: Vec<String>,
-    id_token_algorithm: String,
-    scopes: Vec<String>,
-    default_role: String,
-    public: bool,
-    open: bool,
-    organisation_needed: bool,
-    assign_on_invite: bool,
-    for_organisations_below: bool,
-    earlier_client_secret_expires_at: String,
-    created_at: String,
-    updated_at: String,
-    etag: String,
-}
-
 /// An application and its new secrets, as JSON.
 #[derive(Serialize)]
-struct WithSecrets {
+struct WithSecrets<A> {
     #[serde(flatten)]
-    application: Line,
+    application: A,
     #[serde(flatten)]
     secrets: Secrets,
 }
 
-impl From<Application> for Line {
-    fn from(it: Application) -> Self {
-        Self {
-            id: it.id,
-            organisation_id: it.organisation_id,
-            display_name: it.display_name,
-            redirect_urls: it.redirect_urls,
-            logout_urls: it.logout_urls,
-            initiate_login_url: it.initiate_login_url,
-            backchannel_logout_url: it.backchannel_logout_url,
-            callback_hosts: it.callback_hosts,
-            id_token_algorithm: it.id_token_algorithm,
-            scopes: it.scopes,
-            default_role: it.default_role,
-            public: it.public,
-            open: it.open,
-            organisation_needed: it.organisation_needed,
-            assign_on_invite: it.assign_on_invite,
-            for_organisations_below: it.for_organisations_below.unwrap_or(true),
-            earlier_client_secret_expires_at: moment(it.earlier_client_secret_expires_at),
-            created_at: moment(it.created_at),
-            updated_at: moment(it.updated_at),
-            etag: it.etag,
-        }
-    }
-}
-
 /// Prints applications, one in each line.
 pub(super) fn many(found: Vec<Application>, output: Output, out: Out<'_>) -> anyhow::Result<()> {
-    let lines: Vec<_> = found.into_iter().map(Line::from).collect();
     if output == Output::Json {
-        return Ok(json(out, &lines)?);
+        return Ok(json_list(out, &found)?);
     }
     let mut table = Table::new(["CLIENT ID", "NAME", "ORGANISATION", "PUBLIC", "OPEN"]);
-    for Line { id, display_name, organisation_id, public, open, .. } in &lines {
+    for Application { id, display_name, organisation_id, public, open, .. } in &found {
         table.row([id, display_name, organisation_id, yes_or_no(*public), yes_or_no(*open)]);
     }
     Ok(table.print(out)?)
@@ -95,9 +42,11 @@ pub(super) fn one(
     output: Output,
     out: Out<'_>,
 ) -> anyhow::Result<()> {
-    let application = Line::from(application);
     if output == Output::Json {
-        return Ok(json(out, &WithSecrets { application, secrets })?);
+        return Ok(json(
+            out,
+            &WithSecrets { application: gateway::command_json(&application), secrets },
+        )?);
     }
     let values = [
         ("client ID", application.id),
@@ -115,10 +64,13 @@ pub(super) fn one(
         ("open", yes_or_no(application.open).to_owned()),
         ("organisation needed", yes_or_no(application.organisation_needed).to_owned()),
         ("assign on invite", yes_or_no(application.assign_on_invite).to_owned()),
-        ("organisations below", yes_or_no(application.for_organisations_below).to_owned()),
-        ("old secret ends", application.earlier_client_secret_expires_at),
-        ("created", application.created_at),
-        ("changed", application.updated_at),
+        (
+            "organisations below",
+            yes_or_no(application.for_organisations_below != Some(false)).to_owned(),
+        ),
+        ("old secret ends", moment(application.earlier_client_secret_expires_at)),
+        ("created", moment(application.created_at)),
+        ("changed", moment(application.updated_at)),
     ];
     print_values(&values, out)?;
     secrets.print(output, out)

@@ -67,6 +67,7 @@ async fn an_owner_registers_an_application_and_gives_access_to_it() {
     let shown = run(&mut session, &format!("show {id}")).await;
     assert_eq!((&shown["client_secret"], &shown["scopes"]), (&Value::Null, &json!(["email"])));
     assert_eq!(shown["for_organisations_below"], false);
+    assert_eq!(shown["earlier_client_secret_expires_at"], "", "a released command prints no null");
 
     let words = format!("update {id} --open true --scope email --scope phone --etag v1");
     let updated = run(&mut session, &words).await;
