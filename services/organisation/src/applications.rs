@@ -34,7 +34,7 @@ use crate::{
     },
     entity::{
         application::{self, UsableApplication},
-        application_access::Place,
+        application_access::AccessKey,
         organisation::PLATFORM,
         reach,
     },
@@ -163,7 +163,7 @@ pub(crate) async fn find_visible_to(
 pub(crate) async fn announce_access(
     change: &Change<'_>,
     key: &'static str,
-    (subject, organisation, application): Place,
+    (subject, organisation, application): AccessKey,
 ) -> Result<(), DbErr> {
     let event = ApplicationAccessChanged {
         application_id: application.to_string(),

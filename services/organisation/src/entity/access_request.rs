@@ -149,8 +149,8 @@ pub(crate) async fn find_roles(
     rows: &[Model],
 ) -> Result<role::ByPlace, DbErr> {
     let places = rows.iter().map(|row| match row.requested_application() {
-        Some(application) => role::Place::Application(application),
-        None => role::Place::Organisation(row.organisation_id),
+        Some(application) => role::RoleSource::Application(application),
+        None => role::RoleSource::Organisation(row.organisation_id),
     });
     let keys = rows.iter().flat_map(|row| row.roles.split_whitespace());
     role::find_at_each(connection, places, keys).await

@@ -94,15 +94,15 @@ pub(crate) async fn grant(
 }
 
 /// The identifiers of a subject, an organisation and an application.
-pub(crate) type Place = (Uuid, Uuid, Uuid);
+pub(crate) type AccessKey = (Uuid, Uuid, Uuid);
 
 /// Returns the given places where the subject has access to the application.
 ///
 /// The result can also contain other combinations of the given identifiers.
 pub(crate) async fn held(
     connection: &impl ConnectionTrait,
-    places: &[Place],
-) -> Result<HashSet<Place>, DbErr> {
+    places: &[AccessKey],
+) -> Result<HashSet<AccessKey>, DbErr> {
     if places.is_empty() {
         return Ok(HashSet::new());
     }

@@ -177,7 +177,7 @@ pub(crate) async fn find_roles(
     connection: &impl ConnectionTrait,
     rows: &[Model],
 ) -> Result<role::ByPlace, DbErr> {
-    let places = rows.iter().map(|row| role::Place::Organisation(row.organisation_id));
+    let places = rows.iter().map(|row| role::RoleSource::Organisation(row.organisation_id));
     let keys = rows.iter().flat_map(|row| row.roles.split_whitespace());
     role::find_at_each(connection, places, keys).await
 }

@@ -17,7 +17,7 @@ use crate::domain::{
     role::{BuiltIn, Role, RoleKey, Roles},
 };
 
-pub(crate) use by_place::{ByPlace, Place, find_at_each};
+pub(crate) use by_place::{ByPlace, RoleSource, find_at_each};
 
 /// A role. It belongs to the platform (built-in roles), to a root organisation, or to an application.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]

@@ -181,7 +181,7 @@ impl Draft {
     }
 
     /// Returns the key of the invitee's access to the application that the draft names.
-    pub(crate) fn access_of(&self, invitee: Uuid) -> Option<application_access::Place> {
+    pub(crate) fn access_of(&self, invitee: Uuid) -> Option<application_access::AccessKey> {
         self.offer.application.map(|application| (invitee, self.organisation, application))
     }
 

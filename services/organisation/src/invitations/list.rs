@@ -74,9 +74,9 @@ pub(crate) async fn list(
     let place = match recursive && call.acts_only_in.is_none() {
         true => {
             let sees_archived = rights.allow(Permission::OrganisationsArchive);
-            Place::Subtree(Box::new(at_and_below(id, sees_archived).into_query()))
+            Extent::Subtree(Box::new(at_and_below(id, sees_archived).into_query()))
         }
-        false => Place::Organisation(id),
+        false => Extent::Organisation(id),
     };
     let mut wanted = invitation::Entity::find()
         .filter(place.contains(Column::OrganisationId))
@@ -110,12 +110,12 @@ pub(crate) async fn list(
 }
 
 /// The organisations whose invitations are listed.
-enum Place {
+enum Extent {
     Organisation(Uuid),
     Subtree(Box<SelectStatement>),
 }
 
-impl Place {
+impl Extent {
     /// Returns the condition that a column names one of these organisations.
     fn contains(&self, column: impl ColumnTrait) -> Expr {
         match self {

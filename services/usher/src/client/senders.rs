@@ -20,7 +20,7 @@ pub enum SendersCommand {
     /// Show the sender of an organisation's mails, and where that setting comes from.
     Show {
         #[command(flatten)]
-        place: Place,
+        place: SenderKey,
     },
     /// Set the sender of the mails of an organisation and of all organisations below it.
     ///
@@ -28,7 +28,7 @@ pub enum SendersCommand {
     /// --reply-to, replies go to the address that the mail comes from.
     Set {
         #[command(flatten)]
-        place: Place,
+        place: SenderKey,
         /// Name that recipients see.
         #[arg(long)]
         name: String,
@@ -45,7 +45,7 @@ pub enum SendersCommand {
     /// Remove the sender of an organisation. Then the inherited sender applies again.
     Delete {
         #[command(flatten)]
-        place: Place,
+        place: SenderKey,
         /// Only change the sender if it still has this etag, from `usher senders show --output json`.
         #[arg(long, default_value = "")]
         etag: String,
@@ -54,7 +54,7 @@ pub enum SendersCommand {
 
 /// The organisation whose sender is meant.
 #[derive(Args, Debug)]
-pub struct Place {
+pub struct SenderKey {
     /// Identifier of the organisation. 00000000-0000-0000-0000-000000000000 is the platform.
     #[arg(long, value_name = "ID")]
     organisation: String,

@@ -26,7 +26,7 @@ pub enum TemplatesCommand {
     /// List the templates that apply at an organisation, with their origin and languages.
     List {
         #[command(flatten)]
-        place: Place,
+        place: TemplateKey,
     },
     /// Show the template that applies at an organisation, or an earlier version of it.
     ///
@@ -79,7 +79,7 @@ pub enum TemplatesCommand {
 
 /// The organisation, application and language of a template.
 #[derive(Args, Debug)]
-pub struct Place {
+pub struct TemplateKey {
     /// Identifier of the organisation. 00000000-0000-0000-0000-000000000000 is the platform.
     #[arg(long, value_name = "ID")]
     organisation: String,
@@ -97,7 +97,7 @@ pub struct TemplatePlace {
     /// Name of the template, such as `invitation-new-user`, from `usher templates list`.
     template: String,
     #[command(flatten)]
-    place: Place,
+    place: TemplateKey,
 }
 
 impl TemplatesCommand {
@@ -123,7 +123,7 @@ impl TemplatesCommand {
     ) -> anyhow::Result<()> {
         let mut client = TemplateServiceClient::new(session.notification().await?);
         match self {
-            Self::List { place: Place { organisation, application, language } } => {
+            Self::List { place: TemplateKey { organisation, application, language } } => {
                 let request = ListTemplatesRequest {
                     organisation_id: organisation,
                     application_id: application,

@@ -73,14 +73,14 @@ async fn list(
 }
 
 /// The top of each page of an application: the organisation, and the application with its own tabs.
-struct Place {
+struct ApplicationHead {
     head: Head,
     application: Application,
     /// The name of the current tab of the application.
     part: &'static str,
 }
 
-impl Place {
+impl ApplicationHead {
     async fn read(
         gateway: &Gateway,
         person: &Auth,

@@ -11,7 +11,7 @@ use crate::{
 
 /// The place that roles belong to, or where they can be given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Place {
+pub(crate) enum RoleSource {
     Organisation(Uuid),
     Application(Uuid),
 }
@@ -48,14 +48,14 @@ impl ByPlace {
 /// Finds the roles with these keys at many places, with at most two queries.
 pub(crate) async fn find_at_each(
     connection: &impl ConnectionTrait,
-    places: impl IntoIterator<Item = Place>,
+    places: impl IntoIterator<Item = RoleSource>,
     keys: impl Iterator<Item = &str>,
 ) -> Result<ByPlace, DbErr> {
     let (mut organisations, mut applications) = (BTreeSet::new(), BTreeSet::new());
     for place in places {
         match place {
-            Place::Organisation(id) => organisations.insert(id),
-            Place::Application(id) => applications.insert(id),
+            RoleSource::Organisation(id) => organisations.insert(id),
+            RoleSource::Application(id) => applications.insert(id),
         };
     }
     let keys: BTreeSet<_> = keys.map(str::to_lowercase).collect();

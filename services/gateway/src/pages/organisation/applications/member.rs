@@ -10,7 +10,7 @@ use axum::{
 };
 use service::Auth;
 
-use super::{Place, people::correctable};
+use super::{ApplicationHead, people::correctable};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{
@@ -25,7 +25,7 @@ use crate::{
 #[derive(Template)]
 #[template(path = "organisation/application/member.html")]
 struct Access {
-    place: Place,
+    place: ApplicationHead,
     member: Membership,
     /// The roles of the application.
     roles: Vec<Role>,
@@ -64,7 +64,12 @@ impl Access {
         let (mut memberships, mut applications) =
             (gateway.memberships(person.clone()), gateway.applications(person.clone()));
         let (place, member, roles, grantable, access) = tokio::try_join!(
-            Place::read(gateway, person, (organisation, application), "application-people"),
+            ApplicationHead::read(
+                gateway,
+                person,
+                (organisation, application),
+                "application-people"
+            ),
             memberships.get_membership(member),
             list_roles(gateway, person, of_application),
             list_roles(gateway, person, grantable),

@@ -12,7 +12,7 @@ use axum::{
 };
 use service::Auth;
 
-use super::Place;
+use super::ApplicationHead;
 use crate::{
     http::{
         clients::Gateway,
@@ -33,7 +33,7 @@ use crate::{
 #[derive(Template)]
 #[template(path = "organisation/application/people.html")]
 struct People {
-    place: Place,
+    place: ApplicationHead,
     query: String,
     access: Vec<ApplicationAccess>,
     /// The roles of the application.
@@ -53,7 +53,7 @@ impl People {
         page_token: String,
     ) -> Result<Self, Problem> {
         let ids = (organisation.as_str(), application.as_str());
-        let place = Place::read(gateway, person, ids, "application-people").await?;
+        let place = ApplicationHead::read(gateway, person, ids, "application-people").await?;
         let mut content = Self {
             place,
             query,

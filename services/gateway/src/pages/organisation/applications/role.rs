@@ -10,7 +10,7 @@ use axum::{
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{Place, read_yes_or_no, roles::read_permissions};
+use super::{ApplicationHead, read_yes_or_no, roles::read_permissions};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{refusals, rights::list_roles},
@@ -26,7 +26,7 @@ use crate::{
 #[derive(Template)]
 #[template(path = "organisation/application/role.html")]
 struct OneRole {
-    place: Place,
+    place: ApplicationHead,
     role: Role,
     /// The other roles, one of which can replace this one.
     others: Vec<Role>,
@@ -50,7 +50,12 @@ impl OneRole {
             ListRolesRequest { application_id: application.clone(), ..Default::default() };
         let mut roles = gateway.roles(person.clone());
         let (place, role, mut others) = tokio::try_join!(
-            Place::read(gateway, person, (organisation, application), "application-roles"),
+            ApplicationHead::read(
+                gateway,
+                person,
+                (organisation, application),
+                "application-roles"
+            ),
             roles.get_role(GetRoleRequest { id: id.clone() }),
             list_roles(gateway, person, of_application),
         )?;

@@ -7,7 +7,7 @@ use axum::{
 };
 use service::Auth;
 
-use super::Place;
+use super::ApplicationHead;
 use crate::{
     http::{
         clients::Gateway,
@@ -27,7 +27,7 @@ use crate::{
 #[derive(Template)]
 #[template(path = "organisation/application/roles.html")]
 struct Roles {
-    place: Place,
+    place: ApplicationHead,
     roles: Vec<Role>,
     next_page_token: String,
     display_name: String,
@@ -53,7 +53,12 @@ impl Roles {
         };
         let mut roles = gateway.roles(person.clone());
         let (place, listed) = tokio::try_join!(
-            Place::read(gateway, person, (organisation, application), "application-roles"),
+            ApplicationHead::read(
+                gateway,
+                person,
+                (organisation, application),
+                "application-roles"
+            ),
             roles.list_roles(request),
         )?;
         let listed = listed.into_inner();

@@ -13,7 +13,7 @@ use axum::{
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{Place, Typed, create::Secrets, lines};
+use super::{ApplicationHead, Typed, create::Secrets, lines};
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
     pages::{
@@ -38,7 +38,7 @@ const API: &str = "api";
 #[derive(Template)]
 #[template(path = "organisation/application/settings.html")]
 struct Settings {
-    place: Place,
+    place: ApplicationHead,
     typed: Typed,
     /// True if the person may let the application use Usher's API.
     may_give_api: bool,
@@ -64,7 +64,12 @@ impl Settings {
         let of_application =
             ListRolesRequest { application_id: application.clone(), ..Default::default() };
         let (place, roles, may_give_api) = tokio::try_join!(
-            Place::read(gateway, person, (organisation, application), "application-settings"),
+            ApplicationHead::read(
+                gateway,
+                person,
+                (organisation, application),
+                "application-settings"
+            ),
             list_roles(gateway, person, of_application),
             gateway.allows_at_platform(person.clone(), "applications.manage"),
         )?;
@@ -245,8 +250,8 @@ async fn make_secret(
     form: &Form,
 ) -> Result<Response, Problem> {
     // The secret is shown only once, so everything else for its page is read before.
-    let Place { head, application, .. } =
-        Place::read(gateway, person, (&organisation, &id), "").await?;
+    let ApplicationHead { head, application, .. } =
+        ApplicationHead::read(gateway, person, (&organisation, &id), "").await?;
     let mut service = gateway.applications(person.clone());
     let request_id = form.text("request_id").to_owned();
     let (heading, client_secret, callback_secret) = if form.text("action") == "client-secret" {
