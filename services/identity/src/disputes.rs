@@ -65,7 +65,7 @@ pub(crate) async fn begin(
         ..challenge::Model::new(id, Purpose::UndoEmail, user.email.clone(), now)
     };
     send(identity, tx, objection, AccountMail::EmailReclaimed).await?;
-    publish_fields(identity, tx, UserChange::Updated, (user, &after), None).await?;
+    publish_fields(identity, tx, UserChange::Updated, user, &after, None).await?;
     Ok(ended)
 }
 
@@ -81,7 +81,7 @@ pub(crate) async fn object(
     let after = user::Model { dispute_ends_at: None, ..user.clone() };
     set_addresses(tx, &after, identity.clock.now()).await?;
     tell(identity, tx, user, &user.former_email).await?;
-    publish_fields(identity, tx, UserChange::Updated, (user, &after), None).await?;
+    publish_fields(identity, tx, UserChange::Updated, user, &after, None).await?;
     Ok(())
 }
 
@@ -120,7 +120,7 @@ pub(crate) async fn end(
         .or(Column::Address.is_in([&user.email, &user.former_email]));
     challenge::use_where(tx, Column::UserId.eq(user.id).and(is_settled), now).await?;
     tell(identity, tx, user, loser).await?;
-    publish_fields(identity, tx, UserChange::Email, (user, &after), by).await?;
+    publish_fields(identity, tx, UserChange::Email, user, &after, by).await?;
     Ok(user::Model { updated_at: now, ..after })
 }
 

@@ -69,7 +69,8 @@ pub(crate) async fn publish_fields(
     identity: &Identity,
     tx: &Transaction,
     change: UserChange,
-    (before, after): (&user::Model, &user::Model),
+    before: &user::Model,
+    after: &user::Model,
     by: Option<&Caller>,
 ) -> Result<(), DbErr> {
     let fields = [

@@ -54,7 +54,8 @@ pub(crate) async fn recipient(
     mailer: &Mailer,
     auth: Auth,
     cause: &Message,
-    (account_id, address): (&str, &str),
+    account_id: &str,
+    address: &str,
     only_to: Option<&str>,
 ) -> Result<Option<(EmailAddress, User)>, Refusal> {
     let address = EmailAddress::parse(address)

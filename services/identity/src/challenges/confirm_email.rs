@@ -53,7 +53,7 @@ pub(crate) async fn confirm_email(
     }
     set_addresses(&tx, &after, now).await?;
     challenge::end_elsewhere(&tx, &after, now).await?;
-    publish_fields(identity, &tx, UserChange::Email, (&user, &after), Some(caller)).await?;
+    publish_fields(identity, &tx, UserChange::Email, &user, &after, Some(caller)).await?;
     if is_back {
         tx.commit().await?;
         return Ok(ConfirmEmailResponse {});

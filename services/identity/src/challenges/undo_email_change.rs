@@ -60,7 +60,7 @@ pub(crate) async fn undo_email_change(
         };
         set_addresses(&tx, &after, now).await?;
         send_password_link(identity, &tx, &after).await?;
-        publish_fields(identity, &tx, UserChange::Email, (&user, &after), None).await?;
+        publish_fields(identity, &tx, UserChange::Email, &user, &after, None).await?;
         identity.end_sessions(&tx, user.id, None).await?
     };
     tx.commit().await?;

@@ -116,8 +116,7 @@ pub(crate) async fn update(
             .filter(Column::Id.eq(id))
             .exec(&*tx)
             .await?;
-        let changed = (&before, &after);
-        publish_fields(identity, &tx, UserChange::Updated, changed, Some(caller)).await?;
+        publish_fields(identity, &tx, UserChange::Updated, &before, &after, Some(caller)).await?;
     }
     tx.commit().await?;
     identity.mark_ended(&ended).await;

@@ -41,9 +41,15 @@ pub(super) async fn access_request_mail(
     if mail.superseded {
         return withdraw(mailer, auth, message, WithdrawalReason::Superseded).await;
     }
-    let to = (event.recipient_id.as_str(), mail.recipient_email.as_str());
-    let Some((recipient, user)) =
-        peers::recipient(mailer, auth.clone(), message, to, only_to).await?
+    let Some((recipient, user)) = peers::recipient(
+        mailer,
+        auth.clone(),
+        message,
+        &event.recipient_id,
+        &mail.recipient_email,
+        only_to,
+    )
+    .await?
     else {
         return Ok(());
     };

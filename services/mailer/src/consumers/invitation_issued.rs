@@ -56,9 +56,15 @@ pub(super) async fn invitation_issued(
     let expires_at = rfc3339(invitation.expires_at);
     let expires_at = expires_at.ok_or_else(|| incomplete("GetInvitationMail"))?;
 
-    let to = (invitation.invitee_id.as_str(), invitation.email.as_str());
-    let Some((recipient, user)) =
-        peers::recipient(mailer, auth.clone(), message, to, only_to).await?
+    let Some((recipient, user)) = peers::recipient(
+        mailer,
+        auth.clone(),
+        message,
+        &invitation.invitee_id,
+        &invitation.email,
+        only_to,
+    )
+    .await?
     else {
         return Ok(());
     };

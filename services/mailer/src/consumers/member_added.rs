@@ -43,9 +43,9 @@ pub(super) async fn member_added(
         return withdraw(mailer, auth, message, WithdrawalReason::Superseded).await;
     }
     let member = mail.membership.ok_or_else(|| incomplete(CALL))?;
-    let to = (member.user_id.as_str(), member.email.as_str());
     let Some((recipient, user)) =
-        peers::recipient(mailer, auth.clone(), message, to, only_to).await?
+        peers::recipient(mailer, auth.clone(), message, &member.user_id, &member.email, only_to)
+            .await?
     else {
         return Ok(());
     };

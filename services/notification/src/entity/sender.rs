@@ -80,7 +80,8 @@ pub(crate) async fn save(
     organisation_id: Uuid,
     before: Option<&Model>,
     settings: SenderSettings,
-    (by, now): (Uuid, Time),
+    by: Uuid,
+    now: Time,
 ) -> Result<Option<Model>, DbErr> {
     let SenderSettings { display_name, reply_to, from_address } = settings;
     let row = Model {

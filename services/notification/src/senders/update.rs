@@ -54,7 +54,7 @@ pub(crate) async fn update_sender(
     };
     let may_set_address = settings.from_address.is_empty()
         || rights::may(notification, caller, PLATFORM, UPDATE_TEMPLATES).await?;
-    let by = (caller.subject, notification.clock.now());
+    let now = notification.clock.now();
 
     let tx = notification.database.begin().await?;
     let before = sender::find(&*tx, at).await?;
@@ -65,7 +65,7 @@ pub(crate) async fn update_sender(
     if !may_set_address && !is_kept {
         return Err(Error::SenderAddressNotAllowed(UPDATE_TEMPLATES));
     }
-    let row = sender::save(&*tx, at, before.as_ref(), settings, by).await?;
+    let row = sender::save(&*tx, at, before.as_ref(), settings, caller.subject, now).await?;
     let row = row.ok_or(Error::EtagMismatch)?;
     publish(&tx, notification, "notification.sender.updated.v1", &row, caller).await?;
     tx.commit().await?;

@@ -58,7 +58,7 @@ pub(crate) async fn create(
         (None, Some(key)) => {
             let role = match member {
                 Some(member) => {
-                    lock_member_and_find_role(&change, call, &rights, (member, organisation), &key)
+                    lock_member_and_find_role(&change, call, &rights, member, organisation, &key)
                         .await?
                 }
                 None => find_organisation_role(&change, &rights.held, organisation, &key).await?,
@@ -169,7 +169,8 @@ async fn lock_member_and_find_role(
     change: &Change<'_>,
     call: &Call,
     rights: &Rights,
-    (member, organisation): (Uuid, Uuid),
+    member: Uuid,
+    organisation: Uuid,
     key: &RoleKey,
 ) -> Result<Role, Error> {
     rights.require(Permission::MembersUpdate)?;

@@ -40,7 +40,7 @@ async fn handle(service: &Organisations, message: Message) -> Result<(), Refusal
     let (id, action) = decode(&event, &message).ok_or_else(Refusal::unreadable)?;
     let user = read(service, id).await?;
     let replaced_by = parse_id(&event.replaced_by_id).ok();
-    let followed = follow(service, message.id, (id, replaced_by), &user, action).await;
+    let followed = follow(service, message.id, id, replaced_by, &user, action).await;
     followed.map_err(|error| Refusal::Retry(error.to_string()))
 }
 
@@ -93,7 +93,8 @@ async fn read(service: &Organisations, id: Uuid) -> Result<User, Refusal> {
 async fn follow(
     service: &Organisations,
     event: Uuid,
-    (id, replaced_by): (Uuid, Option<Uuid>),
+    id: Uuid,
+    replaced_by: Option<Uuid>,
     user: &User,
     action: RemoteAction,
 ) -> Result<(), DbErr> {

@@ -59,7 +59,7 @@ impl Creation {
         service: &Organisations,
         destinations: &mut Destinations,
     ) -> Result<Draft, Error> {
-        Draft::read(service, &self.call, destinations, (&self.invitation, self.life), "invitation.")
+        Draft::read(service, &self.call, destinations, &self.invitation, self.life, "invitation.")
             .await
     }
 

@@ -106,7 +106,8 @@ impl Draft {
         service: &Organisations,
         call: &Call,
         destinations: &mut Destinations,
-        (invitation, life): (&Invitation, Option<prost_types::Duration>),
+        invitation: &Invitation,
+        life: Option<prost_types::Duration>,
         place: &str,
     ) -> Result<Self, Error> {
         let ParsedInvitation { mut fields, organisation, email, display_name, offer, life } =

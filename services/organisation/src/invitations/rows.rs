@@ -63,8 +63,9 @@ pub(crate) async fn check(
     let (mut indices, mut drafts) = (Vec::new(), Vec::new());
     let mut destinations = Destinations::default();
     for (index, row) in rows.iter_mut().enumerate() {
-        let wanted = (&row.invitation, row.life);
-        match Draft::read(service, &row.call, &mut destinations, wanted, "").await {
+        match Draft::read(service, &row.call, &mut destinations, &row.invitation, row.life, "")
+            .await
+        {
             Ok(draft) => {
                 row.offer = draft.pending();
                 indices.push(index);

@@ -69,8 +69,7 @@ pub(crate) async fn create(
     let organisation = fields.read("organisation_id", parse_id(&organisation_id));
     let subject = fields.read("user_id", parse_id(&user_id));
     let keys = RoleKey::read_all(&mut fields, "roles", &roles);
-    let names = ("valid_from", "expires_at");
-    let span = read_span(&mut fields, names, (valid_from, expires_at), service.clock.now());
+    let span = read_span(&mut fields, valid_from, expires_at, service.clock.now());
     let Some(organisation) = organisation else { return Err(Error::Invalid(fields)) };
     let rights = service.rights(call, service.database.read(), organisation).await?;
     rights.require(Permission::MembersCreate)?;

@@ -9,15 +9,15 @@ use crate::domain::span::Span;
 /// the beginning.
 pub(crate) fn read_span(
     fields: &mut Fields,
-    (from, until): (&str, &str),
-    (valid_from, expires_at): (Option<Timestamp>, Option<Timestamp>),
+    valid_from: Option<Timestamp>,
+    expires_at: Option<Timestamp>,
     now: Time,
 ) -> Option<Span> {
-    let valid_from = read_moment(fields, from, valid_from, now);
-    let expires_at = read_moment(fields, until, expires_at, now);
+    let valid_from = read_moment(fields, "valid_from", valid_from, now);
+    let expires_at = read_moment(fields, "expires_at", expires_at, now);
     let span = Span { valid_from: valid_from?, expires_at: expires_at? };
     let fits = span.ends_after_beginning();
-    fields.read(until, if fits { Ok(span) } else { Err(AFTER_BEGINNING) })
+    fields.read("expires_at", if fits { Ok(span) } else { Err(AFTER_BEGINNING) })
 }
 
 /// The violation for an end that is not after the beginning.

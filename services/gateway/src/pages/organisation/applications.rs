@@ -84,7 +84,8 @@ impl ApplicationHead {
     async fn read(
         gateway: &Gateway,
         person: &Auth,
-        (organisation, application): (&str, &str),
+        organisation: &str,
+        application: &str,
         part: &'static str,
     ) -> Result<Self, Status> {
         let request = GetApplicationRequest { id: application.to_owned() };

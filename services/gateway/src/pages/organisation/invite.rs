@@ -227,7 +227,7 @@ pub(super) async fn create(
     let send = async {
         let recipients = read_recipients(&typed.email);
         typed.errors(&recipients).require_none()?;
-        Ok::<_, Refusal>(invite(&gateway, &person, &organisation, (&typed, recipients)).await?)
+        Ok::<_, Refusal>(invite(&gateway, &person, &organisation, &typed, recipients).await?)
     };
     let mut results = match form.submit(send).await {
         Ok(results) => results,

@@ -64,12 +64,7 @@ impl Access {
         let (mut memberships, mut applications) =
             (gateway.memberships(person.clone()), gateway.applications(person.clone()));
         let (place, member, roles, grantable, access) = tokio::try_join!(
-            ApplicationHead::read(
-                gateway,
-                person,
-                (organisation, application),
-                "application-people"
-            ),
+            ApplicationHead::read(gateway, person, organisation, application, "application-people"),
             memberships.get_membership(member),
             list_roles(gateway, person, of_application),
             list_roles(gateway, person, grantable),

@@ -52,8 +52,9 @@ impl People {
         query: String,
         page_token: String,
     ) -> Result<Self, Problem> {
-        let ids = (organisation.as_str(), application.as_str());
-        let place = ApplicationHead::read(gateway, person, ids, "application-people").await?;
+        let place =
+            ApplicationHead::read(gateway, person, organisation, application, "application-people")
+                .await?;
         let mut content = Self {
             place,
             query,

@@ -50,12 +50,7 @@ impl OneRole {
             ListRolesRequest { application_id: application.clone(), ..Default::default() };
         let mut roles = gateway.roles(person.clone());
         let (place, role, mut others) = tokio::try_join!(
-            ApplicationHead::read(
-                gateway,
-                person,
-                (organisation, application),
-                "application-roles"
-            ),
+            ApplicationHead::read(gateway, person, organisation, application, "application-roles"),
             roles.get_role(GetRoleRequest { id: id.clone() }),
             list_roles(gateway, person, of_application),
         )?;

@@ -53,12 +53,7 @@ impl Roles {
         };
         let mut roles = gateway.roles(person.clone());
         let (place, listed) = tokio::try_join!(
-            ApplicationHead::read(
-                gateway,
-                person,
-                (organisation, application),
-                "application-roles"
-            ),
+            ApplicationHead::read(gateway, person, organisation, application, "application-roles"),
             roles.list_roles(request),
         )?;
         let listed = listed.into_inner();

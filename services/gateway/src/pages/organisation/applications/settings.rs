@@ -67,7 +67,8 @@ impl Settings {
             ApplicationHead::read(
                 gateway,
                 person,
-                (organisation, application),
+                organisation,
+                application,
                 "application-settings"
             ),
             list_roles(gateway, person, of_application),
@@ -251,7 +252,7 @@ async fn make_secret(
 ) -> Result<Response, Problem> {
     // The secret is shown only once, so everything else for its page is read before.
     let ApplicationHead { head, application, .. } =
-        ApplicationHead::read(gateway, person, (&organisation, &id), "").await?;
+        ApplicationHead::read(gateway, person, &organisation, &id, "").await?;
     let mut service = gateway.applications(person.clone());
     let request_id = form.text("request_id").to_owned();
     let (heading, client_secret, callback_secret) = if form.text("action") == "client-secret" {

@@ -43,10 +43,11 @@ pub(super) async fn invite(
     gateway: &Gateway,
     person: &Auth,
     organisation: &str,
-    (typed, recipients): (&TypedInvitation, Vec<Recipient>),
+    typed: &TypedInvitation,
+    recipients: Vec<Recipient>,
 ) -> Result<Results, Problem> {
     let calls = recipients.into_iter().map(|recipient| async {
-        let outcome = create(gateway, person, organisation, (typed, &recipient)).await;
+        let outcome = create(gateway, person, organisation, typed, &recipient).await;
         (recipient, outcome)
     });
     let outcomes: Vec<_> = stream::iter(calls).buffered(MAX_CALLS).collect().await;
@@ -107,7 +108,8 @@ async fn create(
     gateway: &Gateway,
     person: &Auth,
     organisation: &str,
-    (typed, recipient): (&TypedInvitation, &Recipient),
+    typed: &TypedInvitation,
+    recipient: &Recipient,
 ) -> Result<Outcome, Problem> {
     let given = |text: &str| Some(text.to_owned()).filter(|text| !text.is_empty());
     let names = match typed.has_name() {
