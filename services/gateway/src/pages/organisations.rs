@@ -37,17 +37,17 @@ struct List {
 async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let query = asked.text("query");
+    let query = parameters.text("query");
     let request = ListOrganisationsRequest {
         recursive: true,
         query: query.clone(),
         order_by: "display_name".to_owned(),
-        page_token: asked.text("page_token"),
+        page_token: parameters.text("page_token"),
         ..Default::default()
     };
-    ensure_valid([asked.fields])?;
+    ensure_valid([parameters.fields])?;
     let mut organisations = gateway.organisations(person.clone());
     let (found, may_create) = tokio::try_join!(
         organisations.list_organisations(request),

@@ -115,10 +115,11 @@ pub(super) fn asked_on(request: &AccessRequest) -> String {
 async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (page_token, own_page_token) = (asked.text("page_token"), asked.text("own_page_token"));
-    ensure_valid([asked.fields])?;
+    let (page_token, own_page_token) =
+        (parameters.text("page_token"), parameters.text("own_page_token"));
+    ensure_valid([parameters.fields])?;
     let own = ListOwnAccessRequestsRequest {
         order_by: "created_at desc".to_owned(),
         page_size: 20,
@@ -168,10 +169,10 @@ pub(super) async fn waiting(
 async fn choose(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let page_token = asked.text("page_token");
-    ensure_valid([asked.fields])?;
+    let page_token = parameters.text("page_token");
+    ensure_valid([parameters.fields])?;
     let is_first = page_token.is_empty();
     let request = ListSubjectMembershipsRequest { page_token, ..Default::default() };
     let listed = gateway.memberships(person).list_subject_memberships(request).await?.into_inner();
@@ -180,8 +181,8 @@ async fn choose(
     let is_platform = |it: &Membership| it.organisation_id == kernel::Uuid::nil().to_string();
     memberships.retain(|it| it.state() == MembershipState::Active && !is_platform(it));
     if let ([only], true, true) = (&*memberships, is_first, next_page_token.is_empty()) {
-        let there = format!("/organisations/{}/requests/new", only.organisation_id);
-        return Ok((StatusCode::SEE_OTHER, [(LOCATION, there)]).into_response());
+        let location = format!("/organisations/{}/requests/new", only.organisation_id);
+        return Ok((StatusCode::SEE_OTHER, [(LOCATION, location)]).into_response());
     }
     Ok(page(StatusCode::OK, Choose { memberships, next_page_token }))
 }

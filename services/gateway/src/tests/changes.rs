@@ -74,13 +74,13 @@ async fn an_organisation_is_created_changed_archived_and_moved() {
     };
     assert_eq!(double.last_request::<UpdateOrganisationRequest>(), expected);
     change(&double, "PATCH", "/api/organisations/o1", "", r#"{"invitation_policy":null}"#).await;
-    let asked = double.last_request::<UpdateOrganisationRequest>();
-    assert_eq!(asked.update_mask, mask(&["invitation_policy"]));
+    let request = double.last_request::<UpdateOrganisationRequest>();
+    assert_eq!(request.update_mask, mask(&["invitation_policy"]));
     for nothing in ["null", "\"\""] {
         let body = format!(r#"{{"external_id":{nothing}}}"#);
         change(&double, "PATCH", "/api/organisations/o1", "", &body).await;
-        let asked = double.last_request::<UpdateOrganisationRequest>();
-        assert_eq!(asked.update_mask, mask(&["external_id"]));
+        let request = double.last_request::<UpdateOrganisationRequest>();
+        assert_eq!(request.update_mask, mask(&["external_id"]));
     }
 
     change(&double, "PATCH", "/api/organisations/o1", "", r#"{"archived":true}"#).await;
@@ -149,9 +149,9 @@ async fn a_member_is_added_changed_suspended_and_removed() {
 
     let body = r#"{"roles":["admin"],"expires_at":null,"etag":"3"}"#;
     change(&double, "PATCH", one, "", body).await;
-    let asked = double.last_request::<UpdateMembershipRequest>();
-    assert_eq!(asked.update_mask, mask(&["roles", "expires_at"]));
-    let membership = asked.membership.unwrap();
+    let request = double.last_request::<UpdateMembershipRequest>();
+    assert_eq!(request.update_mask, mask(&["roles", "expires_at"]));
+    let membership = request.membership.unwrap();
     assert_eq!((membership.roles, membership.expires_at), (vec!["admin".to_owned()], None));
     assert_eq!(membership.etag, "3");
     change(&double, "PATCH", one, "", r#"{"status":"suspended"}"#).await;
@@ -171,18 +171,18 @@ async fn a_role_is_created_changed_and_deleted() {
     let body = r#"{"key":"teacher","permissions":["members.read"],"invitable":true}"#;
     let answer = change(&double, "POST", "/api/organisations/o1/roles", "", body).await;
     assert_eq!(answer.header("location"), "/api/roles/r1");
-    let asked = double.last_request::<CreateRoleRequest>();
-    assert_eq!((&*asked.organisation_id, &*asked.application_id), ("o1", ""));
-    assert_eq!((asked.permissions, asked.invitable), (vec!["members.read".to_owned()], true));
+    let request = double.last_request::<CreateRoleRequest>();
+    assert_eq!((&*request.organisation_id, &*request.application_id), ("o1", ""));
+    assert_eq!((request.permissions, request.invitable), (vec!["members.read".to_owned()], true));
     change(&double, "POST", "/api/applications/a1/roles", "", body).await;
-    let asked = double.last_request::<CreateRoleRequest>();
-    assert_eq!((&*asked.organisation_id, &*asked.application_id), ("", "a1"));
-    assert_eq!(asked.given_below, None);
+    let request = double.last_request::<CreateRoleRequest>();
+    assert_eq!((&*request.organisation_id, &*request.application_id), ("", "a1"));
+    assert_eq!(request.given_below, None);
     let body = r#"{"permissions":[],"invitable":false,"given_below":false}"#;
     change(&double, "PATCH", "/api/roles/r1", "3", body).await;
-    let asked = double.last_request::<UpdateRoleRequest>();
-    assert_eq!(asked.update_mask, mask(&["permissions", "invitable", "given_below"]));
-    let role = asked.role.unwrap();
+    let request = double.last_request::<UpdateRoleRequest>();
+    assert_eq!(request.update_mask, mask(&["permissions", "invitable", "given_below"]));
+    let role = request.role.unwrap();
     assert_eq!((&*role.etag, role.given_below), ("3", Some(false)));
     let answer = change(&double, "DELETE", "/api/roles/r1?replacement=user", "", "").await;
     assert_eq!(answer.status, StatusCode::NO_CONTENT);
@@ -232,10 +232,10 @@ async fn an_invitation_passes_on_every_field_of_the_sources() {
     let path = "/api/organisation-invitations/i1";
     let body = r#"{"role":"user","personal_message":"Hello","membership_expires_at":null}"#;
     change(&double, "PATCH", path, "3", body).await;
-    let asked = double.last_request::<UpdateInvitationRequest>();
+    let request = double.last_request::<UpdateInvitationRequest>();
     let expected = mask(&["roles", "personal_message", "membership_expires_at"]);
-    assert_eq!(asked.update_mask, expected);
-    let invitation = asked.invitation.unwrap();
+    assert_eq!(request.update_mask, expected);
+    let invitation = request.invitation.unwrap();
     assert_eq!((&*invitation.etag, &*invitation.roles), ("3", &["user".to_owned()][..]));
     change(&double, "PATCH", path, "", r#"{"status":"revoked"}"#).await;
     assert_eq!(double.last_request::<RevokeInvitationRequest>().request_id, KEY);
@@ -305,14 +305,14 @@ async fn an_application_is_created_and_changed_and_members_get_access() {
     };
     assert_eq!(double.last_request::<CreateApplicationRequest>(), expected);
     change(&double, "PATCH", "/api/applications/a1", "3", r#"{"redirect_urls":[]}"#).await;
-    let asked = double.last_request::<UpdateApplicationRequest>();
-    assert_eq!(asked.update_mask, mask(&["redirect_urls"]));
+    let request = double.last_request::<UpdateApplicationRequest>();
+    assert_eq!(request.update_mask, mask(&["redirect_urls"]));
     let body = r#"{"open":true,"initiate_login_url":null,"for_organisations_below":null}"#;
     change(&double, "PATCH", "/api/applications/a1", "3", body).await;
-    let asked = double.last_request::<UpdateApplicationRequest>();
+    let request = double.last_request::<UpdateApplicationRequest>();
     let changed = ["open", "initiate_login_url", "for_organisations_below"];
-    assert_eq!(asked.update_mask, mask(&changed));
-    let application = asked.application.unwrap();
+    assert_eq!(request.update_mask, mask(&changed));
+    let application = request.application.unwrap();
     assert_eq!((application.open, application.for_organisations_below), (true, None));
     let answer = change(&double, "POST", "/api/applications/a1/callback-secret", "", "").await;
     assert_eq!(answer.json(), serde_json::json!({"callback_secret": "whsec_y"}));
@@ -326,9 +326,9 @@ async fn an_application_is_created_and_changed_and_members_get_access() {
     assert_eq!(double.last_request::<RotateClientSecretRequest>(), expected);
     let access = "/api/organisations/o1/applications/a1/access/u1";
     change(&double, "PUT", access, "", r#"{"roles":["reader"]}"#).await;
-    let asked = double.last_request::<GrantApplicationAccessRequest>();
-    let named = (&*asked.organisation_id, &*asked.application_id, &*asked.user_id);
-    assert_eq!((named, &*asked.roles), (("o1", "a1", "u1"), &["reader".to_owned()][..]));
+    let request = double.last_request::<GrantApplicationAccessRequest>();
+    let named = (&*request.organisation_id, &*request.application_id, &*request.user_id);
+    assert_eq!((named, &*request.roles), (("o1", "a1", "u1"), &["reader".to_owned()][..]));
     let answer = change(&double, "DELETE", access, "", "").await;
     assert_eq!(answer.status, StatusCode::NO_CONTENT);
     assert_eq!(double.last_request::<WithdrawApplicationAccessRequest>().user_id, "u1");
@@ -358,8 +358,8 @@ async fn the_text_and_the_sender_of_mails_are_changed_and_inherited_again() {
     assert_eq!(double.last_request::<PreviewTemplateRequest>().source, "Subject: Hello");
     let answer = change(&double, "DELETE", &path, "v3", "").await;
     assert_eq!(answer.status, StatusCode::NO_CONTENT);
-    let asked = double.last_request::<DeleteTemplateRequest>();
-    assert_eq!((&*asked.language, &*asked.etag), ("de", "v3"));
+    let request = double.last_request::<DeleteTemplateRequest>();
+    assert_eq!((&*request.language, &*request.etag), ("de", "v3"));
 
     let path = "/api/organisations/o1/mail-sender";
     let body = r#"{"display_name":"ABC","reply_to":"a@b.example","from_address":"c@b.example"}"#;

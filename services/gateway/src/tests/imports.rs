@@ -67,10 +67,10 @@ async fn a_file_is_uploaded_and_its_page_shows_what_will_happen() {
     let answer = upload(&double, "same-origin", &content).await;
     let location = "/organisations/o1/imports/f1";
     assert_eq!((answer.status, answer.header("location")), (StatusCode::SEE_OTHER, location));
-    let asked = double.last_request::<CreateInvitationImportRequest>();
-    assert_eq!((&*asked.organisation_id, &*asked.file_name), ("o1", "people.csv"));
+    let request = double.last_request::<CreateInvitationImportRequest>();
+    assert_eq!((&*request.organisation_id, &*request.file_name), ("o1", "people.csv"));
     assert_eq!(
-        (asked.content, asked.defaults.unwrap().roles),
+        (request.content, request.defaults.unwrap().roles),
         (content.into(), vec!["teacher".into()])
     );
 

@@ -206,8 +206,8 @@ async fn invitations_are_listed_in_groups_and_sent_again_from_the_list() {
     }
     page.says("query=ada%20l&#38;page_token=next");
     let answer = submit_signed_in(&double.gateway, path, "reissue=i1&request_id=x").await;
-    let asked = double.last_request::<ReissueInvitationRequest>();
-    assert_eq!((&*asked.id, asked.request_id.len()), ("i1", 36));
+    let request = double.last_request::<ReissueInvitationRequest>();
+    assert_eq!((&*request.id, request.request_id.len()), ("i1", 36));
     let list = "/organisations/o1/invitations?state=undelivered&query=ada%20l";
     let next = format!("{list}&done=reissue&invitation=i1");
     assert_eq!((answer.status, answer.header("location")), (StatusCode::SEE_OTHER, &*next));

@@ -138,9 +138,9 @@ async fn roles_applications_and_access_are_listed_below_their_owner() {
     assert_eq!(get("/api/organisations/o1/applications").await["applications"][0]["id"], "a1");
     assert_eq!(double.last_request::<ListApplicationsRequest>().organisation_id, "o1");
     get("/api/organisations/o1/applications/a1/access?query=ada").await;
-    let asked = double.last_request::<ListApplicationAccessRequest>();
-    assert_eq!((&*asked.organisation_id, &*asked.application_id), ("o1", "a1"));
-    assert_eq!(asked.query, "ada");
+    let request = double.last_request::<ListApplicationAccessRequest>();
+    assert_eq!((&*request.organisation_id, &*request.application_id), ("o1", "a1"));
+    assert_eq!(request.query, "ada");
     assert_eq!(get("/api/permissions").await["permissions"][0]["key"], "roles.manage");
 
     let preview = get("/api/organisations/o1/move-preview?new_parent_id=o2").await;
@@ -218,8 +218,8 @@ async fn a_permission_is_checked_and_explained() {
     let answer = call(&double.gateway, "POST", "/api/permission-checks", body).await;
     let allowed = &answer.json()["allowed"];
     assert_eq!((&allowed[0], &allowed[1]), (&true.into(), &false.into()));
-    let asked = double.last_request::<BatchCheckPermissionsRequest>();
-    assert_eq!((asked.checks.len(), &*asked.checks[1].subject_id), (2, "u2"));
+    let request = double.last_request::<BatchCheckPermissionsRequest>();
+    assert_eq!((request.checks.len(), &*request.checks[1].subject_id), (2, "u2"));
 
     let wrong = r#"{"checks":[{"organisation_id":"o1","permission":7}]}"#;
     let answer = call(&double.gateway, "POST", "/api/permission-checks", wrong).await;
@@ -231,8 +231,8 @@ async fn a_permission_is_checked_and_explained() {
     let answer = call(&double.gateway, "GET", path, "").await.json();
     assert_eq!((&answer["allowed"], &answer["missing"]), (&false.into(), &"permission".into()));
     assert_eq!(answer["grounds"]["distance"], 1);
-    let asked = double.last_request::<ExplainPermissionRequest>();
-    assert_eq!((&*asked.subject_id, &*asked.permission), ("u2", "roles.manage"));
+    let request = double.last_request::<ExplainPermissionRequest>();
+    assert_eq!((&*request.subject_id, &*request.permission), ("u2", "roles.manage"));
 
     let path = "/api/subject-permissions?subject_id=u2&organisation_id=o1";
     let held = call(&double.gateway, "GET", path, "").await.json()["permissions"][0].clone();
@@ -240,6 +240,6 @@ async fn a_permission_is_checked_and_explained() {
         (&held["permission"], &held["grounds"]["role"]),
         (&"organisations.read".into(), &"admin".into())
     );
-    let asked = double.last_request::<ListSubjectPermissionsRequest>();
-    assert_eq!((&*asked.subject_id, &*asked.organisation_id), ("u2", "o1"));
+    let request = double.last_request::<ListSubjectPermissionsRequest>();
+    assert_eq!((&*request.subject_id, &*request.organisation_id), ("u2", "o1"));
 }

@@ -54,8 +54,8 @@ async fn a_button_gives_a_role_unless_somebody_else_was_faster() {
     let answer = submit_signed_in(&double.gateway, ADA, &format!("{SEEN}&give=teacher")).await;
     assert_eq!(answer.status, StatusCode::SEE_OTHER);
     assert_eq!(answer.header("location"), format!("{ADA}?saved=role&role=teacher"));
-    let asked = double.last_request::<UpdateMembershipRequest>().membership.unwrap();
-    assert_eq!((&*asked.etag, asked.roles.join(" ")), ("2", "clerk user teacher".to_owned()));
+    let request = double.last_request::<UpdateMembershipRequest>().membership.unwrap();
+    assert_eq!((&*request.etag, request.roles.join(" ")), ("2", "clerk user teacher".to_owned()));
 
     for (reason, said) in [
         // The member has only the role `user` now.
@@ -129,12 +129,12 @@ async fn a_membership_lasts_until_the_end_of_its_last_day() {
     let change =
         async |form: &str| submit_signed_in(&double.gateway, ADA, &format!("{SEEN}&{form}")).await;
     assert_eq!(change("action=until&until=1970-01-02").await.status, StatusCode::SEE_OTHER);
-    let asked = double.last_request::<UpdateMembershipRequest>();
-    assert_eq!(asked.update_mask.unwrap().paths, ["expires_at"]);
-    assert_eq!(asked.membership.unwrap().expires_at.unwrap().seconds, 2 * 86_400 - 1);
+    let request = double.last_request::<UpdateMembershipRequest>();
+    assert_eq!(request.update_mask.unwrap().paths, ["expires_at"]);
+    assert_eq!(request.membership.unwrap().expires_at.unwrap().seconds, 2 * 86_400 - 1);
     change("action=lasting").await;
-    let asked = double.last_request::<UpdateMembershipRequest>();
-    assert_eq!(asked.membership.unwrap().expires_at, None);
+    let request = double.last_request::<UpdateMembershipRequest>();
+    assert_eq!(request.membership.unwrap().expires_at, None);
     let page = change("action=until&until=soon").await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
     page.says("Enter today or a later day.");
@@ -146,9 +146,9 @@ async fn a_role_that_needs_an_approval_is_asked_for_with_a_reason() {
     let double = Double::start().await;
     let form = format!("{SEEN}&ask=teacher&reason=She+teaches+now.");
     assert_eq!(submit_signed_in(&double.gateway, ADA, &form).await.header("location"), ADA);
-    let asked = double.last_request::<CreateAccessRequestRequest>();
+    let request = double.last_request::<CreateAccessRequestRequest>();
     assert_eq!(
-        (&*asked.organisation_id, &*asked.member_id, &*asked.role, &*asked.reason),
+        (&*request.organisation_id, &*request.member_id, &*request.role, &*request.reason),
         ("o1", "u2", "teacher", "She teaches now.")
     );
     refuse(&double, "create_access_request", "DOMAIN_NOT_ALLOWED");

@@ -61,8 +61,8 @@ async fn the_bar_shows_the_person_organisations_and_the_number_of_requests() {
 async fn a_search_finds_organisations_in_the_whole_tree() {
     let double = Double::start().await;
     for (path, permission) in [("/organisations", ""), ("/invite", "invitations.create")] {
-        let asked = format!("{path}?query=a%26b&page_token=p");
-        let page = browse_signed_in(&double.gateway, &asked).await;
+        let request = format!("{path}?query=a%26b&page_token=p");
+        let page = browse_signed_in(&double.gateway, &request).await;
         page.is_page(StatusCode::OK);
         page.says(&format!("<a href=\"{path}/o1\">ABC Holdings</a>"));
         page.says(&format!("\"{path}?query=a%26b&amp;page_token=next\""));

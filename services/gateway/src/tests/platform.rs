@@ -115,8 +115,8 @@ async fn the_secret_of_a_service_account_is_shown_once() {
 
     let path = "/platform/service-accounts/s1";
     submit_signed_in(&double.gateway, path, "action=rotate&overlap=day").await;
-    let asked = double.last_request::<RotateServiceAccountSecretRequest>();
-    assert_eq!(asked.overlap.unwrap().seconds, 86_400);
+    let request = double.last_request::<RotateServiceAccountSecretRequest>();
+    assert_eq!(request.overlap.unwrap().seconds, 86_400);
     submit_signed_in(&double.gateway, path, "action=disable").await;
     assert!(double.last_request::<UpdateServiceAccountRequest>().disabled);
     double.calls();

@@ -75,9 +75,12 @@ async fn requests_are_listed_with_what_people_should_look_at_soon() {
     double.permissions_are(&["organisations.read", "requests.read"]);
     let page = browse_signed_in(&double.gateway, &format!("{path}?state=rejected")).await;
     page.says("<option value=\"rejected\" selected>");
-    let asked = double.last_request::<ListAccessRequestsRequest>();
-    assert_eq!(asked.state(), AccessRequestState::Rejected);
-    assert_eq!((&*asked.organisation_id, &*asked.order_by), ("o1", "created_at desc"));
+    let last_request = double.last_request::<ListAccessRequestsRequest>();
+    assert_eq!(last_request.state(), AccessRequestState::Rejected);
+    assert_eq!(
+        (&*last_request.organisation_id, &*last_request.order_by),
+        ("o1", "created_at desc")
+    );
 }
 
 #[tokio::test]
@@ -91,12 +94,15 @@ async fn a_member_asks_for_a_role_and_keeps_the_text_if_it_is_refused() {
     let form = "choice=role:teacher&reason=I+teach.&request_id=r";
     let answer = submit_signed_in(&double.gateway, path, form).await;
     assert_eq!(answer.header("location"), "/access-requests/q1");
-    let asked = double.last_request::<CreateAccessRequestRequest>();
-    assert_eq!((&*asked.role, &*asked.reason, &*asked.request_id), ("teacher", "I teach.", "r"));
+    let last_request = double.last_request::<CreateAccessRequestRequest>();
+    assert_eq!(
+        (&*last_request.role, &*last_request.reason, &*last_request.request_id),
+        ("teacher", "I teach.", "r")
+    );
     let form = "choice=application:a1:editor";
     submit_signed_in(&double.gateway, path, form).await;
-    let asked = double.last_request::<CreateAccessRequestRequest>();
-    assert_eq!((&*asked.role, &*asked.application_id), ("editor", "a1"));
+    let last_request = double.last_request::<CreateAccessRequestRequest>();
+    assert_eq!((&*last_request.role, &*last_request.application_id), ("editor", "a1"));
 
     let page = submit_signed_in(&double.gateway, path, "reason=I+teach.").await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
@@ -135,10 +141,10 @@ async fn the_secret_of_a_new_application_is_shown_once() {
     page.says("<code>whsec_x</code>");
     page.says("<code>secret x</code>");
     page.says("value=\"http://127.0.0.1:8080/.well-known/openid-configuration\"");
-    let asked = double.last_request::<CreateApplicationRequest>();
-    assert_eq!(asked.redirect_urls, ["https://a.example/", "https://b.example/"]);
-    assert!(!asked.public && !asked.open && !asked.organisation_needed);
-    assert_eq!(asked.for_organisations_below, None);
+    let request = double.last_request::<CreateApplicationRequest>();
+    assert_eq!(request.redirect_urls, ["https://a.example/", "https://b.example/"]);
+    assert!(!request.public && !request.open && !request.organisation_needed);
+    assert_eq!(request.for_organisations_below, None);
     // The form proposes that organisations below cannot use the application.
     let new = browse_signed_in(&double.gateway, path).await;
     new.says("<option value=\"no\">Only this one</option>");
@@ -148,12 +154,12 @@ async fn the_secret_of_a_new_application_is_shown_once() {
                 &initiate_login_url=https://a.example/login\
                 &backchannel_logout_url=https://a.example/out";
     submit_signed_in(&double.gateway, path, &format!("{form}{more}")).await;
-    let asked = double.last_request::<CreateApplicationRequest>();
-    assert!(asked.public && asked.open && asked.organisation_needed);
-    assert_eq!(asked.for_organisations_below, Some(false));
-    assert_eq!(asked.logout_urls, ["https://a.example/bye"]);
-    assert_eq!(asked.initiate_login_url, "https://a.example/login");
-    assert_eq!(asked.backchannel_logout_url, "https://a.example/out");
+    let request = double.last_request::<CreateApplicationRequest>();
+    assert!(request.public && request.open && request.organisation_needed);
+    assert_eq!(request.for_organisations_below, Some(false));
+    assert_eq!(request.logout_urls, ["https://a.example/bye"]);
+    assert_eq!(request.initiate_login_url, "https://a.example/login");
+    assert_eq!(request.backchannel_logout_url, "https://a.example/out");
 
     let metadata = [("host", "10.0.0.7")];
     let private = refusal(Code::FailedPrecondition, "ADDRESS_FORBIDDEN", &metadata);
@@ -195,8 +201,8 @@ async fn changed_settings_keep_the_typed_text_and_name_the_difference() {
     let form = "display_name=Wages&etag=2&default_role=teacher";
     let answer = submit_signed_in(&double.gateway, path, form).await;
     assert_eq!(answer.header("location"), "/organisations/o1/applications/a1");
-    let asked = double.last_request::<UpdateApplicationRequest>();
-    assert_eq!(asked.application.unwrap().etag, "2");
+    let request = double.last_request::<UpdateApplicationRequest>();
+    assert_eq!(request.application.unwrap().etag, "2");
     double.refuse("update_application", refusal(Code::Aborted, "ETAG_MISMATCH", &[]));
     let page = submit_signed_in(&double.gateway, path, form).await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
@@ -234,8 +240,8 @@ async fn access_is_given_with_the_ticked_roles_and_taken_away() {
 
     browse_signed_in(&double.gateway, &member).await.says("name=\"role\" value=\"teacher\"");
     submit_signed_in(&double.gateway, &member, "role=teacher&role=editor").await;
-    let asked = double.last_request::<GrantApplicationAccessRequest>();
-    assert_eq!(asked.roles, ["teacher", "editor"]);
+    let request = double.last_request::<GrantApplicationAccessRequest>();
+    assert_eq!(request.roles, ["teacher", "editor"]);
     let page = submit_signed_in(&double.gateway, &member, "").await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
     page.says("Choose at least one role");
@@ -268,10 +274,10 @@ async fn roles_of_an_application_are_added_renamed_and_replaced() {
     browse_signed_in(&double.gateway, path).await.says("name=\"key\"");
     let form = "display_name=Editor&key=editor&permissions=people.read%0D%0Apeople.update+pay.read";
     submit_signed_in(&double.gateway, path, form).await;
-    let asked = double.last_request::<CreateRoleRequest>();
-    assert_eq!(asked.permissions, ["people.read", "people.update", "pay.read"]);
+    let request = double.last_request::<CreateRoleRequest>();
+    assert_eq!(request.permissions, ["people.read", "people.update", "pay.read"]);
     assert_eq!(
-        (&*asked.application_id, &*asked.key, &*asked.display_name),
+        (&*request.application_id, &*request.key, &*request.display_name),
         ("a1", "editor", "Editor")
     );
     double.refuse("create_role", refusal(Code::AlreadyExists, "ROLE_EXISTS", &[]));
@@ -288,12 +294,12 @@ async fn roles_of_an_application_are_added_renamed_and_replaced() {
     let mask = double.last_request::<UpdateRoleRequest>().update_mask.unwrap();
     assert_eq!(mask.paths, ["display_name", "permissions", "invitable"]);
     submit_signed_in(&double.gateway, &role, &format!("{form}&given_below=no")).await;
-    let asked = double.last_request::<UpdateRoleRequest>();
-    assert!(asked.update_mask.unwrap().paths.contains(&"given_below".to_owned()));
-    let asked = asked.role.unwrap();
-    assert_eq!(asked.given_below, Some(false));
-    assert_eq!((&*asked.display_name, &*asked.etag, asked.invitable), ("Chief", "3", true));
-    assert_eq!(asked.permissions, ["people.fly"]);
+    let request = double.last_request::<UpdateRoleRequest>();
+    assert!(request.update_mask.unwrap().paths.contains(&"given_below".to_owned()));
+    let request = request.role.unwrap();
+    assert_eq!(request.given_below, Some(false));
+    assert_eq!((&*request.display_name, &*request.etag, request.invitable), ("Chief", "3", true));
+    assert_eq!(request.permissions, ["people.fly"]);
     let wrong = kernel::Fields::rejected("role.permissions[0]", "no");
     double.refuse("update_role", service::invalid(&wrong));
     let page = submit_signed_in(&double.gateway, &role, form).await;

@@ -47,8 +47,8 @@ async fn the_second_of_two_editors_sees_what_has_changed_and_keeps_their_text() 
     let form = "action=rename&etag=2&display_name=ABC+School";
     let answer = submit_signed_in(&double.gateway, SETTINGS, form).await;
     assert_eq!(answer.header("location"), "/organisations/o1/settings?saved=1");
-    let asked = double.last_request::<UpdateOrganisationRequest>().organisation.unwrap();
-    assert_eq!((&*asked.display_name, &*asked.etag), ("ABC School", "2"));
+    let request = double.last_request::<UpdateOrganisationRequest>().organisation.unwrap();
+    assert_eq!((&*request.display_name, &*request.etag), ("ABC School", "2"));
 
     double.refuse("update_organisation", refusal("ETAG_MISMATCH", &[]));
     let page = submit_signed_in(&double.gateway, SETTINGS, form).await;
@@ -73,14 +73,14 @@ async fn the_external_identifier_changes_with_the_name() {
     browse_signed_in(&double.gateway, SETTINGS).await.says("name=\"external_id\"");
     let name = "action=rename&etag=3&display_name=ABC";
     submit_signed_in(&double.gateway, SETTINGS, name).await;
-    let asked = double.last_request::<UpdateOrganisationRequest>();
-    assert_eq!(asked.update_mask.unwrap().paths, ["display_name"]);
+    let request = double.last_request::<UpdateOrganisationRequest>();
+    assert_eq!(request.update_mask.unwrap().paths, ["display_name"]);
 
     let form = format!("{name}&external_id=+136742+");
     submit_signed_in(&double.gateway, SETTINGS, &form).await;
-    let asked = double.last_request::<UpdateOrganisationRequest>();
-    assert_eq!(asked.update_mask.unwrap().paths, ["display_name", "external_id"]);
-    assert_eq!(asked.organisation.unwrap().external_id, "136742");
+    let request = double.last_request::<UpdateOrganisationRequest>();
+    assert_eq!(request.update_mask.unwrap().paths, ["display_name", "external_id"]);
+    assert_eq!(request.organisation.unwrap().external_id, "136742");
     double.refuse("update_organisation", refusal("EXTERNAL_ID_EXISTS", &[]));
     let page = submit_signed_in(&double.gateway, SETTINGS, &form).await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
@@ -127,8 +127,8 @@ async fn a_move_shows_its_effects_before_it_happens() {
     let form = "to=o2&etag=7&request_id=4d0c6c24-7c3a-7d6e-9d5c-000000000001";
     let answer = submit_signed_in(&double.gateway, &path, form).await;
     assert_eq!(answer.header("location"), "/organisations/o1/settings?saved=1");
-    let asked = double.last_request::<MoveOrganisationRequest>();
-    assert_eq!((&*asked.new_parent_id, &*asked.etag), ("o2", "7"));
+    let request = double.last_request::<MoveOrganisationRequest>();
+    assert_eq!((&*request.new_parent_id, &*request.etag), ("o2", "7"));
 
     double.refuse("move_organisation", refusal("ETAG_MISMATCH", &[]));
     let page = submit_signed_in(&double.gateway, &path, form).await;
@@ -153,8 +153,8 @@ async fn an_organisation_is_created_below_another_one() {
     let path = format!("{SETTINGS}/organisations");
     let answer = submit_signed_in(&double.gateway, &path, "display_name=+Child+1+").await;
     assert_eq!(answer.header("location"), "/organisations/o1");
-    let asked = double.last_request::<CreateOrganisationRequest>();
-    assert_eq!((&*asked.display_name, &*asked.parent_id), ("Child 1", "o1"));
+    let request = double.last_request::<CreateOrganisationRequest>();
+    assert_eq!((&*request.display_name, &*request.parent_id), ("Child 1", "o1"));
 }
 
 #[tokio::test]
@@ -179,8 +179,8 @@ async fn the_text_of_a_mail_is_previewed_saved_and_given_up() {
     assert!(!double.calls().iter().any(|call| call.starts_with("update_template")));
     let answer = submit_signed_in(&double.gateway, &path, &format!("{form}&action=save")).await;
     assert_eq!(answer.header("location"), format!("{SETTINGS}/mails?mail_language=en&saved=1"));
-    let asked = double.last_request::<UpdateTemplateRequest>();
-    assert_eq!((&*asked.source, &*asked.etag), ("Subject: Hello\n\nOne\nTwo\n", "v3"));
+    let request = double.last_request::<UpdateTemplateRequest>();
+    assert_eq!((&*request.source, &*request.etag), ("Subject: Hello\n\nOne\nTwo\n", "v3"));
     submit_signed_in(&double.gateway, &path, &format!("{form}&action=inherit")).await;
     assert_eq!(double.last_request::<DeleteTemplateRequest>().etag, "v3");
     // The first text must not replace one that somebody else has saved since.
@@ -347,9 +347,9 @@ async fn a_root_gives_its_roles_only_rights_that_the_person_has() {
     let form = "display_name=Pr%C3%BCfer&permissions=organisations.read&permissions=members.read";
     let answer = submit_signed_in(&double.gateway, &path, form).await;
     assert_eq!(answer.header("location"), format!("{roles}?saved=1"));
-    let asked = double.last_request::<CreateRoleRequest>();
-    assert_eq!((&*asked.key, &*asked.display_name), ("prufer", "Prüfer"));
-    assert_eq!(asked.permissions, ["organisations.read", "members.read"]);
+    let request = double.last_request::<CreateRoleRequest>();
+    assert_eq!((&*request.key, &*request.display_name), ("prufer", "Prüfer"));
+    assert_eq!(request.permissions, ["organisations.read", "members.read"]);
 
     let path = format!("{roles}/r1");
     submit_signed_in(&double.gateway, &path, &format!("{form}&etag=3&invitable=1")).await;

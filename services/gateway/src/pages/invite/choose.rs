@@ -31,18 +31,18 @@ struct Choose {
 pub(super) async fn choose(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let query = asked.text("query");
+    let query = parameters.text("query");
     let request = ListOrganisationsRequest {
         recursive: true,
         query: query.clone(),
         permission: "invitations.create".to_owned(),
         order_by: "display_name".to_owned(),
-        page_token: asked.text("page_token"),
+        page_token: parameters.text("page_token"),
         ..Default::default()
     };
-    ensure_valid([asked.fields])?;
+    ensure_valid([parameters.fields])?;
     let found = gateway.organisations(person.clone()).list_organisations(request).await?;
     let found = found.into_inner();
     let has_none = found.organisations.is_empty() && query.is_empty();

@@ -56,10 +56,10 @@ async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let page_token = asked.text("page_token");
-    ensure_valid([asked.fields])?;
+    let page_token = parameters.text("page_token");
+    ensure_valid([parameters.fields])?;
     let request =
         ListApplicationsRequest { organisation_id: id.clone(), page_token, ..Default::default() };
     let mut service = gateway.applications(person.clone());

@@ -74,10 +74,10 @@ async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (mut choice, page_token) = (Choice::read(&mut asked), asked.text("page_token"));
-    ensure_valid([asked.fields])?;
+    let (mut choice, page_token) = (Choice::read(&mut parameters), parameters.text("page_token"));
+    ensure_valid([parameters.fields])?;
     let head = Head::read(&gateway, &person, &id, "history").await?;
     let mut errors = Errors::default();
     let people = choice.find_actor(&gateway, &person, &head, &mut errors).await?;

@@ -121,10 +121,10 @@ pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(ids): Path<(String, String)>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let done = asked.text("done");
-    ensure_valid([asked.fields])?;
+    let done = parameters.text("done");
+    ensure_valid([parameters.fields])?;
     let content = OneInvitation::read(&gateway, &person, &ids, Errors::default()).await?;
     let notice = done_in_words(&done, 1, &content.invitation);
     Ok(page(StatusCode::OK, OneInvitation { notice, ..content }))

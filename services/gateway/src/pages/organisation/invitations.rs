@@ -54,13 +54,14 @@ struct Wanted {
 }
 
 impl Wanted {
-    fn read(mut asked: Query) -> Result<Self, Problem> {
-        let word = asked.text("state");
+    fn read(mut parameters: Query) -> Result<Self, Problem> {
+        let word = parameters.text("state");
         let group = GROUPS.iter().find(|group| group.word == word).unwrap_or(&GROUPS[0]);
-        let (query, page_token) = (asked.text("query").trim().to_owned(), asked.text("page_token"));
-        let (done, invitation) = (asked.text("done"), asked.text("invitation"));
-        let people = usize::try_from(asked.number("people")).unwrap_or_default();
-        ensure_valid([asked.fields])?;
+        let (query, page_token) =
+            (parameters.text("query").trim().to_owned(), parameters.text("page_token"));
+        let (done, invitation) = (parameters.text("done"), parameters.text("invitation"));
+        let people = usize::try_from(parameters.number("people")).unwrap_or_default();
+        ensure_valid([parameters.fields])?;
         let people = people.clamp(1, MAX_PEOPLE);
         Ok(Self { group, query, page_token, done, invitation, people })
     }
@@ -180,9 +181,9 @@ pub(super) async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    asked: Query,
+    parameters: Query,
 ) -> Result<Response, Problem> {
-    let wanted = Wanted::read(asked)?;
+    let wanted = Wanted::read(parameters)?;
     Ok(page(StatusCode::OK, Invitations::read(&gateway, &person, &id, wanted).await?))
 }
 
@@ -193,10 +194,10 @@ pub(super) async fn list(
 pub(super) async fn change(
     State(gateway): State<Gateway>,
     Path(id): Path<String>,
-    asked: Query,
+    parameters: Query,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let wanted = Wanted::read(asked)?;
+    let wanted = Wanted::read(parameters)?;
     let action = if form.text("revoke").is_empty() { "reissue" } else { "revoke" };
     let invitation = form.text(action);
     if invitation.is_empty() {

@@ -191,10 +191,10 @@ pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(organisation): Path<String>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let again = asked.text("again");
-    ensure_valid([asked.fields])?;
+    let again = parameters.text("again");
+    ensure_valid([parameters.fields])?;
     let mut typed = match again.is_empty() {
         true => TypedInvitation::default(),
         false => read_earlier(&gateway, &person, &organisation, again).await?,

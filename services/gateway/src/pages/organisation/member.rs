@@ -193,10 +193,10 @@ pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(ids): Path<(String, String)>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (saved, role) = (asked.text("saved"), asked.text("role"));
-    ensure_valid([asked.fields])?;
+    let (saved, role) = (parameters.text("saved"), parameters.text("role"));
+    ensure_valid([parameters.fields])?;
     let mut content = match Member::read(&gateway, &person, &ids).await {
         Ok(content) => content,
         Err(problem) => return gone(&ids.0, problem),

@@ -110,15 +110,15 @@ pub(super) async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
     let wanted = Wanted {
-        query: asked.text("query"),
-        role: asked.text("role"),
-        state: asked.text("state"),
-        page_token: asked.text("page_token"),
+        query: parameters.text("query"),
+        role: parameters.text("role"),
+        state: parameters.text("state"),
+        page_token: parameters.text("page_token"),
     };
-    ensure_valid([asked.fields])?;
+    ensure_valid([parameters.fields])?;
     show(&gateway, &person, &id, wanted, None).await
 }
 

@@ -72,10 +72,10 @@ async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (wanted, page_token) = (asked.text("state"), asked.text("page_token"));
-    ensure_valid([asked.fields])?;
+    let (wanted, page_token) = (parameters.text("state"), parameters.text("page_token"));
+    ensure_valid([parameters.fields])?;
     let chosen = CHOICES.iter().find(|(word, ..)| *word == wanted);
     let (state, _, in_state) = *chosen.unwrap_or(&CHOICES[0]);
     let newest = "created_at desc".to_owned();

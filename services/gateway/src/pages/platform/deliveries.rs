@@ -76,19 +76,20 @@ pub(super) fn asked_on(delivery: &Delivery) -> String {
 pub(super) async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (recipient, wanted) = (asked.text("recipient").trim().to_owned(), asked.text("state"));
+    let (recipient, wanted) =
+        (parameters.text("recipient").trim().to_owned(), parameters.text("state"));
     let chosen = CHOICES.iter().find(|(word, ..)| *word == wanted);
     let (state, _, listed) = *chosen.unwrap_or(&CHOICES[0]);
     let request = ListDeliveriesRequest {
         recipient: recipient.clone(),
         state: listed.into(),
         order_by: "created_at desc".to_owned(),
-        page_token: asked.text("page_token"),
+        page_token: parameters.text("page_token"),
         ..Default::default()
     };
-    ensure_valid([asked.fields])?;
+    ensure_valid([parameters.fields])?;
     let mut errors = Errors::default();
     if !recipient.is_empty() && EmailAddress::parse(&recipient).is_err() {
         errors.add("recipient", say("wrong-address"));

@@ -37,11 +37,13 @@ pub(super) struct NewSecret {
 pub(super) async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let request =
-        ListServiceAccountsRequest { page_token: asked.text("page_token"), ..Default::default() };
-    ensure_valid([asked.fields])?;
+    let request = ListServiceAccountsRequest {
+        page_token: parameters.text("page_token"),
+        ..Default::default()
+    };
+    ensure_valid([parameters.fields])?;
     let mut accounts = gateway.service_accounts(person.clone());
     let (head, listed) = tokio::try_join!(head(&gateway, &person, "service-accounts"), async {
         Ok(accounts.list_service_accounts(request).await?.into_inner())

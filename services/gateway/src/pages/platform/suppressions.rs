@@ -55,10 +55,11 @@ fn since(suppression: &Suppression) -> String {
 pub(super) async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (email, page_token) = (asked.text("email").trim().to_owned(), asked.text("page_token"));
-    ensure_valid([asked.fields])?;
+    let (email, page_token) =
+        (parameters.text("email").trim().to_owned(), parameters.text("page_token"));
+    ensure_valid([parameters.fields])?;
     let mut errors = Errors::default();
     if !email.is_empty() && EmailAddress::parse(&email).is_err() {
         errors.add("email", say("wrong-address"));

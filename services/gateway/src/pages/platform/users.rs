@@ -56,18 +56,18 @@ pub(super) fn status_in_words(user: &User) -> String {
 pub(super) async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (query, wanted) = (asked.text("query").trim().to_owned(), asked.text("status"));
+    let (query, wanted) = (parameters.text("query").trim().to_owned(), parameters.text("status"));
     let chosen = CHOICES.iter().find(|(word, ..)| *word == wanted);
     let (status, _, listed) = *chosen.unwrap_or(&CHOICES[0]);
     let request = ListUsersRequest {
         query: query.clone(),
         status: listed.into(),
-        page_token: asked.text("page_token"),
+        page_token: parameters.text("page_token"),
         ..Default::default()
     };
-    ensure_valid([asked.fields])?;
+    ensure_valid([parameters.fields])?;
     let mut users = gateway.users(person.clone());
     let (head, found) = tokio::try_join!(head(&gateway, &person, "users"), async {
         Ok(users.list_users(request).await?.into_inner())

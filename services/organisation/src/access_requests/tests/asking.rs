@@ -26,9 +26,9 @@ async fn a_request_goes_to_the_nearest_approvers(bench: Bench) {
     stage.member("user@example.com", &child, &["user"]).await;
     // Members of an organisation above can ask too.
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let asked = ask(&ada, &child, "approver").await.unwrap();
-    assert_eq!((asked.state(), asked.no_approvers), (AccessRequestState::Pending, false));
-    assert_eq!(asked.requester_email, "ada@example.com");
+    let request = ask(&ada, &child, "approver").await.unwrap();
+    assert_eq!((request.state(), request.no_approvers), (AccessRequestState::Pending, false));
+    assert_eq!(request.requester_email, "ada@example.com");
     let sent = mails(&stage, &[&ada, &near, &second, &owner]).await;
     let expected =
         [(Received, "ada@example.com"), (Asked, "near@example.com"), (Asked, "second@example.com")];
@@ -54,11 +54,11 @@ async fn a_request_without_approvers_goes_to_the_platforms_support(bench: Bench)
     let support = stage.person("support@example.com");
     stage.grant(&support, PLATFORM, &["support"]).await;
     // The only owner cannot decide on their own request.
-    let asked = ask(&owner, &root, "approver").await.unwrap();
-    assert!(asked.no_approvers);
+    let requests = ask(&owner, &root, "approver").await.unwrap();
+    assert!(requests.no_approvers);
     let sent = mails(&stage, &[&platform, &support, &owner]).await;
-    let asked: Vec<_> = sent.iter().filter(|(mail, _)| *mail == Asked).map(|it| &it.1).collect();
-    assert_eq!(asked, [&platform.email, &support.email]);
+    let requests: Vec<_> = sent.iter().filter(|(mail, _)| *mail == Asked).map(|it| &it.1).collect();
+    assert_eq!(requests, [&platform.email, &support.email]);
 }
 
 async fn nobody_can_ask_twice_or_for_something_that_they_have(bench: Bench) {
@@ -126,10 +126,11 @@ async fn an_application_can_be_requested_only_where_one_is_a_member(bench: Bench
     assert_eq!(violations(refused), ["role"]);
     let refused = above.access_requests().create_access_request(wanted(&ours, "")).await;
     assert_eq!(reason(refused), "MEMBER_REQUIRED");
-    let asked = ada.access_requests().create_access_request(wanted(&ours, "")).await.unwrap();
-    let asked = asked.into_inner().access_request.unwrap();
-    assert_eq!(asked.roles, ["user"]);
-    let approved = approve(&approver, &asked.id).await.unwrap();
+    let access_request =
+        ada.access_requests().create_access_request(wanted(&ours, "")).await.unwrap();
+    let access_request = access_request.into_inner().access_request.unwrap();
+    assert_eq!(access_request.roles, ["user"]);
+    let approved = approve(&approver, &access_request.id).await.unwrap();
     let names = [
         approved.organisation_display_name,
         approved.application_display_name,

@@ -39,7 +39,7 @@ async fn the_list_has_exactly_the_requests_that_the_caller_may_decide(bench: Ben
     let for_payroll =
         CreateAccessRequestRequest { application_id: payroll, ..for_role(&child, "") };
     let payroll = ada.access_requests().create_access_request(for_payroll).await.unwrap();
-    let mut asked = vec![
+    let mut access_request = vec![
         ask(&ada, &child, "approver").await.unwrap().id,
         // An approver lacks most permissions of an administrator.
         ask(&ada, &child, "admin").await.unwrap().id,
@@ -49,9 +49,9 @@ async fn the_list_has_exactly_the_requests_that_the_caller_may_decide(bench: Ben
         ask(&bob, &child, "approver").await.unwrap().id,
         ask(&bob, &child, "admin").await.unwrap().id,
     ];
-    for_invitation(&stage, &asked[5], &owner).await;
-    withdraw(&bob, &asked[6]).await.unwrap();
-    asked.push(ask(&owner, &root, "approver").await.unwrap().id);
+    for_invitation(&stage, &access_request[5], &owner).await;
+    withdraw(&bob, &access_request[6]).await.unwrap();
+    access_request.push(ask(&owner, &root, "approver").await.unwrap().id);
 
     let everybody = [&owner, &near, &support, &ada, &bob];
     let mut lists = Vec::new();
@@ -69,7 +69,7 @@ async fn the_list_has_exactly_the_requests_that_the_caller_may_decide(bench: Ben
         let listed = decidable(who, 0).await;
         let ids: BTreeSet<_> = listed.access_requests.into_iter().map(|it| it.id).collect();
         assert_eq!(usize::try_from(listed.total_size), Ok(ids.len()), "{}", who.email);
-        for id in asked.iter().filter(|id| !ids.contains(*id)) {
+        for id in access_request.iter().filter(|id| !ids.contains(*id)) {
             let request = GetAccessRequestRequest { id: id.clone() };
             let refused = reason(reject(who, id).await);
             match who.access_requests().get_access_request(request).await {
@@ -82,7 +82,8 @@ async fn the_list_has_exactly_the_requests_that_the_caller_may_decide(bench: Ben
         }
         lists.push(ids);
     }
-    let some = |places: &[usize]| places.iter().map(|place| asked[*place].clone()).collect();
+    let some =
+        |places: &[usize]| places.iter().map(|place| access_request[*place].clone()).collect();
     assert_eq!(
         lists,
         [some(&[0, 1, 2, 3]), some(&[0, 2, 5]), some(&[0, 2, 4, 5, 7]), some(&[]), some(&[])]

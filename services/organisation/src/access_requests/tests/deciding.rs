@@ -31,9 +31,9 @@ async fn an_approval_grants_the_role_and_sends_mails(bench: Bench) {
     let (owner, root) = root_of(&stage, "ABC Holdings").await;
     let first = stage.member("first@example.com", &root, &["approver"]).await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let asked = ask(&ada, &root, "approver").await.unwrap();
+    let request = ask(&ada, &root, "approver").await.unwrap();
     let before = mails(&stage, &[]).await.len();
-    let approved = approve(&first, &asked.id).await.unwrap();
+    let approved = approve(&first, &request.id).await.unwrap();
     assert_eq!(approved.state(), AccessRequestState::Approved);
     assert_eq!(approved.decided_by_id, first.id.to_string());
     assert_eq!(roles(&stage, &ada, &root).await, ["approver", "user"]);
@@ -49,11 +49,11 @@ async fn a_request_cannot_get_around_the_allowed_mail_domains(bench: Bench) {
     let school = stage.organisation(&owner, "School", &root).await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
     let member = stage.member("eve@example.com", &school, &["user"]).await;
-    let asked = ask(&ada, &school, "approver").await.unwrap();
+    let request = ask(&ada, &school, "approver").await.unwrap();
     let further = ask(&member, &school, "approver").await.unwrap();
     let set = |row: &mut organisation::Model| row.allowed_domains = "school.example".to_owned();
     crate::invitations::tests::policy(&stage, &school, set).await;
-    assert_eq!(reason(approve(&owner, &asked.id).await), "DOMAIN_NOT_ALLOWED");
+    assert_eq!(reason(approve(&owner, &request.id).await), "DOMAIN_NOT_ALLOWED");
     assert_eq!(reason(ask(&ada, &school, "admin").await), "DOMAIN_NOT_ALLOWED");
     assert!(roles(&stage, &ada, &school).await.is_empty());
     // The policy is about new members.
@@ -64,12 +64,12 @@ async fn a_settled_request_cannot_be_decided_again(bench: Bench) {
     let stage = Stage::set(bench).await;
     let (owner, root) = root_of(&stage, "ABC Holdings").await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let asked = ask(&ada, &root, "approver").await.unwrap();
-    reject(&owner, &asked.id).await.unwrap();
+    let request = ask(&ada, &root, "approver").await.unwrap();
+    reject(&owner, &request.id).await.unwrap();
     for refused in [
-        approve(&owner, &asked.id).await,
-        reject(&owner, &asked.id).await,
-        withdraw(&ada, &asked.id).await,
+        approve(&owner, &request.id).await,
+        reject(&owner, &request.id).await,
+        withdraw(&ada, &request.id).await,
     ] {
         use tonic_types::StatusExt as _;
         let info = refused.unwrap_err().get_details_error_info().unwrap();
@@ -82,14 +82,14 @@ async fn a_settled_request_cannot_be_decided_again(bench: Bench) {
 async fn nobody_decides_on_their_own_request_or_their_own_invitation(bench: Bench) {
     let stage = Stage::set(bench).await;
     let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let asked = ask(&owner, &root, "approver").await.unwrap();
-    assert_eq!(reason(approve(&owner, &asked.id).await), "OWN_REQUEST");
-    assert_eq!(reason(reject(&owner, &asked.id).await), "OWN_REQUEST");
+    let request = ask(&owner, &root, "approver").await.unwrap();
+    assert_eq!(reason(approve(&owner, &request.id).await), "OWN_REQUEST");
+    assert_eq!(reason(reject(&owner, &request.id).await), "OWN_REQUEST");
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let asked = ask(&ada, &root, "approver").await.unwrap();
-    for_invitation(&stage, &asked.id, &owner).await;
-    assert_eq!(reason(approve(&owner, &asked.id).await), "OWN_REQUEST");
-    assert_eq!(reason(reject(&owner, &asked.id).await), "OWN_REQUEST");
+    let request = ask(&ada, &root, "approver").await.unwrap();
+    for_invitation(&stage, &request.id, &owner).await;
+    assert_eq!(reason(approve(&owner, &request.id).await), "OWN_REQUEST");
+    assert_eq!(reason(reject(&owner, &request.id).await), "OWN_REQUEST");
 }
 
 async fn the_grant_ceiling_is_checked_at_the_moment_of_the_decision(bench: Bench) {
@@ -97,15 +97,15 @@ async fn the_grant_ceiling_is_checked_at_the_moment_of_the_decision(bench: Bench
     let (_, root) = root_of(&stage, "ABC Holdings").await;
     let decider = stage.member("decider@example.com", &root, &["admin"]).await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let asked = ask(&ada, &root, "admin").await.unwrap();
+    let request = ask(&ada, &root, "admin").await.unwrap();
     demote(&stage, &decider, &root).await;
     stage.grant(&decider, id(&root), &["approver"]).await;
-    assert_eq!(reason(approve(&decider, &asked.id).await), "GRANT_CEILING_EXCEEDED");
-    assert_eq!(reason(reject(&decider, &asked.id).await), "GRANT_CEILING_EXCEEDED");
+    assert_eq!(reason(approve(&decider, &request.id).await), "GRANT_CEILING_EXCEEDED");
+    assert_eq!(reason(reject(&decider, &request.id).await), "GRANT_CEILING_EXCEEDED");
     demote(&stage, &decider, &root).await;
     stage.grant(&decider, id(&root), &["user"]).await;
     // Without `requests.read` the request is not found.
-    assert_eq!(reason(approve(&decider, &asked.id).await), "ACCESS_REQUEST_NOT_FOUND");
+    assert_eq!(reason(approve(&decider, &request.id).await), "ACCESS_REQUEST_NOT_FOUND");
     assert_eq!(roles(&stage, &ada, &root).await, ["user"]);
 }
 
@@ -117,12 +117,12 @@ async fn support_decides_across_roots_within_its_own_ceiling(bench: Bench) {
         let (_, root) = root_of(&stage, name).await;
         let ada = stage.member("ada@example.com", &root, &["user"]).await;
         for above in ["owner", "admin"] {
-            let asked = ask(&ada, &root, above).await.unwrap();
-            assert_eq!(reason(approve(&support, &asked.id).await), "GRANT_CEILING_EXCEEDED");
-            assert_eq!(reason(reject(&support, &asked.id).await), "GRANT_CEILING_EXCEEDED");
+            let request = ask(&ada, &root, above).await.unwrap();
+            assert_eq!(reason(approve(&support, &request.id).await), "GRANT_CEILING_EXCEEDED");
+            assert_eq!(reason(reject(&support, &request.id).await), "GRANT_CEILING_EXCEEDED");
         }
-        let asked = ask(&ada, &root, "approver").await.unwrap();
-        approve(&support, &asked.id).await.unwrap();
+        let request = ask(&ada, &root, "approver").await.unwrap();
+        approve(&support, &request.id).await.unwrap();
         assert_eq!(roles(&stage, &ada, &root).await, ["approver", "user"], "{name}");
     }
 }
@@ -133,10 +133,10 @@ async fn t10_a_request_of_another_organisation_is_not_found(bench: Bench) {
     let (foreign, _) = root_of(&stage, "XYZ").await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
     let bob = stage.member("bob@example.com", &root, &["user"]).await;
-    let asked = ask(&ada, &root, "approver").await.unwrap();
+    let access_request = ask(&ada, &root, "approver").await.unwrap();
     let random = stage.service.clock.new_id().to_string();
     for who in [&foreign, &bob] {
-        for request in [&asked.id, &random] {
+        for request in [&access_request.id, &random] {
             let get = GetAccessRequestRequest { id: request.clone() };
             let got = who.access_requests().get_access_request(get).await;
             assert_eq!(reason(got), "ACCESS_REQUEST_NOT_FOUND");
@@ -151,15 +151,16 @@ async fn a_rejection_needs_a_reason(bench: Bench) {
     let stage = Stage::set(bench).await;
     let (owner, root) = root_of(&stage, "ABC Holdings").await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let asked = ask(&ada, &root, "approver").await.unwrap();
-    let mut request = RejectAccessRequestRequest { id: asked.id.clone(), ..Default::default() };
+    let access_request = ask(&ada, &root, "approver").await.unwrap();
+    let mut request =
+        RejectAccessRequestRequest { id: access_request.id.clone(), ..Default::default() };
     let refused = owner.access_requests().reject_access_request(request.clone()).await;
     assert_eq!(violations(refused), ["reason"]);
     request.reason = "Ask again in spring.".to_owned();
     let rejected = owner.access_requests().reject_access_request(request).await.unwrap();
     let rejected = rejected.into_inner().access_request.unwrap();
     assert_eq!(rejected.state(), AccessRequestState::Rejected);
-    let get = GetAccessRequestRequest { id: asked.id };
+    let get = GetAccessRequestRequest { id: access_request.id };
     let got = ada.access_requests().get_access_request(get).await.unwrap().into_inner();
     assert_eq!(got.access_request.unwrap().decision_reason, "Ask again in spring.");
     assert_eq!(roles(&stage, &ada, &root).await, ["user"]);
@@ -169,16 +170,16 @@ async fn only_the_requester_can_withdraw_and_twice_has_the_effect_of_once(bench:
     let stage = Stage::set(bench).await;
     let (owner, root) = root_of(&stage, "ABC Holdings").await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let asked = ask(&ada, &root, "approver").await.unwrap();
-    assert_eq!(reason(withdraw(&owner, &asked.id).await), "REQUESTER_REQUIRED");
+    let request = ask(&ada, &root, "approver").await.unwrap();
+    assert_eq!(reason(withdraw(&owner, &request.id).await), "REQUESTER_REQUIRED");
     let before = mails(&stage, &[]).await.len();
     for _ in 0..2 {
-        let withdrawn = withdraw(&ada, &asked.id).await.unwrap();
+        let withdrawn = withdraw(&ada, &request.id).await.unwrap();
         assert_eq!(withdrawn.state(), AccessRequestState::Withdrawn);
     }
     let sent = mails(&stage, &[&owner, &ada]).await.split_off(before);
     assert_eq!(sent, [(Settled, owner.email.clone())]);
-    assert_eq!(reason(approve(&owner, &asked.id).await), "ACCESS_REQUEST_SETTLED");
+    assert_eq!(reason(approve(&owner, &request.id).await), "ACCESS_REQUEST_SETTLED");
 }
 
 async fn t08_the_inviter_cannot_approve_the_acceptance(bench: Bench) {
@@ -214,10 +215,11 @@ async fn t08_the_inviter_cannot_approve_the_acceptance(bench: Bench) {
     assert_eq!(reason(approve(&owner, &waiting).await), "OWN_REQUEST");
     // The invitation also gives access to an application. The approver must know that.
     let request = GetAccessRequestRequest { id: waiting.clone() };
-    let asked = second.access_requests().get_access_request(request).await.unwrap().into_inner();
-    let asked = asked.access_request.unwrap();
-    assert_eq!(asked.offered_application_display_name, "Payroll");
-    assert_eq!(asked.offered_application_roles, ["customer"]);
+    let access_request =
+        second.access_requests().get_access_request(request).await.unwrap().into_inner();
+    let access_request = access_request.access_request.unwrap();
+    assert_eq!(access_request.offered_application_display_name, "Payroll");
+    assert_eq!(access_request.offered_application_roles, ["customer"]);
     let approved = approve(&second, &waiting).await.unwrap();
     assert_eq!(approved.invitation_id, invitation);
     assert_eq!(roles(&stage, &eve, &root).await, ["approver"]);
@@ -236,8 +238,8 @@ async fn an_approval_renews_an_ended_membership_without_its_earlier_roles(bench:
         ..Default::default()
     };
     ended.update(stage.service.database.write()).await.unwrap();
-    let asked = ask(&ada, &child, "approver").await.unwrap();
-    approve(&owner, &asked.id).await.unwrap();
+    let request = ask(&ada, &child, "approver").await.unwrap();
+    approve(&owner, &request.id).await.unwrap();
     assert_eq!(roles(&stage, &ada, &child).await, ["approver"], "without what it had");
     assert!(stage.allows(&ada, &child, "requests.decide").await);
 }
@@ -269,12 +271,12 @@ async fn a_request_of_a_former_member_cannot_be_approved(bench: Bench) {
     let (owner, root) = root_of(&stage, "ABC Holdings").await;
     let child = stage.organisation(&owner, "Child 1", &root).await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let asked = ask(&ada, &child, "approver").await.unwrap();
+    let request = ask(&ada, &child, "approver").await.unwrap();
     // The membership is removed without withdrawing the request.
     let gone = membership::Entity::delete_by_id((ada.id, id(&root)));
     gone.exec(stage.service.database.write()).await.unwrap();
-    assert_eq!(reason(approve(&owner, &asked.id).await), "MEMBER_REQUIRED");
-    assert_eq!(row(&stage, &asked.id).await.state, access_request::State::Pending);
+    assert_eq!(reason(approve(&owner, &request.id).await), "MEMBER_REQUIRED");
+    assert_eq!(row(&stage, &request.id).await.state, access_request::State::Pending);
     assert!(roles(&stage, &ada, &child).await.is_empty());
 }
 
@@ -298,10 +300,10 @@ async fn source_000_a_user_becomes_an_approver_only_by_an_access_request(bench: 
     let refused = dashboard.invitations().create_invitation(invitation).await;
     assert_eq!(reason(refused), "ROLE_NOT_INVITABLE");
     let ada = stage.member("ada@example.com", &school, &["user"]).await;
-    let asked = ask(&ada, &school, "approver").await.unwrap();
+    let request = ask(&ada, &school, "approver").await.unwrap();
     // The dashboard cannot approve the request either.
-    assert_eq!(reason(approve(&dashboard, &asked.id).await), "ROLE_NOT_INVITABLE");
-    approve(&approver, &asked.id).await.unwrap();
+    assert_eq!(reason(approve(&dashboard, &request.id).await), "ROLE_NOT_INVITABLE");
+    approve(&approver, &request.id).await.unwrap();
     assert_eq!(roles(&stage, &ada, &school).await, ["approver", "user"]);
 }
 
@@ -334,8 +336,8 @@ async fn deciding_needs_its_own_permission(bench: Bench) {
     let application_id = created.application.unwrap().id;
     let a_role = ask(&ada, &root, "reader").await.unwrap();
     let request = CreateAccessRequestRequest { application_id, ..for_role(&root, "") };
-    let asked = ada.access_requests().create_access_request(request).await.unwrap();
-    let an_application = asked.into_inner().access_request.unwrap();
+    let access_request = ada.access_requests().create_access_request(request).await.unwrap();
+    let an_application = access_request.into_inner().access_request.unwrap();
     for (who, request) in [(&reader, &a_role), (&decider, &an_application)] {
         assert_eq!(reason(approve(who, &request.id).await), "PERMISSION_MISSING");
         assert_eq!(reason(reject(who, &request.id).await), "PERMISSION_MISSING");

@@ -38,14 +38,14 @@ async fn a_list_includes_the_requests_of_organisations_below(bench: Bench) {
     let second = stage.organisation(&owner, "Child 2", &root).await;
     let approver = stage.member("approver@example.com", &first, &["approver"]).await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let mut asked = Vec::new();
+    let mut requests = Vec::new();
     for organisation in [&root, &first, &second] {
-        asked.push(ask(&ada, organisation, "approver").await.unwrap().id);
+        requests.push(ask(&ada, organisation, "approver").await.unwrap().id);
     }
-    assert_eq!(ids(&owner, at(&root)).await.unwrap(), asked);
-    assert_eq!(ids(&owner, at("")).await.unwrap(), asked);
-    assert_eq!(ids(&owner, at(&first)).await.unwrap(), asked[1..2]);
-    assert_eq!(ids(&approver, at("")).await.unwrap(), asked[1..2]);
+    assert_eq!(ids(&owner, at(&root)).await.unwrap(), requests);
+    assert_eq!(ids(&owner, at("")).await.unwrap(), requests);
+    assert_eq!(ids(&owner, at(&first)).await.unwrap(), requests[1..2]);
+    assert_eq!(ids(&approver, at("")).await.unwrap(), requests[1..2]);
     assert_eq!(reason(ids(&approver, at(&root)).await), "ORGANISATION_NOT_FOUND");
     assert_eq!(reason(ids(&approver, at(&second)).await), "ORGANISATION_NOT_FOUND");
     assert_eq!(reason(ids(&ada, at(&root)).await), "PERMISSION_MISSING");
@@ -56,29 +56,29 @@ async fn support_sees_the_requests_of_all_roots(bench: Bench) {
     let stage = Stage::set(bench).await;
     let support = stage.person("support@example.com");
     stage.grant(&support, PLATFORM, &["support"]).await;
-    let mut asked = Vec::new();
+    let mut requests = Vec::new();
     for name in ["ABC Holdings", "XYZ"] {
         let (_, root) = root_of(&stage, name).await;
         let ada = stage.member("ada@example.com", &root, &["user"]).await;
-        asked.push(ask(&ada, &root, "approver").await.unwrap().id);
+        requests.push(ask(&ada, &root, "approver").await.unwrap().id);
     }
-    assert_eq!(ids(&support, at("")).await.unwrap(), asked);
-    assert_eq!(ids(&support, at(&PLATFORM.to_string())).await.unwrap(), asked);
+    assert_eq!(ids(&support, at("")).await.unwrap(), requests);
+    assert_eq!(ids(&support, at(&PLATFORM.to_string())).await.unwrap(), requests);
 }
 
 async fn a_list_can_be_filtered_and_reversed_across_pages(bench: Bench) {
     let stage = Stage::set(bench).await;
     let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let mut asked = Vec::new();
+    let mut requests = Vec::new();
     for n in 0..5 {
         let who = stage.member(&format!("m{n}@example.com"), &root, &["user"]).await;
-        asked.push(ask(&who, &root, "approver").await.unwrap().id);
+        requests.push(ask(&who, &root, "approver").await.unwrap().id);
     }
     // One request has no approvers nearby, and one is settled.
     let alone = ask(&owner, &root, "approver").await.unwrap().id;
-    reject(&owner, &asked[1]).await.unwrap();
+    reject(&owner, &requests[1]).await.unwrap();
     let rejected = ListAccessRequestsRequest { state: 3, ..at(&root) };
-    assert_eq!(ids(&owner, rejected).await.unwrap(), asked[1..2]);
+    assert_eq!(ids(&owner, rejected).await.unwrap(), requests[1..2]);
     let unattended = ListAccessRequestsRequest { no_approvers: true, ..at("") };
     assert_eq!(ids(&owner, unattended).await.unwrap(), std::slice::from_ref(&alone));
     let overdue = ListAccessRequestsRequest { overdue: true, ..at("") };
@@ -94,7 +94,7 @@ async fn a_list_can_be_filtered_and_reversed_across_pages(bench: Bench) {
         page_size: 2,
         ..at(&root)
     };
-    let expected = [&alone, &asked[4], &asked[3], &asked[2], &asked[0]];
+    let expected = [&alone, &requests[4], &requests[3], &requests[2], &requests[0]];
     assert_eq!(ids(&owner, pending).await.unwrap().iter().collect::<Vec<_>>(), expected);
     let wrong = ListAccessRequestsRequest {
         state: 9,

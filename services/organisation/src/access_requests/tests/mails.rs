@@ -27,9 +27,9 @@ async fn a_mail_fits_the_state_of_the_request_and_its_recipient(bench: Bench) {
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
     let bob = stage.member("bob@example.com", &root, &["user"]).await;
     let mailer = stage.account("mailer", "access_requests.mail");
-    let asked = ask(&ada, &root, "approver").await.unwrap();
+    let access_request = ask(&ada, &root, "approver").await.unwrap();
     let sent = async |to: &Account, mail| {
-        let request = mail_of(&asked.id, to, mail);
+        let request = mail_of(&access_request.id, to, mail);
         let answer = mailer.access_requests().get_access_request_mail(request).await;
         let answer = answer.unwrap().into_inner();
         (!answer.superseded).then_some(answer)
@@ -37,11 +37,14 @@ async fn a_mail_fits_the_state_of_the_request_and_its_recipient(bench: Bench) {
     let ask_for = sent(&owner, Asked).await.unwrap();
     assert_eq!(ask_for.recipient_email, owner.email);
     assert_eq!(ask_for.organisation_display_name, "ABC Holdings");
-    assert_eq!(ask_for.link, format!("http://127.0.0.1:8080/access-requests/{}", asked.id));
+    assert_eq!(
+        ask_for.link,
+        format!("http://127.0.0.1:8080/access-requests/{}", access_request.id)
+    );
     let request = ask_for.access_request.unwrap();
     assert_eq!(
         (request.requester_display_name, request.reason),
-        ("ada".to_owned(), asked.reason.clone())
+        ("ada".to_owned(), access_request.reason.clone())
     );
     assert!(sent(&owner, Reminded).await.is_some() && sent(&ada, Received).await.is_some());
     // There is no outcome yet, and other people may not read these mails.
@@ -49,7 +52,7 @@ async fn a_mail_fits_the_state_of_the_request_and_its_recipient(bench: Bench) {
     assert!(sent(&bob, Asked).await.is_none() && sent(&bob, Received).await.is_none());
     assert!(sent(&ada, Asked).await.is_none() && sent(&owner, Received).await.is_none());
 
-    reject(&owner, &asked.id).await.unwrap();
+    reject(&owner, &access_request.id).await.unwrap();
     let decided = sent(&ada, Decided).await.unwrap();
     assert_eq!(decided.decided_by_display_name, "abc-holdings-owner");
     assert_eq!(decided.access_request.unwrap().state(), AccessRequestState::Rejected);
@@ -68,9 +71,9 @@ async fn a_mail_has_the_language_of_the_newest_accepted_invitation(bench: Bench)
     let (owner, root) = root_of(&stage, "ABC Holdings").await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
     let mailer = stage.account("mailer", "access_requests.mail");
-    let asked = ask(&ada, &root, "approver").await.unwrap();
+    let access_request = ask(&ada, &root, "approver").await.unwrap();
     let language = async |to: &Account, mail| {
-        let request = mail_of(&asked.id, to, mail);
+        let request = mail_of(&access_request.id, to, mail);
         let answer = mailer.access_requests().get_access_request_mail(request).await;
         let answer = answer.unwrap().into_inner();
         assert!(!answer.superseded);
@@ -113,14 +116,14 @@ async fn only_the_mailer_can_read_mails(bench: Bench) {
     let stage = Stage::set(bench).await;
     let (owner, root) = root_of(&stage, "ABC Holdings").await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let asked = ask(&ada, &root, "approver").await.unwrap();
+    let access_request = ask(&ada, &root, "approver").await.unwrap();
     for who in [&owner, &ada, &stage.account("other", "invitations.mail")] {
-        let request = mail_of(&asked.id, &ada, Received);
+        let request = mail_of(&access_request.id, &ada, Received);
         let refused = who.access_requests().get_access_request_mail(request).await;
         assert_eq!(reason(refused), "SCOPE_MISSING");
     }
     let mailer = stage.account("mailer", "access_requests.mail");
-    let request = mail_of(&asked.id, &ada, Unspecified);
+    let request = mail_of(&access_request.id, &ada, Unspecified);
     let refused = mailer.access_requests().get_access_request_mail(request).await;
     assert_eq!(violations(refused), ["mail"]);
     let random = stage.service.clock.new_id().to_string();
@@ -133,7 +136,7 @@ async fn the_mails_of_one_request_do_not_delay_each_other(bench: Bench) {
     let stage = Stage::set(bench).await;
     let (_owner, root) = root_of(&stage, "ABC Holdings").await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let asked = ask(&ada, &root, "approver").await.unwrap();
+    let request = ask(&ada, &root, "approver").await.unwrap();
     let rows = db::outbox::Entity::find()
         .filter(db::outbox::Column::RoutingKey.eq("organisation.access_request.mail.v1"))
         .all(stage.service.database.read())
@@ -141,7 +144,7 @@ async fn the_mails_of_one_request_do_not_delay_each_other(bench: Bench) {
         .unwrap();
     let events = rows.iter().map(|row| AccessRequestMailDue::decode(&*row.payload).unwrap());
     let about: HashSet<_> = events.map(|event| event.access_request_id).collect();
-    assert_eq!(about, HashSet::from([asked.id]));
+    assert_eq!(about, HashSet::from([request.id]));
     // Mails with the same subject are sent one after the other.
     let subjects: HashSet<_> = rows.iter().map(|row| row.subject).collect();
     assert_eq!((rows.len(), subjects.len()), (2, 2));

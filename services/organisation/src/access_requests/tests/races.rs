@@ -49,11 +49,11 @@ async fn a_withdrawn_request_cannot_be_approved(bench: Bench) {
     let (owner, root) = root_of(&stage, "ABC Holdings").await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
     for round in 0..stage.bench.rounds() {
-        let asked = ask(&ada, &root, "approver").await.unwrap();
-        let held = format!("access_requests WHERE id = '{}'", asked.id);
+        let access_request = ask(&ada, &root, "approver").await.unwrap();
+        let held = format!("access_requests WHERE id = '{}'", access_request.id);
         let answers = testkit::race(2, |index| {
             let who = if index == 0 { owner.clone() } else { ada.clone() };
-            let request = asked.id.clone();
+            let request = access_request.id.clone();
             async move {
                 match index {
                     0 => reason(approve(&who, &request).await),
@@ -76,16 +76,16 @@ async fn a_requester_who_leaves_gets_nothing_afterwards(bench: Bench) {
     let (owner, root) = root_of(&stage, "ABC Holdings").await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
     for round in 0..stage.bench.rounds() {
-        let asked = ask(&ada, &root, "approver").await.unwrap();
+        let request = ask(&ada, &root, "approver").await.unwrap();
         let held = format!("memberships WHERE subject_id = '{}'", ada.id);
-        let both = async { tokio::join!(approve(&owner, &asked.id), leave(&stage, &ada, &root)) };
+        let both = async { tokio::join!(approve(&owner, &request.id), leave(&stage, &ada, &root)) };
         let (deciding, leaving) = stage.meet(round, &held, both).await;
         let () = leaving;
         let answer = reason(deciding);
         let known = ["OK", "MEMBER_REQUIRED", "ACCESS_REQUEST_SETTLED"];
         assert!(known.contains(&answer.as_str()), "{round}: {answer}");
         assert!(roles(&stage, &ada, &root).await.is_empty(), "{round}: {answer}");
-        let state = row(&stage, &asked.id).await.state;
+        let state = row(&stage, &request.id).await.state;
         assert_ne!(state, access_request::State::Pending, "{round}: {answer}");
         stage.grant(&ada, id(&root), &["user"]).await;
     }
@@ -97,7 +97,7 @@ async fn a_demoted_approver_decides_nothing_afterwards(bench: Bench) {
     let decider = stage.member("decider@example.com", &root, &["admin"]).await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
     for round in 0..stage.bench.rounds() {
-        let asked = ask(&ada, &root, "approver").await.unwrap();
+        let request = ask(&ada, &root, "approver").await.unwrap();
         // If the decision is visible in the demotion's transaction, it was committed before.
         let demotion = async {
             let tx = stage.service.database.begin().await.unwrap();
@@ -106,19 +106,20 @@ async fn a_demoted_approver_decides_nothing_afterwards(bench: Bench) {
                 .exec(&*tx)
                 .await
                 .unwrap();
-            let found = access_request::Entity::find_by_id(id(&asked.id)).one(&*tx).await.unwrap();
+            let found =
+                access_request::Entity::find_by_id(id(&request.id)).one(&*tx).await.unwrap();
             tx.commit().await.unwrap();
             found.unwrap().state
         };
         let held = format!("membership_roles WHERE subject_id = '{}'", decider.id);
-        let both = async { tokio::join!(approve(&decider, &asked.id), demotion) };
+        let both = async { tokio::join!(approve(&decider, &request.id), demotion) };
         let (answer, before) = stage.meet(round, &held, both).await;
-        let state = row(&stage, &asked.id).await.state;
+        let state = row(&stage, &request.id).await.state;
         let answer = reason(answer);
         assert_eq!(state, before, "{round}: decided after the demotion, {answer}");
         assert_eq!(answer == "OK", state == access_request::State::Approved, "{round}: {answer}");
         if answer != "OK" {
-            withdraw(&ada, &asked.id).await.unwrap();
+            withdraw(&ada, &request.id).await.unwrap();
         }
         demote(&stage, &ada, &root).await;
         stage.grant(&ada, id(&root), &["user"]).await;

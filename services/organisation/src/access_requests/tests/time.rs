@@ -32,22 +32,22 @@ async fn approvers_are_reminded_a_day_before_a_request_is_overdue(bench: Bench) 
     let (owner, root) = root_of(&stage, "ABC Holdings").await;
     let leaver = stage.member("leaver@example.com", &root, &["approver"]).await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let asked = ask(&ada, &root, "approver").await.unwrap();
+    let request = ask(&ada, &root, "approver").await.unwrap();
     let before = mails(&stage, &[]).await.len();
     assert!(!remind_and_expire(&stage.service).await.unwrap(), "nothing is due yet");
     assert_eq!(mails(&stage, &[]).await.len(), before);
     // The approvers are looked up again.
     demote(&stage, &leaver, &root).await;
     stage.pass(Duration::days(4));
-    until(&stage, &asked.id, "it is reminded of", |row| row.next_change_at == Some(row.due_at))
+    until(&stage, &request.id, "it is reminded of", |row| row.next_change_at == Some(row.due_at))
         .await;
     let sent = mails(&stage, &[&owner, &leaver, &ada]).await.split_off(before);
     assert_eq!(sent, [(Reminded, owner.email.clone())]);
-    assert!(!row(&stage, &asked.id).await.overdue);
+    assert!(!row(&stage, &request.id).await.overdue);
     demote(&stage, &owner, &root).await;
     stage.pass(Duration::days(1));
-    until(&stage, &asked.id, "it is overdue", |row| row.overdue && row.no_approvers).await;
-    assert_eq!(row(&stage, &asked.id).await.state, access_request::State::Pending);
+    until(&stage, &request.id, "it is overdue", |row| row.overdue && row.no_approvers).await;
+    assert_eq!(row(&stage, &request.id).await.state, access_request::State::Pending);
     assert_eq!(mails(&stage, &[]).await.len(), before + 1, "once is enough");
 }
 
@@ -55,11 +55,11 @@ async fn an_expired_request_causes_mails(bench: Bench) {
     let stage = Stage::set(bench).await;
     let (owner, root) = root_of(&stage, "ABC Holdings").await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let asked = ask(&ada, &root, "approver").await.unwrap();
+    let request = ask(&ada, &root, "approver").await.unwrap();
     let before = mails(&stage, &[]).await.len();
     stage.pass(Duration::days(90));
     let expired = access_request::State::Expired;
-    until(&stage, &asked.id, "it has expired", |row| row.state == expired).await;
+    until(&stage, &request.id, "it has expired", |row| row.state == expired).await;
     let sent = mails(&stage, &[&owner, &ada]).await.split_off(before);
     assert_eq!(sent, [(Decided, ada.email.clone()), (Settled, owner.email.clone())]);
     // The user can ask again.
@@ -70,10 +70,10 @@ async fn an_expired_request_causes_mails(bench: Bench) {
 async fn several_instances_do_each_step_once(bench: Bench) {
     let stage = Stage::set(bench).await;
     let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let mut asked = Vec::new();
+    let mut requests = Vec::new();
     for n in 0..25 {
         let who = stage.member(&format!("m{n}@example.com"), &root, &["user"]).await;
-        asked.push(ask(&who, &root, "approver").await.unwrap().id);
+        requests.push(ask(&who, &root, "approver").await.unwrap().id);
     }
     let before = mails(&stage, &[]).await.len();
     for (days, mail, each) in [(4, Reminded, 1), (86, Settled, 2)] {
@@ -84,7 +84,7 @@ async fn several_instances_do_each_step_once(bench: Bench) {
             async move { while remind_and_expire(&service).await.unwrap() {} }
         })
         .await;
-        for request in &asked {
+        for request in &requests {
             until(&stage, request, "it is done", |row| {
                 row.next_change_at.is_none_or(|next| next > stage.now())
             })
@@ -101,13 +101,13 @@ async fn an_expired_request_cannot_be_decided(bench: Bench) {
     let stage = Stage::set(bench).await;
     let (_, root) = root_of(&stage, "ABC Holdings").await;
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let asked = ask(&ada, &root, "approver").await.unwrap();
+    let request = ask(&ada, &root, "approver").await.unwrap();
     stage.pass(Duration::days(90));
     let owner = stage.person("abc-holdings-owner@example.com");
-    for refused in [approve(&owner, &asked.id).await, reject(&owner, &asked.id).await] {
+    for refused in [approve(&owner, &request.id).await, reject(&owner, &request.id).await] {
         assert_eq!(reason(refused), "ACCESS_REQUEST_SETTLED");
     }
-    let get = GetAccessRequestRequest { id: asked.id };
+    let get = GetAccessRequestRequest { id: request.id };
     let got = owner.access_requests().get_access_request(get).await.unwrap().into_inner();
     assert_eq!(got.access_request.unwrap().state(), AccessRequestState::Expired);
 }

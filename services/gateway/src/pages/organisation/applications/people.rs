@@ -133,10 +133,11 @@ pub(super) async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(ids): Path<(String, String)>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (query, page_token) = (asked.text("query").trim().to_owned(), asked.text("page_token"));
-    ensure_valid([asked.fields])?;
+    let (query, page_token) =
+        (parameters.text("query").trim().to_owned(), parameters.text("page_token"));
+    ensure_valid([parameters.fields])?;
     Ok(page(StatusCode::OK, People::read(&gateway, &person, &ids, query, page_token).await?))
 }
 
@@ -161,9 +162,9 @@ pub(super) async fn give(
     let mut service = gateway.applications(person.clone());
     let Err(refusal) = form.submit(service.grant_application_access(request)).await else {
         let member = form.text("give");
-        let there =
+        let location =
             format!("/organisations/{organisation}/applications/{application}/members/{member}");
-        return Ok(Redirect::to(&there).into_response());
+        return Ok(Redirect::to(&location).into_response());
     };
     let errors = correctable(refusal, form.text("give"))?;
     let content = People::read(&gateway, &person, &ids, query, String::new()).await?;

@@ -85,10 +85,10 @@ pub(super) async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(ids): Path<(String, String)>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let page_token = asked.text("page_token");
-    ensure_valid([asked.fields])?;
+    let page_token = parameters.text("page_token");
+    ensure_valid([parameters.fields])?;
     Ok(page(StatusCode::OK, Roles::read(&gateway, &person, &ids, page_token).await?))
 }
 

@@ -31,10 +31,10 @@ pub(super) async fn export(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (choice, mut errors) = (Choice::read(&mut asked), Errors::default());
-    ensure_valid([asked.fields])?;
+    let (choice, mut errors) = (Choice::read(&mut parameters), Errors::default());
+    ensure_valid([parameters.fields])?;
     let filter = Some(choice.filter(&id, &mut errors));
     if !errors.is_empty() {
         // Without the wrong part of the filter, the file would have records that nobody asked for.

@@ -41,16 +41,16 @@ pub(super) struct Choice {
 
 impl Choice {
     /// Reads the filter from the query. Values that no link or form of the page has are ignored.
-    pub fn read(asked: &mut Query) -> Self {
-        let (actor, kind) = (asked.text("actor"), asked.text("kind"));
+    pub fn read(parameters: &mut Query) -> Self {
+        let (actor, kind) = (parameters.text("actor"), parameters.text("kind"));
         Self {
-            who: asked.text("who").trim().to_owned(),
+            who: parameters.text("who").trim().to_owned(),
             actor: parse_id(&actor).map(|id| id.to_string()).unwrap_or_default(),
             name: String::new(),
             kind: KINDS.iter().find(|(word, _)| *word == kind).map_or("", |(word, _)| word),
-            from: asked.text("from").trim().to_owned(),
-            until: asked.text("until").trim().to_owned(),
-            refused: asked.text("outcome") == "refused",
+            from: parameters.text("from").trim().to_owned(),
+            until: parameters.text("until").trim().to_owned(),
+            refused: parameters.text("outcome") == "refused",
         }
     }
 

@@ -86,10 +86,10 @@ pub(super) async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let page_token = asked.text("page_token");
-    ensure_valid([asked.fields])?;
+    let page_token = parameters.text("page_token");
+    ensure_valid([parameters.fields])?;
     let content = Imports::read(&gateway, &person, &id, page_token, Invitation::default()).await?;
     Ok(page(StatusCode::OK, content))
 }

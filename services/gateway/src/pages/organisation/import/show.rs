@@ -187,11 +187,11 @@ pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path((organisation, id)): Path<(String, String)>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (wanted, page_token) = (asked.text("rows"), asked.text("page_token"));
-    let refreshes = asked.text("refresh") != "no";
-    ensure_valid([asked.fields])?;
+    let (wanted, page_token) = (parameters.text("rows"), parameters.text("page_token"));
+    let refreshes = parameters.text("refresh") != "no";
+    ensure_valid([parameters.fields])?;
     let mut imports = gateway.invitation_imports(person.clone());
     let of_roles = ListRolesRequest { organisation_id: organisation.clone(), ..Default::default() };
     let (head, roles, found) = tokio::try_join!(

@@ -194,10 +194,10 @@ pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let is_saved = !asked.text("saved").is_empty();
-    ensure_valid([asked.fields])?;
+    let is_saved = !parameters.text("saved").is_empty();
+    ensure_valid([parameters.fields])?;
     let rules = Rules::read(&gateway, &person, &id).await?;
     Ok(page(StatusCode::OK, Rules { is_saved, ..rules }))
 }

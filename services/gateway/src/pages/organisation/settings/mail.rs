@@ -117,13 +117,13 @@ pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path((organisation_id, template)): Path<(String, String)>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let language = match asked.text("mail_language") {
+    let language = match parameters.text("mail_language") {
         none if none.is_empty() => language::tag().to_owned(),
         language => language.to_lowercase(),
     };
-    ensure_valid([asked.fields])?;
+    ensure_valid([parameters.fields])?;
     let at = MailKey { organisation_id, template, language };
     let mut mail = Mail::read(&gateway, &person, at).await?;
     mail.preview = mail.at.preview(&gateway, &person, &mail.text).await.ok();

@@ -67,10 +67,11 @@ pub(super) async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (asked_language, is_saved) = (asked.text("mail_language"), !asked.text("saved").is_empty());
-    ensure_valid([asked.fields])?;
+    let (asked_language, is_saved) =
+        (parameters.text("mail_language"), !parameters.text("saved").is_empty());
+    ensure_valid([parameters.fields])?;
     let language = match asked_language.is_empty() {
         true => language::tag().to_owned(),
         false => asked_language,

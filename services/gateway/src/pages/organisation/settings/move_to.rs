@@ -94,11 +94,11 @@ pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (query, to) = (asked.text("query"), asked.text("to"));
-    let page_token = asked.text("page_token");
-    ensure_valid([asked.fields])?;
+    let (query, to) = (parameters.text("query"), parameters.text("to"));
+    let page_token = parameters.text("page_token");
+    ensure_valid([parameters.fields])?;
     if to.is_empty() {
         return choose(&gateway, &person, &id, query, page_token, None).await;
     }

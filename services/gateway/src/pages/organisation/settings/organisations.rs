@@ -82,10 +82,10 @@ pub(super) async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (query, page_token) = (asked.text("query"), asked.text("page_token"));
-    ensure_valid([asked.fields])?;
+    let (query, page_token) = (parameters.text("query"), parameters.text("page_token"));
+    ensure_valid([parameters.fields])?;
     let below = Below::read(&gateway, &person, &id, query, page_token).await?;
     Ok(page(StatusCode::OK, below))
 }

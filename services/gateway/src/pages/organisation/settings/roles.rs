@@ -48,10 +48,11 @@ pub(super) async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut asked: Query,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (page_token, is_saved) = (asked.text("page_token"), !asked.text("saved").is_empty());
-    ensure_valid([asked.fields])?;
+    let (page_token, is_saved) =
+        (parameters.text("page_token"), !parameters.text("saved").is_empty());
+    ensure_valid([parameters.fields])?;
     let request =
         ListRolesRequest { organisation_id: id.clone(), page_token, ..Default::default() };
     let mut roles = gateway.roles(person.clone());
