@@ -148,7 +148,8 @@ async fn publish(bus: &Bus, message: &Message) {
 }
 
 async fn a_message_reaches_every_bound_queue_unchanged(bus: Bus) {
-    let (left, right) = (ReceivedMessages::default(), ReceivedMessages::default());
+    let left = ReceivedMessages::default();
+    let right = ReceivedMessages::default();
     let _left = RunningConsumer::start(&bus, LEFT, left.handler());
     let _right = RunningConsumer::start(&bus, RIGHT, right.handler());
     let other = message("test.other.v1");
@@ -167,7 +168,8 @@ async fn a_message_reaches_every_bound_queue_unchanged(bus: Bus) {
 }
 
 async fn consumers_of_one_queue_share_the_work(bus: Bus) {
-    let (one, two) = (ReceivedMessages::default(), ReceivedMessages::default());
+    let one = ReceivedMessages::default();
+    let two = ReceivedMessages::default();
     let _one = RunningConsumer::start(&bus, LEFT, one.handler());
     let _two = RunningConsumer::start(&bus, LEFT, two.handler());
     publish(&bus, &message("test.created.v1")).await;
@@ -265,7 +267,8 @@ async fn a_postponed_message_comes_again_and_uses_no_attempt(bus: Bus) {
 async fn a_rejected_message_becomes_a_dead_letter_and_the_next_message_arrives(bus: Bus) {
     let dead_letters = DeadLetters::keep(&bus);
     let seen = Arc::new(AtomicU32::new(0));
-    let (poison, count) = (message("test.created.v1"), seen.clone());
+    let poison = message("test.created.v1");
+    let count = seen.clone();
     let id = poison.id;
     let received = ReceivedMessages::default();
     let keep = received.handler();
@@ -339,7 +342,8 @@ async fn a_dead_letter_that_cannot_be_stored_comes_again(bus: Bus) {
 }
 
 async fn a_replayed_message_reaches_only_its_own_queue(bus: Bus) {
-    let (left, right) = (ReceivedMessages::default(), ReceivedMessages::default());
+    let left = ReceivedMessages::default();
+    let right = ReceivedMessages::default();
     let _left = RunningConsumer::start(&bus, LEFT, left.handler());
     let _right = RunningConsumer::start(&bus, RIGHT, right.handler());
     let both = message("test.created.v1");
@@ -368,11 +372,16 @@ async fn a_replayed_message_reaches_only_its_own_queue(bus: Bus) {
 }
 
 async fn a_queue_limits_how_many_messages_are_handled_at_once(bus: Bus) {
-    let (now, most) = (Arc::new(AtomicU32::new(0)), Arc::new(AtomicU32::new(0)));
+    let now = Arc::new(AtomicU32::new(0));
+    let most = Arc::new(AtomicU32::new(0));
     let received = ReceivedMessages::default();
-    let (at_once, peak, keep) = (now.clone(), most.clone(), received.handler());
+    let at_once = now.clone();
+    let peak = most.clone();
+    let keep = received.handler();
     let handler: Handler = Arc::new(move |message| {
-        let (at_once, peak, received) = (at_once.clone(), peak.clone(), keep(message));
+        let at_once = at_once.clone();
+        let peak = peak.clone();
+        let received = keep(message);
         Box::pin(async move {
             peak.fetch_max(at_once.fetch_add(1, Ordering::SeqCst) + 1, Ordering::SeqCst);
             for _ in 0..20 {
@@ -393,11 +402,16 @@ async fn a_queue_limits_how_many_messages_are_handled_at_once(bus: Bus) {
 }
 
 async fn a_stopping_consumer_finishes_the_message_that_it_has_begun(bus: Bus) {
-    let (begun, finish) = (Arc::new(AtomicBool::new(false)), CancellationToken::new());
+    let begun = Arc::new(AtomicBool::new(false));
+    let finish = CancellationToken::new();
     let received = ReceivedMessages::default();
-    let (started, finished, keep) = (begun.clone(), finish.clone(), received.handler());
+    let started = begun.clone();
+    let finished = finish.clone();
+    let keep = received.handler();
     let handler: Handler = Arc::new(move |message| {
-        let (started, finished, received) = (started.clone(), finished.clone(), keep(message));
+        let started = started.clone();
+        let finished = finished.clone();
+        let received = keep(message);
         Box::pin(async move {
             started.store(true, Ordering::SeqCst);
             finished.cancelled().await;
@@ -406,7 +420,8 @@ async fn a_stopping_consumer_finishes_the_message_that_it_has_begun(bus: Bus) {
     });
     let running = RunningConsumer::start(&bus, LEFT, handler);
     let publishing = {
-        let (bus, message) = (bus.clone(), message("test.created.v1"));
+        let bus = bus.clone();
+        let message = message("test.created.v1");
         tokio::spawn(async move { publish(&bus, &message).await })
     };
     eventually("the handler has begun", async || begun.load(Ordering::SeqCst).then_some(())).await;
@@ -447,12 +462,14 @@ async fn on_rabbitmq_a_foreign_message_becomes_a_dead_letter_unchanged() {
     let host = servers::rabbitmq().await;
     let url = host.url.clone();
     let bus = open(&BusUrl::RabbitMq(url.clone()));
-    let (received, dead_letters) = (ReceivedMessages::default(), DeadLetters::keep(&bus));
+    let received = ReceivedMessages::default();
+    let dead_letters = DeadLetters::keep(&bus);
     let _running = RunningConsumer::start(&bus, LEFT, received.handler());
     publish(&bus, &message("test.created.v1")).await;
     let connection = lapin::Connection::connect(&url, Default::default()).await.unwrap();
     let channel = connection.create_channel().await.unwrap();
-    let (queue, options) = (LEFT.name.into(), Default::default());
+    let queue = LEFT.name.into();
+    let options = Default::default();
     let noise = channel.basic_publish("".into(), queue, options, b"noise", Default::default());
     noise.await.unwrap().await.unwrap();
     let dead = eventually("a dead letter", async || dead_letters.all().pop()).await;
@@ -465,7 +482,8 @@ async fn on_rabbitmq_a_message_that_crashes_its_consumer_becomes_a_dead_letter()
     let host = servers::rabbitmq().await;
     let url = host.url.clone();
     let bus = open(&BusUrl::RabbitMq(url.clone()));
-    let (received, dead_letters) = (ReceivedMessages::default(), DeadLetters::keep(&bus));
+    let received = ReceivedMessages::default();
+    let dead_letters = DeadLetters::keep(&bus);
     let running = RunningConsumer::start(&bus, LEFT, received.handler());
     publish(&bus, &message("test.created.v1")).await;
     eventually("the queue is declared", async || (!received.ids().is_empty()).then_some(())).await;

@@ -84,7 +84,8 @@ impl Peers {
         name: &'static str,
         secret: SecretString,
     ) -> anyhow::Result<Self> {
-        let (token, renewing) = (Mutex::default(), Arc::default());
+        let token = Mutex::default();
+        let renewing = Arc::default();
         let files = TlsFiles {
             certificate: settings.tls_certificate_file.clone(),
             key: settings.tls_key_file.clone(),
@@ -161,8 +162,8 @@ impl Peers {
             }
             _ => {
                 let renewing = async {
-                    let (peers, guard) =
-                        (self.clone(), account.renewing.clone().lock_owned().await);
+                    let peers = self.clone();
+                    let guard = account.renewing.clone().lock_owned().await;
                     // The renewal continues if the caller is cancelled, so that the next caller finds the
                     // token.
                     tokio::spawn(async move { peers.renew(guard).await }).await
@@ -212,7 +213,8 @@ impl Peers {
         let answer = client.issue_service_token(request).await?.into_inner();
         let life = kernel::Duration::seconds(answer.expires_in.map_or(0, |life| life.seconds));
         let auth = Auth::Bearer(answer.access_token.into());
-        let (fresh_until, good_until) = (now + life * 4 / 5, now + life * 19 / 20);
+        let fresh_until = now + life * 4 / 5;
+        let good_until = now + life * 19 / 20;
         let token = Token { auth: auth.clone(), fresh_until, good_until };
         *account.token.lock().unwrap_or_else(PoisonError::into_inner) = Some(token);
         Ok(auth)
@@ -290,7 +292,8 @@ mod tests {
             renewing: Arc::default(),
         };
         let silent = channel(&url, &TlsFiles::default()).expect("an address");
-        let (organisation, notification) = (silent.clone(), silent.clone());
+        let organisation = silent.clone();
+        let notification = silent.clone();
         let account = Arc::new(account);
         Peers { identity: silent, organisation, notification, account }
     }
@@ -309,8 +312,10 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn callers_do_not_wait_for_a_renewal_while_the_token_is_valid() {
         let (peers, _listener) = silent().await;
-        let (now, minute) = (Clock::System.now(), kernel::Duration::minutes(1));
-        let (auth, begun) = (Auth::Bearer("old".into()), Instant::now());
+        let now = Clock::System.now();
+        let minute = kernel::Duration::minutes(1);
+        let auth = Auth::Bearer("old".into());
+        let begun = Instant::now();
         let token = Token { auth, fresh_until: now - minute, good_until: now + minute };
         *peers.account.token.lock().unwrap() = Some(token);
         for _ in 0..9 {

@@ -100,9 +100,12 @@ mod tests {
 
     /// Runs a timer with these results, and returns the seconds between one run and the next.
     async fn pauses(answers: Vec<Result<bool, DbErr>>) -> Vec<f64> {
-        let (begun, stop) = (Instant::now(), CancellationToken::new());
-        let (stopping, runs) = (stop.clone(), Arc::new(Mutex::new(Vec::new())));
-        let (answers, noted) = (Mutex::new(answers.into_iter()), runs.clone());
+        let begun = Instant::now();
+        let stop = CancellationToken::new();
+        let stopping = stop.clone();
+        let runs = Arc::new(Mutex::new(Vec::new()));
+        let answers = Mutex::new(answers.into_iter());
+        let noted = runs.clone();
         let timer = Timer::new("test.timer", move || {
             noted.lock().unwrap().push(begun.elapsed().as_secs_f64());
             let answer = answers.lock().unwrap().next().unwrap_or_else(|| {
@@ -147,7 +150,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_run_that_hangs_is_cancelled_and_repeated() {
-        let (stop, runs) = (CancellationToken::new(), Arc::new(Mutex::new(0)));
+        let stop = CancellationToken::new();
+        let runs = Arc::new(Mutex::new(0));
         let stopping = stop.clone();
         let begun = Instant::now();
         let timer = Timer::new("test.timer", move || {
@@ -168,11 +172,14 @@ mod tests {
 
     #[tokio::test]
     async fn a_stopping_timer_finishes_the_run_that_it_has_begun() {
-        let (stop, begun, finish) =
-            (CancellationToken::new(), Arc::new(Notify::new()), Arc::new(Notify::new()));
-        let (started, finished) = (begun.clone(), finish.clone());
+        let stop = CancellationToken::new();
+        let begun = Arc::new(Notify::new());
+        let finish = Arc::new(Notify::new());
+        let started = begun.clone();
+        let finished = finish.clone();
         let timer = Timer::new("test.timer", move || {
-            let (started, finished) = (started.clone(), finished.clone());
+            let started = started.clone();
+            let finished = finished.clone();
             Box::pin(async move {
                 started.notify_one();
                 finished.notified().await;

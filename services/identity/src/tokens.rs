@@ -54,7 +54,8 @@ impl Identity {
         user: &user::Model,
         session: &session::Model,
     ) -> Result<SessionTokens, Error> {
-        let (email, name) = (user.email.clone(), user.display_name.clone());
+        let email = user.email.clone();
+        let name = user.display_name.clone();
         let claims = Claims::person(user.id, session.id, email, name, self.clock.new_id());
         let access_token = self.signer.sign(claims, self.clock.now());
         let sealed = Sealed { id: session.id, generation: session.generation };
@@ -131,7 +132,8 @@ impl Identity {
 
     /// Returns the authorisation for a call to another service in the name of this service.
     pub(crate) fn own_auth(&self, scope: &str) -> Result<Auth, Error> {
-        let (name, id) = ("identity".to_owned(), self.clock.new_id());
+        let name = "identity".to_owned();
+        let id = self.clock.new_id();
         let claims = Claims::service(Uuid::nil(), name, scope.to_owned(), None, id);
         let token = self.signer.sign(claims, self.clock.now());
         Ok(Auth::Bearer(token.map_err(|error| Error::Internal(error.to_string()))?.into()))

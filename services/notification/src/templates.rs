@@ -92,7 +92,8 @@ fn fill(
     if let Some(found) = found
         && let Ok(locale) = Locale::parse(&found.language)
     {
-        let (engine, language) = (&notification.engine, locale.language());
+        let engine = &notification.engine;
+        let language = locale.language();
         let rendered = engine.render_override(&found.source, &language, variables);
         let checked = rendered.and_then(|rendered| {
             let not_shown = variables.not_shown_in(template, &rendered.text).next();

@@ -148,7 +148,8 @@ pub(crate) async fn find_visible_to(
     let Some(found) = application::Entity::find_by_id(id).one(connection).await? else {
         return Ok(None);
     };
-    let (subject, organisation) = (call.subject, found.organisation_id);
+    let subject = call.subject;
+    let organisation = found.organisation_id;
     let rights = call.rights(connection, organisation, now).await?;
     let read = Permission::OrganisationsRead;
     let sees = rights.allow(read)

@@ -84,7 +84,8 @@ pub(crate) async fn find_visible_to(
             rights,
         }));
     }
-    let (subject, organisation) = (call.subject, role.owner_id);
+    let subject = call.subject;
+    let organisation = role.owner_id;
     let rights = call.rights(connection, organisation, now).await?;
     let read = Permission::OrganisationsRead;
     let sees = BuiltIn::of(id).is_some()

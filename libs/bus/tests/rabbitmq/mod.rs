@@ -54,15 +54,21 @@ async fn a_slow_message_does_not_block_other_messages_after_a_reconnect() {
     let url = host.url.clone();
     let proxy = Proxy::start(&url).await;
     let publisher = bus(&url);
-    let (slow, refused) = (message("test.created.v1"), message("test.created.v1"));
-    let (seen, finish) = (Deliveries::default(), CancellationToken::new());
+    let slow = message("test.created.v1");
+    let refused = message("test.created.v1");
+    let seen = Deliveries::default();
+    let finish = CancellationToken::new();
     let has_ended = Arc::new(AtomicBool::new(false));
     let handler: Handler = {
-        let (seen, finish, has_ended) = (seen.clone(), finish.clone(), has_ended.clone());
-        let (slow, refused) = (slow.id, refused.id);
+        let seen = seen.clone();
+        let finish = finish.clone();
+        let has_ended = has_ended.clone();
+        let slow = slow.id;
+        let refused = refused.id;
         Arc::new(move |message| {
             seen.note(&message);
-            let (finish, has_ended) = (finish.clone(), has_ended.clone());
+            let finish = finish.clone();
+            let has_ended = has_ended.clone();
             Box::pin(async move {
                 if message.id == slow && !message.redelivered {
                     finish.cancelled().await;
@@ -106,16 +112,22 @@ async fn the_limit_of_a_queue_holds_across_all_connections() {
     let url = host.url.clone();
     let proxy = Proxy::start(&url).await;
     let publisher = bus(&url);
-    let (slow, seen, received) =
-        (message("test.created.v1"), Deliveries::default(), ReceivedMessages::default());
-    let (now, most) = (Arc::new(AtomicU32::new(0)), Arc::new(AtomicU32::new(0)));
+    let slow = message("test.created.v1");
+    let seen = Deliveries::default();
+    let received = ReceivedMessages::default();
+    let now = Arc::new(AtomicU32::new(0));
+    let most = Arc::new(AtomicU32::new(0));
     let handler: Handler = {
-        let (slow, seen, keep) = (slow.id, seen.clone(), received.handler());
+        let slow = slow.id;
+        let seen = seen.clone();
+        let keep = received.handler();
         let most = most.clone();
         Arc::new(move |message| {
             seen.note(&message);
             let is_slow = message.id == slow && !message.redelivered;
-            let (now, most, received) = (now.clone(), most.clone(), keep(message));
+            let now = now.clone();
+            let most = most.clone();
+            let received = keep(message);
             Box::pin(async move {
                 most.fetch_max(now.fetch_add(1, Ordering::SeqCst) + 1, Ordering::SeqCst);
                 if is_slow {
@@ -208,7 +220,8 @@ async fn a_blocked_broker_is_unavailable_and_gets_no_more_connections() {
     proxy.stop_at(STOP);
     let stopped = Message { payload: STOP.to_vec(), ..message("test.created.v1") };
     let publishing = {
-        let (bus, stopped) = (bus.clone(), stopped.clone());
+        let bus = bus.clone();
+        let stopped = stopped.clone();
         tokio::spawn(async move { bus.publish(vec![stopped]).await })
     };
     eventually("the proxy has stopped", async || proxy.has_stopped().then_some(())).await;
@@ -247,7 +260,8 @@ async fn a_retry_that_the_broker_does_not_accept_delays_no_other_message() {
     let poison = Message { payload: STOP.to_vec(), ..message("test.created.v1") };
     let seen = Deliveries::default();
     let handler: Handler = {
-        let (seen, poison) = (seen.clone(), poison.id);
+        let seen = seen.clone();
+        let poison = poison.id;
         Arc::new(move |message| {
             seen.note(&message);
             let refuses = message.id == poison && message.attempt == 1;
@@ -276,9 +290,11 @@ async fn a_refused_message_is_held_while_its_delay_queue_is_missing() {
     let host = broker().await;
     let url = host.url.clone();
     let bus = bus(&url);
-    let (sent, seen) = (message("test.created.v1"), Deliveries::default());
+    let sent = message("test.created.v1");
+    let seen = Deliveries::default();
     let handler: Handler = {
-        let (seen, sent) = (seen.clone(), sent.id);
+        let seen = seen.clone();
+        let sent = sent.id;
         Arc::new(move |message| {
             seen.note(&message);
             let refuses = message.id == sent && message.attempt == 1;

@@ -72,7 +72,8 @@ async fn finishing_tells_whether_another_claim_is_needed(bench: Bench) {
 }
 
 async fn events_of_one_subject_leave_one_at_a_time_in_the_order_of_writing(bench: Bench) {
-    let (database, clock) = (database(&bench).await, &bench.infra.clock);
+    let database = database(&bench).await;
+    let clock = &bench.infra.clock;
     // The identifiers do not show the order: they come from processes whose clocks differ.
     write(&database, &[(5, 1), (3, 1), (4, 2), (2, 1)], clock.now()).await;
     assert_eq!(claim(&database, clock.now()).await, [4, 5]);
@@ -87,7 +88,8 @@ async fn events_of_one_subject_leave_one_at_a_time_in_the_order_of_writing(bench
 }
 
 async fn a_refused_or_dead_event_does_not_hold_up_later_ones(bench: Bench) {
-    let (database, clock) = (database(&bench).await, &bench.infra.clock);
+    let database = database(&bench).await;
+    let clock = &bench.infra.clock;
     write(&database, &[(1, 7), (2, 7), (3, 7)], clock.now()).await;
     assert_eq!(claim(&database, clock.now()).await, [1]);
     let later = clock.now() + Duration::seconds(5);
@@ -104,7 +106,8 @@ async fn a_refused_or_dead_event_does_not_hold_up_later_ones(bench: Bench) {
 }
 
 async fn a_stuck_event_leaves_at_once_when_it_is_retried(bench: Bench) {
-    let (database, clock) = (database(&bench).await, &bench.infra.clock);
+    let database = database(&bench).await;
+    let clock = &bench.infra.clock;
     write(&database, &[(1, 1), (2, 2), (3, 3)], clock.now()).await;
     assert_eq!(claim(&database, clock.now()).await, [1, 2, 3]);
     let tomorrow = clock.now() + Duration::days(1);
@@ -149,7 +152,8 @@ async fn a_restart_releases_claimed_events_but_not_refused_ones(bench: Bench) {
 }
 
 async fn an_event_that_is_still_in_the_outbox_is_not_written_again(bench: Bench) {
-    let (database, now) = (database(&bench).await, bench.infra.clock.now());
+    let database = database(&bench).await;
+    let now = bench.infra.clock.now();
     write(&database, &[(1, 1)], now).await;
     let again = async || {
         let tx = database.begin().await.unwrap();
@@ -166,7 +170,8 @@ async fn an_event_that_is_still_in_the_outbox_is_not_written_again(bench: Bench)
 }
 
 async fn relays_share_the_work(bench: Bench) {
-    let (database, now) = (database(&bench).await, bench.infra.clock.now());
+    let database = database(&bench).await;
+    let now = bench.infra.clock.now();
     let events: Vec<_> = (1..=400).map(|id| (id, id % 40)).collect();
     write(&database, &events, now).await;
     // Neither relay continues before both have claimed.
@@ -224,7 +229,8 @@ async fn a_claim_reads_only_the_events_that_it_takes(bench: Bench) {
 }
 
 async fn an_event_counts_once_its_transaction_has_committed(bench: Bench) {
-    let (database, now) = (database(&bench).await, bench.infra.clock.now());
+    let database = database(&bench).await;
+    let now = bench.infra.clock.now();
     let tx = database.begin().await.unwrap();
     outbox::insert(&tx, vec![event(&(1, 1), now)]).await.unwrap();
     drop(tx);

@@ -45,7 +45,8 @@ async fn carry_out(database: &Database, key: Key, now: Time, answer: &[u8]) -> R
 }
 
 async fn simultaneous_repetitions_get_the_answer_of_the_first(bench: Bench) {
-    let (database, now) = (Arc::new(tables(&bench).await), bench.infra.clock.now());
+    let database = Arc::new(tables(&bench).await);
+    let now = bench.infra.clock.now();
     let answers = race(20, |index| {
         let database = database.clone();
         async move {
@@ -62,7 +63,8 @@ async fn simultaneous_repetitions_get_the_answer_of_the_first(bench: Bench) {
 }
 
 async fn a_repetition_takes_the_place_of_a_request_that_was_rolled_back(bench: Bench) {
-    let (database, now) = (tables(&bench).await, bench.infra.clock.now());
+    let database = tables(&bench).await;
+    let now = bench.infra.clock.now();
     let tx = database.begin().await.unwrap();
     assert_eq!(request::begin(&tx, &key(), now).await.unwrap(), RequestStatus::First);
     let repetition = {
@@ -79,7 +81,8 @@ async fn a_repetition_takes_the_place_of_a_request_that_was_rolled_back(bench: B
 }
 
 async fn an_identifier_of_another_request_is_a_conflict(bench: Bench) {
-    let (database, now) = (tables(&bench).await, bench.infra.clock.now());
+    let database = tables(&bench).await;
+    let now = bench.infra.clock.now();
     carry_out(&database, key(), now, b"answer").await;
     for other in [Key { method: "Delete", ..key() }, Key { fingerprint: [4; 32], ..key() }] {
         assert_eq!(carry_out(&database, other, now, b"other").await, RequestStatus::Conflict);
@@ -89,7 +92,8 @@ async fn an_identifier_of_another_request_is_a_conflict(bench: Bench) {
 }
 
 async fn every_caller_and_identifier_has_its_own_answer(bench: Bench) {
-    let (database, now) = (tables(&bench).await, bench.infra.clock.now());
+    let database = tables(&bench).await;
+    let now = bench.infra.clock.now();
     let keys = [
         key(),
         Key { caller: Uuid::from_u128(9), ..key() },
@@ -105,7 +109,8 @@ async fn every_caller_and_identifier_has_its_own_answer(bench: Bench) {
 }
 
 async fn an_identifier_can_be_used_again_after_a_day(bench: Bench) {
-    let (database, now) = (tables(&bench).await, bench.infra.clock.now());
+    let database = tables(&bench).await;
+    let now = bench.infra.clock.now();
     carry_out(&database, key(), now, b"answer").await;
     let other = Key { method: "Delete", fingerprint: [4; 32], ..key() };
     let within = now + Duration::hours(24) - Duration::microseconds(1);
@@ -120,7 +125,8 @@ async fn an_identifier_can_be_used_again_after_a_day(bench: Bench) {
 }
 
 async fn a_request_that_was_committed_without_its_answer_is_an_error(bench: Bench) {
-    let (database, now) = (tables(&bench).await, bench.infra.clock.now());
+    let database = tables(&bench).await;
+    let now = bench.infra.clock.now();
     let tx = database.begin().await.unwrap();
     request::begin(&tx, &key(), now).await.unwrap();
     tx.commit().await.unwrap();
@@ -129,7 +135,8 @@ async fn a_request_that_was_committed_without_its_answer_is_an_error(bench: Benc
 }
 
 async fn all_old_requests_are_pruned(bench: Bench) {
-    let (database, now) = (tables(&bench).await, bench.infra.clock.now());
+    let database = tables(&bench).await;
+    let now = bench.infra.clock.now();
     let old = |n: u128| request::ActiveModel {
         caller: Set(Uuid::from_u128(7)),
         request_id: Set(Uuid::from_u128(n)),

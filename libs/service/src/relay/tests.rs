@@ -49,8 +49,8 @@ async fn an_event_that_a_crashed_process_had_claimed_is_sent_at_once() {
     // A process that has ended had claimed the event. The clock is stopped, so the lease never expires.
     assert_eq!(outbox::claim(&database, clock.now(), LEASE, 1).await.unwrap().len(), 1);
 
-    let (bus, stop) =
-        (Bus::open(&BusUrl::Memory, None, RetrySteps::default()), CancellationToken::new());
+    let bus = Bus::open(&BusUrl::Memory, None, RetrySteps::default());
+    let stop = CancellationToken::new();
     let stopping = stop.clone();
     let handler: Handler = Arc::new(move |_| {
         stopping.cancel();
@@ -67,14 +67,17 @@ async fn an_event_that_a_crashed_process_had_claimed_is_sent_at_once() {
 #[tokio::test]
 async fn events_of_one_subject_are_sent_without_a_pause_between_them() {
     let folder = tempfile::tempdir().unwrap();
-    let (database, clock, subject) = (tables(&folder).await, Clock::System, Clock::System.new_id());
+    let database = tables(&folder).await;
+    let clock = Clock::System;
+    let subject = Clock::System.new_id();
     let events = 20;
     for _ in 0..events {
         write(&database, &clock, subject).await;
     }
-    let (bus, stop) =
-        (Bus::open(&BusUrl::Memory, None, RetrySteps::default()), CancellationToken::new());
-    let (stopping, left) = (stop.clone(), AtomicU32::new(events));
+    let bus = Bus::open(&BusUrl::Memory, None, RetrySteps::default());
+    let stop = CancellationToken::new();
+    let stopping = stop.clone();
+    let left = AtomicU32::new(events);
     let times = Arc::new(std::sync::Mutex::new(Vec::new()));
     let handler: Handler = Arc::new({
         let times = times.clone();
@@ -122,7 +125,8 @@ async fn an_event_that_waited_too_long_is_put_back_if_its_lease_still_holds() {
 #[tokio::test]
 async fn the_outcome_of_an_event_is_written_again_after_a_failure() {
     let folder = tempfile::tempdir().unwrap();
-    let (database, clock) = (tables(&folder).await, Clock::System);
+    let database = tables(&folder).await;
+    let clock = Clock::System;
     write(&database, &clock, clock.new_id()).await;
     // The trigger makes the first write fail, and records that.
     database
@@ -184,7 +188,9 @@ async fn an_unroutable_event_uses_none_of_its_attempts_at_the_broker() {
 #[tokio::test]
 async fn an_event_is_claimed_once() {
     let folder = tempfile::tempdir().unwrap();
-    let (database, id, now) = (tables(&folder).await, Clock::System.new_id(), Clock::System.now());
+    let database = tables(&folder).await;
+    let id = Clock::System.new_id();
+    let now = Clock::System.now();
     for (consumer, claimed) in [("one", true), ("one", false), ("two", true)] {
         let tx = database.begin().await.unwrap();
         assert_eq!(db::inbox::claim(&tx, consumer, id, now).await.unwrap(), claimed);

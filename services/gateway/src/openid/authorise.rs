@@ -108,7 +108,8 @@ pub(super) async fn authorise(
             return Ok(sign_in(&parameters, again, gateway.clock.now().timestamp(), &reply));
         }
         Next::Access(_) => {
-            let (back, sign_in) = (reply.deny(), sign_in_path(&parameters.to_path(PATH)));
+            let back = reply.deny();
+            let sign_in = sign_in_path(&parameters.to_path(PATH));
             page(StatusCode::FORBIDDEN, NoAccess { application, sign_in, back })
         }
         Next::Organisation(needed) => {

@@ -74,7 +74,8 @@ impl Reply<'_> {
     fn back(&self, outcome: &[(&'static str, &str)]) -> Back {
         let ours = [("state", self.state), ("iss", self.issuer)];
         let fields = outcome.iter().copied().chain(ours).filter(|(_, value)| !value.is_empty());
-        let (application, url) = (self.application.to_owned(), self.redirect_uri);
+        let application = self.application.to_owned();
+        let url = self.redirect_uri;
         if self.is_form {
             let fields = fields.map(|(name, value)| (name, value.to_owned())).collect();
             return Back { application, url: url.to_owned(), fields };

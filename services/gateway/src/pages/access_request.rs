@@ -197,7 +197,8 @@ async fn settle(
     reason: &str,
 ) -> Result<(), Problem> {
     let request_id = form.text("request_id").to_owned();
-    let (id, reason) = (id.to_owned(), reason.to_owned());
+    let id = id.to_owned();
+    let reason = reason.to_owned();
     let mut requests = gateway.access_requests(person.clone());
     match form.text("decision") {
         "approve" => {

@@ -99,8 +99,8 @@ impl Head {
         id: &str,
         tab: &'static str,
     ) -> Result<Self, Status> {
-        let (mut organisations, mut permissions) =
-            (gateway.organisations(person.clone()), gateway.permissions(person.clone()));
+        let mut organisations = gateway.organisations(person.clone());
+        let mut permissions = gateway.permissions(person.clone());
         let own = ListSubjectPermissionsRequest {
             subject_id: String::new(),
             organisation_id: id.to_owned(),

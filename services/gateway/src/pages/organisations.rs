@@ -54,6 +54,7 @@ async fn list(
         gateway.allows_at_platform(person, "organisations.create"),
     )?;
     let found = found.into_inner();
-    let (organisations, next_page_token) = (found.organisations, found.next_page_token);
+    let organisations = found.organisations;
+    let next_page_token = found.next_page_token;
     Ok(page(StatusCode::OK, List { query, organisations, next_page_token, may_create }))
 }

@@ -51,7 +51,8 @@ impl Offer {
 
     /// Says what the invitation offers.
     pub fn sentence(&self) -> String {
-        let (count, roles) = (self.roles.len(), role_list(&self.roles));
+        let count = self.roles.len();
+        let roles = role_list(&self.roles);
         let values = [("roles", &*roles), ("organisation", &self.organisation)];
         markup_with("home-invitation", count, &values)
     }

@@ -117,8 +117,8 @@ async fn show(
     SignedIn(person): SignedIn,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (page_token, own_page_token) =
-        (parameters.text("page_token"), parameters.text("own_page_token"));
+    let page_token = parameters.text("page_token");
+    let own_page_token = parameters.text("own_page_token");
     ensure_valid([parameters.fields])?;
     let own = ListOwnAccessRequestsRequest {
         order_by: "created_at desc".to_owned(),
@@ -176,7 +176,8 @@ async fn choose(
     let is_first = page_token.is_empty();
     let request = ListSubjectMembershipsRequest { page_token, ..Default::default() };
     let listed = gateway.memberships(person).list_subject_memberships(request).await?.into_inner();
-    let (mut memberships, next_page_token) = (listed.memberships, listed.next_page_token);
+    let mut memberships = listed.memberships;
+    let next_page_token = listed.next_page_token;
     // Nobody can ask for rights at the platform.
     let is_platform = |it: &Membership| it.organisation_id == kernel::Uuid::nil().to_string();
     memberships.retain(|it| it.state() == MembershipState::Active && !is_platform(it));

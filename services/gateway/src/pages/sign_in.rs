@@ -57,7 +57,8 @@ async fn sign_in(
     earlier: Session,
     form: Form,
 ) -> Result<Response, Problem> {
-    let (email, password) = (form.text("email").trim(), form.text("password"));
+    let email = form.text("email").trim();
+    let password = form.text("password");
     let next = local_path(form.text("next"));
     let mut errors = Errors::default();
     if email.is_empty() {
@@ -97,7 +98,8 @@ fn refused(typed: &Form, problem: Problem) -> Result<Response, Problem> {
 }
 
 fn form_again(status: StatusCode, typed: &Form, errors: Errors) -> Response {
-    let (email, next) = (typed.text("email").trim(), local_path(typed.text("next")));
+    let email = typed.text("email").trim();
+    let next = local_path(typed.text("next"));
     // The name comes from our own page, because forms of other sites are refused.
     let application = typed.text("application");
     SignInForm {

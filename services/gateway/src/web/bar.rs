@@ -42,7 +42,8 @@ pub(crate) struct Calls {
 
 impl Calls {
     pub fn prepare(gateway: &Gateway, person: &Auth) -> Self {
-        let (gateway, person) = (gateway.clone(), person.clone());
+        let gateway = gateway.clone();
+        let person = person.clone();
         Self { gateway, person, current: String::new(), organisations: None, waiting: None }
     }
 

@@ -40,7 +40,8 @@ pub(crate) async fn confirm_email(
 
     let tx = identity.database.begin().await?;
     let user = use_link(&tx, &found, now).await?;
-    let (mut after, mut is_back) = (user.clone(), false);
+    let mut after = user.clone();
+    let mut is_back = false;
     if found.purpose == Purpose::Email {
         free_address(identity, &tx, &email, user.id).await?;
         is_back = end_undo_links_since(&tx, user.id, &email, now).await?;

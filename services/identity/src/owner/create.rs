@@ -52,7 +52,8 @@ pub(crate) async fn create(identity: &Identity, settings: &Settings) -> anyhow::
         error => anyhow::anyhow!("the platform owner's password could not be hashed: {error:?}"),
     })?;
 
-    let (id, now) = (identity.clock.new_id(), identity.clock.now());
+    let id = identity.clock.new_id();
+    let now = identity.clock.now();
     let tx = identity.database.begin().await?;
     let owner = user::ActiveModel {
         id: Set(id),

@@ -239,7 +239,8 @@ mod tests {
         for hash in hashes {
             assert!(hash.starts_with("$argon2id$v=19$m=19456,t=2,p=1$"), "{hash}");
         }
-        let (one, other) = (new_password().unwrap(), new_password().unwrap());
+        let one = new_password().unwrap();
+        let other = new_password().unwrap();
         assert_eq!(one.expose_secret().len(), 32);
         assert_ne!(one.expose_secret(), other.expose_secret());
     }
@@ -349,7 +350,8 @@ mod tests {
                 .unwrap();
         };
         let sign_in = async |email: &str, password: &str| {
-            let (email, password) = (email.to_owned(), password.to_owned());
+            let email = email.to_owned();
+            let password = password.to_owned();
             stage
                 .sessions()
                 .create_session(CreateSessionRequest { email, password, ..Default::default() })

@@ -36,7 +36,8 @@ pub(crate) async fn update(
     request: UpdateUserRequest,
 ) -> Result<UpdateUserResponse, Error> {
     let UpdateUserRequest { user, update_mask, password } = request;
-    let (wanted, mask) = (user.unwrap_or_default(), update_mask.unwrap_or_default().paths);
+    let wanted = user.unwrap_or_default();
+    let mask = update_mask.unwrap_or_default().paths;
     let mut fields = Fields::default();
     let id = fields.read_optional("user.id", &wanted.id, parse_id);
     for (index, path) in mask.iter().enumerate().take(20) {

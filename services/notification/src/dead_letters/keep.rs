@@ -60,7 +60,8 @@ pub(crate) async fn keep(notification: &Notification, dead: DeadLetter) -> Resul
         Ok(message) => with_message(row, message.clone()),
         Err(payload) => Model { payload: payload.clone(), ..row },
     };
-    let (queue, event_id) = (row.queue.clone(), row.event_id);
+    let queue = row.queue.clone();
+    let event_id = row.event_id;
     let kept = store(notification, row, message.ok(), now).await;
     let ended = kept.map_err(|error| error.to_string())?;
     tracing::error!(
@@ -107,7 +108,8 @@ async fn store(
         reason: super::reason(&row.reason).into(),
         r#type: row.routing_key.clone(),
     };
-    let (subject, is_for_mailer) = (row.event_id.unwrap_or(row.id), row.queue.starts_with(MAILER));
+    let subject = row.event_id.unwrap_or(row.id);
+    let is_for_mailer = row.queue.starts_with(MAILER);
     if !dead_letter::keep(&*tx, row).await? {
         return Ok(Vec::new());
     }

@@ -312,7 +312,8 @@ mod tests {
         let claim = stage.claim(&stage.new_mail()).await;
         let sent = crate::testing::record_of(&claim, AttemptOutcome::Sent, "");
         let records = testkit::race(10, |_| {
-            let (mut mailer, sent) = (stage.account("deliveries.write").deliveries(), sent.clone());
+            let mut mailer = stage.account("deliveries.write").deliveries();
+            let sent = sent.clone();
             async move { mailer.record_attempt(sent).await }
         });
         for record in records.await {

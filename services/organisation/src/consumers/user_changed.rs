@@ -200,7 +200,8 @@ mod tests {
         let (_, root) = stage.root("ABC").await;
         let ada = stage.member("ada@example.com", &root, &["admin"]).await;
         let database = stage.service.database.write();
-        let (now, hour) = (stage.now(), Duration::hours(1));
+        let now = stage.now();
+        let hour = Duration::hours(1);
         person::suspend(database, ada.id, true, now + hour).await.unwrap();
         person::suspend(database, ada.id, false, now).await.unwrap();
         assert!(!stage.allows(&ada, &root, "members.read").await);
@@ -216,7 +217,8 @@ mod tests {
         let (owner, root) = stage.root("ABC").await;
         let expired = stage.invite(&owner, &root, "ada@example.com").await;
         stage.pass(Duration::hours(49));
-        let (owner, ada) = (stage.person(&owner.email), stage.person("ada@example.com"));
+        let owner = stage.person(&owner.email);
+        let ada = stage.person("ada@example.com");
         let id = stage.invite(&owner, &root, "ada@example.com").await;
         let request = AcceptInvitationRequest { id: id.clone(), ..Default::default() };
         ada.invitations().accept_invitation(request).await.unwrap();

@@ -133,7 +133,8 @@ impl Draft {
         let grant = resolved.clone().grant(&grantor, offer.span.expires_at)?;
         offer.require_registered_urls(&resolved)?;
         acceptance::require_domain(policy, email.as_str())?;
-        let (inviter, refuses_accounts) = ((call.subject, call.giver()), policy.refuses_accounts());
+        let inviter = (call.subject, call.giver());
+        let refuses_accounts = policy.refuses_accounts();
         let roles = grant.roles.roles().clone();
         Ok(Self {
             organisation,
@@ -155,7 +156,8 @@ impl Draft {
         service: &Organisations,
         all: &[Self],
     ) -> Result<Vec<Result<(), Error>>, DbErr> {
-        let (database, now) = (service.database.read(), service.clock.now());
+        let database = service.database.read();
+        let now = service.clock.now();
         let recipients: Vec<_> =
             all.iter().map(|it| (it.organisation, it.email.as_str())).collect();
         let pending = invitation::find_all_pending(database, &recipients, now).await?;
@@ -193,7 +195,8 @@ impl Draft {
 
     /// Returns what a later invitation of the same address is compared with.
     pub(crate) fn pending(&self) -> PendingInvitation {
-        let (roles, application) = (self.roles.to_string(), self.offer.application);
+        let roles = self.roles.to_string();
+        let application = self.offer.application;
         PendingInvitation { id: Uuid::nil(), roles, application }
     }
 

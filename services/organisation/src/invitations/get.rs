@@ -19,7 +19,8 @@ pub(crate) async fn get(
 ) -> Result<GetInvitationResponse, Error> {
     let GetInvitationRequest { id } = request;
     let id = Fields::only("id", parse_id(&id))?;
-    let (database, now) = (service.database.read(), service.clock.now());
+    let database = service.database.read();
+    let now = service.clock.now();
     if let Some((found, _)) = invitations::find_visible_to(database, id, call, now).await? {
         let names = find_names(database, &found).await?;
         let invitation = acceptance::build_proto(database, found, Some(call), now).await?;

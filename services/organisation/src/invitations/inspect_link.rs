@@ -31,7 +31,8 @@ pub(crate) async fn inspect_link(
         found.ok_or(Error::LinkInvalid)?;
     let landing_url = application.as_ref().and_then(|it| it.landing_url(&service.public_url));
     let redirect_url = landing_url.unwrap_or_default();
-    let (database, now) = (service.database.read(), service.clock.now());
+    let database = service.database.read();
+    let now = service.clock.now();
     if invitation.state_at(now) != State::Pending {
         let Invitation { id, state, locale, invitee_id, .. } = invitation.into_proto(now);
         let invitation = Invitation { id, state, locale, invitee_id, ..Default::default() };

@@ -35,7 +35,8 @@ pub(crate) async fn list_own(
     let state = fields.read("state", state);
     let page = PageRequest::parse(&mut fields, page_size, &page_token);
     let (Some(state), Some(page)) = (state, page) else { return Err(Error::Invalid(fields)) };
-    let (database, now) = (service.database.read(), service.clock.now());
+    let database = service.database.read();
+    let now = service.clock.now();
     let rows = invitation::Entity::find()
         .filter(Column::InviteeId.eq(call.subject))
         .filter(invitation::is_in_state(state, now));

@@ -118,7 +118,8 @@ async fn authorise_and_count(
     call: &Call,
     id: Uuid,
 ) -> Result<invitation::Model, Error> {
-    let (database, now) = (service.database.read(), service.clock.now());
+    let database = service.database.read();
+    let now = service.clock.now();
     let visible = invitations::find_visible_to(database, id, call, now).await?;
     let (found, rights) = visible.ok_or(Error::InvitationNotFound)?;
     rights.require(Permission::InvitationsReissue)?;

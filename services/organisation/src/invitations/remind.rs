@@ -81,7 +81,8 @@ mod tests {
     async fn many_instances_send_one_reminder_for_each_issue(bench: Bench) {
         let stage = Stage::set(bench).await;
         let (owner, root) = stage.root("ABC").await;
-        let (received, _another) = (stage.listen(), stage.start_another().await);
+        let received = stage.listen();
+        let _another = stage.start_another().await;
         let id = stage.invite(&owner, &root, "ada@example.com").await;
         stage.pass(Duration::hours(24) - Duration::seconds(1));
         remind(&stage.service).await.unwrap();

@@ -328,7 +328,8 @@ pub(crate) async fn settle_offered(
 
 /// Returns true if the invitee lacks a role or the application that is offered.
 async fn offers_more(change: &Change<'_>, offered: &Model) -> Result<bool, DbErr> {
-    let (subject, organisation) = (offered.invitee_id, offered.organisation_id);
+    let subject = offered.invitee_id;
+    let organisation = offered.organisation_id;
     let among = role::assignable_at(organisation);
     let Some(roles) = role::find_stored(&**change, among, &offered.roles).await? else {
         return Ok(true);

@@ -43,7 +43,8 @@ pub(crate) async fn take_over(
     let rights = service.rights(call, &*change, organisation).await?;
     rights.require(Permission::InvitationsUpdate)?;
     person::remember_caller(&*change, call).await?;
-    let (mut after, mut answer) = (Uuid::nil(), TakeOverInvitationsResponse::default());
+    let mut after = Uuid::nil();
+    let mut answer = TakeOverInvitationsResponse::default();
     loop {
         let pending = lock_next_batch(&change, organisation, recursive, after).await?;
         let Some(last) = pending.last() else { break };
@@ -91,7 +92,8 @@ async fn split_by_right(
     let pairs: Vec<_> = offers.iter().map(|it| (it.inviter_id, it.organisation_id)).collect();
     let inviters = membership::rights_of_all(&**change, &pairs, change.now).await?;
     let decisions = acceptance::evaluate(&**change, &offers, &inviters, change.now).await?;
-    let (mut acceptable, mut without_right) = (Vec::new(), Vec::new());
+    let mut acceptable = Vec::new();
+    let mut without_right = Vec::new();
     for (offer, decision) in offers.into_iter().zip(decisions) {
         match decision {
             Ok(_) => acceptable.push(offer),

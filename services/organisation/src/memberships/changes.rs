@@ -73,7 +73,8 @@ pub(crate) async fn lock_and_check_owner(
 ///
 /// Event: `organisation.membership.removed.v1`.
 pub(crate) async fn end(change: &Change<'_>, found: &Model, roles: &Roles) -> Result<bool, DbErr> {
-    let (subject, organisation) = (found.subject_id, found.organisation_id);
+    let subject = found.subject_id;
+    let organisation = found.organisation_id;
     Entity::delete_by_id((subject, organisation)).exec(&**change).await?;
     revoke_pending(change, subject, organisation).await?;
     let has_owner = lock_and_check_owner(change, found, roles, change.now).await?;

@@ -111,7 +111,8 @@ pub(crate) async fn create(
         let policy = require_no_consent(service, &*change, subject, organisation).await?;
         acceptance::require_domain(&policy, &account.email)?;
     }
-    let (email, name) = (&account.email, &account.display_name);
+    let email = &account.email;
+    let name = &account.display_name;
     person::remember(&*change, subject, email, name, account.as_of.unwrap_or(change.now)).await?;
     let new =
         NewMembership { id: service.clock.new_id(), is_service_account, span, now: change.now };
@@ -143,7 +144,8 @@ async fn require_no_membership(
     subject: Uuid,
     organisation: Uuid,
 ) -> Result<(), Error> {
-    let (database, now) = (service.database.read(), service.clock.now());
+    let database = service.database.read();
+    let now = service.clock.now();
     if membership::find_not_ended(database, subject, organisation, now).await?.is_none() {
         return Ok(());
     }
@@ -227,7 +229,8 @@ async fn account_of(
         let mut client = ServiceAccountServiceClient::new(channel);
         let answer = client.get_service_account(GetServiceAccountRequest { id }).await;
         let account = answer.map_err(of_peer)?.into_inner().service_account.unwrap_or_default();
-        let (display_name, made_for) = (account.name, account.organisation_id);
+        let display_name = account.name;
+        let made_for = account.organisation_id;
         return Ok(Account { display_name, made_for, ..Account::default() });
     }
     let answer = UserServiceClient::new(channel).get_user(GetUserRequest { id }).await;
@@ -235,7 +238,8 @@ async fn account_of(
     match user.status() {
         UserStatus::Active => {
             let as_of = user.updated_at.as_ref().and_then(api::time);
-            let (email, display_name) = (user.email, user.display_name);
+            let email = user.email;
+            let display_name = user.display_name;
             Ok(Account { email, display_name, as_of, ..Account::default() })
         }
         UserStatus::Invited | UserStatus::Suspended | UserStatus::Disposed => {

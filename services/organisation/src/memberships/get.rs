@@ -24,7 +24,8 @@ pub(crate) async fn get(
 ) -> Result<GetMembershipResponse, Error> {
     let GetMembershipRequest { organisation_id, user_id, show_allowed_changes } = request;
     let (organisation, subject) = parse_own_or_other_key(call, &organisation_id, &user_id)?;
-    let (database, now) = (service.database.read(), service.clock.now());
+    let database = service.database.read();
+    let now = service.clock.now();
     let found = view::find_proto(database, subject, organisation, now).await?;
     let own = call.is_about_caller(subject);
     if !own || found.is_none() {

@@ -120,7 +120,8 @@ enum Query {
 
 impl Query {
     fn of(text: &str) -> Option<Self> {
-        let (folded, words) = (fold(text), words(text));
+        let folded = fold(text);
+        let words = words(text);
         match words.is_empty() {
             _ if folded.contains('@') => Some(Self::Address(folded)),
             true => None,

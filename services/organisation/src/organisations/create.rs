@@ -86,7 +86,8 @@ pub(crate) async fn create(
     }
     let default_role = default_role(&*change, parent, &policy, POLICY).await?;
     let default_role = default_role.map_err(Error::Invalid)?;
-    let (id, now) = (service.clock.new_id(), change.now);
+    let id = service.clock.new_id();
+    let now = change.now;
     let created = organisation::Model {
         id,
         parent_id: Some(parent),

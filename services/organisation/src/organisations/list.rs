@@ -74,7 +74,8 @@ pub(crate) async fn list(
     if parent == Some(PLATFORM) {
         return Err(Error::OrganisationNotFound);
     }
-    let (database, now) = (service.database.read(), service.clock.now());
+    let database = service.database.read();
+    let now = service.clock.now();
     let top = parent.unwrap_or(PLATFORM);
     let rights = service.rights(call, database, top).await?;
     if parent.is_some() {

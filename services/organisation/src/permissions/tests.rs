@@ -47,7 +47,8 @@ async fn answers_to_a_batch_are_in_the_order_of_its_checks(bench: Bench) {
     let child = stage.organisation(&owner, "Child", &root).await;
     let ada = stage.member("ada@example.com", &child, &["approver"]).await;
     let checker = stage.account("checker", "permissions.check");
-    let (ada_id, owner_id) = (ada.id.to_string(), owner.id.to_string());
+    let ada_id = ada.id.to_string();
+    let owner_id = owner.id.to_string();
     let nowhere = Uuid::from_u128(7).to_string();
     let cases = [
         (&ada_id, &child, "requests.decide", true),
@@ -126,7 +127,8 @@ async fn the_list_contains_exactly_the_organisations_where_checks_succeed(bench:
     stage.grant(&ada, c.parse().unwrap(), &["user"]).await;
     archive(&stage, &[&a, &b], Some(&a)).await;
     let every = [&first, &second, &a, &b, &c];
-    let (of_ada, of_owner) = (ada.id.to_string(), platform.id.to_string());
+    let of_ada = ada.id.to_string();
+    let of_owner = platform.id.to_string();
     let checker = stage.account("checker", "permissions.check");
     for (who, of) in [(&ada, &of_ada), (&platform, &of_owner)] {
         for (_, permission, _) in CATALOGUE {
@@ -168,12 +170,14 @@ async fn explain(
 }
 
 fn grounds(organisation: &str, distance: i32, role: &str) -> Option<Grounds> {
-    let (organisation_id, role) = (organisation.to_owned(), role.to_owned());
+    let organisation_id = organisation.to_owned();
+    let role = role.to_owned();
     Some(Grounds { organisation_id, distance, role })
 }
 
 async fn set(stage: &Stage, who: &Account, organisation: &str, change: membership::ActiveModel) {
-    let (subject, organisation) = (who.id, organisation.parse::<Uuid>().unwrap());
+    let subject = who.id;
+    let organisation = organisation.parse::<Uuid>().unwrap();
     membership::Entity::update_many()
         .set(change)
         .filter(membership::Column::SubjectId.eq(subject))
@@ -199,7 +203,8 @@ async fn an_explanation_names_the_deciding_or_the_closest_role(bench: Bench) {
     assert_eq!(of_ada(&child, "owners.manage").await, (false, Missing::Permission, here.clone()));
     assert_eq!(of_ada(&root, update).await, (false, Missing::Below, grounds(&child, -1, "admin")));
     let now = stage.now();
-    let (past, ahead) = (now - Duration::hours(1), now + Duration::hours(1));
+    let past = now - Duration::hours(1);
+    let ahead = now + Duration::hours(1);
     for (state, valid_from, expires_at, missing) in [
         (membership::State::Suspended, None, None, Missing::Suspended),
         (membership::State::Active, Some(ahead), None, Missing::NotYetValid),
@@ -412,12 +417,14 @@ async fn t13_checks_match_the_tables_after_every_change(bench: Bench) {
     let people: Vec<_> = (0..3).map(|n| format!("{n}@example.com")).collect();
     let mut dice = Dice(42);
     for step in 0..150 {
-        let (email, at) = (dice.pick(&people).clone(), dice.pick(&organisations).clone());
+        let email = dice.pick(&people).clone();
+        let at = dice.pick(&organisations).clone();
         let who = stage.person(&email);
         disturb(&stage, &mut dice, &who, &at, &organisations).await;
         let tables = Tables::read(&stage).await;
         // The clock may have moved on, so the person needs a new token.
-        let (who, now) = (stage.person(&email), stage.now());
+        let who = stage.person(&email);
+        let now = stage.now();
         let mut checks = Vec::new();
         for _ in 0..10 {
             let (at, (_, permission, _)) = (dice.pick(&organisations), dice.pick(CATALOGUE));

@@ -40,7 +40,8 @@ impl Welcome {
     /// Says from when the person is a member, and with which roles.
     fn membership(&self) -> String {
         let roles = &self.membership.role_display_names;
-        let (count, names) = (roles.len(), role_list(roles));
+        let count = roles.len();
+        let names = role_list(roles);
         match &self.begins {
             Some((date, stamp)) => {
                 let values = [("roles", &*names), ("date", date), ("stamp", stamp)];

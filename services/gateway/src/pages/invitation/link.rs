@@ -141,7 +141,8 @@ impl Link {
     pub fn offer(&self) -> String {
         // If a service account has invited, the organisation does.
         let inviter = if self.inviter.is_empty() { &self.organisation } else { &self.inviter };
-        let (count, roles) = (self.invitation.roles.len(), self.roles());
+        let count = self.invitation.roles.len();
+        let roles = self.roles();
         let email = &self.invitation.email;
         let values = [("inviter", &**inviter), ("email", email), ("roles", &roles)];
         markup_with("join-offer", count, &values)

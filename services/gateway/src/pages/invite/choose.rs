@@ -49,6 +49,7 @@ pub(super) async fn choose(
     if has_none && gateway.allows_at_platform(person, "organisations.create").await? {
         return Ok(Redirect::to("/organisations/new").into_response());
     }
-    let (organisations, next_page_token) = (found.organisations, found.next_page_token);
+    let organisations = found.organisations;
+    let next_page_token = found.next_page_token;
     Ok(page(StatusCode::OK, Choose { query, organisations, next_page_token }))
 }

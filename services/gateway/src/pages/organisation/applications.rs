@@ -68,7 +68,8 @@ async fn list(
         service.list_applications(request),
     )?;
     let listed = listed.into_inner();
-    let (applications, next_page_token) = (listed.applications, listed.next_page_token);
+    let applications = listed.applications;
+    let next_page_token = listed.next_page_token;
     Ok(page(StatusCode::OK, Applications { head, applications, next_page_token }))
 }
 
@@ -110,7 +111,8 @@ impl ApplicationHead {
 
     /// Returns the tabs of the application: the name of each, and its path.
     fn parts(&self) -> [(&'static str, String); 3] {
-        let (at, id) = (&self.head.organisation.id, &self.application.id);
+        let at = &self.head.organisation.id;
+        let id = &self.application.id;
         let path = |end: &str| format!("/organisations/{at}/applications/{id}{end}");
         [
             ("application-people", path("")),

@@ -76,7 +76,8 @@ async fn list(
     Path(id): Path<String>,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (mut choice, page_token) = (Choice::read(&mut parameters), parameters.text("page_token"));
+    let mut choice = Choice::read(&mut parameters);
+    let page_token = parameters.text("page_token");
     ensure_valid([parameters.fields])?;
     let head = Head::read(&gateway, &person, &id, "history").await?;
     let mut errors = Errors::default();

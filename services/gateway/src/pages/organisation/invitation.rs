@@ -67,7 +67,8 @@ impl OneInvitation {
             true => read_mails(gateway, person, &invitation).await,
             false => None,
         };
-        let (notice, has_mailbox) = (String::new(), gateway.has_mailbox);
+        let notice = String::new();
+        let has_mailbox = gateway.has_mailbox;
         let request_id = gateway.clock.new_id().to_string();
         Ok(Self { head, invitation, mails, notice, has_mailbox, request_id, errors })
     }

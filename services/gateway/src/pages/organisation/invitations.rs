@@ -57,9 +57,10 @@ impl Wanted {
     fn read(mut parameters: Query) -> Result<Self, Problem> {
         let word = parameters.text("state");
         let group = GROUPS.iter().find(|group| group.word == word).unwrap_or(&GROUPS[0]);
-        let (query, page_token) =
-            (parameters.text("query").trim().to_owned(), parameters.text("page_token"));
-        let (done, invitation) = (parameters.text("done"), parameters.text("invitation"));
+        let query = parameters.text("query").trim().to_owned();
+        let page_token = parameters.text("page_token");
+        let done = parameters.text("done");
+        let invitation = parameters.text("invitation");
         let people = usize::try_from(parameters.number("people")).unwrap_or_default();
         ensure_valid([parameters.fields])?;
         let people = people.clamp(1, MAX_PEOPLE);
@@ -210,7 +211,8 @@ pub(super) async fn change(
         let content = Invitations::read(&gateway, &person, &id, wanted).await?;
         return Ok(page(errors.status(), Invitations { errors, ..content }));
     }
-    let (state, query) = (wanted.group.word, wanted.encoded_query());
+    let state = wanted.group.word;
+    let query = wanted.encoded_query();
     let next = format!(
         "/organisations/{id}/invitations?state={state}&query={query}&done={action}&invitation={invitation}"
     );

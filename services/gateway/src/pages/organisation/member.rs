@@ -71,8 +71,8 @@ impl Member {
         person: &Auth,
         (organisation, user_id): &(String, String),
     ) -> Result<Self, Problem> {
-        let (mut memberships, mut permissions) =
-            (gateway.memberships(person.clone()), gateway.permissions(person.clone()));
+        let mut memberships = gateway.memberships(person.clone());
+        let mut permissions = gateway.permissions(person.clone());
         let request = GetMembershipRequest {
             organisation_id: organisation.clone(),
             user_id: user_id.clone(),
@@ -124,7 +124,8 @@ impl Member {
     /// Says what has just been changed. The values come from the URL, so they only choose among sentences and
     /// roles.
     fn say_changed(&self, saved: &str, role: &str) -> Option<String> {
-        let (name, is_suspended) = (self.name(), self.is_suspended());
+        let name = self.name();
+        let is_suspended = self.is_suspended();
         let role = self.roles.iter().map(|(it, _)| it).find(|it| it.key == role);
         Some(match (saved, role) {
             ("", _) => return None,
@@ -195,7 +196,8 @@ pub(super) async fn show(
     Path(ids): Path<(String, String)>,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (saved, role) = (parameters.text("saved"), parameters.text("role"));
+    let saved = parameters.text("saved");
+    let role = parameters.text("role");
     ensure_valid([parameters.fields])?;
     let mut content = match Member::read(&gateway, &person, &ids).await {
         Ok(content) => content,

@@ -74,7 +74,8 @@ async fn list(
     Path(id): Path<String>,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (wanted, page_token) = (parameters.text("state"), parameters.text("page_token"));
+    let wanted = parameters.text("state");
+    let page_token = parameters.text("page_token");
     ensure_valid([parameters.fields])?;
     let chosen = CHOICES.iter().find(|(word, ..)| *word == wanted);
     let (state, _, in_state) = *chosen.unwrap_or(&CHOICES[0]);

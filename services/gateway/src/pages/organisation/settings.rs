@@ -171,7 +171,8 @@ fn changes(current: &Organisation, form: &Form) -> Errors {
 }
 
 async fn apply(gateway: &Gateway, person: &Auth, id: &str, form: &Form) -> Result<(), Problem> {
-    let (id, request_id) = (id.to_owned(), String::new());
+    let id = id.to_owned();
+    let request_id = String::new();
     let mut organisations = gateway.organisations(person.clone());
     match form.text("action") {
         "archive" => {

@@ -29,7 +29,8 @@ pub(super) fn sources(
 ) -> Vec<Source> {
     let mut groups = Vec::<(Grounds, Vec<String>)>::new();
     for SubjectPermission { permission, grounds } in permissions {
-        let (grounds, words) = (grounds.unwrap_or_default(), permission_in_words(&permission));
+        let grounds = grounds.unwrap_or_default();
+        let words = permission_in_words(&permission);
         match groups.iter_mut().find(|(known, _)| *known == grounds) {
             Some((_, rights)) => rights.push(words),
             None => groups.push((grounds, vec![words])),

@@ -78,8 +78,8 @@ pub(super) async fn list(
     SignedIn(person): SignedIn,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (recipient, wanted) =
-        (parameters.text("recipient").trim().to_owned(), parameters.text("state"));
+    let recipient = parameters.text("recipient").trim().to_owned();
+    let wanted = parameters.text("state");
     let chosen = CHOICES.iter().find(|(word, ..)| *word == wanted);
     let (state, _, listed) = *chosen.unwrap_or(&CHOICES[0]);
     let request = ListDeliveriesRequest {
@@ -101,7 +101,8 @@ pub(super) async fn list(
         }
         Ok(deliveries.list_deliveries(request).await?.into_inner())
     })?;
-    let (deliveries, next_page_token) = (found.deliveries, found.next_page_token);
+    let deliveries = found.deliveries;
+    let next_page_token = found.next_page_token;
     let content = Deliveries { head, recipient, state, deliveries, next_page_token, errors };
     Ok(page(content.errors.status(), content))
 }

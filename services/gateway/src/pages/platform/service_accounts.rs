@@ -48,6 +48,7 @@ pub(super) async fn list(
     let (head, listed) = tokio::try_join!(head(&gateway, &person, "service-accounts"), async {
         Ok(accounts.list_service_accounts(request).await?.into_inner())
     })?;
-    let (accounts, next_page_token) = (listed.service_accounts, listed.next_page_token);
+    let accounts = listed.service_accounts;
+    let next_page_token = listed.next_page_token;
     Ok(page(StatusCode::OK, ServiceAccounts { head, accounts, next_page_token }))
 }

@@ -57,8 +57,8 @@ pub(super) async fn list(
     SignedIn(person): SignedIn,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (email, page_token) =
-        (parameters.text("email").trim().to_owned(), parameters.text("page_token"));
+    let email = parameters.text("email").trim().to_owned();
+    let page_token = parameters.text("page_token");
     ensure_valid([parameters.fields])?;
     let mut errors = Errors::default();
     if !email.is_empty() && EmailAddress::parse(&email).is_err() {
@@ -73,7 +73,8 @@ pub(super) async fn list(
         }
         Ok(suppressions.list_suppressions(request).await?.into_inner())
     })?;
-    let (suppressions, next_page_token) = (found.suppressions, found.next_page_token);
+    let suppressions = found.suppressions;
+    let next_page_token = found.next_page_token;
     let content = Suppressions { head, email, suppressions, next_page_token, errors };
     Ok(page(content.errors.status(), content))
 }

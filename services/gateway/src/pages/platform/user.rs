@@ -43,8 +43,8 @@ impl OneUser {
         id: &str,
         errors: Errors,
     ) -> Result<Self, Problem> {
-        let (mut users, mut memberships) =
-            (gateway.users(person.clone()), gateway.memberships(person.clone()));
+        let mut users = gateway.users(person.clone());
+        let mut memberships = gateway.memberships(person.clone());
         let of_user = ListSubjectMembershipsRequest {
             user_id: id.to_owned(),
             page_size: 100,
@@ -125,7 +125,8 @@ async fn decide(gateway: &Gateway, person: &Auth, id: &str, email: &str) -> Resu
 }
 
 async fn apply(gateway: &Gateway, person: &Auth, id: &str, action: &str) -> Result<(), Status> {
-    let (mut users, id) = (gateway.users(person.clone()), id.to_owned());
+    let mut users = gateway.users(person.clone());
+    let id = id.to_owned();
     match action {
         "suspend" => users.suspend_user(SuspendUserRequest { id }).await.map(|_| ()),
         "resume" => users.resume_user(ResumeUserRequest { id }).await.map(|_| ()),

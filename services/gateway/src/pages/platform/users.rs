@@ -58,7 +58,8 @@ pub(super) async fn list(
     SignedIn(person): SignedIn,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (query, wanted) = (parameters.text("query").trim().to_owned(), parameters.text("status"));
+    let query = parameters.text("query").trim().to_owned();
+    let wanted = parameters.text("status");
     let chosen = CHOICES.iter().find(|(word, ..)| *word == wanted);
     let (status, _, listed) = *chosen.unwrap_or(&CHOICES[0]);
     let request = ListUsersRequest {
@@ -72,6 +73,7 @@ pub(super) async fn list(
     let (head, found) = tokio::try_join!(head(&gateway, &person, "users"), async {
         Ok(users.list_users(request).await?.into_inner())
     })?;
-    let (users, next_page_token) = (found.users, found.next_page_token);
+    let users = found.users;
+    let next_page_token = found.next_page_token;
     Ok(page(StatusCode::OK, Users { head, query, status, users, next_page_token }))
 }

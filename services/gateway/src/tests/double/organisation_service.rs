@@ -45,7 +45,9 @@ fn role() -> Option<Role> {
 }
 
 fn named_role(key: &str) -> Role {
-    let (id, key, etag) = ("r1".to_owned(), key.to_owned(), "3".to_owned());
+    let id = "r1".to_owned();
+    let key = key.to_owned();
+    let etag = "3".to_owned();
     let built_in = ["owner", "admin", "approver", "user"].contains(&&*key);
     Role { id, display_name: key.clone(), key, built_in, etag, ..Role::default() }
 }

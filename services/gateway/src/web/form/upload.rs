@@ -52,7 +52,8 @@ impl FromRequest<Gateway> for Upload {
         let most = if sender.is_ok() { MAX_BYTES } else { 0 };
         let body = read(body, most).await.map_err(Problem::into_response)?;
         let person = sender?;
-        let (form, file_name) = (Form::new(Vec::new()), String::new());
+        let form = Form::new(Vec::new());
+        let file_name = String::new();
         let Some(body) = body else { return Ok(Self { person, form, file_name, content: None }) };
         let content_type = parts.headers.get(CONTENT_TYPE).and_then(|it| it.to_str().ok());
         let boundary = parse_boundary(content_type.unwrap_or_default());
@@ -83,7 +84,9 @@ async fn find_sender(parts: &mut Parts, at: &Gateway) -> Result<Auth, Response> 
 
 /// Reads a body to its end. `None` if it has more than `most` bytes.
 async fn read(body: Body, most: usize) -> Result<Option<Bytes>, Problem> {
-    let (mut body, mut bytes, mut count) = (body.into_data_stream(), Vec::new(), 0);
+    let mut body = body.into_data_stream();
+    let mut bytes = Vec::new();
+    let mut count = 0;
     while let Some(chunk) = body.next().await {
         let chunk = chunk.map_err(|_| damaged())?;
         count += chunk.len();
@@ -102,7 +105,9 @@ async fn read(body: Body, most: usize) -> Result<Option<Bytes>, Problem> {
 async fn parse(
     mut parts: Multipart<'_>,
 ) -> Result<(Vec<(String, String)>, String, Vec<u8>), multer::Error> {
-    let (mut pairs, mut file_name, mut content) = (Vec::new(), String::new(), Vec::new());
+    let mut pairs = Vec::new();
+    let mut file_name = String::new();
+    let mut content = Vec::new();
     while let Some(part) = parts.next_field().await? {
         let name = part.name().unwrap_or_default().to_owned();
         if let Some(given) = part.file_name() {

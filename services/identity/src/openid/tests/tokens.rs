@@ -217,7 +217,8 @@ async fn a_new_password_ends_what_applications_got_elsewhere(bench: Bench) {
 
 async fn tokens_end_with_the_session_unless_offline_access_was_granted(bench: Bench) {
     let scene = Scene::set(bench).await;
-    let (online, offline) = (scene.sign_in("openid").await, scene.sign_in(OFFLINE).await);
+    let online = scene.sign_in("openid").await;
+    let offline = scene.sign_in(OFFLINE).await;
     let code = scene.code(AuthoriseRequest { scope: OFFLINE.to_owned(), ..request() }).await;
     let sign_out = RevokeCurrentSessionRequest::default();
     scene.person().await.sessions().revoke_current_session(sign_out).await.unwrap();
@@ -267,9 +268,11 @@ async fn a_new_sign_in_of_the_same_person_ends_no_tokens(bench: Bench) {
 
 async fn t17_of_fifty_exchanges_of_one_code_one_succeeds(bench: Bench) {
     let scene = Scene::set(bench).await;
-    let (open_id, request) = (scene.stage.open_id(), exchange(&scene.code(request()).await));
+    let open_id = scene.stage.open_id();
+    let request = exchange(&scene.code(request()).await);
     let outcomes = race(50, |_| {
-        let (mut open_id, request) = (open_id.clone(), request.clone());
+        let mut open_id = open_id.clone();
+        let request = request.clone();
         async move { reason(open_id.issue_tokens(request).await) }
     });
     let outcomes = outcomes.await;
@@ -322,7 +325,8 @@ async fn t26_a_code_that_is_used_twice_ends_the_tokens_of_the_first_use(bench: B
 
 async fn t28_a_token_is_worth_nothing_to_another_application(bench: Bench) {
     let scene = Scene::set(bench).await;
-    let (tokens, code) = (scene.sign_in("openid").await, scene.code(request()).await);
+    let tokens = scene.sign_in("openid").await;
+    let code = scene.code(request()).await;
     let of_shop = |request: IssueTokensRequest| IssueTokensRequest {
         client_id: SHOP.to_owned(),
         client_secret: format!("the secret of {SHOP}"),
@@ -374,7 +378,8 @@ async fn ten_parallel_refreshes_get_one_successor(bench: Bench) {
     let tokens = scene.sign_in("openid").await;
     let open_id = scene.stage.open_id();
     let successors = race(10, |_| {
-        let (mut open_id, request) = (open_id.clone(), refresh(&tokens.refresh_token));
+        let mut open_id = open_id.clone();
+        let request = refresh(&tokens.refresh_token);
         async move { open_id.issue_tokens(request).await.unwrap().into_inner().refresh_token }
     });
     let successors = successors.await;
@@ -415,7 +420,8 @@ async fn a_person_who_has_lost_access_gets_no_more_tokens(bench: Bench) {
 async fn a_revoked_token_takes_all_others_with_it(bench: Bench) {
     let scene = Scene::set(bench).await;
     for number in 0..2 {
-        let (tokens, other) = (scene.sign_in(OFFLINE).await, scene.sign_in("openid").await);
+        let tokens = scene.sign_in(OFFLINE).await;
+        let other = scene.sign_in("openid").await;
         let revoked = [&tokens.access_token, &tokens.refresh_token][number];
         revoke(&scene, PORTAL, revoked).await;
         revoke(&scene, PORTAL, "nonsense").await;
@@ -451,12 +457,14 @@ async fn tokens_take_two_statements_and_one_call(bench: Bench) {
 async fn what_is_over_is_deleted(bench: Bench) {
     let scene = Scene::set(bench).await;
     let database = &scene.stage.database;
-    let (over, current) = (scene.sign_in("openid").await, scene.sign_in("openid").await);
+    let over = scene.sign_in("openid").await;
+    let current = scene.sign_in("openid").await;
     revoke(&scene, PORTAL, &over.refresh_token).await;
     let found = client_session::Entity::find().one(database.read()).await.unwrap().unwrap();
     let deleted = scene.stage.new_id();
     let expired = (0..2_500).map(|number| {
-        let (id, expires_at) = (scene.stage.new_id(), found.created_at - Duration::seconds(1));
+        let id = scene.stage.new_id();
+        let expires_at = found.created_at - Duration::seconds(1);
         // Of the open session, only a code that nobody has used.
         let (session_id, generation) =
             if number == 0 { (found.session_id, 0) } else { (deleted, 1) };

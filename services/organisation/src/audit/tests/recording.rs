@@ -48,7 +48,8 @@ async fn a_refusal_is_recorded_with_its_actor_action_organisation_and_reason(ben
     // Reads and changes are refused. The user lacks permissions, and the stranger does not see the
     // organisation.
     for who in [&user, &stranger] {
-        let (root, id) = (root.clone(), id.clone());
+        let root = root.clone();
+        let id = id.clone();
         let child = CreateOrganisationRequest {
             display_name: "Mine".to_owned(),
             parent_id: root.clone(),
@@ -137,7 +138,8 @@ async fn a_mistake_of_a_caller_with_the_rights_is_not_recorded(bench: Bench) {
 async fn the_number_of_recorded_refusals_for_one_subject_is_limited(bench: Bench) {
     let stage = Stage::set(bench).await;
     let (_, root) = stage.root("ABC Holdings").await;
-    let (loud, quiet) = (stage.person("loud@example.com"), stage.person("quiet@example.com"));
+    let loud = stage.person("loud@example.com");
+    let quiet = stage.person("quiet@example.com");
     let request = GetOrganisationRequest { id: root };
     // Count 595 of the 600 refusals that are allowed in a minute.
     let key = format!("usher:refusals:{}", loud.id);

@@ -51,7 +51,8 @@ pub(crate) async fn find_at_each(
     places: impl IntoIterator<Item = RoleSource>,
     keys: impl Iterator<Item = &str>,
 ) -> Result<ByPlace, DbErr> {
-    let (mut organisations, mut applications) = (BTreeSet::new(), BTreeSet::new());
+    let mut organisations = BTreeSet::new();
+    let mut applications = BTreeSet::new();
     for place in places {
         match place {
             RoleSource::Organisation(id) => organisations.insert(id),

@@ -45,7 +45,8 @@ async fn the_invitee_becomes_a_member_with_exactly_the_offered_roles(bench: Benc
     let stage = Stage::set(bench).await;
     let (owner, root) = stage.root("ABC Holdings").await;
     let child = stage.organisation(&owner, "Child", &root).await;
-    let (from, until) = (stage.now() + Duration::minutes(1), stage.now() + Duration::minutes(5));
+    let from = stage.now() + Duration::minutes(1);
+    let until = stage.now() + Duration::minutes(5);
     let offered = invite_with(&owner, &child, "ada@example.com", |request| {
         request.roles = vec!["user".to_owned(), "approver".to_owned()];
         request.membership_valid_from = Some(api::timestamp(from));
@@ -71,7 +72,8 @@ async fn t05_fifty_acceptances_make_one_member_and_one_event(bench: Bench) {
     let ada = stage.person("ada@example.com");
     let events = EventCounter::listen(&stage);
     let answers = race(50, |_| {
-        let (ada, id) = (ada.clone(), offered.id.clone());
+        let ada = ada.clone();
+        let id = offered.id.clone();
         async move { accept(&ada, &id).await }
     })
     .await;
@@ -376,7 +378,8 @@ where
     A: Send + 'static,
     B: Send + 'static,
 {
-    let (first, second) = (tokio::spawn(first), tokio::spawn(second));
+    let first = tokio::spawn(first);
+    let second = tokio::spawn(second);
     (first.await.unwrap(), second.await.unwrap())
 }
 
@@ -497,11 +500,14 @@ async fn an_acceptance_during_an_update_gets_the_old_offer_or_the_new_one(bench:
     for round in 0..stage.bench.rounds() {
         let email = format!("ada{round}@example.com");
         let mut wanted = invite(&owner, &root, &email, &["admin"]).await.unwrap();
-        let (ada, id) = (stage.person(&email), wanted.id.clone());
+        let ada = stage.person(&email);
+        let id = wanted.id.clone();
         wanted.roles = vec!["user".to_owned()];
         let row = format!("invitations WHERE id = '{id}'");
         let (accepted, updated) = {
-            let (ada, id, admin) = (ada.clone(), id.clone(), admin.clone());
+            let ada = ada.clone();
+            let id = id.clone();
+            let admin = admin.clone();
             let calls = both(async move { accept(&ada, &id).await }, async move {
                 update(&admin, wanted, &["roles"]).await
             });
@@ -532,8 +538,10 @@ async fn nobody_joins_by_an_invitation_of_a_removed_inviter(bench: Bench) {
         let (ada, offered) = offer(&stage, &inviter, &root, round).await;
         let database = stage.service.database.clone();
         let (accepted, removed_first) = {
-            let (ada, subject) = (ada.clone(), inviter.id);
-            let (invitation, same) = (offered.clone(), offered.clone());
+            let ada = ada.clone();
+            let subject = inviter.id;
+            let invitation = offered.clone();
+            let same = offered.clone();
             let calls = both(async move { accept(&ada, &invitation).await }, async move {
                 let tx = database.begin().await.unwrap();
                 membership::Entity::delete_by_id((subject, id)).exec(&*tx).await.unwrap();

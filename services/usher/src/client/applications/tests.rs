@@ -34,12 +34,14 @@ async fn run(session: &mut Session, words: &str) -> Value {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_owner_registers_an_application_and_gives_access_to_it() {
     let folder = tempfile::tempdir().unwrap();
-    let (email, password) = ("owner@example.com", "a difference engine in brass");
+    let email = "owner@example.com";
+    let password = "a difference engine in brass";
     let mut raw = RawSettings::default();
     raw.set("owner_email", email);
     raw.set("owner_password", password);
     let prepared = all_in_one::prepare(folder.path(), Addresses::free(), raw).await.unwrap();
-    let (registry, stop) = (Registry::new(), CancellationToken::new());
+    let registry = Registry::new();
+    let stop = CancellationToken::new();
     let running = all_in_one::start(prepared, Clock::System, registry, stop).await.unwrap();
     running.ready().await.unwrap();
     let urls = running.addresses.grpc.map(|address| format!("http://{address}"));

@@ -64,7 +64,8 @@ pub(super) async fn create(
     Path(id): Path<String>,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let (typed, public) = (Typed::read(&form), !form.text("public").is_empty());
+    let typed = Typed::read(&form);
+    let public = !form.text("public").is_empty();
     let head = Head::read(&gateway, &person, &id, "applications").await?;
     let request = CreateApplicationRequest {
         organisation_id: id,

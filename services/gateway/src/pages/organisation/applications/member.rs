@@ -46,7 +46,8 @@ impl Access {
         person: &Auth,
         (organisation, application, user): &Ids,
     ) -> Result<Self, Problem> {
-        let (organisation_id, user_id) = (organisation.clone(), user.clone());
+        let organisation_id = organisation.clone();
+        let user_id = user.clone();
         let access = ListApplicationAccessRequest {
             application_id: application.clone(),
             organisation_id: organisation_id.clone(),
@@ -61,8 +62,8 @@ impl Access {
             ..of_application.clone()
         };
         let member = GetMembershipRequest { organisation_id, user_id, show_allowed_changes: false };
-        let (mut memberships, mut applications) =
-            (gateway.memberships(person.clone()), gateway.applications(person.clone()));
+        let mut memberships = gateway.memberships(person.clone());
+        let mut applications = gateway.applications(person.clone());
         let (place, member, roles, grantable, access) = tokio::try_join!(
             ApplicationHead::read(gateway, person, organisation, application, "application-people"),
             memberships.get_membership(member),

@@ -120,7 +120,8 @@ impl People {
     }
 
     fn path(&self) -> String {
-        let (at, id) = (&self.place.head.organisation.id, &self.place.application.id);
+        let at = &self.place.head.organisation.id;
+        let id = &self.place.application.id;
         format!("/organisations/{at}/applications/{id}")
     }
 }
@@ -135,8 +136,8 @@ pub(super) async fn list(
     Path(ids): Path<(String, String)>,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (query, page_token) =
-        (parameters.text("query").trim().to_owned(), parameters.text("page_token"));
+    let query = parameters.text("query").trim().to_owned();
+    let page_token = parameters.text("page_token");
     ensure_valid([parameters.fields])?;
     Ok(page(StatusCode::OK, People::read(&gateway, &person, &ids, query, page_token).await?))
 }

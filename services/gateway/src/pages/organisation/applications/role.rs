@@ -111,7 +111,8 @@ pub(super) async fn change(
 
 async fn apply(gateway: &Gateway, person: &Auth, id: &str, form: &Form) -> Result<(), Problem> {
     let mut roles = gateway.roles(person.clone());
-    let (id, request_id) = (id.to_owned(), String::new());
+    let id = id.to_owned();
+    let request_id = String::new();
     if form.text("action") == "delete" {
         let replacement = form.text("replacement").to_owned();
         roles.delete_role(DeleteRoleRequest { id, replacement, request_id }).await?;

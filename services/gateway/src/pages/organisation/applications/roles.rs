@@ -58,7 +58,8 @@ impl Roles {
         )?;
         let listed = listed.into_inner();
         let request_id = gateway.clock.new_id().to_string();
-        let (roles, next_page_token) = (listed.roles, listed.next_page_token);
+        let roles = listed.roles;
+        let next_page_token = listed.next_page_token;
         let (display_name, key, permissions, errors) = Default::default();
         Ok(Self {
             place,

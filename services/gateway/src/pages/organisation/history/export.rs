@@ -33,7 +33,8 @@ pub(super) async fn export(
     Path(id): Path<String>,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (choice, mut errors) = (Choice::read(&mut parameters), Errors::default());
+    let choice = Choice::read(&mut parameters);
+    let mut errors = Errors::default();
     ensure_valid([parameters.fields])?;
     let filter = Some(choice.filter(&id, &mut errors));
     if !errors.is_empty() {

@@ -42,7 +42,8 @@ pub(super) struct Choice {
 impl Choice {
     /// Reads the filter from the query. Values that no link or form of the page has are ignored.
     pub fn read(parameters: &mut Query) -> Self {
-        let (actor, kind) = (parameters.text("actor"), parameters.text("kind"));
+        let actor = parameters.text("actor");
+        let kind = parameters.text("kind");
         Self {
             who: parameters.text("who").trim().to_owned(),
             actor: parse_id(&actor).map(|id| id.to_string()).unwrap_or_default(),

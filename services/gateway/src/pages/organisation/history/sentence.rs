@@ -19,8 +19,10 @@ impl Names {
             let attempt = attempt.unwrap_or_else(|| say("history-try-other"));
             return fill("history-refused", 1, &[("who", who), ("what", plain(attempt))]);
         }
-        let (roles, before) = (detail(record, "roles"), detail(record, "before"));
-        let (given, taken) = (missing(roles, before), missing(before, roles));
+        let roles = detail(record, "roles");
+        let before = detail(record, "before");
+        let given = missing(roles, before);
+        let taken = missing(before, roles);
         let whom = self.person(record);
         let message = match message(record) {
             "" => format!("history-{action}"),
@@ -36,7 +38,8 @@ impl Names {
             "history-took" => taken,
             _ => roles.split_whitespace().collect(),
         };
-        let (count, place) = (shown.len(), self.names.get(detail(record, "to")));
+        let count = shown.len();
+        let place = self.names.get(detail(record, "to"));
         let values = [
             ("who", who),
             ("whom", whom),
@@ -138,7 +141,8 @@ mod tests {
     #[test]
     fn every_action_has_its_sentence() {
         let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../organisation/src");
-        let (mut files, mut wanted) = (Vec::new(), BTreeSet::new());
+        let mut files = Vec::new();
+        let mut wanted = BTreeSet::new();
         sources(&folder, &mut files);
         for (name, text) in &files {
             for (before, action) in actions(text) {
@@ -199,7 +203,8 @@ mod tests {
             };
             names.sentence(&record)
         };
-        let (ada, invitation) = (("membership", "a"), ("invitation", "i"));
+        let ada = ("membership", "a");
+        let invitation = ("invitation", "i");
         let roles = |before, after| [format!("before={before}"), format!("roles={after}")];
         for (before, after, expected) in [
             ("user", "admin user", "Grace Hopper gave Ada Lovelace the role Administrator."),

@@ -32,7 +32,8 @@ pub(super) async fn download(
 ) -> Result<Response, Problem> {
     let mut imports = gateway.invitation_imports(person);
     let titles = ["import-line", "address", "import-name", "import-result"];
-    let (mut text, mut page_token) = (csv::row(titles.map(say)), String::new());
+    let mut text = csv::row(titles.map(say));
+    let mut page_token = String::new();
     loop {
         let request = ListInvitationImportRowsRequest {
             id: id.clone(),

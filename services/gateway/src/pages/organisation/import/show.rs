@@ -189,7 +189,8 @@ pub(super) async fn show(
     Path((organisation, id)): Path<(String, String)>,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (wanted, page_token) = (parameters.text("rows"), parameters.text("page_token"));
+    let wanted = parameters.text("rows");
+    let page_token = parameters.text("page_token");
     let refreshes = parameters.text("refresh") != "no";
     ensure_valid([parameters.fields])?;
     let mut imports = gateway.invitation_imports(person.clone());
@@ -211,7 +212,8 @@ pub(super) async fn show(
     };
     let listed = imports.list_invitation_import_rows(request).await?.into_inner();
     let request_id = gateway.clock.new_id().to_string();
-    let (rows, next_page_token) = (listed.rows, listed.next_page_token);
+    let rows = listed.rows;
+    let next_page_token = listed.next_page_token;
     let content =
         Import { head, file, roles, chosen, rows, next_page_token, refreshes, request_id };
     let is_running = content.progress().is_some();

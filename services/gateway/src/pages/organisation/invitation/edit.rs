@@ -147,7 +147,9 @@ impl Edit {
         )?;
         let invitation = found.into_inner().invitation.ok_or_else(Problem::internal)?;
         let before = Texts::of(&invitation);
-        let (typed, changed_by_others, errors) = (before.clone(), Vec::new(), Errors::default());
+        let typed = before.clone();
+        let changed_by_others = Vec::new();
+        let errors = Errors::default();
         Ok(Self { head, offers, invitation, typed, before, changed_by_others, errors })
     }
 

@@ -52,7 +52,8 @@ pub(super) async fn invite(
     });
     let outcomes: Vec<_> = stream::iter(calls).buffered(MAX_CALLS).collect().await;
     let is_one = outcomes.len() == 1;
-    let (mut results, mut refused) = (Results::default(), BTreeMap::<_, Vec<_>>::new());
+    let mut results = Results::default();
+    let mut refused = BTreeMap::<_, Vec<_>>::new();
     let mut other = None;
     for (recipient, outcome) in outcomes {
         let problem = match outcome {

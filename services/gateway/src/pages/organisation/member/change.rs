@@ -120,8 +120,10 @@ async fn apply(
     (organisation, user): &(String, String),
     form: &Form,
 ) -> Result<(), Problem> {
-    let (organisation_id, user_id) = (organisation.clone(), user.clone());
-    let (request_id, asked) = (form.text("request_id").to_owned(), form.text("ask"));
+    let organisation_id = organisation.clone();
+    let user_id = user.clone();
+    let request_id = form.text("request_id").to_owned();
+    let asked = form.text("ask");
     let mut memberships = gateway.memberships(person.clone());
     match form.text("action") {
         _ if !asked.is_empty() => {
@@ -174,7 +176,8 @@ fn read_change(form: &Form) -> Result<(&'static str, Membership), Problem> {
         }
         "lasting" => Ok(("expires_at", changed)),
         _ => {
-            let (given, taken) = (form.text("give"), form.text("take"));
+            let given = form.text("give");
+            let taken = form.text("take");
             let kept = seen.roles.split_whitespace().filter(|role| ![given, taken].contains(role));
             let given = Some(given).filter(|role| !role.is_empty());
             let roles = kept.chain(given).map(str::to_owned).collect();

@@ -176,7 +176,8 @@ async fn apply(
     form: &Form,
 ) -> Result<(), Problem> {
     let MailKey { organisation_id, template, language } = at.clone();
-    let (application_id, etag) = (String::new(), own_etag(form));
+    let application_id = String::new();
+    let etag = own_etag(form);
     let mut templates = gateway.templates(person.clone());
     if action == "inherit" {
         let request =

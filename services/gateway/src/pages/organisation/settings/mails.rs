@@ -69,15 +69,15 @@ pub(super) async fn list(
     Path(id): Path<String>,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (asked_language, is_saved) =
-        (parameters.text("mail_language"), !parameters.text("saved").is_empty());
+    let asked_language = parameters.text("mail_language");
+    let is_saved = !parameters.text("saved").is_empty();
     ensure_valid([parameters.fields])?;
     let language = match asked_language.is_empty() {
         true => language::tag().to_owned(),
         false => asked_language,
     };
-    let (mut templates, mut senders) =
-        (gateway.templates(person.clone()), gateway.senders(person.clone()));
+    let mut templates = gateway.templates(person.clone());
+    let mut senders = gateway.senders(person.clone());
     let request = ListTemplatesRequest {
         organisation_id: id.clone(),
         application_id: String::new(),

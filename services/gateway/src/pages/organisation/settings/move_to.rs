@@ -96,7 +96,8 @@ pub(super) async fn show(
     Path(id): Path<String>,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (query, to) = (parameters.text("query"), parameters.text("to"));
+    let query = parameters.text("query");
+    let to = parameters.text("to");
     let page_token = parameters.text("page_token");
     ensure_valid([parameters.fields])?;
     if to.is_empty() {

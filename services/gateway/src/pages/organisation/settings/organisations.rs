@@ -84,7 +84,8 @@ pub(super) async fn list(
     Path(id): Path<String>,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (query, page_token) = (parameters.text("query"), parameters.text("page_token"));
+    let query = parameters.text("query");
+    let page_token = parameters.text("page_token");
     ensure_valid([parameters.fields])?;
     let below = Below::read(&gateway, &person, &id, query, page_token).await?;
     Ok(page(StatusCode::OK, below))

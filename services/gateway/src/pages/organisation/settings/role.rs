@@ -82,7 +82,9 @@ impl RolePage {
         others.retain(|other| other.id != role.id);
         role.display_name = role_name(&role.display_name);
         let request_id = gateway.clock.new_id().to_string();
-        let (at, name, errors) = (at.clone(), role.display_name.clone(), Errors::default());
+        let at = at.clone();
+        let name = role.display_name.clone();
+        let errors = Errors::default();
         Ok(Self { head, at, name, role, others, request_id, errors })
     }
 

@@ -50,8 +50,8 @@ pub(super) async fn list(
     Path(id): Path<String>,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let (page_token, is_saved) =
-        (parameters.text("page_token"), !parameters.text("saved").is_empty());
+    let page_token = parameters.text("page_token");
+    let is_saved = !parameters.text("saved").is_empty();
     ensure_valid([parameters.fields])?;
     let request =
         ListRolesRequest { organisation_id: id.clone(), page_token, ..Default::default() };
@@ -61,6 +61,7 @@ pub(super) async fn list(
         roles.list_roles(request),
     )?;
     let listed = listed.into_inner();
-    let (roles, next_page_token) = (listed.roles, listed.next_page_token);
+    let roles = listed.roles;
+    let next_page_token = listed.next_page_token;
     Ok(page(StatusCode::OK, Roles { head, roles, next_page_token, is_saved }))
 }

@@ -111,7 +111,8 @@ async fn apply(
     form: &Form,
     typed: &Sender,
 ) -> Result<(), Problem> {
-    let (organisation_id, etag) = (id.to_owned(), own_etag(form));
+    let organisation_id = id.to_owned();
+    let etag = own_etag(form);
     let mut senders = gateway.senders(person.clone());
     if form.text("action") == "inherit" {
         senders.delete_sender(DeleteSenderRequest { organisation_id, etag }).await?;

@@ -146,7 +146,8 @@ async fn import_as(
     dry_run: bool,
 ) -> (String, Result<(), String>, String) {
     let [identity, organisation] = served(bench, double).await;
-    let (file, results) = (bench.folder().join("people.csv"), bench.folder().join("results.csv"));
+    let file = bench.folder().join("people.csv");
+    let results = bench.folder().join("results.csv");
     std::fs::write(&file, text).unwrap();
     let urls = [&*identity.url, &organisation.url, &organisation.url];
     let mut session = Session::new(urls, credentials, &Default::default()).unwrap();
@@ -169,7 +170,8 @@ async fn import_as(
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn each_row_is_printed_with_its_line_and_a_refused_row_is_an_error() {
-    let (bench, double) = (Bench::sqlite().await, Double::default());
+    let bench = Bench::sqlite().await;
+    let double = Double::default();
     let text = "email,role\nada@example.com,user teacher\n\nagain@example.com,\nrefused@example.com,user\n";
     let (printed, outcome, results) = import(&bench, &double, text, Output::Table, false).await;
     assert_eq!(outcome, Err("rows refused: 1 of 3".to_owned()));
@@ -195,7 +197,8 @@ async fn each_row_is_printed_with_its_line_and_a_refused_row_is_an_error() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_person_invited_with_other_roles_is_an_error() {
-    let (bench, double) = (Bench::sqlite().await, Double::default());
+    let bench = Bench::sqlite().await;
+    let double = Double::default();
     let text = "email\nada@example.com\nother@example.com\n";
     let (printed, outcome, results) = import(&bench, &double, text, Output::Table, false).await;
     let expected = "people already invited to something else: 1 of 2. To change the offer, revoke these \
@@ -215,7 +218,8 @@ async fn a_person_invited_with_other_roles_is_an_error() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_dry_run_prints_what_would_happen() {
-    let (bench, double) = (Bench::sqlite().await, Double::default());
+    let bench = Bench::sqlite().await;
+    let double = Double::default();
     let text = "email\nada@example.com\nagain@example.com\nrefused@example.com\n";
     let (printed, _, _) = import(&bench, &double, text, Output::Table, true).await;
     let expected = "line 2      would be created  ada@example.com\n\
@@ -228,7 +232,8 @@ async fn a_dry_run_prints_what_would_happen() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_file_with_more_rows_than_one_call_takes_needs_several_calls() {
-    let (bench, double) = (Bench::sqlite().await, Double::default());
+    let bench = Bench::sqlite().await;
+    let double = Double::default();
     let rows: String = (0..20_001).map(|n| format!("person-{n}@example.com\n")).collect();
     let text = format!("email\n{rows}");
     let (_, outcome, results) = import(&bench, &double, &text, Output::Table, false).await;
@@ -263,7 +268,8 @@ async fn an_expired_token_is_replaced_and_no_row_is_printed_twice() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn ten_thousand_rows_fit_in_one_call_and_each_has_a_line_of_json() {
-    let (bench, double) = (Bench::sqlite().await, Double::default());
+    let bench = Bench::sqlite().await;
+    let double = Double::default();
     let rows: String = (0..10_000).map(|n| format!("person-{n}@example.com\n")).collect();
     let text = format!("email\n{rows}");
     let (printed, outcome, _) = import(&bench, &double, &text, Output::Json, true).await;
@@ -287,7 +293,8 @@ async fn ten_thousand_rows_fit_in_one_call_and_each_has_a_line_of_json() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_next_call_continues_after_a_slow_one() {
-    let (bench, double) = (Bench::sqlite().await, Double::default());
+    let bench = Bench::sqlite().await;
+    let double = Double::default();
     let text = "email\nada@example.com\nslow@example.com\neve@example.com\n";
     let (printed, outcome, _) = import(&bench, &double, text, Output::Table, false).await;
     assert_eq!(outcome, Ok(()));
@@ -299,7 +306,8 @@ async fn the_next_call_continues_after_a_slow_one() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_interrupted_import_prints_how_many_rows_were_answered() {
-    let (bench, double) = (Bench::sqlite().await, Double::default());
+    let bench = Bench::sqlite().await;
+    let double = Double::default();
     let text = "email\nada@example.com\nbroken@example.com\neve@example.com\n";
     let (printed, outcome, results) = import(&bench, &double, text, Output::Table, false).await;
     let why = outcome.unwrap_err();

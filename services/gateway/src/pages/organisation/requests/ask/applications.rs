@@ -31,11 +31,12 @@ pub(super) async fn applications(
         page_size: 100,
         ..Default::default()
     };
-    let (mut listing, mut service) =
-        (gateway.applications(person.clone()), gateway.applications(person.clone()));
+    let mut listing = gateway.applications(person.clone());
+    let mut service = gateway.applications(person.clone());
     let (listed, access) =
         tokio::try_join!(listing.list_applications(list), service.list_application_access(access))?;
-    let (mut listed, access) = (listed.into_inner().applications, access.into_inner().access);
+    let mut listed = listed.into_inner().applications;
+    let access = access.into_inner().access;
     listed.retain(|application| pending.iter().all(|it| it.application_id != application.id));
     let choices = listed.into_iter().map(|it| roles_of(gateway, person, it, &access));
     Ok(try_join_all(choices).await?.into_iter().flatten().collect())
