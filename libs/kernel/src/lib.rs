@@ -24,7 +24,7 @@ pub use mask::Mask;
 pub use name::{DisplayName, is_blank, misleads, visible};
 pub use origin::parse_origin;
 pub use password::{is_guessable, normalise_password};
-pub use scopes::SCOPES;
+pub use scopes::{CLIENT_SCOPES, SCOPES};
 pub use search::{fold, words};
 pub use uuid::Uuid;
 pub use wording::{role_name, role_names, write_date, write_date_and_time, write_time};

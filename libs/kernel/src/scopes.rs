@@ -17,3 +17,7 @@ pub const SCOPES: [&str; 16] = [
     "verifications.create",
     "operations.manage",
 ];
+
+/// All scopes that an application can ask people for, in the order in which pages offer them.
+pub const CLIENT_SCOPES: [&str; 7] =
+    ["openid", "profile", "email", "phone", "organisations", "offline_access", "api"];

@@ -21,8 +21,7 @@ pub(super) async fn show(State(gateway): State<Gateway>) -> impl IntoResponse {
         "introspection_endpoint": at("/oauth2/introspect"),
         "revocation_endpoint": at("/oauth2/revoke"),
         "end_session_endpoint": at(super::logout::PATH),
-        "scopes_supported":
-            ["openid", "profile", "email", "phone", "organisations", "offline_access", "api"],
+        "scopes_supported": kernel::CLIENT_SCOPES,
         "claims_supported": [
             "iss", "sub", "aud", "exp", "iat", "auth_time", "nonce", "acr", "sid", "organisation_id",
             "name", "locale", "updated_at", "email", "email_verified", "phone_number",

@@ -188,3 +188,15 @@ async fn every_change_is_announced(bench: Bench) {
     use ServiceAccountChange::*;
     assert_eq!(changes, [Created, SecretRotated, Disabled, Enabled, Deleted]);
 }
+
+#[test]
+fn the_proto_lists_exactly_the_scopes_that_an_account_can_have() {
+    let proto = include_str!("../../../../proto/usher/identity/v1/service_account_service.proto");
+    let (_, list) = proto.split_once("Scopes from this closed list").unwrap();
+    let (list, _) = list.split_once("repeated string scopes").unwrap();
+    let mut documented: Vec<_> = list.split('`').skip(1).step_by(2).collect();
+    let mut scopes = kernel::SCOPES.to_vec();
+    documented.sort_unstable();
+    scopes.sort_unstable();
+    assert_eq!(documented, scopes);
+}

@@ -118,7 +118,7 @@ fn with_defaults(request: CreateApplicationRequest) -> Application {
         BuiltIn::User.key().clone_into(&mut default_role);
     }
     if scopes.is_empty() {
-        scopes.extend(client_scope::DEFAULT.map(str::to_owned));
+        scopes = client_scope::default();
     }
     Application {
         display_name,

@@ -1,4 +1,4 @@
-use kernel::Malformed;
+use kernel::{CLIENT_SCOPES, Malformed};
 
 /// The scope with which an application uses Usher's API with the rights of the person who is signed in.
 pub(crate) const API: &str = "api";
@@ -6,16 +6,16 @@ pub(crate) const API: &str = "api";
 /// The scope of every sign-in. It is not stored, because every application may ask for it.
 const OPENID: &str = "openid";
 
-/// The scopes of a new application if the request names none.
-pub(crate) const DEFAULT: [&str; 5] =
-    ["profile", "email", "phone", "organisations", "offline_access"];
+/// Returns the scopes of a new application if the request names none: all but [`API`].
+pub(crate) fn default() -> Vec<String> {
+    CLIENT_SCOPES.into_iter().filter(|scope| *scope != API).map(str::to_owned).collect()
+}
 
 /// Parses a scope of an application.
 pub(crate) fn parse(text: &str) -> Result<String, Malformed> {
     const EXPECTED: Malformed =
         Malformed("openid, profile, email, phone, organisations, offline_access or api");
-    let is_known = [OPENID, API].contains(&text) || DEFAULT.contains(&text);
-    if is_known { Ok(text.to_owned()) } else { Err(EXPECTED) }
+    if CLIENT_SCOPES.contains(&text) { Ok(text.to_owned()) } else { Err(EXPECTED) }
 }
 
 /// Writes the scopes of an application in their stored form: one on each line.

@@ -31,8 +31,7 @@ use crate::{
     },
 };
 
-/// The scopes on the page. Only people who manage the applications of the platform can add `api`.
-const SCOPES: [&str; 6] = ["profile", "email", "phone", "organisations", "offline_access", API];
+/// The scope that only people who manage the applications of the platform can add.
 const API: &str = "api";
 
 #[derive(Template)]
@@ -95,7 +94,12 @@ impl Settings {
             let about = say(&format!("{id}.about"));
             is_offered.then(|| (scope, say(&id), about, is_ticked))
         };
-        SCOPES.into_iter().filter_map(offer).collect()
+        // Every application has `openid`.
+        kernel::CLIENT_SCOPES
+            .into_iter()
+            .filter(|scope| *scope != "openid")
+            .filter_map(offer)
+            .collect()
     }
 
     /// Returns the time until which the earlier client secret is valid. Empty if it is not.
