@@ -1,10 +1,9 @@
 use api::organisation::v1::{
     ApplicationChanged, UpdateApplicationRequest, UpdateApplicationResponse,
 };
-use kernel::{Fields, Malformed, Mask, Uuid, parse_id};
+use kernel::{Fields, Malformed, Mask, parse_id};
 use sea_orm::{
-    ActiveValue::Set, ConnectionTrait, ExprTrait as _, QueryTrait as _, entity::prelude::*,
-    sea_query::Expr,
+    ActiveValue::Set, ExprTrait as _, QueryTrait as _, entity::prelude::*, sea_query::Expr,
 };
 use service::Event;
 
@@ -16,7 +15,6 @@ use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
-    domain::role::RoleKey,
     entity::{
         application::{self, Column},
         role,
@@ -41,12 +39,23 @@ pub(crate) async fn update(
     let id = fields.read("application.id", parse_id(&application.id));
     let mask = Mask::read(&mut fields, update_mask.unwrap_or_default().paths, FIELDS);
     let mut settings = Settings::read(&mut fields, "application.", &mask, &application);
-    let (Some(id), true) = (id, fields.violations().is_empty()) else {
+    let Some(id) = id else {
         return Err(Error::Invalid(fields));
     };
 
     let change = service.begin(call).await?;
     let found = find_managed(&change, call, id).await?;
+    if let Some(key) = &settings.default_role {
+        match role::find_one(&*change, role::of_application(id), key).await? {
+            Some(role) => settings.row.default_role_id = Set(role.id),
+            None => {
+                fields.reject("application.default_role", Malformed("a role of the application"))
+            }
+        }
+    }
+    if !fields.violations().is_empty() {
+        return Err(Error::Invalid(fields));
+    }
     if !db::etag_matches(&application.etag, found.version) {
         return Err(Error::EtagMismatch);
     }
@@ -54,9 +63,6 @@ pub(crate) async fn update(
         require_api(service, call, &change, &found.scopes, scopes).await?;
     }
     require_callable(&service.webhooks, &settings.row, Some(&found))?;
-    if let Some(key) = &settings.default_role {
-        settings.row.default_role_id = Set(find_default_role(&*change, id, key).await?);
-    }
     // Whether the caller may add the scope `api` depends on the scopes that were read.
     let version = (!application.etag.is_empty() || mask.has("scopes")).then_some(found.version);
     let update = application::Entity::update_many()
@@ -80,17 +86,4 @@ pub(crate) async fn update(
     let default = role::by_id(&*change, [changed.default_role_id]).await?.to_string();
     let application = Some(changed.into_proto(default, change.now));
     change.commit(UpdateApplicationResponse { application }).await
-}
-
-async fn find_default_role(
-    connection: &impl ConnectionTrait,
-    application: Uuid,
-    key: &RoleKey,
-) -> Result<Uuid, Error> {
-    let among = role::of_application(application);
-    let role = role::find_one(connection, among, key).await?;
-    role.map(|role| role.id).ok_or_else(|| {
-        let expected = Malformed("a role of the application");
-        Fields::rejected("application.default_role", expected).into()
-    })
 }

@@ -41,7 +41,7 @@ pub(crate) async fn update(
         .has("display_name")
         .then(|| fields.read("role.display_name", DisplayName::parse(&role.display_name)))
         .flatten();
-    let (Some(id), true) = (id, fields.violations().is_empty()) else {
+    let Some(id) = id else {
         return Err(Error::Invalid(fields));
     };
 

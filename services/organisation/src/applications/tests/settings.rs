@@ -371,6 +371,11 @@ async fn the_default_role_must_belong_to_the_application(bench: Bench) {
     for foreign in ["clerk", "admin"] {
         assert_eq!(violations(update(foreign).await), ["application.default_role"], "{foreign}");
     }
+    let mut both = renaming(&created.id, "");
+    both.application.as_mut().unwrap().default_role = "clerk".to_owned();
+    both.update_mask.as_mut().unwrap().paths.push("default_role".to_owned());
+    let wrong = violations(owner.applications().update_application(both).await);
+    assert_eq!(wrong, ["application.display_name", "application.default_role"]);
     add_role(&stage, &created.id, "clerk", false).await;
     let updated = update("Clerk").await.unwrap().into_inner().application.unwrap();
     assert_eq!(updated.default_role, "clerk");

@@ -344,9 +344,10 @@ async fn an_application_has_permissions_of_its_own_words(bench: Bench) {
     assert_eq!(violations(manager.roles().create_role(wrong).await), ["permissions[1]"]);
     let made = manager.roles().create_role(request).await.unwrap().into_inner().role.unwrap();
     assert_eq!(made.permissions, ["members.remove", "people.read"]);
-    let wrong = Role { permissions: texts(&["people"]), ..made.clone() };
-    let named = violations(update(&manager, wrong, &["permissions"]).await);
-    assert_eq!(named, ["role.permissions[0]"]);
+    let wrong =
+        Role { permissions: texts(&["people"]), display_name: String::new(), ..made.clone() };
+    let named = violations(update(&manager, wrong, &["display_name", "permissions"]).await);
+    assert_eq!(named, ["role.display_name", "role.permissions[0]"]);
     let wanted = Role { permissions: texts(&["people.update"]), invitable: true, ..made };
     let changed = update(&manager, wanted, &["permissions", "invitable"]).await.unwrap();
     assert_eq!(get(&manager, &changed.id).await.unwrap(), changed);
