@@ -254,6 +254,16 @@ async fn only_the_platform_gives_an_organisation_another_sender_address() {
 }
 
 #[tokio::test]
+async fn a_new_role_needs_a_name() {
+    let double = Double::start().await;
+    double.permissions_are(&["organisations.read", "roles.manage"]);
+    let page =
+        submit_signed_in(&double.gateway, &format!("{SETTINGS}/roles/new"), "display_name=+").await;
+    page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
+    page.says("Enter a name");
+}
+
+#[tokio::test]
 async fn people_see_no_form_that_they_may_not_send() {
     let double = Double::start().await;
     double.permissions_are(&["organisations.read"]);

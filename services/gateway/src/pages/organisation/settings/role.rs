@@ -18,12 +18,13 @@ use crate::{
         refusals,
         rights::{list_roles, permission_in_words, role_in_words, role_name},
     },
-    say_with,
+    say, say_with,
     web::{
         errors::Errors,
         form::{Form, Submitted},
         language::find_message,
         layout::page,
+        refusal::Refusal,
         session::SignedIn,
     },
 };
@@ -167,7 +168,7 @@ async fn apply(
     (organisation, at): &(String, String),
     form: &Form,
     typed: &Role,
-) -> Result<(), Problem> {
+) -> Result<(), Refusal> {
     let mut roles = gateway.roles(person.clone());
     let request_id = form.text("request_id").to_owned();
     let is_new = at == "new" || REPLACEABLE.contains(&&**at);
@@ -176,6 +177,9 @@ async fn apply(
     if form.text("action") == "delete" {
         let replacement = form.text("replacement").to_owned();
         roles.delete_role(DeleteRoleRequest { id: at.clone(), replacement, request_id }).await?;
+    } else if at == "new" && typed.display_name.is_empty() {
+        // The service would name the role by its key, which nobody has chosen.
+        return Err(Errors::one("display_name", say("name-wrong")).into());
     } else if is_new {
         let request = CreateRoleRequest {
             organisation_id: organisation.clone(),
