@@ -60,6 +60,7 @@ problem-body-too-large = Das Formular ist zu groß. Kürzen Sie den Text, und se
 problem-body-malformed = Das Formular ist beschädigt. Öffnen Sie die Seite neu, und füllen Sie es noch einmal aus.
 problem-not-found = Das gibt es nicht, oder Sie dürfen es nicht sehen.
 problem-invalid-argument = In dieser Adresse oder diesem Formular steht etwas, das nicht dorthin gehört. Öffnen Sie die Seite neu, und versuchen Sie es noch einmal.
+problem-organisation-archived = Diese Organisation ist geschlossen. Öffnen Sie sie zuerst in ihren Einstellungen wieder.
 problem-forbidden = Das dürfen Sie hier nicht.
 problem-other = Das ging nicht. Der Grund, auf Englisch: { $detail }
 problem-too-many-attempts = Es gab zu viele Versuche. Versuchen Sie es später wieder.

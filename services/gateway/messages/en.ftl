@@ -60,6 +60,7 @@ problem-body-too-large = The form is too large. Shorten the text and send it aga
 problem-body-malformed = The form is damaged. Open the page again and fill it in once more.
 problem-not-found = This does not exist, or you may not see it.
 problem-invalid-argument = This address or form has something that does not belong there. Open the page again, and try once more.
+problem-organisation-archived = This organisation is closed. Reopen it in its settings first.
 problem-forbidden = You may not do this here.
 problem-other = { $detail }
 problem-too-many-attempts = There were too many attempts. Try again later.

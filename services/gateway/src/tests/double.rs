@@ -96,6 +96,7 @@ struct State {
     refusals: HashMap<&'static str, Status>,
     /// True if a check of one permission answers that the caller lacks it, and resources allow nothing.
     denies: bool,
+    is_archived: bool,
     calls: Vec<String>,
     /// The last request of each type that was kept whole, for tests that look at all its fields.
     asked: HashMap<TypeId, Box<dyn Any + Send>>,
@@ -228,6 +229,10 @@ impl Double {
     /// Refuses an RPC, or every invitation to an address.
     pub fn refuse(&self, rpc: &'static str, status: Status) {
         self.world.0.lock().unwrap().refusals.insert(rpc, status);
+    }
+
+    pub fn archive(&self) {
+        self.world.0.lock().unwrap().is_archived = true;
     }
 
     pub fn deny_permissions(&self) {

@@ -145,6 +145,10 @@ async fn a_move_shows_its_effects_before_it_happens() {
     browse_signed_in(&double.gateway, SETTINGS).await.does_not_say(&path);
     let refused = browse_signed_in(&double.gateway, &path).await;
     assert_eq!(refused.status, StatusCode::FORBIDDEN);
+    double.archive();
+    let page = browse_signed_in(&double.gateway, &path).await;
+    page.is_page(StatusCode::CONFLICT);
+    page.says("This organisation is closed. Reopen it in its settings first.");
 }
 
 #[tokio::test]

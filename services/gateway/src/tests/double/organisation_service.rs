@@ -79,8 +79,10 @@ answering!(OrganisationService as services {
     get_organisation(GetOrganisationRequest) -> GetOrganisationResponse =
         GetOrganisationResponse {
             organisation: organisation().map(|it| {
-                let is_allowed = !services.0.lock().unwrap().denies;
-                Organisation { may_move: is_allowed, may_set_external_id: is_allowed, ..it }
+                let state = services.0.lock().unwrap();
+                let archived = state.is_archived;
+                let is_allowed = !state.denies && !archived;
+                Organisation { archived, may_move: is_allowed, may_set_external_id: is_allowed, ..it }
             }),
         };
     list_organisations(ListOrganisationsRequest) -> ListOrganisationsResponse =

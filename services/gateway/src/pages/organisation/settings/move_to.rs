@@ -88,8 +88,8 @@ impl Preview {
 /// `GET /organisations/{id}/settings/move?query=&page_token=&to=`: lists the organisations that can become
 /// the parent. With `to`, shows who would gain and who would lose access.
 ///
-/// Errors: 303 to the sign-in page without a session; 403 without the permission; 422 with the list if the
-/// move is not possible.
+/// Errors: 303 to the sign-in page without a session; 403 without the permission; 409 if the organisation is
+/// archived; 422 with the list if the move is not possible.
 pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
@@ -128,7 +128,11 @@ async fn choose(
         organisations.list_organisations(request),
         gateway.allows_at_platform(person.clone(), "organisations.move"),
     )?;
-    if refusal.is_none() && !head.organisation.may_move && !head.organisation.archived {
+    if head.organisation.archived {
+        let detail = "The organisation is archived.";
+        return Err(Problem::new(StatusCode::CONFLICT, "ORGANISATION_ARCHIVED", detail));
+    }
+    if !head.organisation.may_move {
         return Err(Problem::new(
             StatusCode::FORBIDDEN,
             "PERMISSION_MISSING",
