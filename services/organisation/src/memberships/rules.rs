@@ -24,22 +24,24 @@ pub(super) struct Rules<'a> {
 }
 
 impl Rules<'_> {
-    /// Checks a change of the roles and the time. Returns the roles that it gives.
+    /// Checks the grant ceiling for a change of the roles and the time. Returns the roles that it gives.
     ///
-    /// The caller needs every permission of the roles, before and after. Nobody adds permissions or time to their
-    /// own membership.
-    pub fn update(&self, after: &Roles, span: Span) -> Result<Grant, Denied> {
+    /// The caller needs every permission of the roles, before and after.
+    pub fn grant(&self, after: &Roles, span: Span) -> Result<Grant, Denied> {
         self.rights.require(Permission::MembersUpdate)?;
         self.rights.require_to_hold(self.roles)?;
         // A longer membership gives all its roles for the additional time.
         let is_longer = self.prolongs(span);
         let given = after.iter().filter(|role| is_longer || !self.roles.contains(role.id));
-        let grant =
-            self.rights.grant(given.cloned().collect(), self.call.giver(), span.expires_at)?;
-        if self.is_own() && (is_longer || self.raises(after)) {
+        self.rights.grant(given.cloned().collect(), self.call.giver(), span.expires_at)
+    }
+
+    /// Refuses a change that adds permissions or time to the caller's own membership.
+    pub fn require_no_own_gain(&self, after: &Roles, span: Span) -> Result<(), Denied> {
+        if self.is_own() && (self.prolongs(span) || self.raises(after)) {
             return Err(Denied::AboveCeiling(after.to_string()));
         }
-        Ok(grant)
+        Ok(())
     }
 
     /// Returns true if these roles need an approval, in an organisation that requires approvals.
@@ -81,8 +83,8 @@ impl Rules<'_> {
         let span = Span { valid_from: self.member.valid_from, expires_at: self.member.expires_at };
         let endless = Span { expires_at: None, ..span };
         let mut allowed = AllowedMembershipChanges {
-            may_set_end: self.update(self.roles, span).is_ok(),
-            may_remove_end: span.expires_at.is_some() && self.update(self.roles, endless).is_ok(),
+            may_set_end: self.may_update(self.roles, span),
+            may_remove_end: span.expires_at.is_some() && self.may_update(self.roles, endless),
             may_suspend: self.suspend().is_ok(),
             may_resume: self.resume().is_ok(),
             may_remove: self.remove().is_ok(),
@@ -90,7 +92,7 @@ impl Rules<'_> {
         };
         for role in self.roles.iter() {
             let after: Roles = self.roles.iter().filter(|it| it.id != role.id).cloned().collect();
-            if !after.is_empty() && self.update(&after, span).is_ok() {
+            if !after.is_empty() && self.may_update(&after, span) {
                 allowed.roles_to_take.push(role.key.clone());
             }
         }
@@ -98,11 +100,15 @@ impl Rules<'_> {
             let after: Roles = self.roles.iter().chain([role]).cloned().collect();
             if approval_required && self.needs_approval(&after) {
                 allowed.roles_to_propose.extend(self.may_propose(role).then(|| role.key.clone()));
-            } else if self.update(&after, span).is_ok() {
+            } else if self.may_update(&after, span) {
                 allowed.roles_to_give.push(role.key.clone());
             }
         }
         allowed
+    }
+
+    fn may_update(&self, after: &Roles, span: Span) -> bool {
+        self.grant(after, span).is_ok() && self.require_no_own_gain(after, span).is_ok()
     }
 
     /// Returns true if `CreateAccessRequest` lets the caller propose this role for the member.

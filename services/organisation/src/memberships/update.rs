@@ -83,7 +83,7 @@ pub(crate) async fn update(
         expires_at: expires_at.unwrap_or(found.expires_at),
     };
     let rules = Rules { call, rights: &rights, member: &found, roles: &before, now: change.now };
-    let grant = rules.update(&after, span)?;
+    let grant = rules.grant(&after, span)?;
     if !db::etag_matches(&expected, found.version) {
         return Err(Error::EtagMismatch);
     }
@@ -91,6 +91,7 @@ pub(crate) async fn update(
         fields.reject("membership.expires_at", AFTER_BEGINNING);
         return Err(Error::Invalid(fields));
     }
+    rules.require_no_own_gain(&after, span)?;
     if rules.needs_approval(&after) {
         let policy = organisation::invitation_policy(&*change, organisation).await?;
         if policy.approval_required() {

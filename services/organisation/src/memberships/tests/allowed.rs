@@ -5,7 +5,10 @@ use kernel::Duration;
 use testkit::Bench;
 
 use super::*;
-use crate::{invitations::tests::policy, testing::Stage};
+use crate::{
+    invitations::tests::policy,
+    testing::{Stage, reason},
+};
 
 testkit::on_both_databases!(
     the_allowed_roles_are_those_that_can_be_given_and_taken,
@@ -47,6 +50,14 @@ async fn the_allowed_roles_are_those_that_can_be_given_and_taken(bench: Bench) {
     let child = stage.organisation(&owner, "North", &root).await;
     stage.grant(&admin, child.parse().unwrap(), &["user"]).await;
     assert_eq!(allowed(&admin, &child, &admin).await.roles_to_give, [""; 0], "not to oneself");
+    let raised =
+        Membership { roles: keys(&["admin"]), etag: "v99".to_owned(), ..Default::default() };
+    let stale = update(&admin, &child, &admin, raised, &["roles"]).await;
+    assert_eq!(
+        reason(stale),
+        "ETAG_MISMATCH",
+        "callers must learn first that they have an old version"
+    );
 }
 
 async fn a_role_that_needs_an_approval_can_be_proposed(bench: Bench) {
