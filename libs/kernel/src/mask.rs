@@ -4,7 +4,7 @@ use crate::Fields;
 pub struct Mask(Vec<String>);
 
 impl Mask {
-    /// Reads the paths of an `update_mask`. Notes a violation if there is none, or if one is not `changeable`.
+    /// Reads an `update_mask`. It must name at least one field, and only `changeable` fields.
     pub fn read(fields: &mut Fields, paths: Vec<String>, changeable: &[&str]) -> Self {
         if paths.is_empty() || paths.iter().any(|path| !changeable.contains(&path.as_str())) {
             fields.reject("update_mask", format!("expected some of {}", changeable.join(", ")));

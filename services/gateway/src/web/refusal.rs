@@ -14,7 +14,7 @@ use crate::http::problem::Problem;
 
 /// The reason why a form comes back to the person.
 pub(crate) enum Refusal {
-    /// The person had to sign in again, and sees the form before anything happens.
+    /// Nothing was sent to a service: the person had to sign in again, or wants only a preview.
     Kept,
     /// The page itself has found errors.
     Typed(Errors),
@@ -72,7 +72,7 @@ impl Refusal {
     }
 }
 
-/// Returns a sentence for each wrong field that has a row. If there is none, returns the one for the reason.
+/// Returns the sentences that the rows have for a problem. Rows for wrong fields go before the row for its reason.
 pub(crate) fn sentences(problem: &Problem, rows: &[Row]) -> Errors {
     let mut values = problem.metadata.clone();
     values.insert("wait".to_owned(), waiting_time(problem.retry_after_seconds().unwrap_or(1)));

@@ -121,15 +121,10 @@ impl Rights {
         self.permissions().contains(permission)
     }
 
-    /// Returns true if the subject has the permission at the organisation's parent.
-    pub(crate) fn allow_above(&self, permission: Permission) -> bool {
-        self.allow_from(1, permission)
-    }
-
     /// Requires the right to move the organisation away: `organisations.move` at its parent.
     pub(crate) fn require_to_move(&self) -> Result<(), Denied> {
         let needed = Permission::OrganisationsMove;
-        if self.allow_above(needed) { Ok(()) } else { Err(Denied::Missing(needed)) }
+        if self.allow_from(1, needed) { Ok(()) } else { Err(Denied::Missing(needed)) }
     }
 
     /// Requires the right to set external identifiers: `organisations.update` at the root. The organisation has

@@ -228,7 +228,7 @@ impl Facts {
         Ok(Acceptance { grant, policy })
     }
 
-    /// Says in a pending or expired invitation if a caller with these rights may reissue it or change it.
+    /// Sets `may_update` and `may_reissue` of a pending or expired invitation, for a caller with these rights.
     fn add_allowed(
         &self,
         invitation: &mut proto::Invitation,

@@ -44,7 +44,7 @@ pub(crate) async fn get(
     Ok(GetMembershipResponse { membership, allowed_changes })
 }
 
-/// The most roles of an organisation that are tried.
+/// The maximum number of roles that `allowed_changes` considers.
 const MAX_ROLES: u64 = 1_000;
 
 async fn allowed_changes(
