@@ -1,6 +1,7 @@
+use kernel::Time;
 use sea_orm::{
-    ConnectionTrait, DbErr, EntityTrait, QuerySelect as _, QueryTrait as _, Select,
-    sea_query::{Asterisk, Expr, Func, Query, SimpleExpr, Value},
+    ColumnTrait, ConnectionTrait, DbErr, EntityTrait, QuerySelect as _, QueryTrait as _, Select,
+    sea_query::{Asterisk, CaseStatement, Expr, Func, Query, SimpleExpr, Value},
 };
 
 /// The maximum of rows that [`count`] counts. A larger number would make long lists slow.
@@ -20,4 +21,16 @@ pub async fn count<E: EntityTrait>(
     let row = connection.query_one(&number).await?;
     let number = row.map(|row| row.try_get_by_index::<i64>(0)).transpose()?.unwrap_or_default();
     Ok(i32::try_from(number).unwrap_or(i32::MAX))
+}
+
+/// Returns the number of the period in which a time lies, from 0. `starts` has the beginnings of the periods, the
+/// oldest first. Earlier times belong to the first period.
+pub fn period_of(time: impl ColumnTrait, starts: &[Time]) -> Expr {
+    let number =
+        |index: usize| SimpleExpr::Constant(Value::from(i32::try_from(index).unwrap_or(i32::MAX)));
+    let newest_first = starts.iter().enumerate().rev();
+    let cases = newest_first.fold(CaseStatement::new(), |cases, (index, start)| {
+        cases.case(time.gte(*start), number(index))
+    });
+    cases.finally(number(0)).into()
 }

@@ -22,7 +22,7 @@ mod transaction;
 mod words;
 
 pub use connect::{Database, DatabaseUrl, Engine};
-pub use count::count;
+pub use count::{count, period_of};
 pub use page::{Page, PageRequest};
 pub use probe::{among, by_keys, filter_first, key_table, probe};
 pub use prune::prune;

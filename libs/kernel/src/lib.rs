@@ -1,6 +1,7 @@
 //! Plain types that every crate shares: no I/O, no framework.
 
 mod clock;
+mod colour;
 mod direction;
 mod email;
 mod fields;
@@ -12,9 +13,11 @@ mod origin;
 mod password;
 mod scopes;
 mod search;
+mod time_zone;
 mod wording;
 
 pub use clock::{Clock, ManualClock, Time};
+pub use colour::Colour;
 pub use direction::{has_right_to_left, isolate, isolate_in_html, without_isolation};
 pub use email::{EmailAddress, MailDomain};
 pub use fields::{Fields, Malformed, Violation, ViolationReason};
@@ -26,6 +29,7 @@ pub use origin::parse_origin;
 pub use password::{is_guessable, normalise_password};
 pub use scopes::{CLIENT_SCOPES, SCOPES};
 pub use search::{fold, words};
+pub use time_zone::TimeZone;
 pub use uuid::Uuid;
 pub use wording::{role_name, role_names, write_date, write_date_and_time, write_time};
 
@@ -53,6 +57,12 @@ pub fn parse_id(text: &str) -> Result<Uuid, Malformed> {
     }
     Uuid::parse_str(text)
         .map_err(|_| Malformed("a UUID such as 01890a5d-ac96-774b-bcce-b302099a8057"))
+}
+
+/// Returns the smallest identifier (UUIDv7) that can be created at a given time.
+pub fn first_id(at: Time) -> Uuid {
+    let milliseconds = u128::try_from(at.timestamp_millis()).unwrap_or_default();
+    Uuid::from_u128(milliseconds << 80)
 }
 
 /// A random identifier (UUIDv4), which reveals nothing, not even its creation time. `None` if the machine has

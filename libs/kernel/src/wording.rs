@@ -1,6 +1,6 @@
 //! Words and forms that pages, mails and spreadsheets share.
 
-use crate::Time;
+use crate::{Time, TimeZone};
 
 /// The key of each built-in role, with its English and its German name.
 const ROLE_NAMES: [(&str, [&str; 2]); 5] = [
@@ -22,18 +22,18 @@ pub fn role_name<'a>(display_name: &'a str, locale: &str) -> &'a str {
 }
 
 /// Writes a date: `28 May 2026` in English, `28.05.2026` in German, and otherwise `2026-05-28`.
-pub fn write_date(time: &Time, locale: &str) -> String {
-    time.format(forms(locale).date).to_string()
+pub fn write_date(time: &Time, zone: TimeZone, locale: &str) -> String {
+    zone.local(time).format(forms(locale).date).to_string()
 }
 
-/// Writes the time of a day: `16:12 UTC`, or `16:12 Uhr (UTC)` in German. The reader's time zone is not known.
-pub fn write_time(time: &Time, locale: &str) -> String {
-    time.format(forms(locale).time).to_string()
+/// Writes the time of a day: `16:12 CEST`, or `16:12 Uhr (CEST)` in German.
+pub fn write_time(time: &Time, zone: TimeZone, locale: &str) -> String {
+    zone.local(time).format(forms(locale).time).to_string()
 }
 
 /// Writes a date with the time of the day: `28 May 2026, 16:12 UTC`.
-pub fn write_date_and_time(time: &Time, locale: &str) -> String {
-    [write_date(time, locale), write_time(time, locale)].join(forms(locale).separator)
+pub fn write_date_and_time(time: &Time, zone: TimeZone, locale: &str) -> String {
+    [write_date(time, zone, locale), write_time(time, zone, locale)].join(forms(locale).separator)
 }
 
 struct Forms {
@@ -44,11 +44,11 @@ struct Forms {
 
 fn forms(locale: &str) -> Forms {
     if is_in(locale, "en") {
-        Forms { date: "%-d %B %Y", separator: ", ", time: "%H:%M UTC" }
+        Forms { date: "%-d %B %Y", separator: ", ", time: "%H:%M %Z" }
     } else if is_in(locale, "de") {
-        Forms { date: "%d.%m.%Y", separator: ", ", time: "%H:%M Uhr (UTC)" }
+        Forms { date: "%d.%m.%Y", separator: ", ", time: "%H:%M Uhr (%Z)" }
     } else {
-        Forms { date: "%Y-%m-%d", separator: " ", time: "%H:%M UTC" }
+        Forms { date: "%Y-%m-%d", separator: " ", time: "%H:%M %Z" }
     }
 }
 
@@ -68,7 +68,7 @@ mod tests {
             ("DE-at", "08.05.2026, 16:12 Uhr (UTC)", "Inhaber"),
             ("den", "2026-05-08 16:12 UTC", "Owner"),
         ] {
-            assert_eq!(write_date_and_time(&time, locale), moment);
+            assert_eq!(write_date_and_time(&time, TimeZone::default(), locale), moment);
             assert_eq!(role_name("owner", locale), role);
             assert_eq!(role_name("Prüfer", locale), "Prüfer");
         }

@@ -11,17 +11,18 @@ use std::{
     sync::{Arc, Mutex, PoisonError},
 };
 
+use base64::{Engine as _, prelude::BASE64_STANDARD};
 use kernel::{Clock, EmailAddress, Malformed, Time, Uuid};
 use lettre::{Address, Message, message::header::ContentType};
-use mail_parser::MessageParser;
+use mail_parser::{MessageParser, MimeHeaders as _};
 use serde::Serialize;
+
+use crate::Settings;
 
 pub use dkim::{Dkim, DkimKey};
 pub use return_tag::ReturnTag;
 pub use smtp::Smtp;
 pub use url::SmtpUrl;
-
-use crate::Settings;
 
 /// The destination of mails.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -225,6 +226,15 @@ impl Mailbox {
             first.and_then(|first| first.address()).unwrap_or_default().to_owned()
         };
         let (seconds, nanoseconds) = id.get_timestamp()?.to_unix();
+        let mut html = mail.body_html(0).unwrap_or_default().replace("\r\n", "\n");
+        // A browser cannot load a picture from another part of the mail.
+        for part in mail.attachments() {
+            if let Some(id) = part.content_id() {
+                let url =
+                    format!("data:image/png;base64,{}", BASE64_STANDARD.encode(part.contents()));
+                html = html.replace(&format!("src=\"cid:{id}\""), &format!("src=\"{url}\""));
+            }
+        }
         Some(MailboxEntry {
             id: id.to_string(),
             to: address(mail.to()),
@@ -232,7 +242,7 @@ impl Mailbox {
             subject: mail.subject().unwrap_or_default().to_owned(),
             // The lines of a mail end with CRLF. The readers of this function expect LF.
             text: mail.body_text(0).unwrap_or_default().replace("\r\n", "\n"),
-            html: mail.body_html(0).unwrap_or_default().replace("\r\n", "\n"),
+            html,
             received_at: Time::from_timestamp(i64::try_from(seconds).ok()?, nanoseconds)?,
         })
     }

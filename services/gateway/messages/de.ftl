@@ -2,8 +2,17 @@
 
 error = Fehler
 bar = Überall in Usher
+skip = Zum Inhalt springen
+search-all = Personen und Organisationen suchen
+search-none = Es wurde nichts gefunden.
+search-about = Geben Sie den Anfang eines Namens ein oder eine Adresse bis zum @.
+search-none-about = Geben Sie den Anfang eines Namens ein oder eine Adresse bis zum @. Ausgetretene stehen im Verlauf ihrer Organisation.
+search-more = Es gibt weitere. Geben Sie mehr vom Namen ein.
+search-accounts = Alle Konten der Plattform durchsuchen
 organisations = Organisationen
 organisations-all = Alle Organisationen
+organisations-new = Neue Organisation
+organisations-new-below = Neue Organisation in { $organisation }
 problem-title = Etwas stimmt nicht
 your-address = Ihre E-Mail-Adresse
 password = Passwort
@@ -69,7 +78,6 @@ problem-too-many-attempts = Es gab zu viele Versuche. Versuchen Sie es später w
 
 home-title = Startseite
 home-heading = Das ist Usher
-home-invite = Jemanden einladen
 home-platform = Plattform verwalten
 home-about = Usher verwaltet, wer zu einer Organisation gehört und was diese Personen dort dürfen. Es lädt auch Personen ein.
 home-invited = Wurden Sie eingeladen? Öffnen Sie den Link in der E-Mail, die Sie bekommen haben.
@@ -77,6 +85,10 @@ home-invitations = Einladungen für Sie
 home-requests = Anträge, über die Sie entscheiden können
 home-requests-all = Alle Anträge
 home-none = Sie gehören noch zu keiner Organisation. Falls Sie eingeladen wurden, öffnen Sie den Link in der E-Mail, die Sie bekommen haben.
+home-waiting = Mitgliedschaften, die Sie zurzeit nicht nutzen können
+home-approval = Nach der Entscheidung erhalten Sie eine Mail. Falls es lange dauert, fragen Sie { $person }: Von dort kam die Einladung.
+home-suspended = Die Verwaltung dieser Organisation kann Ihre Mitgliedschaft wieder freigeben.
+home-later = Sie müssen nichts tun. Die Verwaltung dieser Organisation kann das Datum ändern.
 home-invitation =
     { $count ->
         [one] Die Rolle
@@ -90,6 +102,12 @@ sign-out = Abmelden
 
 sign-in = Anmelden
 sign-in-wrong = Die Adresse oder das Passwort ist falsch. Versuchen Sie es noch einmal.
+sign-in-suspended = Ihr Konto ist gesperrt. Wenden Sie sich an { $contact }.
+sign-in-operators = die Betreiber dieser Plattform
+sign-in-to-confirm = Um Ihre neue Adresse zu bestätigen, melden Sie sich mit Ihrer bisherigen an. Die neue Adresse gilt erst danach.
+password-saved = Ihr neues Passwort ist gespeichert
+password-saved-about = Sie sind hier angemeldet. Öffnen Sie { $application }, um fortzufahren.
+password-saved-next = Zu { $application }
 sign-in-busy = Im Moment melden sich sehr viele Personen an. Versuchen Sie es in { $wait } wieder.
 sign-in-new-password = Sie müssen ein neues Passwort wählen. Wir haben Ihnen eine E-Mail mit einem Link dafür geschickt.
 sign-in-disputed = Zurzeit kann sich niemand mit diesem Konto anmelden, weil seine frühere Adresse es zurückhaben möchte. Lesen Sie die E-Mail, die wir Ihnen dazu geschickt haben.
@@ -207,7 +225,7 @@ declined-about = Sie werden kein Mitglied von <strong>{ $organisation }</strong>
 declined-next = Falls Sie es sich anders überlegen, bitten Sie um eine neue Einladung. Sie können diese Seite schließen.
 waiting-title = Warten auf Genehmigung
 waiting-asked = Sie haben die Einladung zu <strong>{ $organisation }</strong> angenommen. Dort muss jedes neue Mitglied genehmigt werden. Die zuständigen Personen wurden gefragt.
-waiting-nobody = Sie haben die Einladung zu <strong>{ $organisation }</strong> angenommen. Dort muss jedes neue Mitglied genehmigt werden, aber bisher kann das niemand in der Organisation tun. Die Personen, die das ändern können, wurden informiert.
+waiting-nobody = Sie haben die Einladung zu <strong>{ $organisation }</strong> angenommen. Jedes neue Mitglied braucht dort eine Genehmigung, aber noch kann sie niemand in der Organisation erteilen. Bitte wenden Sie sich an die Person, die Sie eingeladen hat.
 waiting-mail = Nach der Entscheidung bekommen Sie eine E-Mail an <strong>{ $email }</strong>. Sie können diese Seite schließen.
 welcome-title = Willkommen bei { $organisation }
 welcome-now =
@@ -229,12 +247,23 @@ welcome-onward = { $organisation } öffnen
 end-invalid = Dieser Link ist ungültig
     .why = Vielleicht wurde er beim Kopieren abgeschnitten, oder eine neuere E-Mail hat ihn ersetzt.
     .next = Öffnen Sie den Link in der neuesten E-Mail, die Sie haben. Falls das nicht hilft, bitten Sie um eine neue Einladung.
-end-used = Diese Einladung wurde schon angenommen
-    .why = Der Link funktioniert nur einmal, und er wurde benutzt.
-    .next = Gehen Sie zu Ihrer Anwendung, und melden Sie sich mit Ihrer E-Mail-Adresse an.
+end-used = Diese Einladung wurde angenommen
+    .why = Der Link funktioniert nur einmal, und er wurde bereits benutzt.
+    .next = Melden Sie sich mit Ihrer Adresse und Ihrem Passwort an.
+    .application = Zur Anwendung
 end-expired = Diese Einladung ist abgelaufen
     .why = Zu Ihrer Sicherheit kann eine Einladung nur eine begrenzte Zeit lang angenommen werden.
     .next = Bitten Sie die Person, die Sie eingeladen hat, sie noch einmal zu senden. Sie bekommen dann eine neue E-Mail.
+renew = Neuen Link senden
+renew-about = Ein neuer Link geht an die Adresse, die eingeladen wurde.
+renew-sent = Ein neuer Link ist unterwegs
+    .about = Sehen Sie im Postfach der eingeladenen Adresse nach. Der alte Link gilt nicht mehr.
+renew-later = Bitte versuchen Sie es morgen erneut
+    .about = Heute wurden zu viele Einladungen gesendet. Sie können diese Seite dann wieder benutzen.
+renew-superseded = Diese Einladung ist überholt
+    .about = Suchen Sie in Ihrem Postfach nach einer neueren Einladung, oder melden Sie sich an, falls Sie ein Konto haben. Fragen Sie sonst die Person, die Sie eingeladen hat.
+    .next = Anmelden
+link-works = Der Link gilt
 end-revoked = Diese Einladung wurde zurückgenommen
     .why = Die Organisation hat sie widerrufen.
     .next = Falls Sie das für einen Irrtum halten, fragen Sie die Person, die Sie eingeladen hat.
@@ -265,6 +294,30 @@ create-wrong-name = Geben Sie einen Namen mit höchstens 200 Zeichen ein.
 choose-about = Wählen Sie eine Organisation.
 search-name = Nach Namen suchen
 search = Suchen
+tick-named = { $person } auswählen
+tick-all = Alle auf dieser Seite auswählen
+tick-none = Wählen Sie zuerst mindestens eine Person aus.
+tick-actions = Für die ausgewählten Personen
+undo = Rückgängig
+undo-named = Rückgängig: { $person }
+chart-numbers = Die Zahlen
+chart-week = Woche ab
+chart-sent = Gesendet
+chart-accepted = Angenommen
+chart-invitations = Angenommen, von den in 12 Wochen gesendeten
+chart-share = { $part } von { $all }
+chart-undelivered = Zurückgekommene Mails
+chart-waiting = Wartende Anträge
+chart-age = Wartezeit
+chart-days =
+    { $count ->
+        [0] weniger als ein Tag
+        [one] ein Tag
+        [7] eine Woche oder länger
+       *[other] { $count } Tage
+    }
+answers-failed = Nicht erledigt
+answers-done = Erledigt
 choose-none = Sie dürfen noch niemanden einladen. Fragen Sie die Verwaltung Ihrer Organisation.
 choose-not-found = Es gibt keine Organisation mit diesem Namen, in die Sie einladen dürfen.
 first-name = Vorname
@@ -316,7 +369,7 @@ request-approved = Er wurde genehmigt.
 request-rejected = Er wurde abgelehnt.
 request-withdrawn = Er wurde zurückgezogen.
 request-expired = Er ist abgelaufen, weil niemand rechtzeitig entschieden hat.
-requested-on = Beantragt am
+requested-on = Beantragt
 you-wrote = Sie schrieben
 decision-reason = Der Grund der Entscheidung
 reason = Grund
@@ -362,7 +415,7 @@ mailbox-html-title = Die E-Mail
 
 account-title = Ihr Konto
 account-language = Sprache
-account-language-hint = Die Sprache der E-Mails über Ihr Konto.
+account-language-hint = Die Sprache dieser Seiten und der Mails zu Ihrem Konto.
 account-add-phone = Eine Telefonnummer hinzufügen
 account-new-phone = Meine Telefonnummer ändern
 account-phone-hint = Mit Ländervorwahl, zum Beispiel +49 30 901820. Ohne Eintrag wird sie gelöscht.
@@ -377,7 +430,6 @@ phone-wrong = Geben Sie eine Telefonnummer mit Ländervorwahl ein, zum Beispiel 
 save = Speichern
 device-unknown = Unbekanntes Gerät
 session-current = dieses hier
-session-used = Zuletzt benutzt am { $time }
 session-applications = Angemeldet bei: { $applications }
 session-end = Abmelden
 session-end-named = { $device } abmelden
@@ -391,6 +443,26 @@ account-new-recovery = Die Adresse für ein vergessenes Passwort ändern
 account-add-recovery = Eine Adresse für ein vergessenes Passwort hinzufügen
 account-new-recovery-about = Falls Sie Ihr Passwort vergessen, können Sie den Link auch an diese Adresse bekommen. Sie erhalten dort eine E-Mail, um sie zu bestätigen.
 address-sent = Sehen Sie in das Postfach von <strong>{ $email }</strong>: Eine E-Mail mit einem Link ist unterwegs.
+address-waits = <strong>{ $email }</strong> wartet darauf, dass Sie den Link in unserer Mail öffnen.
+address-cancel = Änderung abbrechen
+address-cancelled = Die Änderung ist abgebrochen. Ihr Link gilt nicht mehr.
+address-sent-again = Die Mail mit dem Link ist erneut unterwegs.
+address-not-waiting = Diese Änderung wartet nicht mehr. Fordern Sie sie erneut an.
+address-replacing = Der Inhaber dieser Plattform möchte diesem Konto die Adresse <strong>{ $email }</strong> geben.
+    .when = Ohne Widerspruch geschieht das { $when }.
+    .title = Ihre Adresse behalten?
+    .button = Meine Adresse behalten
+address-kept = Ihr Konto behält seine Adresse
+    .about = Es wurde nichts geändert.
+time-zone = Zeitzone
+time-zone-organisation = Die der Organisation
+time-zone-wrong = Wählen Sie eine Zeitzone aus der Liste.
+user-address = Passwort und Postfach verloren?
+user-address-about = Wer die neue Adresse liest, erhält dieses Konto. Prüfen Sie deshalb, wer fragt. Die bisherige Adresse kann 24 Stunden lang widersprechen und die Änderung danach sieben Tage lang rückgängig machen.
+user-address-password = Ihr eigenes Passwort
+user-address-button = Neue Adresse festlegen
+user-address-taken = Ein anderes Konto hat diese Adresse.
+user-address-unusable = Die Adresse lässt sich nicht ändern, solange das Konto gesperrt ist oder zwei Adressen es beanspruchen.
 address-confirm = Möchten Sie <strong>{ $email }</strong> für Ihr Konto verwenden?
     .title = Neue Adresse bestätigen
     .button = Diese Adresse bestätigen
@@ -440,8 +512,9 @@ next-page = Nächste Seite
 state = Zustand
 mail = E-Mail
 members = Mitglieder
-members-search = Name oder Adresse
+members-search = Nach Name oder Adresse suchen
 members-none = Niemand wurde gefunden.
+found-none-about = Versuchen Sie es mit dem Anfang eines Namens oder einer Adresse.
 members-hidden = Sie sind Mitglied dieser Organisation. Mit Ihren Rollen sehen Sie die anderen Mitglieder nicht.
 every-role = Jede Rolle
 member-suspended = gesperrt
@@ -453,15 +526,39 @@ member-until = Bis
 member-suspend = Sperren
 member-resume = Entsperren
 member-remove = Aus der Organisation entfernen
-member-remove-about = Die Person verliert hier sofort alle Rechte, und offene Einladungen werden zurückgenommen. Sie können sie wieder einladen.
+member-remove-about = Die Person verliert hier sofort alle Rechte, und offene Einladungen werden zurückgenommen. Einen Tag lang können Sie das Entfernen rückgängig machen.
 member-remove-button = Jetzt entfernen
-member-removed = { $person } wurde entfernt.
+answer-removed = entfernt. Das lässt sich einen Tag lang rückgängig machen.
+answer-roles = ist jetzt { $roles }.
+answer-taken-back = zurückgenommen. Der Link gilt nicht mehr.
+answer-sent-again = eine neue Mail ist unterwegs.
+answer-restored = ist wieder Mitglied, als { $roles }.
+answer-gone = Diese Person ist nicht mehr Mitglied.
+answer-needs-approval = Weitere Rechte brauchen hier eine Genehmigung. Beantragen Sie die Rolle auf der Seite der Person.
+restore-too-late = Das lässt sich nicht mehr rückgängig machen. Laden Sie die Person erneut ein.
+restore-member = Diese Person ist bereits Mitglied.
+restore-account = Das Konto dieser Person ist gesperrt oder gelöscht.
+restore-approval = Neue Mitglieder brauchen hier eine Genehmigung. Deshalb kann das nur rückgängig machen, wer die Person entfernt hat.
+restore-above-ceiling = Diese Person hatte Rechte, die Sie nicht vergeben können.
+members-removed = Seit gestern entfernt
+members-removed-none = In den letzten 24 Stunden wurde niemand entfernt.
+members-removed-about = Entfernte Personen stehen hier einen Tag lang, damit Sie es rückgängig machen können.
+members-export = Als Datei herunterladen
+members-give = Rolle geben
+members-take = Rolle entziehen
+members-remove = Entfernen
+members-role-of = Rolle von { $person }
+members-only-role = Alle Rollen von { $person } ersetzen durch
+members-several-roles = Mehrere Rollen und Weiteres …
+members-first = Personen erscheinen hier, sobald Sie sie einladen, einzeln oder aus einer Datei.
+members-empty = Hier ist Platz für weitere Personen.
 member-gone = Diese Person ist kein Mitglied mehr
     .about = Sie ist gegangen, oder jemand hat sie entfernt.
     .next = Zu den Mitgliedern
 member-now = { $person } hat jetzt die Rolle { $role }.
 member-no-longer = { $person } hat die Rolle { $role } nicht mehr.
 member-now-suspended = { $person } ist gesperrt.
+member-account-suspended = Das ganze Konto von { $person } ist gesperrt. Das kann nur ändern, wer diese Plattform betreibt.
 member-now-resumed = { $person } ist nicht mehr gesperrt.
 member-above-ceiling = Sie können dieses Mitglied nicht ändern: Die Rolle { $role } hat Rechte, die Sie nicht haben.
 organisations-not-found = Keine Organisation hat diesen Namen.
@@ -484,8 +581,12 @@ invitations-expired = Abgelaufen
 invitations-accepted = Angenommen
 invitations-declined = Abgelehnt
 invitations-revoked = Zurückgenommen
-invitations-none = Solche Einladungen gibt es nicht.
-invitation-again = Noch einmal senden
+invitations-none = Es gibt keine solchen Einladungen.
+    .waiting = Eine Einladung wartet hier, bis die Person antwortet.
+    .undelivered = Eine Einladung erscheint hier, wenn ihre Mail zurückkommt.
+    .expired = Eine Einladung erscheint hier, wenn niemand rechtzeitig antwortet. Sie können sie dann erneut senden.
+    .settled = Angenommene, abgelehnte und zurückgenommene Einladungen stehen hier.
+invitation-again = Erneut senden
 invitation-revoke = Zurücknehmen
 invitation-settled = Diese Einladung wurde inzwischen erledigt.
 invitation-obstacle = Zurzeit kann niemand diese Einladung annehmen, zum Beispiel weil die einladende Person nicht mehr da ist. Senden Sie sie noch einmal, um im eigenen Namen einzuladen.
@@ -514,15 +615,75 @@ people =
         [1000] 1.000 Personen oder mehr
        *[other] { $count } Personen
     }
-since = seit { $date }
-member-history = Was { $person } hier getan hat
+time-now = gerade eben
+time-on = am { $date }
+time-ago = früher
+    .minutes =
+        { $count ->
+            [one] vor einer Minute
+           *[other] vor { $count } Minuten
+        }
+    .hours =
+        { $count ->
+            [one] vor einer Stunde
+           *[other] vor { $count } Stunden
+        }
+    .days =
+        { $count ->
+            [one] gestern
+           *[other] vor { $count } Tagen
+        }
+time-in = später
+    .minutes =
+        { $count ->
+            [one] in einer Minute
+           *[other] in { $count } Minuten
+        }
+    .hours =
+        { $count ->
+            [one] in einer Stunde
+           *[other] in { $count } Stunden
+        }
+    .days =
+        { $count ->
+            [one] morgen
+           *[other] in { $count } Tagen
+        }
+time-for = eine Weile
+    .minutes =
+        { $count ->
+            [one] noch eine Minute
+           *[other] noch { $count } Minuten
+        }
+    .hours =
+        { $count ->
+            [one] noch eine Stunde
+           *[other] noch { $count } Stunden
+        }
+    .days =
+        { $count ->
+            [one] noch einen Tag
+           *[other] noch { $count } Tage
+        }
+when = { $when }
+when-joined = { $when } beigetreten
+when-invited = { $when } eingeladen
+when-begins = beginnt { $when }
+when-expires = läuft { $when } ab
+when-expired = { $when } abgelaufen
+when-removed = { $when } entfernt
+when-asked = { $when } beantragt
+when-accepted = { $when } angenommen
+when-suspended = { $when } gesperrt
+when-used = Zuletzt { $when } benutzt
+member-history = Verlauf von { $person }
 member-suspend-about = Die Person hat hier keine Rechte mehr, bis Sie die Sperre aufheben. Ihre offenen Einladungen und Anträge werden zurückgenommen.
 member-suspend-button = Jetzt sperren
 member-end-set = Letzten Tag festlegen
 member-end-change = Letzten Tag ändern
 member-end-remove = Kein letzter Tag
 member-last-day = Letzter Tag
-member-last-day-hint = Die Person behält ihre Rollen bis zum Ende dieses Tages (UTC).
+member-last-day-hint = Die Person behält ihre Rollen bis zum Ende dieses Tages ({ $zone }).
 member-until-wrong = Geben Sie den heutigen oder einen späteren Tag ein.
 member-until-too-long = Sie können Rechte nicht für länger geben, als Sie sie selbst haben. Geben Sie einen früheren Tag an.
 member-asked-already = Diese Rolle ist bereits beantragt und wartet auf eine Genehmigung.
@@ -595,8 +756,8 @@ permission-owners-manage = Personen zu Inhabern machen
 ## Verlauf
 ## Das Ende des Namens einer Nachricht ist ihre Aktion. Was abgelehnt wurde, hat nur die Worte nach `history-try-`.
 
-history-filter = Filter
-history-who = Wer (Name oder Adresse)
+history-filter = Andere Tage
+history-who = Nach Name oder Adresse suchen
 history-kind = Betrifft
 history-kind-all = Alles
 history-kind-roles = Rollen
@@ -606,14 +767,21 @@ history-kind-senders = Absender von E-Mails
 history-kind-service-accounts = Dienstkonten
 history-from = Erster Tag
 history-until = Letzter Tag
-history-outcome-all = Erledigt und abgelehnt
-history-outcome-refused = Nur abgelehnt
+history-outcome-all = Jeder Ausgang
+history-outcome-refused = Nur verweigert
 history-several = Mehrere Personen heißen so
-history-nobody = Hier hat kein Mitglied diesen Namen oder diese Adresse.
+history-nobody = Niemand wurde gefunden. Geben Sie bei Ausgetretenen und nur Eingeladenen die ganze Adresse ein.
 history-wrong-date = Geben Sie einen Tag ein, zum Beispiel 2026-05-28.
 history-wrong-order = Dieser Tag liegt vor dem ersten.
 history-only = Hier steht nur, was { $person } getan hat.
-history-only-one = Hier steht nur, was eine Person getan hat.
+history-about = Sie sehen, was { $person } getan hat und was mit dieser Person geschehen ist.
+history-no-member = jetzt kein Mitglied hier
+history-last =
+    { $count ->
+        [0] Alle Tage
+       *[other] Letzte { $count } Tage
+    }
+history-only-one = Es wird nur eine Person gezeigt.
 history-everybody = Alle Personen zeigen
 history-none = Hier ist noch nichts geschehen.
 history-not-found = So etwas ist nicht geschehen.
@@ -625,14 +793,14 @@ history-column-what = Was geschah
 history-column-where = Organisation
 history-column-outcome = Ergebnis
 history-done = erledigt
-history-not-done = abgelehnt
+history-not-done = verweigert
 history-somebody = Jemand
 history-whom = Unbekannt
 history-service-account = Ein Dienstkonto
 history-on-behalf = { $account } im Auftrag von { $person }
 history-deleted = (inzwischen gelöscht)
 history-elsewhere = eine andere Organisation
-history-refused = { $who } wollte { $what }. Das wurde abgelehnt.
+history-refused = { $who } wollte { $what }. Das wurde verweigert.
 history-other = { $who } hat etwas geändert.
 history-gave = { $who } hat { $count ->
     [one] die Rolle
@@ -649,7 +817,7 @@ history-access = { $whom } hat Zugang zu { $thing } als { $roles } bekommen.
 history-needless = Die Einladung von { $whom } ist beendet, weil sie nichts Neues bot.
 history-invitation-ended = Die Einladung von { $whom } ist zusammen mit einer Mitgliedschaft beendet.
 history-waits = { $whom } hat eine Einladung angenommen und wartet jetzt auf eine Genehmigung.
-history-request-ended = Der Antrag von { $whom } ist zusammen mit einer Mitgliedschaft beendet.
+history-request-ended = Der Antrag von { $whom } endete, weil eine Mitgliedschaft endete.
 history-proposed = { $who } hat um mehr Rechte für { $whom } gebeten.
 history-asked-application = { $who } hat um Zugang zu { $thing } gebeten.
 history-overdue = Über den Antrag von { $whom } hat niemand rechtzeitig entschieden.
@@ -659,6 +827,7 @@ history-members-update = { $who } hat geändert, wann die Mitgliedschaft von { $
 history-members-suspend = { $who } hat { $whom } gesperrt.
 history-members-resume = { $who } hat { $whom } wieder hereingelassen.
 history-members-remove = { $who } hat { $whom } entfernt.
+history-members-restore = { $who } hat das Entfernen von { $whom } rückgängig gemacht.
 history-members-end = Die Mitgliedschaft von { $whom } ist wie geplant beendet.
 history-invitations-create = { $who } hat { $whom } als { $roles } eingeladen.
 history-invitations-import = { $who } hat { $whom } als { $roles } mit einer Liste eingeladen.
@@ -669,6 +838,9 @@ history-invitation-imports-stop = { $who } hat das Einladen aus einer Datei ange
 history-invitation-imports-delete = { $who } hat eine Datei mit einzuladenden Personen gelöscht.
 history-invitations-update = { $who } hat die Einladung von { $whom } geändert.
 history-invitations-reissue = { $who } hat die Einladung von { $whom } noch einmal gesendet.
+history-invitations-renew = { $whom } hat um einen neuen Link gebeten und ihn erhalten.
+history-access-requests-reopen = { $who } hat die Ablehnung des Antrags von { $whom } rückgängig gemacht.
+history-invitation-joined = Die abgelaufene Einladung von { $whom } wird nicht mehr gebraucht.
 history-invitations-revoke = { $who } hat die Einladung von { $whom } zurückgenommen.
 history-invitations-decline = { $whom } hat die Einladung abgelehnt.
 history-invitations-take-over = { $who } hat die Einladung von { $whom } übernommen.
@@ -714,6 +886,7 @@ history-users-sign-out = { $who } hat { $whom } überall abgemeldet.
 history-users-dispose = { $who } hat ein Konto entfernt, das nie benutzt wurde.
 history-try-other = etwas tun
 history-try-members-create = ein Mitglied hinzufügen
+history-try-members-restore = ein Entfernen rückgängig machen
 history-try-members-get = ein Mitglied ansehen
 history-try-members-list = die Mitglieder sehen
 history-try-members-list-own = sehen, wo jemand Mitglied ist
@@ -747,6 +920,7 @@ history-try-access-requests-list = die Anträge sehen
 history-try-access-requests-list-own = die eigenen Anträge sehen
 history-try-access-requests-approve = einen Antrag genehmigen
 history-try-access-requests-reject = einen Antrag ablehnen
+history-try-access-requests-reopen = eine Ablehnung rückgängig machen
 history-try-access-requests-withdraw = einen Antrag zurückziehen
 history-try-access-requests-get-mail = eine E-Mail über einen Antrag lesen
 history-try-organisations-create = eine Organisation anlegen
@@ -818,7 +992,7 @@ rules-many-domains = Geben Sie höchstens 50 Domains ein.
 rules-approval = Neue Mitglieder
 rules-approval-needed = Brauchen eine Genehmigung
 rules-approval-none = Treten sofort bei
-rules-approval-tick = Neue Mitglieder brauchen eine Genehmigung, bevor sie beitreten
+rules-approval-tick = Neue Mitglieder brauchen eine Genehmigung, ebenso weitere Rollen und Anwendungen für Mitglieder
 rules-role = Rolle neuer Mitglieder
 rules-role-hint = Für Einladungen, die keine Rolle nennen.
 rules-usual-role = Standard: Benutzer
@@ -827,6 +1001,31 @@ rules-accounts-invite = Einladung möglich
 rules-accounts-refuse = Keine Einladung möglich
 rules-usual-accounts = Standard: Einladung möglich
 rules-approval-above = Eine Organisation darüber verlangt es schon.
+rules-life = Der Link einer Einladung gilt
+rules-usual-life = Die übliche Zeit
+rules-days =
+    { $count ->
+        [one] einen Tag
+       *[other] { $count } Tage
+    }
+rules-hours =
+    { $count ->
+        [one] eine Stunde
+       *[other] { $count } Stunden
+    }
+settings-look = Logo, Farbe und Zeitzone
+    .about = Für Seiten, Einladungen, die Anmeldung und Mails, hier und darunter
+look-logo = Logo
+look-logo-hint = Eine PNG-Datei mit höchstens 50 kB. Sie wird 48 Pixel hoch auf Weiß gezeigt.
+look-logo-wrong = Wählen Sie eine PNG-Datei mit höchstens 50 kB und 2.000 Pixeln in jeder Richtung.
+look-logo-again = Das Logo ist noch nicht gespeichert. Wählen Sie die Datei noch einmal.
+look-logo-remove = Logo entfernen
+look-colour = Farbe
+look-colour-hint = Für Schaltflächen und Links. Dunkle Seiten erhalten einen helleren Ton davon.
+look-colour-wrong = Diese Farbe ist zu hell: Links und Schaltflächen wären nicht lesbar. Wählen Sie eine dunklere.
+look-colour-remove = Farbe entfernen
+look-zone-hint = Für Personen, die in ihrem Konto keine gewählt haben.
+look-zone-inherited = Die von oben oder UTC
 rules-inherit = Übernommen: { $value }
 rules-inherited = Wie in der Organisation darüber
 move-about = Wählen Sie die Organisation, zu der sie ab jetzt gehört. Bevor etwas geschieht, sehen Sie, wer Zugang bekommt und wer ihn verliert.
@@ -901,11 +1100,42 @@ mail-own = eigener Text
 mail-above = Text von darüber
 mail-subject = Betreff
 mail-body = Text
-mail-body-hint = Diese Platzhalter werden ausgefüllt: { $placeholders }. Text zwischen **zwei Sternen** ist fett, und [Text]({ "{{" } link { "}}" }) ist ein Link.
+mail-body-hint = Usher füllt die Felder in geschweiften Klammern aus. Manche können leer sein, etwa ein Name. Text zwischen **zwei Sternen** ist fett, und eine Zeile mit # am Anfang ist eine Überschrift.
+mail-insert = Feld einfügen:
+mail-source = Quelltext bearbeiten
+mail-fields = Zurück zu den Feldern
+mail-cases = Absatz mit mehreren Fällen
+mails-invitations = Einladungen und Mitglieder
+mails-accounts = Konten und Anmeldung
+mail-field-recipient-name = Name des Empfängers
+mail-field-organisation-name = Organisation
+mail-field-inviter-name = Einladende Person
+mail-field-application-name = Anwendung
+mail-field-personal-message = Persönliche Nachricht
+mail-field-roles = Rollen
+mail-field-link = Link
+mail-field-code = Code
+mail-field-expires-at = Gültig bis
+mail-field-begins-at = Beginn
+mail-field-due-at = Frist
+mail-field-requester-name = Antragstellende Person
+mail-field-wanted = Beantragter Zugang
+mail-field-reason = Begründung
+mail-field-decided-by = Entschieden von
+mail-field-decision-reason = Grund der Entscheidung
+mail-field-added-by = Hinzugefügt von
+mail-field-proposed-by = Vorgeschlagen von
+mail-field-invited-by = Eingeladen von
+mail-field-changed-at = Zeit der Änderung
+mail-field-signed-in-at = Zeit der Anmeldung
+mail-field-settled-at = Zeit der Entscheidung
+mail-field-device = Gerät
+mail-field-new-address = Neue Adresse
+mail-field-other-address = Andere Adresse
 mail-line = Zeile { $line }
-mail-no-placeholder = Den Platzhalter „{ $name }“ gibt es nicht. Nehmen Sie einen von denen, die unter „Text“ stehen.
+mail-no-placeholder = Es gibt kein Feld „{ $name }“. Verwenden Sie eines der Felder unter dem Text, oder ändern Sie den Quelltext.
 mail-preview = Vorschau
-mail-preview-about = Mit einem Beispiel für jeden Platzhalter.
+mail-preview-about = mit einem Beispiel in jedem Feld
 mail-changed = Diesen Text hat inzwischen jemand anders geändert. Sie sehen ihn oben. Ihr Text ist noch da. Speichern Sie noch einmal, um den anderen zu ersetzen.
 mail-saved-text = Der jetzt gespeicherte Text
 mail-inherit = Zurück zum üblichen Text
@@ -923,6 +1153,7 @@ mail-template-password-changed = Ein Passwort wurde geändert
 mail-template-new-device = Anmeldung mit einem neuen Gerät
 mail-template-address-confirmation = Link zur Bestätigung einer neuen Adresse
 mail-template-address-changed = Eine Adresse wurde geändert
+mail-template-address-replaced = Der Inhaber der Plattform legt eine andere Adresse fest
 mail-template-address-reclaimed = Eine frühere Adresse möchte ein Konto zurück
 mail-template-address-disputed = Zwei Adressen möchten ein Konto
 mail-template-anonymous-registration = Link zum Abschluss einer Registrierung
@@ -940,6 +1171,15 @@ requests-waiting-none = Kein Antrag wartet auf Ihre Entscheidung.
 requests-own = Ihre Anträge
 requests-own-none = Sie haben noch nichts beantragt.
 requests-none = Es gibt keine solchen Anträge.
+requests-about = Ein Antrag erscheint hier, wenn jemand eine Rolle oder eine Anwendung beantragt oder ein neues Mitglied eine Genehmigung braucht.
+requests-own-about = Wenn Sie eine weitere Rolle oder eine Anwendung brauchen, beantragen Sie Zugang.
+reject-reason = Begründung. { $person } wird sie lesen.
+reject-button = Jetzt ablehnen
+request-undecidable = Zurzeit kann niemand darüber entscheiden. Ein Inhaber der Organisation kann eine weitere Person benennen, die genehmigt.
+request-own-joining = Ihre Mitgliedschaft
+request-application-back = Zurück zu { $application }
+request-undo-late = Das lässt sich nicht mehr rückgängig machen. Die Person kann erneut einen Antrag stellen.
+request-asked-again = Die Person hat inzwischen erneut einen Antrag gestellt. Entscheiden Sie über diesen.
 requests-state-waiting = Offen
 requests-state-approved = Genehmigt
 requests-state-rejected = Abgelehnt
@@ -966,7 +1206,7 @@ request-state-withdrawn = zurückgezogen
 request-state-expired = abgelaufen
 request-due = Entscheidung bis
 request-decided-by = Entschieden von
-request-no-approvers = In der Organisation kann niemand entscheiden. Deshalb wurde die Betreuung dieser Plattform gefragt.
+request-no-approvers = In der Organisation kann niemand entscheiden. Deshalb liegt der Antrag beim Support dieser Plattform.
 request-obstacle-own = Es geht um Ihre eigenen Rechte. Darüber entscheidet jemand anderes.
 request-obstacle-involved = Sie sind an diesem Antrag beteiligt. Darüber muss jemand anderes entscheiden.
 request-obstacle-permission = Sie können diesen Antrag sehen, aber nicht darüber entscheiden.
@@ -974,9 +1214,13 @@ request-obstacle-archived = Die Organisation ist geschlossen. Deshalb kann niema
 request-no-member = Diese Person ist kein aktives Mitglied der Organisation. Der Antrag kann nicht genehmigt werden.
 request-gone = Was diese Person beantragt, gibt es nicht mehr. Sie können den Antrag nur ablehnen.
 request-domain = Die Organisation nimmt keine Mitglieder mit Adressen bei { $domain } auf. Sie können den Antrag nur ablehnen.
-requests-show = Anzeigen
 access-ask = Weitere Rolle oder Anwendung beantragen
 access-ask-about = Wer entscheiden kann, bekommt eine E-Mail. Sie bekommen eine, sobald entschieden ist.
+access-ask-application = Zugang zu { $application } beantragen
+access-ask-unusable = Sie sind in keiner Organisation Mitglied, die diese Anwendung nutzt. Bitten Sie deren Betreiber um eine Einladung.
+access-ask-hidden = Beantragen Sie den Zugang in der Anwendung
+    .about = Mit Ihren Rollen sehen Sie die Rollen und Anwendungen hier nicht. Öffnen Sie die Anwendung, die Sie brauchen, und melden Sie sich an: Dort können Sie den Zugang beantragen.
+    .next = Zu Ihren Anträgen
 access-ask-what = Was brauchen Sie?
 access-ask-about-application = Gibt Zugang zu dieser Anwendung.
 access-ask-nothing = Sie haben hier schon alles, was man beantragen kann, oder Sie haben es schon beantragt.
@@ -995,14 +1239,17 @@ access-ask-domain = Diese Organisation nimmt keine Mitglieder mit Adressen bei {
 applications-about = Personen melden sich bei Anwendungen an. Hier legen Sie fest, wer sie für diese Organisation benutzen darf.
 applications-none = Es gibt noch keine Anwendung.
 application-add = Anwendung hinzufügen
+application-add-first = Erste Anwendung hinzufügen
 application-from-above = von einer übergeordneten Organisation
 application-people = Personen
 application-roles = Rollen
 application-settings = Einstellungen
 application-name = Name der Anwendung
+application-more = Mehr
+application-more-values = Weitere Werte
 application-name-hint = Er steht in Einladungen und dort, wo man Zugang beantragt.
-application-urls = Webadressen der Anwendung
-application-urls-hint = Eine in jeder Zeile, zum Beispiel https://payroll.example.com/welcome. Wer eine Einladung annimmt, kommt zur ersten. Ohne Adresse können Sie niemanden zu der Anwendung einladen.
+application-urls = Weiterleitungs-URL
+application-urls-hint = Dorthin kehren Personen nach der Anmeldung zurück, etwa https://payroll.example.com/callback. Mehrere: eine je Zeile. Eingeladene gelangen zur ersten, falls die Anwendung keine Start-URL hat.
 application-hosts = Server für Rückmeldungen (freiwillig)
 application-hosts-hint = Einer in jeder Zeile, zum Beispiel hooks.example.com. Dort meldet Usher der Anwendung, was aus einer Einladung wurde.
 application-assign = Eine Einladung gibt Zugang
@@ -1029,8 +1276,8 @@ application-secret-settings = Zu den Einstellungen
 application-secret-renew = Neuer Schlüssel für Rückmeldungen
 application-secret-renew-about = Der alte Schlüssel gilt dann sofort nicht mehr.
 application-secret-renew-button = Neuen Schlüssel erzeugen
-application-public = Die Anwendung kann keinen Schlüssel geheim halten
-application-public-hint = Sie läuft in Browsern oder auf den Geräten der Menschen, wo jeder einen Schlüssel lesen könnte. Das lässt sich später nicht ändern.
+application-public = Sie läuft im Browser oder auf einem Gerät
+application-public-hint = Eine solche Anwendung erhält kein Geheimnis, weil jeder es lesen könnte. Das lässt sich später nicht ändern.
 application-open = Alle können sich anmelden
 application-open-hint = Man braucht hier ein Konto, aber keinen Zugang.
 application-for-organisation = Man meldet sich für eine Organisation an
@@ -1066,7 +1313,6 @@ application-client = Client-ID
 application-issuer = Issuer
 application-discovery = Discovery-Dokument
 application-client-secret = Client-Schlüssel (Client Secret)
-application-client-secret-about = Mit diesem Schlüssel weist sich die Anwendung aus, wenn sie Menschen anmeldet. Kopieren Sie ihn in die Konfiguration der Anwendung.
 application-client-secret-renew = Neuen Client-Schlüssel erzeugen
 application-roles-about = Rollen sagen, was man in der Anwendung tun darf. Was sie bedeuten, bestimmt die Anwendung.
 application-role-add = Neue Rolle
@@ -1096,6 +1342,7 @@ application-role-held = Diese Rolle ist in Gebrauch. Wählen Sie die Rolle, die 
 access-about = Diese Mitglieder können die Anwendung für { $organisation } benutzen.
 access-search = Um Zugang zu geben, suchen Sie ein Mitglied.
 access-none = Noch hat niemand Zugang.
+access-none-about = Hier stehen die Personen, die die Anwendung nutzen dürfen. Suchen Sie ein Mitglied, um ihm Zugang zu geben.
 access-others = Mitglieder ohne Zugang
 access-give = Zugang geben
 access-give-named = { $person } Zugang geben
@@ -1192,6 +1439,7 @@ scope-verifications-create = Adressen prüfen und Personen registrieren
 scope-operations-manage = die Plattform betreiben
 deliveries-all = Jeder Zustand
 deliveries-none = Solche E-Mails gibt es nicht.
+deliveries-none-about = Hier steht jede E-Mail, die Usher sendet. Versuchen Sie einen anderen Status oder eine andere Adresse.
 delivery-asked = Angefordert am
 delivery-attempts = Versuche
 delivery-no-attempts = Usher hat nicht versucht, sie zu senden.
@@ -1208,6 +1456,7 @@ attempt-lost = Ergebnis unbekannt
 suppressions-about = Gesperrte Adressen bekommen keine E-Mails von Usher.
 suppressions-search = Eine Adresse nachschlagen
 suppressions-none = Keine Adresse ist gesperrt.
+suppressions-none-about = Eine Adresse erscheint hier, wenn eine E-Mail an sie zurückkommt oder als Spam gemeldet wird.
 suppressions-not-found = Diese Adresse ist nicht gesperrt.
 suppression-new = Eine Adresse sperren
 suppression-new-button = Sperren
@@ -1228,7 +1477,7 @@ invite-people = Personen einladen
 invite-addresses = E-Mail-Adressen
 invite-addresses-hint = Eine Adresse pro Zeile, bis zu 100. Auch mit Namen: Ada Lovelace <ada@example.com>
 invite-domains = Sie können Adressen bei { $domains } einladen.
-invite-approval = Neue Mitglieder müssen hier genehmigt werden.
+invite-approval = Personen werden nach einer Genehmigung Mitglied. Nur die erste Person, die genehmigen kann, braucht keine.
 invite-choose-role = Wählen Sie eine Rolle.
 invite-no-role = Sie können hier keine Rolle vergeben: Jede hat Rechte, die Sie nicht haben oder nicht so lange haben. Bitten Sie die Verwaltung der Organisation, Personen einzuladen.
 invite-most = Das sind { $count } Personen. Laden Sie höchstens 100 auf einmal ein.
@@ -1237,20 +1486,32 @@ invite-more-fields = Nachricht, Name und mehr
 invite-name-hint = Namen sind freiwillig und gehen nur bei einer einzelnen Person.
 invite-language = Sprache der E-Mail
 invite-members = Schon Mitglied mit dieser Rolle
+invite-changed = Diese Mitglieder haben die Rolle jetzt
+invite-changed-about = Mitglieder brauchen keine Einladung. Deshalb wurde keine Mail gesendet.
 invite-rest = Noch nicht eingeladen
 invited-many = { $count } Personen sind eingeladen
 invited-before = Schon früher eingeladen
-invited-before-about = Hier gibt es schon eine Einladung. Darum wurde keine neue E-Mail gesendet.
+invited-before-about = Hier gibt es schon eine Einladung. Darum wurde keine neue E-Mail gesendet. Sie behält ihre Rolle; für eine andere öffnen und ändern Sie die Einladung.
 invitations-settled = Erledigt
 invitations-first = Bisher wurde niemand eingeladen.
+invitations-first-about = Hier sehen Sie, wer eingeladen wurde, ob die Mail ankam und wer angenommen hat.
 invitation-again-named = Noch einmal senden: { $person }
 invitation-revoke-named = Die Einladung an { $person } zurücknehmen
 invitation-revoke-about = Der Link in der E-Mail funktioniert dann nicht mehr. Sie können die Person wieder einladen.
+invitations-revoke-about = Die Links aller angekreuzten Einladungen funktionieren dann nicht mehr. Sie können die Personen wieder einladen.
 invitation-revoke-button = Jetzt zurücknehmen
 invitation-sent-again = Eine neue E-Mail an { $email } ist unterwegs. Der frühere Link funktioniert nicht mehr.
 invitation-taken-back = Die Einladung an { $email } ist zurückgenommen. Ihr Link funktioniert nicht mehr.
+allow = Mails wieder erlauben
+allow-about = Falls das Postfach wieder funktioniert, kann die Einladung erneut hinausgehen.
+allow-mail-about = Falls das Postfach wieder funktioniert, kann diese E-Mail noch einmal hinausgehen.
+allow-member-about = Die letzte E-Mail an diese Adresse kam zurück. Funktioniert das Postfach wieder?
+allow-done = E-Mails gehen wieder an diese Adresse.
+allow-kept = Die Person hat unsere Mails abgelehnt, oder die Adresse ist gesperrt. Das können nur die Person selbst oder die Betreiber dieser Plattform ändern.
+allow-too-often = Mails an diese Adresse wurden in den letzten 24 Stunden schon einmal wieder erlaubt. Versuchen Sie es morgen erneut.
+allow-own = Wir senden Ihnen keine Mails, weil eine zurückkam oder als Spam gemeldet wurde.
+allow-own-reminders = Wir senden Ihnen keine Erinnerungen, weil Sie darum gebeten haben.
 invitation-repeat = Erneut einladen
-invitation-until = bis { $date }
 invitation-wrong-address = Die Adresse lässt sich nicht ändern. Ist sie falsch, nehmen Sie die Einladung zurück. Wählen Sie dann „Erneut einladen“, und geben Sie die richtige ein.
 invitation-change = Ändern
 invitation-edit = Einladung ändern

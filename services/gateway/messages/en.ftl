@@ -2,8 +2,17 @@
 
 error = Error
 bar = Everywhere in Usher
+skip = Skip to the contents
+search-all = Search people and organisations
+search-none = Nothing was found.
+search-about = Type the beginning of a name, or an address up to its @.
+search-none-about = Type the beginning of a name, or an address up to its @. People who have left are in the history of their organisation.
+search-more = There are more. Type more of the name.
+search-accounts = Search all accounts of the platform
 organisations = Organisations
 organisations-all = All organisations
+organisations-new = New organisation
+organisations-new-below = New organisation in { $organisation }
 problem-title = There is a problem
 your-address = Your mail address
 password = Password
@@ -69,7 +78,6 @@ problem-too-many-attempts = There were too many attempts. Try again later.
 
 home-title = Start page
 home-heading = This is Usher
-home-invite = Invite somebody
 home-platform = Manage the platform
 home-about = Usher manages who belongs to an organisation and what they may do there. It also invites people to join.
 home-invited = Have you been invited? Open the link in the mail that you received.
@@ -77,6 +85,10 @@ home-invitations = Invitations for you
 home-requests = Requests that you can decide
 home-requests-all = All requests
 home-none = You belong to no organisation yet. If you have been invited, open the link in the mail that you received.
+home-waiting = Memberships that you cannot use at the moment
+home-approval = You get a mail after the decision. If it takes long, ask { $person }, who invited you.
+home-suspended = An administrator of this organisation can resume your membership.
+home-later = There is nothing to do. An administrator of this organisation can change the date.
 home-invitation =
     { $count ->
         [one] The role
@@ -90,6 +102,12 @@ sign-out = Sign out
 
 sign-in = Sign in
 sign-in-wrong = The address or the password is wrong. Try again.
+sign-in-suspended = Your account is suspended. For help, contact { $contact }.
+sign-in-operators = the people who run this platform
+sign-in-to-confirm = To confirm your new address, sign in with your present one. The new address works only after that.
+password-saved = Your new password is saved
+password-saved-about = You are signed in here. Open { $application } to go on.
+password-saved-next = Go to { $application }
 sign-in-busy = Very many people are signing in at the moment. Try again in { $wait }.
 sign-in-new-password = You must choose a new password. We have sent you a mail with a link for it.
 sign-in-disputed = Nobody can sign in to this account at the moment, because its earlier address wants it back. Read the mail that we have sent you about it.
@@ -207,7 +225,7 @@ declined-about = You will not become a member of <strong>{ $organisation }</stro
 declined-next = If you change your mind, ask the person who invited you for a new invitation. You can close this page.
 waiting-title = Waiting for approval
 waiting-asked = You have accepted the invitation to <strong>{ $organisation }</strong>. Every new member needs an approval there, and the people who can give it have been asked.
-waiting-nobody = You have accepted the invitation to <strong>{ $organisation }</strong>. Every new member needs an approval there, but nobody at the organisation can give it yet. The people who can change this have been informed.
+waiting-nobody = You have accepted the invitation to <strong>{ $organisation }</strong>. Every new member needs an approval there, but nobody at the organisation can give it yet. Please speak to the person who invited you.
 waiting-mail = You will get a mail at <strong>{ $email }</strong> after the decision. You can close this page.
 welcome-title = Welcome to { $organisation }
 welcome-now =
@@ -231,10 +249,21 @@ end-invalid = This link is not valid
     .next = Open the link in the newest mail that you have. If that does not help, ask the person who invited you to send the invitation again.
 end-used = This invitation has been accepted
     .why = The link works only once, and it has been used.
-    .next = Go to your application and sign in with your address.
+    .next = Sign in with your address and your password.
+    .application = Go to the application
 end-expired = This invitation has expired
     .why = For your safety, an invitation can be accepted only for a limited time.
     .next = Ask the person who invited you to send it again. You will get a new mail.
+renew = Send me a new link
+renew-about = A new link goes to the address that was invited.
+renew-sent = A new link is on its way
+    .about = Look into the mailbox of the address that was invited. The old link no longer works.
+renew-later = Please try again tomorrow
+    .about = Too many invitations were sent today. You can use this page again.
+renew-superseded = This invitation is out of date
+    .about = Look for a newer invitation in your mailbox, or sign in if you have an account. Otherwise, ask the person who invited you.
+    .next = Sign in
+link-works = The link works
 end-revoked = This invitation was taken back
     .why = The organisation has withdrawn it.
     .next = If you think that this is a mistake, ask the person who invited you.
@@ -265,6 +294,30 @@ create-wrong-name = Enter a name of at most 200 characters.
 choose-about = Choose an organisation.
 search-name = Search by name
 search = Search
+tick-named = Choose { $person }
+tick-all = Choose everybody on this page
+tick-none = Tick at least one person first.
+tick-actions = For the chosen people
+undo = Undo
+undo-named = Undo: { $person }
+chart-numbers = The numbers
+chart-week = Week from
+chart-sent = Sent
+chart-accepted = Accepted
+chart-invitations = Accepted, of those sent in 12 weeks
+chart-share = { $part } of { $all }
+chart-undelivered = Mails that came back
+chart-waiting = Requests that wait
+chart-age = Waiting for
+chart-days =
+    { $count ->
+        [0] less than a day
+        [one] one day
+        [7] a week or more
+       *[other] { $count } days
+    }
+answers-failed = Not done
+answers-done = Done
 choose-none = You may not invite people into any organisation yet. Ask an administrator of your organisation.
 choose-not-found = There is no organisation with this name into which you may invite people.
 first-name = First name
@@ -316,7 +369,7 @@ request-approved = It was approved.
 request-rejected = It was rejected.
 request-withdrawn = It was withdrawn.
 request-expired = It has expired because nobody decided in time.
-requested-on = Requested on
+requested-on = Asked
 you-wrote = You wrote
 decision-reason = The reason for the decision
 reason = Reason
@@ -362,7 +415,7 @@ mailbox-html-title = The mail
 
 account-title = Your account
 account-language = Language
-account-language-hint = The language of mails about your account.
+account-language-hint = The language of these pages, and of mails about your account.
 account-add-phone = Add a phone number
 account-new-phone = Change my phone number
 account-phone-hint = With its country code, such as +44 20 7946 0000. Leave it empty to have none.
@@ -377,7 +430,6 @@ phone-wrong = Enter a phone number with its country code, such as +44 20 7946 00
 save = Save
 device-unknown = Unknown device
 session-current = this one
-session-used = Last used on { $time }
 session-applications = Signed in to: { $applications }
 session-end = Sign out
 session-end-named = Sign out { $device }
@@ -391,6 +443,26 @@ account-new-recovery = Change the address for a forgotten password
 account-add-recovery = Add an address for a forgotten password
 account-new-recovery-about = If you forget your password, you can also get the link at this address. You will get a mail there to confirm it.
 address-sent = Look into the mailbox of <strong>{ $email }</strong>: a mail with a link is on its way.
+address-waits = <strong>{ $email }</strong> waits for you to open the link in our mail.
+address-cancel = Cancel the change
+address-cancelled = The change is cancelled. Its link no longer works.
+address-sent-again = The mail with the link is on its way again.
+address-not-waiting = This change no longer waits. Ask for it again.
+address-replacing = The owner of this platform wants to give this account the address <strong>{ $email }</strong>.
+    .when = Without an objection, that happens { $when }.
+    .title = Keep your address?
+    .button = Keep my address
+address-kept = Your account keeps its address
+    .about = Nothing was changed.
+time-zone = Time zone
+time-zone-organisation = That of the organisation
+time-zone-wrong = Choose a time zone from the list.
+user-address = Lost password and mailbox?
+user-address-about = Whoever reads the new address gets this account, so make sure who is asking. The present address can object for 24 hours, and can undo the change for seven days after that.
+user-address-password = Your own password
+user-address-button = Set the new address
+user-address-taken = Another account has this address.
+user-address-unusable = The address cannot be changed while the account is suspended, or while two addresses want it.
 address-confirm = Do you want to use <strong>{ $email }</strong> for your account?
     .title = Confirm your new address
     .button = Confirm this address
@@ -440,8 +512,9 @@ next-page = Next page
 state = State
 mail = Mail
 members = Members
-members-search = Name or address
+members-search = Search by name or address
 members-none = Nobody was found.
+found-none-about = Try the beginning of a name or of an address.
 members-hidden = You are a member of this organisation. Your roles do not let you see the other members.
 every-role = Every role
 member-suspended = suspended
@@ -453,15 +526,39 @@ member-until = Until
 member-suspend = Suspend
 member-resume = Resume
 member-remove = Remove from the organisation
-member-remove-about = The person loses all rights here at once, and pending invitations are taken back. You can invite them again.
+member-remove-about = The person loses all rights here at once, and pending invitations are taken back. For a day, you can undo the removal.
 member-remove-button = Remove now
-member-removed = { $person } was removed.
+answer-removed = removed. This can be undone for a day.
+answer-roles = is now { $roles }.
+answer-taken-back = taken back. The link no longer works.
+answer-sent-again = a new mail is on its way.
+answer-restored = is a member again, as { $roles }.
+answer-gone = This person is no longer a member.
+answer-needs-approval = More rights need an approval here. Ask for the role on the person's page.
+restore-too-late = This can no longer be undone. Invite the person again.
+restore-member = This person is a member already.
+restore-account = The account of this person is suspended or erased.
+restore-approval = New members need an approval here, so only the one who removed this person can undo it.
+restore-above-ceiling = This person had rights that you cannot give.
+members-removed = Removed within a day
+members-removed-none = Nobody was removed within the last day.
+members-removed-about = Removed people wait here for a day, so that you can undo it.
+members-export = Download as a file
+members-give = Give role
+members-take = Take role away
+members-remove = Remove
+members-role-of = Role of { $person }
+members-only-role = Replace all roles of { $person } with
+members-several-roles = Several roles, and more…
+members-first = People appear here as soon as you invite them, one by one or from a file.
+members-empty = There is room for more people.
 member-gone = This person is no longer a member
     .about = The person has left, or somebody has removed them.
     .next = Go to the members
 member-now = { $person } now has the role { $role }.
 member-no-longer = { $person } no longer has the role { $role }.
 member-now-suspended = { $person } is suspended.
+member-account-suspended = The whole account of { $person } is suspended. Only the people who run this platform can change that.
 member-now-resumed = { $person } is no longer suspended.
 member-above-ceiling = You cannot change this member: the role { $role } has permissions that you do not have.
 organisations-not-found = No organisation has this name.
@@ -485,6 +582,10 @@ invitations-accepted = Accepted
 invitations-declined = Declined
 invitations-revoked = Taken back
 invitations-none = There are no such invitations.
+    .waiting = An invitation waits here until the person answers it.
+    .undelivered = An invitation appears here if its mail comes back.
+    .expired = An invitation appears here if nobody answers in time. You can then send it again.
+    .settled = Accepted, declined and withdrawn invitations are kept here.
 invitation-again = Send again
 invitation-revoke = Take back
 invitation-settled = This invitation was settled in the meantime.
@@ -514,15 +615,75 @@ people =
         [1000] 1,000 people or more
        *[other] { $count } people
     }
-since = since { $date }
-member-history = What { $person } has done here
+time-now = just now
+time-on = on { $date }
+time-ago = earlier
+    .minutes =
+        { $count ->
+            [one] a minute ago
+           *[other] { $count } minutes ago
+        }
+    .hours =
+        { $count ->
+            [one] an hour ago
+           *[other] { $count } hours ago
+        }
+    .days =
+        { $count ->
+            [one] yesterday
+           *[other] { $count } days ago
+        }
+time-in = later
+    .minutes =
+        { $count ->
+            [one] in a minute
+           *[other] in { $count } minutes
+        }
+    .hours =
+        { $count ->
+            [one] in an hour
+           *[other] in { $count } hours
+        }
+    .days =
+        { $count ->
+            [one] tomorrow
+           *[other] in { $count } days
+        }
+time-for = for a while
+    .minutes =
+        { $count ->
+            [one] for one minute
+           *[other] for { $count } minutes
+        }
+    .hours =
+        { $count ->
+            [one] for one hour
+           *[other] for { $count } hours
+        }
+    .days =
+        { $count ->
+            [one] for one day
+           *[other] for { $count } days
+        }
+when = { $when }
+when-joined = joined { $when }
+when-invited = invited { $when }
+when-begins = begins { $when }
+when-expires = expires { $when }
+when-expired = expired { $when }
+when-removed = removed { $when }
+when-asked = asked { $when }
+when-accepted = accepted { $when }
+when-suspended = suspended { $when }
+when-used = Last used { $when }
+member-history = The history of { $person }
 member-suspend-about = The person has no rights here until you end the suspension. Their pending invitations and requests are taken back.
 member-suspend-button = Suspend now
 member-end-set = Set a last day
 member-end-change = Change the last day
 member-end-remove = No last day
 member-last-day = Last day
-member-last-day-hint = The person keeps the roles until the end of this day (UTC).
+member-last-day-hint = The person keeps the roles until the end of this day ({ $zone }).
 member-until-wrong = Enter today or a later day.
 member-until-too-long = You cannot give rights for longer than you have them. Enter an earlier day.
 member-asked-already = This role was asked for already, and waits for an approval.
@@ -595,8 +756,8 @@ permission-owners-manage = make people owners
 ## History
 ## The end of a message's name is its action. What was refused has only the words after `history-try-`.
 
-history-filter = Filter
-history-who = Who (name or address)
+history-filter = Other days
+history-who = Search by name or address
 history-kind = About
 history-kind-all = Everything
 history-kind-roles = Roles
@@ -606,14 +767,21 @@ history-kind-senders = Senders of mails
 history-kind-service-accounts = Service accounts
 history-from = First day
 history-until = Last day
-history-outcome-all = Done and refused
+history-outcome-all = Done or refused
 history-outcome-refused = Only refused
 history-several = Several people have this name
-history-nobody = No member here has this name or address.
+history-nobody = Nobody was found. For people who have left or were only invited, type their whole address.
 history-wrong-date = Enter a day such as 2026-05-28.
 history-wrong-order = This day is before the first one.
 history-only = Only what { $person } did is shown.
-history-only-one = Only what one person did is shown.
+history-about = You see what { $person } did, and what happened to them.
+history-no-member = no member here now
+history-last =
+    { $count ->
+        [0] All days
+       *[other] Last { $count } days
+    }
+history-only-one = Only one person is shown.
 history-everybody = Show everybody
 history-none = Nothing has happened here yet.
 history-not-found = Nothing like this has happened.
@@ -642,14 +810,14 @@ history-took = { $who } took { $count ->
     [one] the role
    *[other] the roles
     } { $roles } away from { $whom }.
-history-changed = { $who } changed what { $whom } is: { $roles } instead of { $before }.
+history-changed = { $who } changed the roles of { $whom }: { $roles } instead of { $before }.
 history-joined = { $whom } accepted an invitation and joined as { $roles }.
 history-left = { $whom } left the organisation.
 history-access = { $whom } got access to { $thing } as { $roles }.
 history-needless = The invitation of { $whom } ended, because it offered nothing new.
 history-invitation-ended = The invitation of { $whom } ended together with a membership.
 history-waits = { $whom } accepted an invitation and now waits for an approval.
-history-request-ended = The request of { $whom } ended together with a membership.
+history-request-ended = The request of { $whom } ended, because a membership ended.
 history-proposed = { $who } asked for more rights for { $whom }.
 history-asked-application = { $who } asked for access to { $thing }.
 history-overdue = Nobody has decided on the request of { $whom } in time.
@@ -659,6 +827,7 @@ history-members-update = { $who } changed when the membership of { $whom } begin
 history-members-suspend = { $who } suspended { $whom }.
 history-members-resume = { $who } let { $whom } in again.
 history-members-remove = { $who } removed { $whom }.
+history-members-restore = { $who } undid the removal of { $whom }.
 history-members-end = The membership of { $whom } ended, as planned.
 history-invitations-create = { $who } invited { $whom } as { $roles }.
 history-invitations-import = { $who } invited { $whom } as { $roles }, with a list.
@@ -669,6 +838,9 @@ history-invitation-imports-stop = { $who } stopped inviting people from a file.
 history-invitation-imports-delete = { $who } deleted a file with people to invite.
 history-invitations-update = { $who } changed the invitation of { $whom }.
 history-invitations-reissue = { $who } sent the invitation of { $whom } again.
+history-invitations-renew = { $whom } asked for a new link and got one.
+history-access-requests-reopen = { $who } undid the rejection of the request of { $whom }.
+history-invitation-joined = The expired invitation of { $whom } is no longer needed.
 history-invitations-revoke = { $who } took back the invitation of { $whom }.
 history-invitations-decline = { $whom } declined the invitation.
 history-invitations-take-over = { $who } took over the invitation of { $whom }.
@@ -714,6 +886,7 @@ history-users-sign-out = { $who } signed { $whom } out everywhere.
 history-users-dispose = { $who } removed an account that was never used.
 history-try-other = do something
 history-try-members-create = add a member
+history-try-members-restore = undo a removal
 history-try-members-get = look at a member
 history-try-members-list = see the members
 history-try-members-list-own = see where somebody is a member
@@ -747,6 +920,7 @@ history-try-access-requests-list = see the requests
 history-try-access-requests-list-own = see their own requests
 history-try-access-requests-approve = approve a request
 history-try-access-requests-reject = reject a request
+history-try-access-requests-reopen = undo a rejection
 history-try-access-requests-withdraw = withdraw a request
 history-try-access-requests-get-mail = read a mail about a request
 history-try-organisations-create = create an organisation
@@ -818,7 +992,7 @@ rules-many-domains = Enter at most 50 domains.
 rules-approval = New members
 rules-approval-needed = Need an approval
 rules-approval-none = Join at once
-rules-approval-tick = New members need an approval before they join
+rules-approval-tick = New members need an approval, and so do further roles and applications for members
 rules-role = Role of new members
 rules-role-hint = For invitations that name no role.
 rules-usual-role = Default: User
@@ -827,6 +1001,31 @@ rules-accounts-invite = Are asked to join
 rules-accounts-refuse = Cannot be invited
 rules-usual-accounts = Default: Are asked to join
 rules-approval-above = An organisation above requires it already.
+rules-life = The link of an invitation works for
+rules-usual-life = The usual time
+rules-days =
+    { $count ->
+        [one] one day
+       *[other] { $count } days
+    }
+rules-hours =
+    { $count ->
+        [one] one hour
+       *[other] { $count } hours
+    }
+settings-look = Logo, colour and time zone
+    .about = For pages, invitations, the sign-in and mails, here and below
+look-logo = Logo
+look-logo-hint = A PNG file of at most 50 kB. It is shown 48 pixels high, on white.
+look-logo-wrong = Choose a PNG file of at most 50 kB and 2,000 pixels in each direction.
+look-logo-again = The logo is not saved yet. Choose its file again.
+look-logo-remove = Remove the logo
+look-colour = Colour
+look-colour-hint = For buttons and links. Dark pages get a lighter shade of it.
+look-colour-wrong = This colour is too light: people could not read links and buttons. Choose a darker one.
+look-colour-remove = Remove the colour
+look-zone-hint = For people who have not chosen one in their account.
+look-zone-inherited = That from above, or UTC
 rules-inherit = Inherited: { $value }
 rules-inherited = As in the organisation above
 move-about = Choose the organisation that it belongs to from now on. You will see who gains and who loses access before anything happens.
@@ -901,11 +1100,42 @@ mail-own = own text
 mail-above = text from above
 mail-subject = Subject
 mail-body = Text
-mail-body-hint = These placeholders are filled in: { $placeholders }. Text between **two stars** is bold, and [text]({ "{{" } link { "}}" }) is a link.
+mail-body-hint = Usher fills in the fields in curly brackets. Some can be empty, such as a name. Text between **two stars** is bold, and a line that begins with # is a heading.
+mail-insert = Insert a field:
+mail-source = Edit the source
+mail-fields = Back to the fields
+mail-cases = Paragraph with several cases
+mails-invitations = Invitations and members
+mails-accounts = Accounts and signing in
+mail-field-recipient-name = Name of the reader
+mail-field-organisation-name = Organisation
+mail-field-inviter-name = Inviter
+mail-field-application-name = Application
+mail-field-personal-message = Personal message
+mail-field-roles = Roles
+mail-field-link = Link
+mail-field-code = Code
+mail-field-expires-at = Valid until
+mail-field-begins-at = Beginning
+mail-field-due-at = Time to decide by
+mail-field-requester-name = Requester
+mail-field-wanted = Requested access
+mail-field-reason = Reason
+mail-field-decided-by = Decided by
+mail-field-decision-reason = Reason for the decision
+mail-field-added-by = Added by
+mail-field-proposed-by = Proposed by
+mail-field-invited-by = Invited by
+mail-field-changed-at = Time of the change
+mail-field-signed-in-at = Time of the sign-in
+mail-field-settled-at = Time of the decision
+mail-field-device = Device
+mail-field-new-address = New address
+mail-field-other-address = Other address
 mail-line = Line { $line }
-mail-no-placeholder = There is no placeholder “{ $name }”. Use one of those that are listed under “Text”.
+mail-no-placeholder = There is no field “{ $name }”. Use one of those below the text, or change the source.
 mail-preview = Preview
-mail-preview-about = With an example for each placeholder.
+mail-preview-about = with an example in each field
 mail-changed = Somebody else has changed this text in the meantime. You see it above. Your text is still here. Save again to replace theirs.
 mail-saved-text = The text that is saved now
 mail-inherit = Go back to the usual text
@@ -923,6 +1153,7 @@ mail-template-password-changed = A password was changed
 mail-template-new-device = Somebody has signed in with a new device
 mail-template-address-confirmation = Link to confirm a new address
 mail-template-address-changed = An address was changed
+mail-template-address-replaced = The platform owner sets another address
 mail-template-address-reclaimed = An earlier address wants an account back
 mail-template-address-disputed = Two addresses want an account
 mail-template-anonymous-registration = Link to finish a registration
@@ -940,6 +1171,15 @@ requests-waiting-none = No request waits for your decision.
 requests-own = Your requests
 requests-own-none = You have not asked for anything yet.
 requests-none = There are no such requests.
+requests-about = A request appears here when somebody asks for a role or an application, or when a new member needs an approval.
+requests-own-about = If you need another role or an application, ask for access.
+reject-reason = Reason. { $person } will read it.
+reject-button = Reject now
+request-undecidable = Nobody can decide on it at the moment. An owner of the organisation can name another person who approves.
+request-own-joining = Your membership
+request-application-back = Back to { $application }
+request-undo-late = This can no longer be undone. The person can ask again.
+request-asked-again = The person has asked again in the meantime. Decide on that request.
 requests-state-waiting = Waiting
 requests-state-approved = Approved
 requests-state-rejected = Rejected
@@ -966,7 +1206,7 @@ request-state-withdrawn = withdrawn
 request-state-expired = expired
 request-due = Decision due by
 request-decided-by = Decided by
-request-no-approvers = Nobody at the organisation can decide, so the support of this platform was asked.
+request-no-approvers = Nobody at the organisation can decide, so the request is with the support of this platform.
 request-obstacle-own = This is about your own rights, so somebody else decides.
 request-obstacle-involved = You are involved in this request, so somebody else must decide.
 request-obstacle-permission = You may see this request, but not decide on it.
@@ -974,9 +1214,13 @@ request-obstacle-archived = The organisation is closed, so nobody can decide.
 request-no-member = This person is not an active member of the organisation, so the request cannot be approved.
 request-gone = What this person asks for does not exist any more. You can only reject the request.
 request-domain = The organisation does not accept members with addresses at { $domain }. You can only reject the request.
-requests-show = Show
 access-ask = Ask for another role or application
 access-ask-about = People who can decide get a mail. You get one when they have decided.
+access-ask-application = Ask for access to { $application }
+access-ask-unusable = You are not a member of an organisation that uses this application. Ask the people who run it for an invitation.
+access-ask-hidden = Ask from the application
+    .about = Your roles do not let you see the roles and applications here. Open the application that you need and sign in: there you can ask for access to it.
+    .next = Go to your requests
 access-ask-what = What do you need?
 access-ask-about-application = Gives access to this application.
 access-ask-nothing = You already have everything that you can ask for here, or you have asked for it.
@@ -995,14 +1239,17 @@ access-ask-domain = This organisation does not accept members with addresses at 
 applications-about = People sign in to applications. Here you say who may use them on behalf of this organisation.
 applications-none = There is no application yet.
 application-add = Add an application
+application-add-first = Add the first application
 application-from-above = run by an organisation above
 application-people = People
 application-roles = Roles
 application-settings = Settings
 application-name = Name of the application
+application-more = More
+application-more-values = More values
 application-name-hint = People see it in invitations and when they ask for access.
-application-urls = Web addresses of the application
-application-urls-hint = One on each line, such as https://payroll.example.com/welcome. People who accept an invitation go to the first one. Without an address, you cannot invite people to the application.
+application-urls = Redirect URL
+application-urls-hint = People come back there after signing in, such as https://payroll.example.com/callback. Several: one on each line. Invited people go to the first, unless the application has a start URL.
 application-hosts = Hosts for callbacks (optional)
 application-hosts-hint = One on each line, such as hooks.example.com. Usher tells the application there what became of an invitation.
 application-assign = An invitation gives access
@@ -1029,8 +1276,8 @@ application-secret-settings = Go to the settings
 application-secret-renew = Make a new callback secret
 application-secret-renew-about = The old secret stops working at once.
 application-secret-renew-button = Make a new secret
-application-public = The application cannot keep a secret
-application-public-hint = It runs in browsers or on people's devices, where everybody could read a secret. This cannot be changed later.
+application-public = It runs in a browser or on a device
+application-public-hint = Such an application gets no secret, because everybody could read it. This cannot be changed later.
 application-open = Everybody can sign in
 application-open-hint = People need an account here, but no access.
 application-for-organisation = People sign in for one organisation
@@ -1066,7 +1313,6 @@ application-client = Client ID
 application-issuer = Issuer
 application-discovery = Discovery document
 application-client-secret = Client secret
-application-client-secret-about = With this secret, the application proves itself when it signs people in. Copy it to the application's configuration.
 application-client-secret-renew = Make a new client secret
 application-roles-about = Roles say what people may do in the application. The application decides what they mean.
 application-role-add = A new role
@@ -1096,6 +1342,7 @@ application-role-held = People have this role. Choose the one that replaces it.
 access-about = These members can use the application on behalf of { $organisation }.
 access-search = To give access, search for a member.
 access-none = Nobody has access yet.
+access-none-about = People who may use the application appear here. Search for a member to give them access.
 access-others = Members without access
 access-give = Give access
 access-give-named = Give access: { $person }
@@ -1192,6 +1439,7 @@ scope-verifications-create = check addresses and register people
 scope-operations-manage = run the platform
 deliveries-all = Every state
 deliveries-none = There are no such mails.
+deliveries-none-about = Every mail that Usher sends appears here. Try another state or address.
 delivery-asked = Requested on
 delivery-attempts = Attempts
 delivery-no-attempts = Usher has not tried to send it.
@@ -1208,6 +1456,7 @@ attempt-lost = result unknown
 suppressions-about = Blocked addresses get no mail from Usher.
 suppressions-search = Look up an address
 suppressions-none = No address is blocked.
+suppressions-none-about = An address appears here when a mail to it comes back or is reported as spam.
 suppressions-not-found = This address is not blocked.
 suppression-new = Block an address
 suppression-new-button = Block
@@ -1228,7 +1477,7 @@ invite-people = Invite people
 invite-addresses = Mail addresses
 invite-addresses-hint = One address per line, up to 100. You can add names: Ada Lovelace <ada@example.com>
 invite-domains = You can invite addresses at { $domains }.
-invite-approval = People become members after an approval.
+invite-approval = People become members after an approval. Only the first person who can approve needs none.
 invite-choose-role = Choose a role.
 invite-no-role = You cannot give any role here: each has permissions that you do not have, or do not have for that long. Ask an administrator to invite people.
 invite-most = These are { $count } people. Invite at most 100 at once.
@@ -1237,20 +1486,32 @@ invite-more-fields = Message, name and more
 invite-name-hint = Names are optional, and only for a single person.
 invite-language = Language of the mail
 invite-members = Already members with this role
+invite-changed = Already members: they have the role now
+invite-changed-about = Members need no invitation, so no mail was sent.
 invite-rest = Not invited yet
 invited-many = { $count } people are invited
 invited-before = Invited before
-invited-before-about = They already have an invitation, so no new mail was sent.
+invited-before-about = They already have an invitation, so no new mail was sent. It keeps its role; to offer another one, open the invitation and change it.
 invitations-settled = Settled
 invitations-first = Nobody has been invited yet.
+invitations-first-about = Here you see who was invited, whether the mail arrived, and who has accepted.
 invitation-again-named = Send again: { $person }
 invitation-revoke-named = Take back the invitation to { $person }
 invitation-revoke-about = The link in the mail stops working. You can invite the person again.
+invitations-revoke-about = The links of all ticked invitations stop working. You can invite the people again.
 invitation-revoke-button = Take back now
 invitation-sent-again = A new mail to { $email } is on its way. The earlier link no longer works.
 invitation-taken-back = The invitation of { $email } is taken back. Its link no longer works.
+allow = Allow mails again
+allow-about = If the mailbox works again, the invitation can go out once more.
+allow-mail-about = If the mailbox works again, this mail can go out once more.
+allow-member-about = The last mail to this address came back. Has the mailbox been repaired?
+allow-done = Mails go to this address again.
+allow-kept = The person has refused our mails, or the address is blocked. Only the person, or the people who run this platform, can change that.
+allow-too-often = Mails to this address were already allowed again within the last day. Try again tomorrow.
+allow-own = We send you no mails, because one came back or was reported as spam.
+allow-own-reminders = We send you no reminders, because you have asked for that.
 invitation-repeat = Invite again
-invitation-until = until { $date }
 invitation-wrong-address = The address cannot be changed. If it is wrong, take the invitation back. Then choose “Invite again”, and enter the right one.
 invitation-change = Change
 invitation-edit = Change the invitation

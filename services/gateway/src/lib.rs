@@ -28,13 +28,15 @@ use axum::{
     Router,
     middleware::{from_fn, from_fn_with_state},
 };
+use kernel::Clock;
 use service::{Environment, HttpBoundary, Infra, Mail, Module, Settings};
 
-pub use crate::api::proto::command_json;
 use crate::{
     http::{bounds, clients::Gateway, fallback, headers},
     web::language::{markup, markup_with, say, say_count, say_with},
 };
+
+pub use crate::api::proto::command_json;
 
 /// Builds the gateway as a module that can run.
 ///
@@ -46,6 +48,7 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
         has_mailbox: infra.has_mailbox(),
         public_url: infra.settings.public_url.as_str().into(),
         is_https: infra.settings.public_url.starts_with("https:"),
+        help_contact: infra.settings.help_contact.as_deref().map(Into::into),
         trusted_proxies: infra.settings.trusted_proxies.as_slice().into(),
     };
     let operators =
@@ -60,15 +63,18 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
     let routes = api::openapi::serve(routes)
         .fallback(fallback::unknown_path)
         .method_not_allowed_fallback(fallback::wrong_method);
-    Ok(Module { http: Some(surround(routes, &infra.settings)), ..Module::new("gateway") })
+    Ok(Module {
+        http: Some(surround(routes, &infra.settings, infra.clock.clone())),
+        ..Module::new("gateway")
+    })
 }
 
 /// Adds the middleware of all routes.
 ///
 /// The layer that is added last is the outermost. So every response is measured and has the common headers,
 /// and a browser gets an error as a page.
-fn surround(routes: Router, settings: &Settings) -> Router {
+fn surround(routes: Router, settings: &Settings, clock: Clock) -> Router {
     let routes =
-        web::apply(bounds::apply(routes, settings)).layer(from_fn(openid::allow_every_site));
+        web::apply(bounds::apply(routes, settings), clock).layer(from_fn(openid::allow_every_site));
     headers::apply(routes).layer(from_fn_with_state(HttpBoundary::new(), HttpBoundary::observe))
 }

@@ -13,6 +13,7 @@
 //! | `mistake` | the page for a request that must not lead back |
 //! | `sites` | access for pages of other sites |
 
+mod application;
 mod authorise;
 mod client;
 mod discovery;
@@ -31,7 +32,8 @@ mod user_info;
 
 use axum::routing::{get, post};
 
-pub(crate) use authorise::{application_of, asks_again};
+pub(crate) use application::{Application, application_of, follow_appearance};
+pub(crate) use authorise::asks_again;
 pub(crate) use sites::allow_every_site;
 
 use crate::{

@@ -1,13 +1,15 @@
-//! The pages for people. They contain no JavaScript.
+//! The pages for people. They all work without a script.
 
 mod access_request;
 mod account;
+mod answers;
 mod challenge;
 mod device;
 mod head;
 mod home;
 mod invitation;
 mod invite;
+mod language_switch;
 mod organisation;
 mod organisations;
 mod overlap;
@@ -18,12 +20,13 @@ mod refusals;
 mod registration;
 mod requests;
 mod rights;
+mod search;
 mod sign_in;
 mod unsubscribe;
 
 use axum::Router;
 
-use crate::{http::clients::Gateway, web::style};
+use crate::{http::clients::Gateway, web::look};
 
 pub(crate) fn routes() -> Router<Gateway> {
     Router::new()
@@ -31,7 +34,9 @@ pub(crate) fn routes() -> Router<Gateway> {
         .merge(own_invitations::routes())
         .merge(organisation::routes())
         .merge(organisations::routes())
-        .merge(style::routes())
+        .merge(look::routes())
+        .merge(language_switch::routes())
+        .merge(search::routes())
         .merge(sign_in::routes())
         .merge(password::routes())
         .merge(account::routes())

@@ -102,12 +102,23 @@ impl Answer {
         assert_eq!(self.header("x-content-type-options"), "nosniff");
         assert_eq!(self.header("x-frame-options"), "DENY");
         assert!(self.text.contains("<html lang=\""));
-        assert!(!self.text.contains("<script"), "{}", self.text);
+        // Only the editor for mails has a script, which it works without.
+        let others = self
+            .text
+            .replace(include_str!("../assets/insert.js"), "")
+            .replace("<script></script>", "");
+        assert!(!others.contains("<script"), "{}", self.text);
     }
 
     #[track_caller]
     pub fn says(&self, what: &str) {
         assert!(self.text.contains(what), "{what:?} is not in {}", self.text);
+    }
+
+    /// Checks that the page has no form but the switch for the language.
+    #[track_caller]
+    pub fn has_no_form(&self) {
+        assert_eq!(self.text.matches("<form").count(), 1, "{}", self.text);
     }
 
     #[track_caller]

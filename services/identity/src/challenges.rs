@@ -1,14 +1,19 @@
 //! Challenges: links that prove that a person reads the mails to an address.
 
+pub(crate) mod cancel_email_change;
 pub(crate) mod confirm_email;
 pub(crate) mod inspect_link;
+pub(crate) mod list_email_changes;
 pub(crate) mod recover;
+pub(crate) mod replace_due;
+pub(crate) mod replace_email;
 pub(crate) mod request_email_change;
 pub(crate) mod request_password_reset;
+pub(crate) mod resend_email_change;
 pub(crate) mod reset_password;
 pub(crate) mod undo_email_change;
 
-use std::time::Duration;
+use std::{net::IpAddr, time::Duration};
 
 use api::identity::v1::{AccountMail, ChallengeState, UserChange};
 use db::{DbErr, Transaction};
@@ -25,6 +30,7 @@ use crate::{
         user,
     },
     error::Error,
+    source::Source,
     throttle::Throttle,
     users::publish_change,
 };
@@ -114,8 +120,8 @@ pub(crate) async fn send_password_link(
 /// longer than the message works. So there is always one that works, however many somebody else asks for.
 ///
 /// `by` is the network that asks for a new password, or else the person or the service. More than thirty
-/// requests an hour by one network or person are refused. A service asks for many people, so it has no such
-/// limit. If the cache is down, nothing is counted.
+/// requests an hour by one network or person are refused. A service or an unlimited network asks for many
+/// people, so it has no such limit. If the cache is down, nothing is counted.
 pub(crate) async fn admit(
     identity: &Identity,
     purpose: Purpose,
@@ -130,9 +136,15 @@ pub(crate) async fn admit(
     let longest = purpose.life().to_std().unwrap_or(HOUR);
     let address = Throttle::new(&of, 3, DAY).with_longest_pause(longest);
     let is_service = [Purpose::Code, Purpose::Registration].contains(&purpose);
+    let is_shared =
+        by.parse::<IpAddr>().is_ok_and(|ip| Source::from(ip).is_in(&identity.unlimited_networks));
     let counted = async {
         if !is_service {
-            let source = Throttle::new(&format!("messages by {by}"), 30, HOUR);
+            let source = Throttle::new(
+                &format!("messages by {by}"),
+                if is_shared { 1_000 } else { 30 },
+                HOUR,
+            );
             let (_, retry_after) = source.enter(&identity.cache).await?;
             if !retry_after.is_zero() {
                 return Ok(Err(Error::TooManyAttempts { retry_after }));

@@ -11,6 +11,8 @@ use tonic::{Code, Status};
 pub(crate) enum Error {
     Invalid(Fields),
     CredentialsInvalid,
+    /// The password is right, but the account is suspended.
+    AccountSuspended,
     ServiceCredentialsInvalid,
     TooManyAttempts {
         retry_after: Duration,
@@ -67,6 +69,14 @@ impl From<Error> for Status {
                 Unauthenticated,
                 "CREDENTIALS_INVALID",
                 "the mail address or the password is wrong",
+            ),
+            Error::AccountSuspended => refusal(
+                "identity.usher",
+                Unauthenticated,
+                "CREDENTIALS_INVALID",
+                "this account is suspended; ask the people who run the platform",
+                &[("account", "suspended".to_owned())],
+                None,
             ),
             Error::ServiceCredentialsInvalid => refuse(
                 Unauthenticated,

@@ -1,9 +1,10 @@
+mod challenges;
 mod device_logins;
 mod open_id;
 mod sessions;
 
 use api::identity::v1::{
-    challenge_service_server::{ChallengeService, ChallengeServiceServer},
+    challenge_service_server::ChallengeServiceServer,
     device_login_service_server::DeviceLoginServiceServer,
     key_service_server::{KeyService, KeyServiceServer},
     open_id_service_server::OpenIdServiceServer,
@@ -17,7 +18,7 @@ use service::Caller;
 use tonic::{Request, Response, Status, service::Routes};
 
 use crate::{
-    Identity, challenges, device::Device, disputes, keys, service_accounts, source::Source, users,
+    Identity, device::Device, disputes, keys, service_accounts, source::Source, users,
     verifications,
 };
 
@@ -164,70 +165,6 @@ impl UserService for Identity {
         let caller = Caller::of(&request)?;
         Ok(Response::new(
             users::dispose_unused::dispose_unused(self, &caller, request.into_inner()).await?,
-        ))
-    }
-}
-
-#[tonic::async_trait]
-impl ChallengeService for Identity {
-    async fn request_password_reset(
-        &self,
-        request: Request<RequestPasswordResetRequest>,
-    ) -> Result<Response<RequestPasswordResetResponse>, Status> {
-        let device = Device::of(&request, request.get_ref().device.as_ref())?;
-        let answer = challenges::request_password_reset::request_password_reset(
-            self,
-            device,
-            request.into_inner(),
-        );
-        Ok(Response::new(answer.await?))
-    }
-
-    async fn inspect_challenge_link(
-        &self,
-        request: Request<InspectChallengeLinkRequest>,
-    ) -> Result<Response<InspectChallengeLinkResponse>, Status> {
-        let answer = challenges::inspect_link::inspect_link(self, request.into_inner());
-        Ok(Response::new(answer.await?))
-    }
-
-    async fn reset_password(
-        &self,
-        request: Request<ResetPasswordRequest>,
-    ) -> Result<Response<ResetPasswordResponse>, Status> {
-        let device = Device::of(&request, request.get_ref().device.as_ref())?;
-        let answer = challenges::reset_password::reset_password(self, device, request.into_inner());
-        Ok(Response::new(answer.await?))
-    }
-    async fn request_email_change(
-        &self,
-        request: Request<RequestEmailChangeRequest>,
-    ) -> Result<Response<RequestEmailChangeResponse>, Status> {
-        let (caller, from) = (Caller::of(&request)?, Source::of(&request, "")?);
-        let answer = challenges::request_email_change::request_email_change(
-            self,
-            &caller,
-            from,
-            request.into_inner(),
-        );
-        Ok(Response::new(answer.await?))
-    }
-
-    async fn confirm_email(
-        &self,
-        request: Request<ConfirmEmailRequest>,
-    ) -> Result<Response<ConfirmEmailResponse>, Status> {
-        let caller = Caller::of(&request)?;
-        let answer = challenges::confirm_email::confirm_email(self, &caller, request.into_inner());
-        Ok(Response::new(answer.await?))
-    }
-
-    async fn undo_email_change(
-        &self,
-        request: Request<UndoEmailChangeRequest>,
-    ) -> Result<Response<UndoEmailChangeResponse>, Status> {
-        Ok(Response::new(
-            challenges::undo_email_change::undo_email_change(self, request.into_inner()).await?,
         ))
     }
 }

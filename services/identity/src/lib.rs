@@ -44,6 +44,7 @@ use db::{
     Database, DbErr,
     migration::{Format0, Migration, Step, Tables},
 };
+use ipnet::IpNet;
 use kernel::{Clock, Duration, SealKey};
 use service::{Chore, Gauge, Infra, Module, Peers, Signer, VerifyingKey, Webhooks};
 
@@ -117,6 +118,8 @@ struct Identity {
     /// How long a browser's session lasts without use, and at most.
     session_idle: Duration,
     session_life: Duration,
+    /// The networks whose wrong passwords count only for each account.
+    unlimited_networks: Arc<[IpNet]>,
     /// True if text messages can be sent to phones.
     reaches_phones: bool,
 }
@@ -142,6 +145,7 @@ impl Identity {
             public_url: infra.settings.public_url.clone(),
             session_idle: infra.settings.session_idle,
             session_life: infra.settings.session_life,
+            unlimited_networks: infra.settings.unlimited_networks.as_slice().into(),
             reaches_phones: infra.settings.sms_url.is_some(),
         })
     }
@@ -169,8 +173,11 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
     );
     let mut module = Module::new(NAME);
     module.chores = vec![forget(&identity), dispose(&identity), rotate_keys(&identity)];
-    module.timers =
-        vec![sessions::ended::timer(identity.clone()), disputes::end_due::timer(identity.clone())];
+    module.timers = vec![
+        sessions::ended::timer(identity.clone()),
+        disputes::end_due::timer(identity.clone()),
+        challenges::replace_due::timer(identity.clone()),
+    ];
     module.consumers = vec![
         consumers::consumer(identity.clone()),
         consumers::application_logout::consumer(identity.clone(), Webhooks::new(&infra.settings)),

@@ -20,8 +20,9 @@ use service::{Caller, Event};
 
 use crate::{
     Identity,
-    entity::{service_account, session, user},
+    entity::{service_account, session},
     error::Error,
+    users::require_owner,
 };
 
 /// The hash of a secret, which is stored in its place.
@@ -32,15 +33,6 @@ fn hash(secret: &str) -> Vec<u8> {
 fn new_secret() -> Result<String, Error> {
     let secret = kernel::random_secret();
     secret.ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))
-}
-
-/// Requires the platform owner.
-async fn require_owner(identity: &Identity, caller: &Caller) -> Result<(), Error> {
-    let user = user::Entity::find_by_id(caller.subject).one(identity.database.read()).await?;
-    let is_owner = user.is_some_and(|user| {
-        caller.is_person() && user.is_platform_owner && user.status == user::Status::Active
-    });
-    if is_owner { Ok(()) } else { Err(Error::ScopeMissing("platform owner")) }
 }
 
 /// Locks and returns an account that can be changed. `None` if there is no such account.

@@ -1,5 +1,6 @@
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
+use ipnet::IpNet;
 use kernel::{Fields, Malformed};
 use service::Caller;
 use tonic::Request;
@@ -15,6 +16,11 @@ pub(crate) struct Source(IpAddr);
 impl Source {
     /// The platform itself.
     pub(crate) const PLATFORM: Self = Self(IpAddr::V4(Ipv4Addr::UNSPECIFIED));
+
+    /// Returns true if one of the networks contains the whole source.
+    pub(crate) fn is_in(self, networks: &[IpNet]) -> bool {
+        networks.iter().any(|network| network.contains(&self.0))
+    }
 
     /// The source of a call.
     ///

@@ -21,7 +21,8 @@ use api::{
     },
 };
 use db::{DbErr, Transaction};
-use kernel::Uuid;
+use kernel::{Fields, Uuid, parse_id};
+use sea_orm::EntityTrait as _;
 use service::{Caller, Event};
 
 use crate::{Identity, entity::user, error::Error};
@@ -34,6 +35,31 @@ pub(crate) async fn require_manager(identity: &Identity, caller: &Caller) -> Res
     let may = identity.peers.allow(caller, Uuid::nil(), MANAGE).await;
     let may = may.map_err(|status| Error::Peer(Box::new(status)))?;
     if may { Ok(()) } else { Err(Error::PermissionMissing(MANAGE)) }
+}
+
+/// Reads the user of a request: the caller if it is empty. Another user needs `users.manage` at the platform.
+pub(crate) async fn own_or_managed(
+    identity: &Identity,
+    caller: &Caller,
+    user_id: &str,
+) -> Result<Uuid, Error> {
+    let id = match user_id {
+        "" => caller.subject,
+        id => Fields::only("user_id", parse_id(id))?,
+    };
+    if id != caller.subject || !caller.is_person() {
+        require_manager(identity, caller).await?;
+    }
+    Ok(id)
+}
+
+/// Requires the platform owner.
+pub(crate) async fn require_owner(identity: &Identity, caller: &Caller) -> Result<(), Error> {
+    let user = user::Entity::find_by_id(caller.subject).one(identity.database.read()).await?;
+    let is_owner = user.is_some_and(|user| {
+        caller.is_person() && user.is_platform_owner && user.status == user::Status::Active
+    });
+    if is_owner { Ok(()) } else { Err(Error::ScopeMissing("platform owner")) }
 }
 
 /// Returns the identifiers of the organisations from the root down to this one. Their templates count.
@@ -77,6 +103,7 @@ pub(crate) async fn publish_fields(
         ("email", before.email != after.email),
         ("display_name", before.display_name != after.display_name),
         ("locale", before.locale != after.locale),
+        ("time_zone", before.time_zone != after.time_zone),
         ("phone", before.phone != after.phone),
         ("recovery_email", before.recovery_email != after.recovery_email),
         ("must_change_password", before.must_change_password != after.must_change_password),
@@ -84,8 +111,20 @@ pub(crate) async fn publish_fields(
     ];
     let fields = fields.into_iter().filter(|(_, is_changed)| *is_changed);
     let fields = fields.map(|(name, _)| name.to_owned()).collect();
-    let event = UserChanged { fields, ..change_event(after.id, change, by) };
-    publish_event(identity, tx, after.id, event).await
+    publish_names(identity, tx, change, after.id, fields, by).await
+}
+
+/// Does what [`publish_fields`] does, with the names of the fields.
+pub(crate) async fn publish_names(
+    identity: &Identity,
+    tx: &Transaction,
+    change: UserChange,
+    user: Uuid,
+    fields: Vec<String>,
+    by: Option<&Caller>,
+) -> Result<(), DbErr> {
+    publish_event(identity, tx, user, UserChanged { fields, ..change_event(user, change, by) })
+        .await
 }
 
 fn change_event(user: Uuid, change: UserChange, by: Option<&Caller>) -> UserChanged {

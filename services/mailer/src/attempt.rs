@@ -252,7 +252,7 @@ async fn send(mailer: &Mailer, auth: Auth, attempt: &mut Attempt) -> Result<(), 
         link_end: _,
         group,
     } = attempt;
-    let request = RenderMailRequest {
+    let mut request = RenderMailRequest {
         template: delivery.template.clone(),
         locale: delivery.locale.clone(),
         organisation_id: delivery.organisation_id.clone(),
@@ -260,7 +260,14 @@ async fn send(mailer: &Mailer, auth: Auth, attempt: &mut Attempt) -> Result<(), 
         organisation_path: organisation_path.clone(),
         application_id: application_id.clone(),
     };
-    let answer = mailer.call(auth.clone(), request).await;
+    let mut answer = mailer.call(auth.clone(), request.clone()).await;
+    // During an upgrade, a notification service before 0.2.0 refuses the variables that it does not know.
+    if answer.as_ref().is_err_and(|status| status.code() == tonic::Code::InvalidArgument) {
+        request.variables.retain(|name, _| !["invited_by", "undecidable"].contains(&&**name));
+        if request.variables.len() < variables.len() {
+            answer = mailer.call(auth.clone(), request).await;
+        }
+    }
     drop(group.take());
     let answer = match answer {
         Ok(answer) => answer,
@@ -270,7 +277,7 @@ async fn send(mailer: &Mailer, auth: Auth, attempt: &mut Attempt) -> Result<(), 
             return Err(Failure::without_reply(!is_temporary(&status), "template", kind, words));
         }
     };
-    let RenderMailResponse { subject, text, html, sender } = answer;
+    let RenderMailResponse { subject, text, html, sender, logo } = answer;
     let envelope = Envelope {
         from: &Author::new(sender.unwrap_or_default(), &mailer.from),
         to: recipient,
@@ -278,6 +285,7 @@ async fn send(mailer: &Mailer, auth: Auth, attempt: &mut Attempt) -> Result<(), 
         message_id: &delivery.message_id,
         date: mailer.clock.now(),
         unsubscribe_url,
+        logo: &logo,
     };
     let message = compose(envelope, &subject, &text, &html).map_err(|error| {
         Failure::without_reply(true, "composing", "the mail cannot be composed", error.to_string())

@@ -8,7 +8,7 @@ use kernel::{EmailAddress, Time};
 use lettre::{
     Address, Message,
     message::{
-        Mailbox, MultiPart, SinglePart,
+        Attachment, Mailbox, MultiPart, SinglePart,
         header::{ContentTransferEncoding, ContentType, Header, HeaderName, HeaderValue},
     },
 };
@@ -40,7 +40,7 @@ impl Author {
     }
 }
 
-/// All headers of a mail but its subject.
+/// All of a mail but its words.
 pub(crate) struct Envelope<'a> {
     pub from: &'a Author,
     pub to: &'a EmailAddress,
@@ -51,6 +51,8 @@ pub(crate) struct Envelope<'a> {
     pub date: Time,
     /// The page that stops reminders; empty if the mail is no reminder.
     pub unsubscribe_url: &'a str,
+    /// A PNG file that the HTML shows as `cid:logo@usher`; may be empty.
+    pub logo: &'a [u8],
 }
 
 /// Writes a mail (RFC 5322) with a text part and an HTML part (RFC 2046, section 5.1.4). Its headers tell
@@ -67,16 +69,23 @@ pub(crate) fn compose(
     text: &str,
     html: &str,
 ) -> Result<Message, lettre::error::Error> {
-    let Envelope { from, to, name, message_id, date, unsubscribe_url } = envelope;
+    let Envelope { from, to, name, message_id, date, unsubscribe_url, logo } = envelope;
     let part = |kind, body| {
         SinglePart::builder()
             .header(kind)
             .header(ContentTransferEncoding::QuotedPrintable)
             .body(body)
     };
-    let alternatives = MultiPart::alternative()
-        .singlepart(part(ContentType::TEXT_PLAIN, body_text(text)))
-        .singlepart(part(ContentType::TEXT_HTML, body_text(html)));
+    let text = MultiPart::alternative().singlepart(part(ContentType::TEXT_PLAIN, body_text(text)));
+    let html = part(ContentType::TEXT_HTML, body_text(html));
+    let alternatives = match ContentType::parse("image/png") {
+        // The logo is a part of the mail (RFC 2387), so that opening the mail loads nothing.
+        Ok(png) if !logo.is_empty() => {
+            let logo = Attachment::new_inline("logo@usher".to_owned()).body(logo.to_vec(), png);
+            text.multipart(MultiPart::related().singlepart(html).singlepart(logo))
+        }
+        _ => text.singlepart(html),
+    };
     let mut builder = Message::builder();
     if let Some(reply_to) = &from.reply_to {
         builder = builder.reply_to(Mailbox::new(None, address(reply_to)));
@@ -228,6 +237,7 @@ mod tests {
         for part in ["=?utf-8?Q?x?= ", "=?\u{1f44b}\u{e4}\u{20ac}x"] {
             let subject = part.repeat(60).trim().to_owned();
             let envelope = Envelope {
+                logo: &[],
                 from: &from,
                 to: &address,
                 name: "",

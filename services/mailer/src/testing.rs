@@ -156,6 +156,7 @@ impl Default for World {
             },
             user: User { status: UserStatus::Invited.into(), ..Default::default() },
             rendered: RenderMailResponse {
+                logo: Vec::new(),
                 subject: "Grace Hopper invites you".to_owned(),
                 text: "Hello Ada,\n\nopen https://usher.example/invitations/token\n".to_owned(),
                 html: "<p>Hello Ada</p>\n".to_owned(),

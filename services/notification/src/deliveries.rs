@@ -25,9 +25,9 @@ use service::{Caller, Event};
 use crate::{
     Notification,
     domain::delivery::message_id,
-    entity::delivery::{Model, State},
+    entity::delivery::{self, Model, State},
     error::Error,
-    rights::{may, runs_the_platform},
+    rights::{self, may, runs_the_platform},
 };
 
 /// The scope for sending mails and recording their outcome.
@@ -36,6 +36,23 @@ const WRITE: &str = "deliveries.write";
 const READ: &str = "deliveries.read";
 /// The scope, and the permission at the organisation, for sending deliveries again.
 const RESEND: &str = "deliveries.resend";
+
+/// Finds a delivery for a caller who may send it again. No transaction may be open.
+pub(crate) async fn find_to_resend(
+    notification: &Notification,
+    caller: &Caller,
+    id: Uuid,
+) -> Result<delivery::Model, Error> {
+    // The organisation of the delivery decides who may send it, so it is loaded first.
+    let database = notification.database.read();
+    let row = delivery::find(database, id).await?.ok_or(Error::DeliveryNotFound)?;
+    if !rights::may(notification, caller, row.organisation_id, RESEND).await? {
+        let sees_it = may_read(notification, caller, row.organisation_id).await?;
+        let missing = Error::PermissionMissing(RESEND);
+        return Err(if sees_it { missing } else { Error::DeliveryNotFound });
+    }
+    Ok(row)
+}
 
 /// Returns true if the caller may read the deliveries of an organisation. No transaction may be open.
 async fn may_read(

@@ -24,6 +24,7 @@ mod violation;
 
 use pulldown_cmark::Event;
 
+pub(crate) use html::brand;
 pub(crate) use sandbox::Error;
 
 use crate::{
@@ -58,6 +59,7 @@ const SOURCES: &[(&str, &str, &str)] = sources![
     "new-device",
     "address-confirmation",
     "address-changed",
+    "address-replaced",
     "address-reclaimed",
     "address-disputed",
     "anonymous-registration",

@@ -57,6 +57,12 @@ pub(crate) enum Error {
     /// The address is not on the suppression list.
     #[error("the address is not on the suppression list")]
     SuppressionNotFound,
+    /// Only the person or an operator can allow mails to the address.
+    #[error("only the person, or the people who run the platform, can allow mails to this address")]
+    SuppressionKept,
+    /// Mails to the address were allowed again within the last day.
+    #[error("mails to this address were allowed again within the last day")]
+    AllowedTooOften(Duration),
     /// The token of an unsubscribe link is not valid.
     #[error("the link is not valid")]
     LinkInvalid,
@@ -125,6 +131,8 @@ impl From<Error> for Status {
             Error::TooManyMails(left) => (Code::ResourceExhausted, "TOO_MANY_MAILS", vec![], Some(*left)),
             Error::AddressSuppressed => (Code::FailedPrecondition, "ADDRESS_SUPPRESSED", vec![], None),
             Error::SuppressionNotFound => (Code::NotFound, "SUPPRESSION_NOT_FOUND", vec![], None),
+            Error::SuppressionKept => (Code::FailedPrecondition, "SUPPRESSION_KEPT", vec![], None),
+            Error::AllowedTooOften(left) => (Code::ResourceExhausted, "ALLOWED_TOO_OFTEN", vec![], Some(*left)),
             Error::LinkInvalid => (Code::NotFound, "LINK_INVALID", vec![], None),
             Error::DeadLetterNotFound => (Code::NotFound, "DEAD_LETTER_NOT_FOUND", vec![], None),
             Error::DeadLetterDecided => (Code::FailedPrecondition, "DEAD_LETTER_DECIDED", vec![], None),

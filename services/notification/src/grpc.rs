@@ -148,6 +148,14 @@ impl SuppressionService for Grpc {
             .into())
     }
 
+    async fn allow_mails(
+        &self,
+        request: Request<AllowMailsRequest>,
+    ) -> Result<Response<AllowMailsResponse>, Status> {
+        let caller = Caller::of(&request)?;
+        Ok(suppressions::allow::allow_mails(&self.0, &caller, request.into_inner()).await?.into())
+    }
+
     async fn delete_suppression(
         &self,
         request: Request<DeleteSuppressionRequest>,

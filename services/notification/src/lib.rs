@@ -11,6 +11,7 @@
 //!
 //! The events are documented in `notification/v1/events.proto`.
 
+mod brands;
 mod dead_letters;
 mod deliveries;
 mod domain;
@@ -34,16 +35,25 @@ use bus::{DeadLetterHandler, RetrySteps};
 use cache::Cache;
 use db::{
     Database,
-    migration::{Format0, Migration, Tables},
+    migration::{Format0, Migration, Step, Tables},
 };
 use kernel::{Clock, MailDomain, SealKey};
 use service::{Chore, Gauge, Infra, Module, Peers, measure_mail_queues};
 
-use crate::{engine::Engine, entity::sender::SenderSettings, instruments::Instruments};
+use crate::{
+    brands::Brands, engine::Engine, entity::sender::SenderSettings, instruments::Instruments,
+};
 
 const NAME: &str = "notification";
 /// The tables, in all their formats.
 pub const TABLES: Tables = Tables {
+    steps: &[Step {
+        format: 2,
+        oldest_reader: 1,
+        sql: include_str!("migration/format_2.sql"),
+        postgres: "",
+        sqlite: "",
+    }],
     format_0: Some(Format0 { migrations: 11, fill: migration::from_format_0::fill }),
     ..Tables::new("notification", include_str!("migration/tables.sql"))
 };
@@ -61,6 +71,7 @@ struct Notification {
     cache: Cache,
     peers: Peers,
     engine: Engine,
+    brands: Brands,
     instruments: Instruments,
     /// The waiting times between delayed attempts.
     retry_steps: RetrySteps,
@@ -84,6 +95,7 @@ impl Notification {
             cache: infra.cache.clone(),
             peers: infra.peers(NAME)?,
             engine: Engine::load()?,
+            brands: Brands::new(),
             instruments: Instruments::new(),
             retry_steps: infra.settings.retry_steps.clone(),
             sender_domains: infra.settings.mail_sender_domains.clone(),

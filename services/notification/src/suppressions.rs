@@ -1,5 +1,6 @@
 //! Use cases about the suppression list, one in each file.
 
+pub(crate) mod allow;
 pub(crate) mod create;
 pub(crate) mod delete;
 pub(crate) mod list;

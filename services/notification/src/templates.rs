@@ -148,6 +148,7 @@ fn to_api(row: Model, at: (Uuid, Uuid), is_visible: bool) -> ApiTemplate {
         etag: if is_here { db::etag(row.version) } else { String::new() },
         created_at: Some(api::timestamp(row.created_at)),
         languages: Vec::new(),
+        variables: Vec::new(),
     }
 }
 

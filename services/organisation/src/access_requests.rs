@@ -3,6 +3,7 @@
 
 pub(crate) mod approve;
 pub(crate) mod approvers;
+pub(crate) mod count;
 pub(crate) mod create;
 mod decider;
 pub(crate) mod get;
@@ -13,6 +14,7 @@ pub(crate) mod list;
 pub(crate) mod list_own;
 pub(crate) mod reject;
 pub(crate) mod remind_and_expire;
+pub(crate) mod reopen;
 #[cfg(test)]
 mod tests;
 mod view;

@@ -5,6 +5,7 @@
 pub mod chain;
 pub(crate) mod export;
 mod filter;
+pub(crate) mod find_people;
 pub(crate) mod list;
 mod names;
 pub(crate) mod seal;

@@ -10,3 +10,6 @@ pub(crate) mod permission;
 pub(crate) mod rights;
 pub(crate) mod role;
 pub(crate) mod span;
+
+/// The time for which a removal or a rejection can be undone.
+pub(crate) const UNDO_TIME: kernel::Duration = kernel::Duration::days(1);

@@ -95,6 +95,9 @@ pub(crate) enum Error {
     AlreadyGranted,
     MemberRequired,
     RequesterRequired,
+    NothingToUndo,
+    InvitationSuperseded,
+    LogoNotFound,
     Database(DbErr),
     Peer(Box<Status>),
     Internal(String),
@@ -213,6 +216,9 @@ impl Error {
             Self::OwnRequest => plain(PermissionDenied, "OWN_REQUEST", "you cannot decide a request that you made or proposed, or the request of a person whom you invited"),
             Self::AlreadyGranted => plain(AlreadyExists, "ALREADY_GRANTED", "the requester already has this"),
             Self::MemberRequired => plain(FailedPrecondition, "MEMBER_REQUIRED", "only an active member of the organisation can request or get this"),
+            Self::NothingToUndo => plain(FailedPrecondition, "NOTHING_TO_UNDO", "there was no such removal or rejection within the last day"),
+            Self::InvitationSuperseded => plain(FailedPrecondition, "INVITATION_SUPERSEDED", "this invitation no longer applies; ask for a new one"),
+            Self::LogoNotFound => plain(NotFound, "LOGO_NOT_FOUND", "there is no such logo"),
             Self::RequesterRequired => plain(PermissionDenied, "REQUESTER_REQUIRED", "only the requester, or the person who proposed it, can withdraw the request"),
         }
     }

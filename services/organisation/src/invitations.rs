@@ -2,6 +2,7 @@
 
 pub(crate) mod accept;
 pub(crate) mod acceptance;
+pub(crate) mod count;
 pub(crate) mod create;
 pub(crate) mod decline;
 pub(crate) mod decline_link;
@@ -15,9 +16,11 @@ pub(crate) mod joining;
 pub(crate) mod limits;
 pub(crate) mod list;
 pub(crate) mod list_own;
+mod next_issue;
 pub(crate) mod offer;
 pub(crate) mod reissue;
 pub(crate) mod remind;
+pub(crate) mod renew_link;
 pub(crate) mod revoke;
 pub(crate) mod rows;
 pub(crate) mod settlement;

@@ -62,10 +62,14 @@ pub use migration::TABLES;
 
 const NAME: &str = "organisation";
 
-/// The RPCs that need no access token. The token in the link is their credential.
+/// The RPCs that need no access token. The token in a link is their credential, or the sign-in page shows their
+/// answer to everybody.
 const PUBLIC: &[&str] = &[
     "/usher.organisation.v1.InvitationService/InspectInvitationLink",
     "/usher.organisation.v1.InvitationService/DeclineInvitationLink",
+    "/usher.organisation.v1.InvitationService/RenewInvitationLink",
+    "/usher.organisation.v1.OrganisationService/GetAppearance",
+    "/usher.organisation.v1.OrganisationService/GetLogo",
 ];
 
 /// The state and the settings that every use case works with.
@@ -165,7 +169,7 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
         consumers::invitation_callback::consumer(organisations.clone()),
     ];
     module.chores = vec![
-        forget_requests(database.clone(), infra.clock.clone()),
+        forget_yesterday(database.clone(), infra.clock.clone()),
         invitation_imports::expire::chore(organisations.clone()),
     ];
     module.timers = vec![
@@ -184,11 +188,15 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
     module
 }
 
-/// Deletes the answers kept for repeated requests once they are a day old.
-fn forget_requests(database: Database, clock: Clock) -> Chore {
+/// Deletes removals, and the answers kept for repeated requests, once they are a day old.
+fn forget_yesterday(database: Database, clock: Clock) -> Chore {
     Arc::new(move || {
-        let (database, until) = (database.clone(), clock.now() - db::request::REMEMBERED);
-        Box::pin(async move { db::request::prune(&database, until).await })
+        let database = database.clone();
+        let now = clock.now();
+        Box::pin(async move {
+            entity::removal::prune(database.write(), now).await?;
+            db::request::prune(&database, now - db::request::REMEMBERED).await
+        })
     })
 }
 

@@ -3,6 +3,7 @@
 //! To change a membership, the caller needs every permission of its roles, both before and after the change.
 //! Nobody can add permissions to their own membership or prolong it.
 
+mod accounts;
 pub(crate) mod begin_and_end;
 pub(crate) mod changes;
 pub(crate) mod create;
@@ -12,8 +13,10 @@ pub(crate) mod get_mail;
 pub(crate) mod grants;
 pub(crate) mod list;
 pub(crate) mod list_own;
+pub(crate) mod list_removed;
 pub(crate) mod remove;
 pub(crate) mod remove_all;
+pub(crate) mod restore;
 pub(crate) mod resume;
 mod rules;
 pub(crate) mod span;

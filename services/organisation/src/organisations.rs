@@ -3,6 +3,8 @@
 pub(crate) mod archive;
 pub(crate) mod create;
 pub(crate) mod get;
+pub(crate) mod get_appearance;
+pub(crate) mod get_logo;
 pub(crate) mod get_path;
 pub(crate) mod list;
 pub(crate) mod move_plan;
@@ -11,6 +13,7 @@ pub(crate) mod policy;
 pub(crate) mod preview_move;
 pub(crate) mod restore;
 pub(crate) mod update;
+pub(crate) mod update_logo;
 pub(crate) mod view;
 
 #[cfg(test)]

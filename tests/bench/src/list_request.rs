@@ -64,7 +64,12 @@ impl ListRequest {
             }
             Self::OwnMemberships => {
                 let user_id = String::new();
-                let request = ListSubjectMembershipsRequest { user_id, page_size, page_token };
+                let request = ListSubjectMembershipsRequest {
+                    user_id,
+                    page_size,
+                    page_token,
+                    ..Default::default()
+                };
                 let mut service = MembershipServiceClient::new(channel);
                 let answer = service.list_subject_memberships(with_token(bearer, request)).await?;
                 let answer = answer.into_inner();

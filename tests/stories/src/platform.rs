@@ -439,7 +439,7 @@ impl Platform {
         mails.map(|mail| mail["text"].as_str().expect("a text").to_owned()).collect()
     }
 
-    /// Waits for the first mail to an address, and returns its invitation link.
+    /// Waits for the first mail to an address, and returns its first link.
     pub async fn link_mailed_to(&self, email: &str) -> String {
         self.nth_link_mailed_to(email, 1).await
     }
@@ -456,7 +456,7 @@ impl Platform {
     pub async fn nth_link_mailed_to(&self, email: &str, count: usize) -> String {
         let text = self.nth_mail_to(email, count).await;
         let mut words = text.split_whitespace();
-        words.find(|word| word.contains("/invitations/")).expect("a link in the mail").to_owned()
+        words.find(|word| word.starts_with("http")).expect("a link in the mail").to_owned()
     }
 
     /// Returns the gRPC URLs of the identity and the organisation service.

@@ -157,6 +157,12 @@ settings! {
     trusted_proxies: Vec<IpNet> = |it| it.parse_or(parse_networks, Vec::new());
         plain("none, or addresses and networks such as 10.0.0.0/8, separated by commas", "none in development; production needs it", &[Gateway]),
         "The proxies in front of the gateway. Usher takes the IP addresses of people from their X-Forwarded-For";
+    unlimited_networks: Vec<IpNet> = |it| it.parse_or(parse_networks, Vec::new());
+        plain("none, or addresses and networks such as 192.0.2.0/24, separated by commas", "none", &[Identity]),
+        "Networks that many people share, such as that of a school. Wrong passwords from there count only for each account, and people there can ask for 1,000 mails an hour instead of 30";
+    help_contact: Option<String> = |it| it.optional(|text| kernel::DisplayName::parse(text).map(String::from));
+        plain("one line, such as help@example.com", "", &[Gateway]),
+        "The contact that the sign-in page names to people whose account is suspended";
     management_listen: SocketAddr = |it| it.address(|ports| ports.1);
         plain("ADDRESS:PORT", "127.0.0.1 and 9464 identity, 9465 organisation, 9466 notification, 9467 mailer, 9468 gateway", ALL),
         "The address of /livez, /readyz and /metrics (plain HTTP)";

@@ -78,8 +78,8 @@ fn about_get() -> Operation {
 
 /// `PATCH /api/organisations/{id}`: changes, archives or restores an organisation.
 ///
-/// `{"display_name"?, "external_id"?, "invitation_policy"?}` changes the fields that are in the body. Within the
-/// policy, too, only the given fields change; `null` removes the whole policy. With an `etag` the change happens
+/// `{"display_name"?, "external_id"?, "invitation_policy"?, "appearance"?}` changes the fields that are in the
+/// body. Within the last two, too, only the given fields change; `null` removes the whole policy. With an `etag` the change happens
 /// only if nobody has changed the organisation since.
 ///
 /// `{"archived": true | false}` archives or restores the organisation, and cannot be combined with other fields.
@@ -110,6 +110,7 @@ fn about_update() -> Operation {
         .repeatable()
         .conditional()
         .body(Field::all::<CreateOrganisationRequest>(&["parent_id"]))
+        .body(Field::some::<Organisation>(&["appearance"]))
         .body([
             Field::etag(),
             Field::flag(

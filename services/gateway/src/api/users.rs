@@ -132,6 +132,7 @@ fn service(call: &Call) -> UserServiceClient<Peer> {
 
 /// Returns the fields of a body that changes an account.
 pub(super) fn changeable() -> Vec<Field> {
-    let names = ["display_name", "locale", "phone", "recovery_email", "must_change_password"];
+    let names =
+        ["display_name", "locale", "time_zone", "phone", "recovery_email", "must_change_password"];
     [Field::some::<User>(&names), Field::all::<UpdateUserRequest>(&["user"])].concat()
 }

@@ -87,7 +87,7 @@ mod tests {
             .route("/page", get(async || page(StatusCode::OK, Panicking)))
             .route("/api/left", get(async || format!("{:?}", deadline::remaining().is_some())))
             .route("/api/stuck", get(future::pending::<()>));
-        crate::surround(routes, &settings)
+        crate::surround(routes, &settings, kernel::Clock::System)
     }
 
     async fn get_from(router: Router, path: &str) -> Answer {

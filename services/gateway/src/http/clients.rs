@@ -43,6 +43,8 @@ pub(crate) struct Gateway {
     pub is_https: bool,
     /// The proxies whose `X-Forwarded-For` header is trusted.
     pub trusted_proxies: Arc<[IpNet]>,
+    /// The contact for people whose account is suspended.
+    pub help_contact: Option<Arc<str>>,
 }
 
 impl Gateway {

@@ -14,10 +14,10 @@ use axum::{
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use tower_http::set_header::SetResponseHeaderLayer;
 
-/// The content security policy of pages: no scripts, no images, no frames, nothing from other sites.
+/// The content security policy of pages: no scripts, no frames, nothing from other sites.
 ///
 /// If markup got into a page through a name or a template, the browser would run none of it.
-pub(crate) const POLICY: &str = "default-src 'none'; style-src 'self'; form-action 'self'; \
+pub(crate) const POLICY: &str = "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; \
                                  base-uri 'none'; frame-ancestors 'none'";
 
 /// The headers and their values. A header that a handler has set itself stays as it is.
@@ -46,10 +46,14 @@ pub(crate) fn allow_script(page: Response, script: &str) -> Response {
     change_policy(page, "style-src", &format!("script-src 'sha256-{hash}'; style-src"))
 }
 
-/// Lets a page show the HTML of a mail in a frame. Mails have inline styles, and the frame has the policy of
-/// its page.
+/// Lets a page show the HTML of a mail in a frame. Mails have inline styles and an inline logo, and the frame
+/// has the policy of its page.
 pub(crate) fn allow_inline_styles(page: Response) -> Response {
-    change_policy(page, "style-src 'self'", "style-src 'self' 'unsafe-inline'")
+    change_policy(
+        page,
+        "style-src 'self'; img-src 'self'",
+        "style-src 'self' 'unsafe-inline'; img-src 'self' data:",
+    )
 }
 
 /// Replaces a part of the content security policy of a page.

@@ -1,5 +1,3 @@
-use std::time::Duration;
-
 use api::identity::v1::{
     AuthorisationError, AuthoriseRequest, ConfirmationNeeded, SignInNeeded,
     authorise_response::Next,
@@ -7,9 +5,10 @@ use api::identity::v1::{
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
 use prost_types::Timestamp;
-use service::{Auth, deadline};
+use service::Auth;
 
 use super::{
+    follow_appearance,
     front_channel::FrontChannelRequest,
     mistake::explain,
     parameters::Parameters,
@@ -31,15 +30,14 @@ pub(super) const PATH: &str = "/oauth2/authorize";
 /// with it.
 const SINCE: &str = "signed_in_since";
 
-/// The longest time that the sign-in page waits for the name of an application.
-const TIME: Duration = Duration::from_millis(500);
-
 #[derive(Template)]
 #[template(path = "openid/access.html")]
 struct NoAccess {
     application: String,
     /// The path of the sign-in page, for people with another account.
     sign_in: String,
+    /// The path of the request, to which asking for access leads back.
+    path: String,
     back: Back,
 }
 
@@ -109,8 +107,9 @@ pub(super) async fn authorise(
         }
         Next::Access(_) => {
             let back = reply.deny();
-            let sign_in = sign_in_path(&parameters.to_path(PATH));
-            page(StatusCode::FORBIDDEN, NoAccess { application, sign_in, back })
+            let path = parameters.to_path(PATH);
+            let sign_in = sign_in_path(&path);
+            page(StatusCode::FORBIDDEN, NoAccess { application, sign_in, path, back })
         }
         Next::Organisation(needed) => {
             let choice = |id: &str| parameters.with("organisation", id).to_path(PATH);
@@ -129,11 +128,12 @@ pub(super) async fn authorise(
             allow_redirects(page(StatusCode::OK, content))
         }
     };
+    follow_appearance(&gateway, parameters.text("client_id")).await;
     // The way back can be a form, too.
     Ok(if is_form { allow_redirects(question) } else { question })
 }
 
-fn translate(parameters: &Parameters) -> AuthoriseRequest {
+pub(super) fn translate(parameters: &Parameters) -> AuthoriseRequest {
     let text = |name: &str| parameters.text(name).to_owned();
     let seconds = |name: &str| parameters.text(name).parse::<u32>().ok().map(i64::from);
     AuthoriseRequest {
@@ -198,15 +198,4 @@ fn sign_in(parameters: &Parameters, again: bool, now: i64, reply: &Reply<'_>) ->
 /// Returns true if the page `next` is a request for which the person must sign in once more.
 pub(crate) fn asks_again(next: &str) -> bool {
     Parameters::of_path(next, PATH).is_some_and(|request| !request.text(SINCE).is_empty())
-}
-
-/// Returns the name of the application to which a person signs in, if the page `next` is its request.
-///
-/// The name is empty for other pages, and if it cannot be read in time.
-pub(crate) async fn application_of(gateway: &Gateway, next: &str) -> String {
-    let Some(parameters) = Parameters::of_path(next, PATH) else { return String::new() };
-    let mut service = gateway.open_id(Auth::Anonymous);
-    let answer = deadline::within(TIME, service.authorise(translate(&parameters))).await;
-    let answer = answer.and_then(Result::ok).map(tonic::Response::into_inner);
-    answer.map(|answer| answer.application_display_name).unwrap_or_default()
 }

@@ -2,7 +2,8 @@
 
 use api::organisation::v1::{
     AccessRequest, AccessRequestState, ApproveAccessRequestRequest, GetAccessRequestRequest,
-    ListRolesRequest, RejectAccessRequestRequest, WithdrawAccessRequestRequest,
+    GetAppearanceRequest, ListRolesRequest, RejectAccessRequestRequest, ReopenAccessRequestRequest,
+    WithdrawAccessRequestRequest,
 };
 use askama::Template;
 use axum::{
@@ -15,11 +16,16 @@ use axum::{
 use service::Auth;
 
 use super::{
-    requests::date,
+    requests::{self, Deciding, date},
     rights::{list_roles, role_in_words, role_name},
 };
 use crate::{
-    http::{clients::Gateway, problem::Problem},
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+    },
+    openid::{application_of, follow_appearance},
     pages::refusals,
     say, say_with,
     web::{
@@ -27,8 +33,8 @@ use crate::{
         form::{Form, Submitted},
         layout::page,
         refusal::Refusal,
-        session::SignedIn,
-        top::user,
+        session::{SignedIn, local_path},
+        top::{set_appearance, user},
     },
 };
 
@@ -51,6 +57,10 @@ struct Page {
     reason: String,
     /// Sent with the form, so that a second click gets the answer of the first.
     request_id: String,
+    /// The list that the person comes from, and the decision that they have made before this one.
+    deciding: Deciding,
+    /// The URL of the application that the person has asked for, if it is known.
+    application_url: Option<String>,
     errors: Errors,
 }
 
@@ -60,16 +70,33 @@ impl Page {
         let request = GetAccessRequestRequest { id: id.to_owned() };
         let answer = gateway.access_requests(person.clone()).get_access_request(request).await?;
         let request = answer.into_inner().access_request.ok_or_else(Problem::internal)?;
+        let look = GetAppearanceRequest {
+            organisation_id: request.organisation_id.clone(),
+            ..Default::default()
+        };
+        set_appearance(
+            gateway
+                .organisations(Auth::Anonymous)
+                .get_appearance(look)
+                .await
+                .ok()
+                .and_then(|it| it.into_inner().appearance),
+        );
         let user_id = user().unwrap_or_default().id;
         let is_own = user_id == request.requester_id;
         let decides_on_others = is_own
-            && gateway.allows(person.clone(), &request.organisation_id, "requests.decide").await?;
+            && gateway
+                .allows(person.clone(), &request.organisation_id, "requests.decide")
+                .await
+                .unwrap_or_default();
         Ok(Self {
             is_own,
             decides_on_others,
             is_proposer: user_id == request.proposed_by_id,
             roles: about_roles(gateway, person, &request).await,
             request,
+            deciding: Deciding::read(gateway, person, String::new(), String::new()).await,
+            application_url: None,
             reason: String::new(),
             request_id: gateway.clock.new_id().to_string(),
             errors: Errors::default(),
@@ -78,6 +105,24 @@ impl Page {
 
     fn is_pending(&self) -> bool {
         self.request.state() == AccessRequestState::Pending
+    }
+
+    fn title(&self) -> String {
+        match (self.is_own, self.request.invitation_id.is_empty()) {
+            (true, true) => say("request-own"),
+            (true, false) => say("request-own-joining"),
+            (false, _) => requests::headline(&self.request),
+        }
+    }
+
+    /// Says who has the request if nobody at the organisation can decide. Empty for people who can.
+    fn without_approvers(&self) -> String {
+        match &self.request {
+            request if !self.is_pending() || request.obstacle.is_empty() => String::new(),
+            request if request.undecidable => say("request-undecidable"),
+            request if request.no_approvers => say("request-no-approvers"),
+            _ => String::new(),
+        }
     }
 
     /// Says who wrote the reason.
@@ -151,7 +196,9 @@ async fn about_roles(
     names.zip(request.roles.iter().map(about)).collect()
 }
 
-/// `GET /access-requests/{id}`: shows an access request and its state.
+/// `GET /access-requests/{id}?decided=&next=`: shows an access request and its state.
+///
+/// `decided` is the request that the person has decided before. `next` is the sign-in that made them ask.
 ///
 /// People who may decide it get a form to approve or reject. The requester gets a form to withdraw it.
 ///
@@ -160,12 +207,26 @@ async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    Ok(page(StatusCode::OK, Page::read(&gateway, &person, &id).await?))
+    let decided = parameters.text("decided");
+    let next = parameters.text("next");
+    ensure_valid([parameters.fields])?;
+    let mut content = Page::read(&gateway, &person, &id).await?;
+    content.deciding = Deciding::read(&gateway, &person, String::new(), decided).await;
+    if content.is_own && !content.request.application_id.is_empty() {
+        content.application_url = match application_of(&gateway, &next).await {
+            Some(application) => application.url,
+            None => follow_appearance(&gateway, &content.request.application_id).await,
+        };
+    }
+    Ok(page(StatusCode::OK, content))
 }
 
-/// `POST /access-requests/{id}`: approves, rejects or withdraws the access request, and leads back to its
-/// page (303).
+/// `POST /access-requests/{id}`: approves, rejects or withdraws the access request, or undoes its rejection.
+///
+/// It leads back to the list that has the form (303). From the page of the request, a decision leads to the next
+/// request that waits.
 ///
 /// Errors: 422 with the page and a message, if a rejection has no reason or the request cannot be decided
 /// like this.
@@ -182,11 +243,24 @@ async fn decide(
         Ok(settle(&gateway, &person, &id, &form, &reason).await?)
     };
     let Err(refusal) = form.submit(decide).await else {
-        return Ok(Redirect::to(&format!("/access-requests/{id}")).into_response());
+        return Ok(Redirect::to(&next_page(&gateway, &person, &id, &form).await).into_response());
     };
     let errors = refusal.explain(refusals::DECISION)?;
     let content = Page::read(&gateway, &person, &id).await?;
     Ok(page(errors.status(), Page { reason, errors, ..content }))
+}
+
+async fn next_page(gateway: &Gateway, person: &Auth, id: &str, form: &Form) -> String {
+    if !form.text("back").is_empty() {
+        return format!("{}?decided={id}", local_path(form.text("back")));
+    }
+    if ["approve", "reject"].contains(&form.text("decision"))
+        && let Ok((waiting, _)) = requests::waiting(gateway, person, String::new()).await
+        && let Some(next) = waiting.iter().find(|it| it.id != id)
+    {
+        return format!("/access-requests/{}?decided={id}", next.id);
+    }
+    format!("/access-requests/{id}")
 }
 
 async fn settle(
@@ -208,6 +282,9 @@ async fn settle(
         "reject" => {
             let request = RejectAccessRequestRequest { id, reason, request_id };
             requests.reject_access_request(request).await?;
+        }
+        "reopen" => {
+            requests.reopen_access_request(ReopenAccessRequestRequest { id, request_id }).await?;
         }
         "withdraw" => {
             let request = WithdrawAccessRequestRequest { id, request_id };

@@ -2,13 +2,15 @@
 
 mod addresses;
 mod erase;
+mod mails;
 mod password;
 mod phone;
 mod sessions;
 mod update;
+mod waiting_address;
 
 use api::{
-    identity::v1::{ListSessionsRequest, User},
+    identity::v1::{Challenge, ListSessionsRequest, User},
     organisation::v1::{
         AccessRequest, AccessRequestState, ListOwnAccessRequestsRequest,
         ListSubjectMembershipsRequest, MembershipState,
@@ -26,16 +28,14 @@ use service::Auth;
 use tonic::Status;
 
 use super::{
+    challenge::email_changes,
     own_invitations::{self, Offer},
     rights::role_list,
 };
 use crate::{
-    http::{
-        clients::Gateway, headers::allow_redirects, input::Query, problem::Problem,
-        timestamp::moment,
-    },
+    http::{clients::Gateway, headers::allow_redirects, input::Query, problem::Problem},
     say,
-    web::{errors::Errors, language, layout::page, session::SignedIn, top},
+    web::{errors::Errors, layout::page, session::SignedIn, time, top},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
@@ -46,6 +46,8 @@ pub(super) fn routes() -> Router<Gateway> {
         .route("/account/recovery-address", get(show).post(addresses::request_recovery))
         .route("/account/phone", get(show).post(phone::change))
         .route("/account/sessions", get(show).post(sessions::revoke))
+        .route("/account/waiting-address", get(show).post(waiting_address::change))
+        .route("/account/mails", get(show).post(mails::allow))
         .route("/account/erase", get(show).post(erase::erase))
         .merge(addresses::link_routes())
 }
@@ -61,6 +63,10 @@ struct Account {
     /// A sentence about what the person has just done.
     notice: Option<String>,
     sessions: Vec<Session>,
+    /// The changes of the addresses that wait.
+    changes: Vec<Challenge>,
+    /// A sentence about the mails that the address does not get, if the person can allow them again.
+    suppression: Option<String>,
     /// The invitations that the person can accept.
     invitations: Vec<Offer>,
     organisations: Vec<Organisation>,
@@ -74,6 +80,7 @@ struct Account {
 struct Session {
     id: String,
     device: String,
+    /// Markup.
     last_used: String,
     is_current: bool,
     /// The names of the applications that the person has signed in to with it.
@@ -101,9 +108,7 @@ impl Account {
                 name if name.is_empty() => say("device-unknown"),
                 name => name,
             },
-            last_used: moment(session.last_used_at)
-                .map(|at| language::date_and_time(&at))
-                .unwrap_or_default(),
+            last_used: time::said("when-used", &session.last_used_at),
             is_current: session.is_current,
             applications: session
                 .applications
@@ -113,9 +118,15 @@ impl Account {
                 .join(", "),
         });
         let user = top::user().unwrap_or_default();
+        let (changes, suppression) = tokio::join!(
+            email_changes(gateway, person, ""),
+            mails::suppression(gateway, person, &user.email)
+        );
         Ok(Self {
             phone: user.phone.clone(),
             user,
+            changes,
+            suppression,
             typed: Default::default(),
             notice: None,
             sessions: sessions.collect(),

@@ -1,6 +1,8 @@
 //! Mailed links of the identity service, as the pages show them.
 
-use api::identity::v1::{Challenge, ChallengeState, InspectChallengeLinkRequest};
+use api::identity::v1::{
+    Challenge, ChallengeState, InspectChallengeLinkRequest, ListEmailChangesRequest,
+};
 use askama::Template;
 use axum::{http::StatusCode, response::Response};
 use service::Auth;
@@ -37,6 +39,13 @@ pub(super) async fn inspect(gateway: &Gateway, token: &str) -> Result<Challenge,
             problem => Err(problem),
         },
     }
+}
+
+/// Returns the changes of an account's addresses that wait. The page is useful without them, so an error gives none.
+pub(super) async fn email_changes(gateway: &Gateway, person: &Auth, user: &str) -> Vec<Challenge> {
+    let request = ListEmailChangesRequest { user_id: user.to_owned() };
+    let listed = gateway.challenges(person.clone()).list_email_changes(request).await;
+    listed.map(|it| it.into_inner().challenges).unwrap_or_default()
 }
 
 /// Shows why a link does not work, by its state. The status is 404 for an unknown link, otherwise 410.

@@ -10,7 +10,7 @@ use tonic::Status;
 use crate::{
     http::{clients::Gateway, problem::Problem},
     say,
-    web::top::{change_bar, user},
+    web::top::{change_bar, set_appearance, user},
 };
 
 /// The tabs of an organisation. People see a tab if they have one of its permissions.
@@ -81,6 +81,12 @@ pub(super) struct Tab {
     pub permissions: &'static [&'static str],
 }
 
+/// A button that leads to another page.
+pub(super) struct Action {
+    pub path: String,
+    pub words: String,
+}
+
 /// The top of each page: the name of the organisation and the tabs.
 pub(super) struct Head {
     pub organisation: Organisation,
@@ -111,7 +117,7 @@ impl Head {
         )?;
         let organisation = organisation.into_inner().organisation;
         let mut organisation = organisation.ok_or_else(|| Status::internal("no organisation"))?;
-        change_bar(|bar| bar.list_beside(&organisation));
+        set_appearance(organisation.effective_appearance.clone());
         let mut permissions = own.into_inner().permissions;
         let is_platform = *id == kernel::Uuid::nil().to_string();
         if is_platform {
@@ -123,7 +129,29 @@ impl Head {
             let permission = OWNER_ALONE.to_owned();
             permissions.push(SubjectPermission { permission, grounds: None });
         }
-        Ok(Self { organisation, tab, permissions, is_platform })
+        let head = Self { organisation, tab, permissions, is_platform };
+        let may_create =
+            head.organisation.can_have_sub_organisations && head.may("organisations.create");
+        change_bar(|bar| bar.list_beside(&head.organisation, may_create));
+        Ok(head)
+    }
+
+    /// Returns the main action of the tab's list, which stands beside the title.
+    pub fn action(&self) -> Option<Action> {
+        let id = &self.organisation.id;
+        let action = |path, message| Some(Action { path, words: say(message) });
+        match self.tab {
+            "members" | "invitations" if self.may("invitations.create") => {
+                action(format!("/invite/{id}"), "invite-people")
+            }
+            "applications" if self.may("applications.manage") => {
+                action(format!("/organisations/{id}/applications/new"), "application-add")
+            }
+            "service-accounts" => {
+                action("/platform/service-accounts/new".to_owned(), "account-new")
+            }
+            _ => None,
+        }
     }
 
     /// Returns true if the person has this permission at the organisation.

@@ -1,4 +1,7 @@
-use api::organisation::v1::{AccessRequest, ListOrganisationsRequest, Organisation};
+use api::organisation::v1::{
+    AccessRequest, AccessRequestState, ListOrganisationsRequest, ListOwnAccessRequestsRequest,
+    ListSubjectMembershipsRequest, Membership, MembershipState, Organisation,
+};
 use askama::Template;
 use axum::{Router, extract::State, http::StatusCode, response::Response, routing::get};
 use service::Auth;
@@ -6,10 +9,10 @@ use tonic::Status;
 
 use super::{
     own_invitations::{self, Offer},
-    requests,
+    requests::{self, Deciding},
 };
 use crate::{
-    http::{clients::Gateway, headers::allow_redirects, problem::Problem},
+    http::{clients::Gateway, headers::allow_redirects, input::Query, problem::Problem},
     web::{layout::page, session::Session},
 };
 
@@ -33,6 +36,11 @@ struct Home {
     invitations: Vec<Offer>,
     /// The oldest access requests that the person can decide.
     requests: Vec<AccessRequest>,
+    deciding: Deciding,
+    /// The accepted invitations that wait for an approval.
+    approvals: Vec<AccessRequest>,
+    /// The memberships that are suspended or begin later.
+    inactive: Vec<Membership>,
     /// The organisations that the person is a member of: the first by name.
     organisations: Vec<Organisation>,
     has_more_organisations: bool,
@@ -48,6 +56,7 @@ struct Home {
 async fn home(
     State(gateway): State<Gateway>,
     Session(session): Session,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
     let has_mailbox = gateway.has_mailbox;
     let Some(person) = session else {
@@ -56,24 +65,32 @@ async fn home(
     let own = ListOrganisationsRequest {
         order_by: "display_name".to_owned(),
         page_size: 10,
+        show_archived: true,
         ..Default::default()
     };
     let mut organisations = gateway.organisations(person.clone());
-    let (invitations, (mut requests, _), own, invite, is_staff) = tokio::try_join!(
+    let (invitations, (mut requests, _), own, invite, is_staff, approvals, inactive) = tokio::try_join!(
         own_invitations::waiting(&gateway, &person),
         requests::waiting(&gateway, &person, String::new()),
         organisations.list_organisations(own),
         invite(&gateway, &person),
         gateway.allows_at_platform(person.clone(), "organisations.read"),
+        approvals(&gateway, &person),
+        inactive(&gateway, &person),
     )?;
     requests.truncate(5);
     let own = own.into_inner();
     let has_none = own.organisations.is_empty();
+    let deciding =
+        Deciding::read(&gateway, &person, "/".to_owned(), parameters.text("decided")).await;
     let may_begin = has_none && gateway.allows_at_platform(person, "organisations.create").await?;
     let home = Home {
         has_mailbox,
         invitations,
         requests,
+        deciding,
+        approvals,
+        inactive,
         organisations: own.organisations,
         has_more_organisations: !own.next_page_token.is_empty(),
         invite,
@@ -99,4 +116,30 @@ async fn invite(gateway: &Gateway, person: &Auth) -> Result<Option<String>, Stat
         [only] => Some(format!("/invite/{}", only.id)),
         _ => Some("/invite".to_owned()),
     })
+}
+
+async fn approvals(gateway: &Gateway, person: &Auth) -> Result<Vec<AccessRequest>, Status> {
+    let request = ListOwnAccessRequestsRequest {
+        state: AccessRequestState::Pending.into(),
+        ..Default::default()
+    };
+    let listed = gateway.access_requests(person.clone()).list_own_access_requests(request).await?;
+    Ok(listed
+        .into_inner()
+        .access_requests
+        .into_iter()
+        .filter(|it| !it.invitation_id.is_empty())
+        .collect())
+}
+
+async fn inactive(gateway: &Gateway, person: &Auth) -> Result<Vec<Membership>, Status> {
+    use MembershipState::{NotYetValid, Suspended};
+    let request = ListSubjectMembershipsRequest { page_size: 100, ..Default::default() };
+    let listed = gateway.memberships(person.clone()).list_subject_memberships(request).await?;
+    Ok(listed
+        .into_inner()
+        .memberships
+        .into_iter()
+        .filter(|it| [Suspended, NotYetValid].contains(&it.state()))
+        .collect())
 }

@@ -11,6 +11,7 @@ mod forms;
 mod join;
 mod link;
 mod open;
+mod renew;
 mod sign_in;
 mod terms;
 
@@ -31,5 +32,6 @@ pub(super) fn routes() -> Router<Gateway> {
         .route("/invitations/{token}", get(open::open))
         .route("/invitations/{token}/enrol", get(open::show_form).post(enrol::enrol))
         .route("/invitations/{token}/accept", get(open::show_form).post(accept::accept))
+        .route("/invitations/{token}/renew", get(open::open).post(renew::renew))
         .route("/invitations/{token}/decline", get(open::open).post(decline::decline))
 }

@@ -19,7 +19,8 @@ use crate::http::clients::Gateway;
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
-        .route("/organisations/{id}", get(members::list))
+        .route("/organisations/{id}", get(members::list).post(members::change::change))
+        .route("/organisations/{id}/members.csv", get(members::export::export))
         .route("/organisations/{id}/members/{user_id}", get(member::show).post(member::change))
         .route("/invite/{organisation_id}", get(invite::show).post(invite::create))
         .route("/organisations/{id}/invitations", get(invitations::list).post(invitations::change))
@@ -36,4 +37,9 @@ pub(super) fn routes() -> Router<Gateway> {
         .merge(import::routes())
         .merge(requests::routes())
         .merge(settings::routes())
+}
+
+/// Returns true if the reason of a delivery says that its address gets no mails since one came back.
+pub(super) fn has_bounced(reason: &str) -> bool {
+    matches!(reason, "address" | "bounced")
 }

@@ -31,7 +31,8 @@ struct List {
     may_create: bool,
 }
 
-/// `GET /organisations?query=&page_token=`: lists all organisations that the person may see, by name.
+/// `GET /organisations?query=&page_token=`: lists all organisations that the person may see, by name. Closed
+/// ones are marked.
 ///
 /// Errors: 303 to the sign-in page without a session.
 async fn list(
@@ -42,6 +43,7 @@ async fn list(
     let query = parameters.text("query");
     let request = ListOrganisationsRequest {
         recursive: true,
+        show_archived: true,
         query: query.clone(),
         order_by: "display_name".to_owned(),
         page_token: parameters.text("page_token"),

@@ -6,10 +6,8 @@
 mod forgotten;
 mod new;
 
-use axum::{
-    Router,
-    routing::{get, post},
-};
+use axum::{Router, routing::get};
+use base64::{Engine as _, prelude::BASE64_URL_SAFE_NO_PAD};
 use kernel::normalise_password;
 
 use crate::{
@@ -21,7 +19,10 @@ use crate::{
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
         .route("/forgotten-password", get(forgotten::show).post(forgotten::send))
-        .route("/invitations/{token}/forgotten-password", post(forgotten::send_to_invitee))
+        .route(
+            "/invitations/{token}/forgotten-password",
+            get(forgotten::show).post(forgotten::send_to_invitee),
+        )
         .route("/new-password/{token}", get(new::show).post(new::save))
 }
 
@@ -49,4 +50,12 @@ pub(super) fn check(form: &Form, errors: &mut Errors) {
     if password != normalise_password(form.text("password_again")) {
         errors.add("password_again", say("password-differs"));
     }
+}
+
+/// The cookie that shows that this browser has asked for the link. An application knows its request only there.
+const RESET_COOKIE: &str = "usher_reset";
+
+/// Returns the value of [`RESET_COOKIE`] for the page to which the person goes afterwards.
+fn reset_mark(next: &str) -> String {
+    BASE64_URL_SAFE_NO_PAD.encode(kernel::sha256(next.as_bytes()))
 }

@@ -6,6 +6,7 @@ use crate::web::refusal::Row;
 
 /// Signing in. An address or a password that breaks the rules is simply a wrong one.
 pub(super) const SIGN_IN: &[Row] = &[
+    ("CREDENTIALS_INVALID suspended", "password", "sign-in-suspended"),
     ("CREDENTIALS_INVALID", "password", "sign-in-wrong"),
     ("INVALID_ARGUMENT", "password", "sign-in-wrong"),
     ("PASSWORD_CHANGE_REQUIRED", "password", "sign-in-new-password"),
@@ -51,8 +52,25 @@ pub(super) fn new_address(field: &'static str) -> [Row; 1] {
     [("email", field, "account-wrong-address")]
 }
 
+/// Sending the link for a new address again.
+pub(super) const WAITING_ADDRESS: &[Row] = &[
+    ("TOO_MANY_ATTEMPTS", "addresses-title", "too-many-attempts"),
+    ("purpose", "addresses-title", "address-not-waiting"),
+];
+
+/// A new address that the platform owner gives to an account.
+pub(super) const REPLACED_ADDRESS: &[Row] = &[
+    ("email", "new_email", "account-wrong-address"),
+    ("EMAIL_TAKEN", "new_email", "user-address-taken"),
+    ("user_id", "new_email", "user-address-unusable"),
+    ("EMAIL_DISPUTED", "new_email", "user-address-unusable"),
+];
+
 /// The name and the language of the own account.
-pub(super) const OWN_NAME: &[Row] = &[("user.display_name", "display_name", "name-wrong")];
+pub(super) const OWN_NAME: &[Row] = &[
+    ("user.display_name", "display_name", "name-wrong"),
+    ("user.time_zone", "time_zone", "time-zone-wrong"),
+];
 
 /// The phone number.
 pub(super) const PHONE: &[Row] = &[("user.phone", "phone", "phone-wrong")];
@@ -76,6 +94,9 @@ pub(super) const ORGANISATION: &[Row] = &[
     ("ORGANISATION_ARCHIVED", "actions", "settings-archived-above"),
     ("PERMISSION_MISSING", "actions", "problem-forbidden"),
 ];
+
+/// The logo of an organisation.
+pub(super) const LOOK: &[Row] = &[("png", "logo", "look-logo-wrong")];
 
 /// Moving an organisation.
 pub(super) const MOVE: &[Row] = &[
@@ -173,6 +194,24 @@ pub(super) const MEMBER: &[Row] = &[
     ("PERMISSION_MISSING", "roles", "problem-forbidden"),
 ];
 
+/// A member who is changed from the list, before the rows of [`MEMBER`].
+pub(super) const LISTED_MEMBER: &[Row] = &[
+    ("ETAG_MISMATCH", "people", "member-changed"),
+    ("MEMBERSHIP_NOT_FOUND", "people", "answer-gone"),
+    ("APPROVAL_REQUIRED", "people", "answer-needs-approval"),
+];
+
+/// Undoing a removal, before the rows of [`LISTED_MEMBER`].
+pub(super) const RESTORE: &[Row] = &[
+    ("NOTHING_TO_UNDO", "people", "restore-too-late"),
+    ("ROLE_NOT_FOUND", "people", "restore-too-late"),
+    ("ALREADY_MEMBER", "people", "restore-member"),
+    ("ACCOUNT_UNUSABLE", "people", "restore-account"),
+    ("APPROVAL_REQUIRED", "people", "restore-approval"),
+    ("PERMISSION_MISSING", "people", "restore-above-ceiling"),
+    ("GRANT_CEILING_EXCEEDED", "people", "restore-above-ceiling"),
+];
+
 /// The end of a membership, before the rows of [`MEMBER`].
 pub(super) const MEMBER_END: &[Row] = &[
     ("GRANT_CEILING_EXCEEDED", "until", "member-until-too-long"),
@@ -197,6 +236,8 @@ pub(super) const ACCESS_REQUEST: &[Row] = &[
 /// Deciding on an access request.
 pub(super) const DECISION: &[Row] = &[
     ("ACCESS_REQUEST_SETTLED", "reason", "request-settled"),
+    ("NOTHING_TO_UNDO", "reason", "request-undo-late"),
+    ("ACCESS_REQUEST_PENDING", "reason", "request-asked-again"),
     ("GRANT_CEILING_EXCEEDED", "reason", "request-above-ceiling"),
     ("OWN_REQUEST", "reason", "request-obstacle-involved"),
     ("MEMBER_REQUIRED", "reason", "request-no-member"),
@@ -273,6 +314,12 @@ pub(super) const DELIVERY: &[Row] = &[
     ("DELIVERY_RESENT_TOO_OFTEN", "actions", "delivery-too-often"),
     ("TOO_MANY_MAILS", "actions", "delivery-too-often"),
     ("PERMISSION_MISSING", "actions", "problem-forbidden"),
+];
+
+/// Allowing mails to an address again.
+pub(super) const ALLOW_MAILS: &[Row] = &[
+    ("SUPPRESSION_KEPT", "mails", "allow-kept"),
+    ("ALLOWED_TOO_OFTEN", "mails", "allow-too-often"),
 ];
 
 /// Suppressing an address.

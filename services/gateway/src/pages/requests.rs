@@ -1,8 +1,10 @@
 //! Access requests of all organisations: those that wait for the person's decision, and the person's own.
 
+mod application;
+
 use api::organisation::v1::{
-    AccessRequest, AccessRequestState, ListAccessRequestsRequest, ListOwnAccessRequestsRequest,
-    ListSubjectMembershipsRequest, Membership, MembershipState,
+    AccessRequest, AccessRequestState, GetAccessRequestRequest, ListAccessRequestsRequest,
+    ListOwnAccessRequestsRequest, ListSubjectMembershipsRequest, Membership, MembershipState,
 };
 use askama::Template;
 use axum::{
@@ -25,11 +27,14 @@ use crate::{
         timestamp::moment,
     },
     markup_with, say,
-    web::{language, layout::page, session::SignedIn},
+    web::{form::request_id_for, language, layout::page, session::SignedIn, top::user},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
-    Router::new().route("/requests", get(show)).route("/requests/new", get(choose))
+    Router::new()
+        .route("/requests", get(show))
+        .route("/requests/new", get(choose))
+        .route("/requests/application", get(application::show).post(application::ask))
 }
 
 #[derive(Template)]
@@ -40,6 +45,37 @@ struct Requests {
     next_page_token: String,
     own: Vec<AccessRequest>,
     next_own_token: String,
+    deciding: Deciding,
+}
+
+/// What a list of requests needs for its buttons.
+pub(super) struct Deciding {
+    /// The path of the list, to which a decision leads back.
+    pub back: String,
+    /// Sent with the forms, so that a second click gets the answer of the first.
+    request_id: String,
+    /// The request that the person has just decided.
+    pub decided: Option<AccessRequest>,
+}
+
+impl Deciding {
+    /// `decided` comes from the URL, so only a decision of the person is mentioned.
+    pub async fn read(gateway: &Gateway, person: &Auth, back: String, decided: String) -> Self {
+        let mut found = None;
+        if !decided.is_empty() {
+            let answer = gateway
+                .access_requests(person.clone())
+                .get_access_request(GetAccessRequestRequest { id: decided })
+                .await;
+            found = answer.ok().and_then(|it| it.into_inner().access_request);
+        }
+        let decided = found.filter(|it| user().is_some_and(|user| user.id == it.decided_by_id));
+        Self { back, request_id: gateway.clock.new_id().to_string(), decided }
+    }
+
+    pub fn request_id(&self, request: &AccessRequest) -> String {
+        request_id_for(&self.request_id, &request.id)
+    }
 }
 
 /// The choice of the organisation at which the person asks for something.
@@ -83,7 +119,7 @@ pub(super) fn warnings(request: &AccessRequest) -> Vec<String> {
     let is_pending = request.state() == AccessRequestState::Pending;
     let marks = [
         (request.overdue, "request-mark-overdue"),
-        (request.no_approvers, "request-mark-no-approvers"),
+        (request.no_approvers && !request.obstacle.is_empty(), "request-mark-no-approvers"),
     ];
     marks.iter().filter(|(holds, _)| *holds && is_pending).map(|(_, mark)| say(mark)).collect()
 }
@@ -104,12 +140,17 @@ pub(super) fn date(at: Option<Timestamp>) -> String {
     moment(at).map(|at| language::date(&at)).unwrap_or_default()
 }
 
-/// Returns the date on which somebody asked.
-pub(super) fn asked_on(request: &AccessRequest) -> String {
-    date(request.created_at)
+/// Returns the colour of a request's state.
+pub(super) fn tone(request: &AccessRequest) -> &'static str {
+    match request.state() {
+        AccessRequestState::Pending => "wait",
+        AccessRequestState::Approved => "done",
+        AccessRequestState::Rejected => "back",
+        _ => "",
+    }
 }
 
-/// `GET /requests?page_token=&own_page_token=`: shows the requests that the person may decide, and their own.
+/// `GET /requests?page_token=&own_page_token=&decided=`: shows the requests that the person may decide, and their own.
 ///
 /// Errors: 303 to the sign-in page without a session.
 async fn show(
@@ -119,6 +160,7 @@ async fn show(
 ) -> Result<Response, Problem> {
     let page_token = parameters.text("page_token");
     let own_page_token = parameters.text("own_page_token");
+    let decided = parameters.text("decided");
     ensure_valid([parameters.fields])?;
     let own = ListOwnAccessRequestsRequest {
         order_by: "created_at desc".to_owned(),
@@ -137,6 +179,7 @@ async fn show(
         next_page_token,
         own: own.access_requests,
         next_own_token: own.next_page_token,
+        deciding: Deciding::read(&gateway, &person, "/requests".to_owned(), decided).await,
     };
     Ok(page(StatusCode::OK, content))
 }

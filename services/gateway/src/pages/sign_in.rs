@@ -33,10 +33,10 @@ pub(super) fn routes() -> Router<Gateway> {
 async fn show(State(gateway): State<Gateway>, _: Session, mut query: Query) -> Response {
     let next = query.text("next");
     let next = local_path(&next);
-    let application = &application_of(&gateway, next).await;
+    let application = application_of(&gateway, next).await.map(|it| it.name).unwrap_or_default();
     SignInForm {
         next: next.to_owned(),
-        application: application.to_owned(),
+        application,
         is_needed: asks_again(next),
         ..Default::default()
     }
@@ -68,11 +68,12 @@ async fn sign_in(
         errors.add("password", say("enter-password"));
     }
     if !errors.is_empty() {
+        application_of(&gateway, next).await;
         return Ok(form_again(StatusCode::UNPROCESSABLE_ENTITY, &form, errors));
     }
     let answer = match gateway.sign_in_browser(&visitor, email, password).await {
         Ok(answer) => answer,
-        Err(status) => return refused(&form, status.into()),
+        Err(status) => return refused(&gateway, &form, status.into()).await,
     };
     // A device keeps its token only for the person who has signed in there last.
     let is_same_person = answer.device_token == visitor.device_token;
@@ -93,7 +94,16 @@ async fn sign_out(State(gateway): State<Gateway>, Session(session): Session, _: 
     forget_session(&gateway, (StatusCode::SEE_OTHER, [(LOCATION, "/")]).into_response())
 }
 
-fn refused(typed: &Form, problem: Problem) -> Result<Response, Problem> {
+async fn refused(
+    gateway: &Gateway,
+    typed: &Form,
+    mut problem: Problem,
+) -> Result<Response, Problem> {
+    // The page keeps the look of the application.
+    application_of(gateway, typed.text("next")).await;
+    let contact =
+        gateway.help_contact.as_deref().map_or_else(|| say("sign-in-operators"), str::to_owned);
+    problem.metadata.insert("contact".to_owned(), contact);
     show_again(problem, refusals::SIGN_IN, |errors| form_again(errors.status(), typed, errors))
 }
 

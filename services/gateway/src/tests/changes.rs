@@ -44,6 +44,7 @@ async fn an_organisation_is_created_changed_archived_and_moved() {
     assert_eq!(answer.header("location"), "/api/organisations/o1");
     assert_eq!(answer.json()["invitation_policy"]["existing_account"], "inherit");
     let policy = InvitationPolicy {
+        life_hours: 0,
         allowed_domains: vec!["example.com".to_owned()],
         approval_required: true,
         default_role: "user".to_owned(),

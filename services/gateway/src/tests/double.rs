@@ -404,7 +404,9 @@ impl FakeServices {
 fn is_for_bar(request: &dyn Any) -> bool {
     let lists = request.downcast_ref::<organisation::ListOrganisationsRequest>();
     let counts = request.downcast_ref::<organisation::ListAccessRequestsRequest>();
-    lists.is_some_and(|it| it.page_size == 7)
+    let checks = request.downcast_ref::<organisation::CheckPermissionRequest>();
+    checks.is_some_and(|it| it.permission == "organisations.create")
+        || lists.is_some_and(|it| it.page_size == 7)
         || counts.is_some_and(|it| it.decidable && it.page_size == 1)
 }
 

@@ -35,7 +35,10 @@ async fn one_person_is_invited_with_everything_that_was_typed() {
     let double = Double::start().await;
     let answer = submit_signed_in(&double.gateway, "/invite/o1", FORM).await;
     let calls = double.calls();
-    assert_eq!(calls[0], "CreateInvitation o1 ada@example.com [teacher] as dean");
+    assert_eq!(
+        calls[..2],
+        ["list_memberships as dean", "CreateInvitation o1 ada@example.com [teacher] as dean"]
+    );
     assert!(!calls.iter().any(|call| call.starts_with("list_roles")), "no form is shown");
     // The browser can go back and reload without sending the form again.
     let next = "/organisations/o1/invitations?done=invite&invitation=i1&people=1";
@@ -213,7 +216,7 @@ async fn invitations_are_listed_in_groups_and_sent_again_from_the_list() {
     assert_eq!((answer.status, answer.header("location")), (StatusCode::SEE_OTHER, &*next));
     let page = browse_signed_in(&double.gateway, &next).await;
     page.says("A new mail to ada@example.com is on its way.");
-    page.says("until 28 May 2026");
+    page.says("title=\"28 May 2026, ");
 
     for (rpc, form, reason, told) in [
         ("RevokeInvitation", "revoke=i1", "INVITATION_ACCEPTED", "was settled in the meantime"),
@@ -233,10 +236,19 @@ async fn taking_back_an_invitation_takes_a_second_click() {
     let list = "/organisations/o1/invitations";
     for path in [list, "/organisations/o1/invitations/i1"] {
         let page = browse_signed_in(&double.gateway, path).await;
-        let (_, fold) = page.text.split_once(">Take back</summary>").unwrap();
-        assert!(fold.contains("Take back now</button>\n</details>"), "{path}: {fold}");
-        let buttons = page.text.matches("value=\"revoke\"").count();
-        assert_eq!(buttons + page.text.matches("name=\"revoke\"").count(), 1, "{path}");
+        let (_, hidden) = page
+            .text
+            .split_once(if path == list {
+                "id=\"revoke-i1\" popover>"
+            } else {
+                ">Take back</summary>"
+            })
+            .unwrap();
+        assert!(hidden.contains("Take back now</button>\n</d"), "{path}: {hidden}");
+        let questions = page.text.matches("class=\"question\"").count()
+            + page.text.matches(">Take back</summary>").count();
+        assert_eq!(page.text.matches("Take back now").count(), questions, "{path}");
+        assert!(!page.text.contains("value=\"revoke\">Take back<"), "{path}");
     }
     // Nobody can make the page say that it has happened.
     let done = format!("{list}?done=revoke&invitation=i1");

@@ -108,6 +108,7 @@ async fn a_list_passes_on_every_filter() {
     assert_eq!((&record["actor_kind"], &record["hash"]), (&"usher".into(), &"AAEC".into()));
     assert_eq!((&record["sequence"], &record["refusal"]), (&Value::Null, &Value::Null));
     let filter = AuditFilter {
+        person_id: String::new(),
         organisation_id: "o1".to_owned(),
         actor_id: "u2".to_owned(),
         action: "invitations.".to_owned(),

@@ -78,6 +78,10 @@ async fn a_notice_names_the_person_and_what_has_changed() {
         ("saved=role&role=user", "Grace &#60;H&#62; now has the role User."),
         ("saved=role&role=teacher", "Grace &#60;H&#62; no longer has the role teacher."),
         ("saved=state", "Grace &#60;H&#62; is suspended."),
+        (
+            "saved=resumed",
+            "The whole account of Grace &#60;H&#62; is suspended. Only the people who run this platform can change that.",
+        ),
         ("saved=role&role=chief", "Your changes are saved."),
     ] {
         let page = browse_signed_in(&double.gateway, &format!("{ADA}?{query}")).await;
@@ -88,7 +92,7 @@ async fn a_notice_names_the_person_and_what_has_changed() {
     assert_eq!(answer.header("location"), format!("{ADA}?saved=state"));
     let page = submit_signed_in(&double.gateway, ADA, "action=remove").await;
     page.is_page(StatusCode::OK);
-    page.says("Grace &#60;H&#62; was removed.");
+    page.says("Grace &#60;H&#62;:</strong> removed.");
     page.says("12 people");
 }
 

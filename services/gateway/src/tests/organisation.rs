@@ -34,7 +34,7 @@ async fn the_bar_shows_the_person_organisations_and_the_number_of_requests() {
     double.requests_wait(3);
     for path in ["/account", "/organisations/o1"] {
         let page = browse_signed_in(&double.gateway, path).await;
-        page.says("<summary><span>ada@example.com</span></summary>");
+        page.says("<span>ada@example.com</span></button>");
         page.says("<a href=\"/requests\">Requests <span class=\"count\">3</span></a>");
         let current = if path == "/organisations/o1" { " aria-current=\"true\"" } else { "" };
         page.says(&format!("<li><a href=\"/organisations/o1\"{current}>ABC Holdings</a></li>"));
@@ -70,6 +70,7 @@ async fn a_search_finds_organisations_in_the_whole_tree() {
             recursive: true,
             query: "a&b".to_owned(),
             permission: permission.to_owned(),
+            show_archived: permission.is_empty(),
             order_by: "display_name".to_owned(),
             page_token: "p".to_owned(),
             ..Default::default()

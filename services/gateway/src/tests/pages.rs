@@ -69,7 +69,8 @@ async fn a_link_that_cannot_be_used_shows_the_reason_and_no_form() {
             page.is_page(StatusCode::GONE);
             page.says(&format!("<h1>{told}</h1>"));
             page.says(&format!("<title>{told}"));
-            page.does_not_say("<form");
+            page.does_not_say("password");
+            assert_eq!(page.text.contains("/renew"), state == InvitationState::Expired);
         }
         assert!(double.calls().iter().all(|call| call == "InspectInvitationLink t1"));
     }
@@ -90,7 +91,7 @@ async fn a_link_that_cannot_be_used_shows_the_reason_and_no_form() {
         ] {
             page.is_page(status);
             page.says(told);
-            page.does_not_say("<form");
+            page.has_no_form();
         }
     }
     assert!(!double.calls().iter().any(|call| call.starts_with("EnrolUser")));
@@ -108,7 +109,7 @@ async fn a_suspended_account_gets_no_form() {
     double.invitee_is(UserStatus::Suspended);
     let page = browse(&double.gateway, "/invitations/t1").await;
     page.is_page(StatusCode::FORBIDDEN);
-    page.does_not_say("<form");
+    page.has_no_form();
 }
 
 #[tokio::test]

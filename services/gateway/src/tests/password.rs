@@ -96,7 +96,7 @@ async fn a_link_that_does_not_work_says_so_before_the_form() {
     {
         let page = browse(&double.gateway, &format!("/new-password/{token}")).await;
         page.is_page(status);
-        page.does_not_say("<form");
+        page.has_no_form();
         page.says("href=\"/forgotten-password\"");
     }
 }

@@ -62,7 +62,7 @@ async fn a_manager_decides_which_address_gets_an_account() {
     double.change_user(|user| user.email_dispute = Some(dispute));
     double.change_user(|user| user.set_status(UserStatus::Active));
     let list = browse_signed_in(&double.gateway, "/platform/users").await;
-    list.says("<span class=\"mark\">address disputed</span>");
+    list.says("<span class=\"mark wait\">address disputed</span>");
     let path = "/platform/users/u1";
     let page = browse_signed_in(&double.gateway, path).await;
     page.says("The earlier address ada@old.example wants this account back.");

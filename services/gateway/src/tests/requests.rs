@@ -56,12 +56,15 @@ async fn requests_are_listed_with_what_people_should_look_at_soon() {
     double.change_request(|request| {
         request.set_state(AccessRequestState::Pending);
         (request.overdue, request.no_approvers) = (true, true);
+        request.obstacle = "PERMISSION_MISSING".to_owned();
     });
     let page = browse_signed_in(&double.gateway, "/requests").await;
     page.is_page(StatusCode::OK);
     for told in ["Waiting for your decision", "overdue", "nobody there can decide"] {
         page.says(told);
     }
+    double.change_request(|request| request.obstacle.clear());
+    browse_signed_in(&double.gateway, "/requests").await.does_not_say("nobody there can decide");
     page.says("/requests?page_token=next");
     page.says("/requests?own_page_token=next");
 
@@ -74,7 +77,7 @@ async fn requests_are_listed_with_what_people_should_look_at_soon() {
     browse_signed_in(&double.gateway, path).await.does_not_say("/organisations/o1/requests/new");
     double.permissions_are(&["organisations.read", "requests.read"]);
     let page = browse_signed_in(&double.gateway, &format!("{path}?state=rejected")).await;
-    page.says("<option value=\"rejected\" selected>");
+    page.says("?state=rejected\" aria-current=\"page\">");
     let last_request = double.last_request::<ListAccessRequestsRequest>();
     assert_eq!(last_request.state(), AccessRequestState::Rejected);
     assert_eq!(
@@ -138,8 +141,8 @@ async fn the_secret_of_a_new_application_is_shown_once() {
         "display_name=Payroll&redirect_urls=https://a.example/%0D%0A%0D%0Ahttps://b.example/";
     let page = submit_signed_in(&double.gateway, path, form).await;
     page.is_page(StatusCode::CREATED);
-    page.says("<code>whsec_x</code>");
-    page.says("<code>secret x</code>");
+    page.says("value=\"whsec_x\"");
+    page.says("value=\"secret x\" readonly");
     page.says("value=\"http://127.0.0.1:8080/.well-known/openid-configuration\"");
     let request = double.last_request::<CreateApplicationRequest>();
     assert_eq!(request.redirect_urls, ["https://a.example/", "https://b.example/"]);
@@ -212,9 +215,9 @@ async fn changed_settings_keep_the_typed_text_and_name_the_difference() {
 
     let page = submit_signed_in(&double.gateway, path, "action=secret").await;
     page.is_page(StatusCode::OK);
-    page.says("<code>whsec_y</code>");
+    page.says("value=\"whsec_y\"");
     let page = submit_signed_in(&double.gateway, path, "action=client-secret&overlap=week").await;
-    page.says("<code>secret y</code>");
+    page.says("value=\"secret y\" readonly");
     let overlap = double.last_request::<RotateClientSecretRequest>().overlap.unwrap();
     assert_eq!(overlap.seconds, 604_800);
     submit_signed_in(&double.gateway, path, "action=remove").await;

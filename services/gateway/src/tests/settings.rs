@@ -99,6 +99,7 @@ async fn rules_for_invitations_are_read_as_people_write_them() {
     let asked = double.last_request::<UpdateOrganisationRequest>();
     assert_eq!(asked.update_mask.unwrap().paths, ["invitation_policy"]);
     let expected = InvitationPolicy {
+        life_hours: 0,
         allowed_domains: vec!["a.example".to_owned(), "b.example".to_owned()],
         approval_required: false,
         default_role: "teacher".to_owned(),
@@ -171,8 +172,7 @@ async fn the_text_of_a_mail_is_previewed_saved_and_given_up() {
     let path = format!("{SETTINGS}/mails/invitation-new-user");
     let page = browse_signed_in(&double.gateway, &format!("{path}?mail_language=en")).await;
     page.is_page(StatusCode::OK);
-    page.says("value=\"Join {{ organisation_name }}\"");
-    page.says("filled in: {{ organisation_name }}, {{ link }}.");
+    page.says("value=\"Join {Organisation}\"");
     page.says("sandbox srcdoc=\"&#60;p style");
     let policy = page.header("content-security-policy");
     assert!(policy.contains("style-src 'self' 'unsafe-inline';"), "{policy}");
@@ -216,7 +216,7 @@ async fn errors_in_the_text_of_a_mail_name_the_line_that_people_see() {
     let form = "language=en&etag=v3&subject=%7B%7Bx%7D%7D&body=One%0D%0ATwo&action=save";
     let page = submit_signed_in(&double.gateway, &path, form).await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
-    page.says("href=\"#subject\">There is no placeholder “x”.");
+    page.says("href=\"#subject\">There is no field “x”");
     page.says("href=\"#body\">Line 2: pictures are not allowed");
 
     double.refuse("update_template", refusal("ETAG_MISMATCH", &[]));
@@ -331,7 +331,7 @@ async fn each_scope_of_an_application_has_its_name() {
     let path = "/organisations/o1/applications/a1/settings";
     let page = browse_signed_in(&double.gateway, path).await;
     for name in ["Name and language", "Mail address", "Phone number", "Organisations"] {
-        page.says(&format!("<span>{name}\n"));
+        page.says(&format!("<span>{name} <small"));
     }
 }
 

@@ -63,7 +63,7 @@ async fn an_unknown_link_gets_a_page_with_the_reason() {
         {
             page.is_page(StatusCode::NOT_FOUND);
             page.says("This link is not valid.");
-            page.does_not_say("<form");
+            page.has_no_form();
         }
     }
     let answer = one_click(&double.gateway, "/unsubscribe/t1", "text/plain", "").await;

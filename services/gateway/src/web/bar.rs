@@ -11,6 +11,7 @@ use service::{Auth, deadline};
 use tokio::task::JoinHandle;
 use tracing::Instrument as _;
 
+use super::top;
 use crate::http::clients::Gateway;
 
 /// The longest time that a call for the bar may take.
@@ -20,12 +21,23 @@ const TIME: Duration = Duration::from_millis(500);
 #[template(path = "bar.html")]
 pub(crate) struct Bar {
     person: String,
+    user_id: String,
     /// The identifier of the organisation whose page this is. Empty on other pages.
     current: String,
-    /// The organisations beside the current one, or the person's own: the first few by name.
-    organisations: Vec<Organisation>,
+    /// The name of that organisation, if the person may create another one below it.
+    parent: Option<String>,
+    menu: Menu,
     /// The number of access requests that wait for a decision of the person.
     waiting: i32,
+}
+
+/// The menu of organisations.
+#[derive(Default)]
+struct Menu {
+    /// The organisations beside the current one, or the person's own: the first few by name.
+    organisations: Vec<Organisation>,
+    /// True if the person may create an organisation that is below no other.
+    may_create: bool,
 }
 
 /// The calls for the bar of one page.
@@ -36,7 +48,8 @@ pub(crate) struct Calls {
     gateway: Gateway,
     person: Auth,
     current: String,
-    organisations: Option<JoinHandle<Vec<Organisation>>>,
+    parent: Option<String>,
+    organisations: Option<JoinHandle<Menu>>,
     waiting: Option<JoinHandle<i32>>,
 }
 
@@ -44,7 +57,14 @@ impl Calls {
     pub fn prepare(gateway: &Gateway, person: &Auth) -> Self {
         let gateway = gateway.clone();
         let person = person.clone();
-        Self { gateway, person, current: String::new(), organisations: None, waiting: None }
+        Self {
+            gateway,
+            person,
+            current: String::new(),
+            parent: None,
+            organisations: None,
+            waiting: None,
+        }
     }
 
     /// Begins to count the access requests.
@@ -59,13 +79,14 @@ impl Calls {
     }
 
     /// Begins to list the organisations beside the one whose page this is.
-    pub fn list_beside(&mut self, organisation: &Organisation) {
+    pub fn list_beside(&mut self, organisation: &Organisation, may_create_below: bool) {
+        self.parent = may_create_below.then(|| organisation.display_name.clone());
         self.current.clone_from(&organisation.id);
         self.list(organisation.parent_id.clone());
     }
 
     fn list(&mut self, parent_id: String) {
-        let calls = organisations(self.gateway.clone(), self.person.clone(), parent_id);
+        let calls = menu(self.gateway.clone(), self.person.clone(), parent_id);
         self.organisations = Some(tokio::spawn(calls.in_current_span()));
     }
 
@@ -77,9 +98,16 @@ impl Calls {
         if self.waiting.is_none() {
             self.count_requests();
         }
-        let mut bar = Bar { person, current: self.current, organisations: Vec::new(), waiting: 0 };
+        let mut bar = Bar {
+            person,
+            user_id: top::user().unwrap_or_default().id,
+            current: self.current,
+            parent: self.parent,
+            menu: Menu::default(),
+            waiting: 0,
+        };
         if let Some(calls) = self.organisations {
-            bar.organisations = calls.await.unwrap_or_default();
+            bar.menu = calls.await.unwrap_or_default();
         }
         if let Some(calls) = self.waiting {
             bar.waiting = calls.await.unwrap_or_default();
@@ -88,16 +116,25 @@ impl Calls {
     }
 }
 
-async fn organisations(gateway: Gateway, person: Auth, parent_id: String) -> Vec<Organisation> {
+async fn menu(gateway: Gateway, person: Auth, parent_id: String) -> Menu {
     let request = ListOrganisationsRequest {
         parent_id,
         order_by: "display_name".to_owned(),
         page_size: 7,
         ..Default::default()
     };
-    let mut organisations = gateway.organisations(person);
-    let answer = deadline::within(TIME, organisations.list_organisations(request)).await;
-    answer.and_then(Result::ok).map(|it| it.into_inner().organisations).unwrap_or_default()
+    let mut organisations = gateway.organisations(person.clone());
+    let (listed, may_create) = tokio::join!(
+        deadline::within(TIME, organisations.list_organisations(request)),
+        deadline::within(TIME, gateway.allows_at_platform(person, "organisations.create")),
+    );
+    Menu {
+        organisations: listed
+            .and_then(Result::ok)
+            .map(|it| it.into_inner().organisations)
+            .unwrap_or_default(),
+        may_create: matches!(may_create, Some(Ok(true))),
+    }
 }
 
 async fn waiting(gateway: Gateway, person: Auth) -> i32 {

@@ -1,5 +1,6 @@
 mod upload;
 
+use api::organisation::v1::Appearance;
 use axum::{
     extract::{Form as Pairs, FromRequest, FromRequestParts as _, Request},
     http::{
@@ -15,6 +16,7 @@ use super::{
     refusal::Refusal,
     session::{Session, local_path},
     sign_in_form::SignInForm,
+    top,
 };
 use crate::http::{clients::Gateway, problem::Problem};
 
@@ -168,6 +170,9 @@ impl FromRequest<Gateway> for Submitted {
         let kept = form.kept().into_iter();
         let kept: Vec<_> = kept.map(|(name, text)| (name[KEPT.len()..].to_owned(), text)).collect();
         let form = if kept.is_empty() { form } else { Form { fields: kept, is_kept: true } };
+        // A typed day is meant in the time zone that the page has shown.
+        let time_zone = form.text("shown_time_zone").to_owned();
+        top::set_appearance(Some(Appearance { time_zone, ..Default::default() }));
         Ok(Self { person, form })
     }
 }

@@ -21,7 +21,7 @@ use axum::{
 use fluent_bundle::{FluentArgs, FluentResource, concurrent::FluentBundle};
 use kernel::Time;
 
-use super::escape::Isolating;
+use super::{escape::Isolating, top};
 use crate::http::cookies;
 
 /// A language in which the pages exist.
@@ -38,6 +38,8 @@ pub(crate) const NAMES: &[(&str, &str)] = &[("en", "English"), ("de", "Deutsch")
 tokio::task_local! {
     /// The language of the person who sent the request.
     static READER: Cell<Language>;
+    /// The language that the person has chosen, in their account or with the switch. It goes before the other.
+    static CHOICE: Cell<Option<Language>>;
 }
 
 static ENGLISH: LazyLock<Messages> = LazyLock::new(|| read(Language::English));
@@ -78,7 +80,8 @@ impl Language {
 
     /// The language of the current request; English outside a request.
     fn current() -> Self {
-        READER.try_with(Cell::get).unwrap_or_default()
+        let choice = CHOICE.try_with(Cell::get).ok().flatten();
+        choice.or(READER.try_with(Cell::get).ok()).unwrap_or_default()
     }
 
     fn messages(self) -> &'static Messages {
@@ -107,12 +110,19 @@ fn read(language: Language) -> Messages {
 
 /// The cookie that keeps the language of a mail for an hour, while the person goes on from page to page.
 const COOKIE: &str = "usher_language";
+/// The cookie that keeps the choice with the switch.
+pub(crate) const CHOICE_COOKIE: &str = "usher_chosen_language";
 
 /// A middleware that finds out the language of the person. Every page of the request is written in it.
 ///
-/// It is the language of the mail that the person comes from ([`follow_mail`], or `?language=` in the link),
-/// or else the one that the browser prefers.
+/// The first of these counts:
+///
+/// 1. the language of their account ([`follow_account`]);
+/// 2. their choice with the switch at this browser;
+/// 3. the language of the mail that they come from ([`follow_mail`], or `?language=` in the link);
+/// 4. the language that the browser prefers.
 pub(crate) async fn follow_reader(request: Request, next: Next) -> Response {
+    let choice = cookies::read(request.headers(), CHOICE_COOKIE).and_then(Language::of_tag);
     let kept = cookies::read(request.headers(), COOKIE).and_then(Language::of_tag);
     let before = kept.unwrap_or_else(|| Language::preferred(request.headers()));
     let parameters = request.uri().query().unwrap_or_default().split('&');
@@ -120,14 +130,21 @@ pub(crate) async fn follow_reader(request: Request, next: Next) -> Response {
     let linked = linked.next().and_then(Language::of_tag).unwrap_or(before);
     let answer = async {
         let mut answer = next.run(request).await;
-        if Language::current() != before {
+        if READER.with(Cell::get) != before && CHOICE.with(Cell::get).is_none() {
             let cookie =
                 format!("{COOKIE}={}; Path=/; Max-Age=3600; HttpOnly; SameSite=Lax", tag());
             answer.headers_mut().extend(HeaderValue::from_str(&cookie).map(|it| (SET_COOKIE, it)));
         }
         answer
     };
-    READER.scope(Cell::new(linked), answer).await
+    READER.scope(Cell::new(linked), CHOICE.scope(Cell::new(choice), answer)).await
+}
+
+/// Changes to the language of the signed-in person's account, if the pages exist in it.
+pub(super) fn follow_account(locale: &str) {
+    if let Some(language) = Language::of_tag(locale) {
+        let _ = CHOICE.try_with(|choice| choice.set(Some(language)));
+    }
 }
 
 /// Changes to the language of the mail whose link the person has opened.
@@ -230,19 +247,19 @@ fn find(id: &str, values: &FluentArgs<'_>) -> Option<String> {
     Some(messages.format_pattern(pattern, Some(values), &mut Vec::new()).into_owned())
 }
 
-/// Writes a date in the reader's language.
+/// Writes a date in the reader's language and time zone.
 pub(crate) fn date(time: &Time) -> String {
-    kernel::write_date(time, tag())
+    kernel::write_date(time, top::time_zone(), tag())
 }
 
 /// Writes the time of a day in the reader's language.
 pub(crate) fn time(time: &Time) -> String {
-    kernel::write_time(time, tag())
+    kernel::write_time(time, top::time_zone(), tag())
 }
 
 /// Writes a date with its time in the reader's language.
 pub(crate) fn date_and_time(time: &Time) -> String {
-    kernel::write_date_and_time(time, tag())
+    kernel::write_date_and_time(time, top::time_zone(), tag())
 }
 
 #[cfg(test)]
@@ -359,6 +376,7 @@ mod tests {
                 "role-about-",
                 "history-",
                 "mail-template-",
+                "mail-field-",
                 "noun-",
                 "scope-",
                 "delivery-why-",

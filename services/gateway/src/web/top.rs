@@ -1,14 +1,19 @@
-//! The signed-in person of a request. The bar at the top of every page shows them.
+//! The signed-in person of a request, its time, and the look of the organisation that it is about.
 //!
 //! The whole task of the request knows the person, as it knows the language. So no handler has to pass them
 //! on, and no page has to ask the identity service.
 
 use std::cell::RefCell;
 
-use api::identity::v1::User;
-use axum::{extract::Request, middleware::Next, response::Response};
+use api::{identity::v1::User, organisation::v1::Appearance};
+use axum::{
+    extract::{Request, State},
+    middleware::Next,
+    response::Response,
+};
+use kernel::{Clock, Time, TimeZone};
 
-use super::{bar::Calls, layout::Page};
+use super::{bar::Calls, language, layout::Page};
 
 tokio::task_local! {
     static READER: Reader;
@@ -17,12 +22,18 @@ tokio::task_local! {
 #[derive(Default)]
 struct Reader {
     user: RefCell<Option<User>>,
+    now: Time,
+    appearance: RefCell<Appearance>,
     /// The calls for the bar. `None` without a session.
     bar: RefCell<Option<Calls>>,
 }
 
 /// A middleware that lets the pages of a request know who is signed in, and renders them with the bar.
-pub(crate) async fn follow_user(request: Request, next: Next) -> Response {
+pub(crate) async fn follow_user(
+    State(clock): State<Clock>,
+    request: Request,
+    next: Next,
+) -> Response {
     let answer = async {
         let mut response = next.run(request).await;
         let Some(page) = response.extensions_mut().remove::<Page>() else { return response };
@@ -32,11 +43,12 @@ pub(crate) async fn follow_user(request: Request, next: Next) -> Response {
         };
         page.render(response, bar)
     };
-    READER.scope(Reader::default(), answer).await
+    READER.scope(Reader { now: clock.now(), ..Reader::default() }, answer).await
 }
 
 /// Notes who is signed in now. `None` means that the person has signed out.
 pub(crate) fn set_user(user: Option<User>) {
+    language::follow_account(user.as_ref().map_or("", |user| &user.locale));
     let _ = READER.try_with(|reader| reader.user.replace(user));
 }
 
@@ -59,4 +71,27 @@ pub(crate) fn user() -> Option<User> {
 pub(crate) fn person() -> Option<String> {
     let user = user()?;
     Some(if user.display_name.is_empty() { user.email } else { user.display_name })
+}
+
+/// Gives the page the colour, the logo and the time zone of an organisation.
+pub(crate) fn set_appearance(appearance: Option<Appearance>) {
+    let _ = READER.try_with(|reader| reader.appearance.replace(appearance.unwrap_or_default()));
+}
+
+pub(super) fn appearance() -> Appearance {
+    READER.try_with(|reader| reader.appearance.borrow().clone()).unwrap_or_default()
+}
+
+/// Returns the time at which the request began.
+pub(super) fn now() -> Time {
+    READER.try_with(|reader| reader.now).unwrap_or_default()
+}
+
+/// Returns the time zone of the person's account, or else that of the organisation.
+pub(crate) fn time_zone() -> TimeZone {
+    let find = |reader: &Reader| {
+        let own = reader.user.borrow().as_ref().and_then(|it| TimeZone::parse(&it.time_zone).ok());
+        own.or_else(|| TimeZone::parse(&reader.appearance.borrow().time_zone).ok())
+    };
+    READER.try_with(find).ok().flatten().unwrap_or_default()
 }

@@ -18,6 +18,7 @@ use crate::{
 testkit::on_both_databases!(
     a_new_address_counts_after_its_confirmation,
     the_earliest_undo_link_wins,
+    a_waiting_address_is_sent_again_or_cancelled_by_its_person,
     a_recovery_address_gets_the_link_for_a_new_password,
     t03_a_confirmed_address_belongs_to_one_account,
     t03_nobody_confirms_an_address_for_somebody_else,
@@ -254,4 +255,28 @@ async fn a_link_for_a_new_password_ends_with_its_address(bench: Bench) {
     let request = InspectChallengeLinkRequest { link_token: link };
     let found = stage.challenges().inspect_challenge_link(request).await.unwrap().into_inner();
     assert_eq!(found.challenge.unwrap().state(), ChallengeState::Used);
+}
+
+async fn a_waiting_address_is_sent_again_or_cancelled_by_its_person(bench: Bench) {
+    let stage = Stage::set(bench).await;
+    let person = owner(&stage).await;
+    let mut challenges = person.challenges();
+    request(&person, NEW, false).await.unwrap();
+    let link = token(&mail(&stage, Purpose::Email, AccountMail::EmailConfirmation).await);
+    let waiting = challenges.list_email_changes(ListEmailChangesRequest::default()).await;
+    let Challenge { email, purpose, user_id, .. } =
+        waiting.unwrap().into_inner().challenges.remove(0);
+    assert_eq!(email, NEW);
+
+    let again = ResendEmailChangeRequest { purpose };
+    challenges.resend_email_change(again).await.unwrap();
+    challenges.resend_email_change(again).await.unwrap();
+    assert_eq!(reason(challenges.resend_email_change(again).await), "TOO_MANY_ATTEMPTS");
+    let cancel = CancelEmailChangeRequest { user_id, purpose };
+    assert_eq!(
+        reason(stage.person().challenges().cancel_email_change(cancel.clone()).await),
+        "PERMISSION_MISSING"
+    );
+    challenges.cancel_email_change(cancel).await.unwrap();
+    assert_eq!(reason(confirm(&person, &link).await), "LINK_USED");
 }

@@ -20,6 +20,7 @@ use crate::{
 /// | The link went to | It |
 /// |---|---|
 /// | an earlier address | begins a dispute with the present one ([`disputes`]) |
+/// | the present address, before the platform owner replaces it | stops that, and does nothing else |
 /// | the present address, during a dispute | objects, so that an administrator must decide |
 /// | the present address | removes the recovery address that was added |
 ///
@@ -41,6 +42,10 @@ pub(crate) async fn undo_email_change(
 
     let tx = identity.database.begin().await?;
     let user = use_link(&tx, &found, now).await?;
+    if !found.replacement.is_empty() {
+        tx.commit().await?;
+        return Ok(UndoEmailChangeResponse {});
+    }
     let later = challenge::Column::UserId.eq(user.id).and(
         challenge::Column::Purpose
             .ne(Purpose::UndoEmail)

@@ -18,6 +18,9 @@ testkit::on_both_databases!(
     only_the_operator_decides_about_the_platform_owner,
     an_earlier_address_with_another_account_does_not_get_this_one,
     a_suspended_account_goes_to_nobody_by_itself,
+    t32_the_platform_owner_replaces_an_address_after_a_day_of_silence,
+    t32_an_objection_stops_the_replacement_of_an_address,
+    t32_a_reset_through_the_old_mailbox_stops_the_replacement_of_its_address,
 );
 
 const ADA: &str = "ada@example.com";
@@ -195,4 +198,66 @@ async fn a_suspended_account_goes_to_nobody_by_itself(bench: Bench) {
     let undecided = Some(EmailDispute { former_email: ADA.to_owned(), ends_at: None });
     assert_eq!(resumed.into_inner().user.unwrap().email_dispute, undecided);
     assert_eq!(get(&stage, ada).await.email_dispute, undecided);
+}
+
+async fn sign_in(stage: &Stage, email: &str) -> Caller {
+    stage.caller(&stage.sign_in((email, OWNER.1)).await.unwrap().tokens.unwrap().access_token)
+}
+
+async fn replace(by: &Caller, user: Uuid, password: &str) -> Result<(), tonic::Status> {
+    let request = ReplaceEmailRequest {
+        user_id: user.to_string(),
+        email: NEW.to_owned(),
+        password: password.to_owned(),
+    };
+    by.challenges().replace_email(request).await.map(drop)
+}
+
+async fn t32_the_platform_owner_replaces_an_address_after_a_day_of_silence(bench: Bench) {
+    let stage = Stage::set(bench).await;
+    let ada = create(&stage, ADA).await;
+    let manager = create(&stage, "manager@example.com").await;
+    stage.organisations().managers.insert(manager);
+    let manager = sign_in(&stage, "manager@example.com").await;
+    assert_eq!(reason(replace(&manager, ada, OWNER.1).await), "SCOPE_MISSING");
+    let owner = sign_in(&stage, OWNER.0).await;
+    assert_eq!(reason(replace(&owner, ada, "not the password").await), "CREDENTIALS_INVALID");
+    replace(&owner, ada, OWNER.1).await.unwrap();
+    let warning = mail(&stage, Purpose::UndoEmail, AccountMail::EmailReplaced).await;
+    assert_eq!([&warning.recipient_email, &warning.variables["new_address"]], [ADA, NEW]);
+    assert_eq!(get(&stage, ada).await.email, ADA);
+
+    stage.pass(Duration::hours(24));
+    eventually("the new address counts", async || {
+        (get(&stage, ada).await.email == NEW).then_some(())
+    })
+    .await;
+    assert!(get(&stage, ada).await.must_change_password);
+    let news = mail(&stage, Purpose::UndoEmail, AccountMail::EmailReplaced).await;
+    assert_eq!(news.recipient_email, ADA);
+    choose_password(&stage, NEW).await;
+    stage.pass(Duration::days(6));
+    undo(&stage, &token(&news)).await.unwrap();
+    assert_eq!(get(&stage, ada).await.email_dispute.unwrap().former_email, ADA);
+}
+
+async fn t32_an_objection_stops_the_replacement_of_an_address(bench: Bench) {
+    let stage = Stage::set(bench).await;
+    let ada = create(&stage, ADA).await;
+    let before = get(&stage, ada).await;
+    replace(&sign_in(&stage, OWNER.0).await, ada, OWNER.1).await.unwrap();
+    let warning = mail(&stage, Purpose::UndoEmail, AccountMail::EmailReplaced).await;
+    undo(&stage, &token(&warning)).await.unwrap();
+    assert_eq!(get(&stage, ada).await, before);
+    assert!(challenge::replacements().one(stage.database.read()).await.unwrap().is_none());
+}
+
+async fn t32_a_reset_through_the_old_mailbox_stops_the_replacement_of_its_address(bench: Bench) {
+    let stage = Stage::set(bench).await;
+    let ada = create(&stage, ADA).await;
+    replace(&sign_in(&stage, OWNER.0).await, ada, OWNER.1).await.unwrap();
+    let request = RequestPasswordResetRequest { email: ADA.to_owned(), ..Default::default() };
+    stage.challenges().request_password_reset(request).await.unwrap();
+    choose_password(&stage, ADA).await;
+    assert!(challenge::replacements().one(stage.database.read()).await.unwrap().is_none());
 }

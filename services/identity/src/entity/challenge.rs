@@ -33,6 +33,8 @@ pub(crate) struct Model {
     pub organisation_id: Option<Uuid>,
     /// How many wrong codes were tried.
     pub wrong_codes: i32,
+    /// The address that the account gets when this undo link expires unused. Empty for all other links.
+    pub replacement: String,
     pub created_at: DateTimeUtc,
     pub expires_at: DateTimeUtc,
     pub used_at: Option<DateTimeUtc>,
@@ -91,6 +93,7 @@ impl Model {
             organisation_name: String::new(),
             organisation_id: None,
             wrong_codes: 0,
+            replacement: String::new(),
             created_at: now,
             expires_at: now + purpose.life(),
             used_at: None,
@@ -105,20 +108,27 @@ impl Model {
         }
     }
 
-    /// Converts the row for the API.
-    pub(crate) fn into_proto(self, now: Time) -> proto::Challenge {
-        let purpose = match self.purpose {
+    /// The purpose as callers see it.
+    pub(crate) fn api_purpose(&self) -> proto::ChallengePurpose {
+        match self.purpose {
             Purpose::Password => proto::ChallengePurpose::Password,
             Purpose::Email => proto::ChallengePurpose::Email,
             Purpose::RecoveryEmail => proto::ChallengePurpose::RecoveryEmail,
+            Purpose::UndoEmail if !self.replacement.is_empty() => {
+                proto::ChallengePurpose::ReplaceEmail
+            }
             Purpose::UndoEmail => proto::ChallengePurpose::UndoEmail,
             Purpose::Registration => proto::ChallengePurpose::Registration,
             // Codes have no link.
             Purpose::Code => proto::ChallengePurpose::Unspecified,
-        };
+        }
+    }
+
+    /// Converts the row for the API.
+    pub(crate) fn into_proto(self, now: Time) -> proto::Challenge {
         proto::Challenge {
             user_id: self.user_id.map(|id| id.to_string()).unwrap_or_default(),
-            purpose: purpose.into(),
+            purpose: self.api_purpose().into(),
             state: self.state_at(now).into(),
             email: self.address,
             expires_at: Some(api::timestamp(self.expires_at)),
@@ -127,8 +137,31 @@ impl Model {
             organisation_display_name: self.organisation_name,
             application_display_name: self.application_name,
             email_dispute: None,
+            new_email: self.replacement,
         }
     }
+}
+
+/// Selects the links whose expiry gives an account another address. The values are constants, so that the index
+/// `challenges_replacements` is used.
+pub(crate) fn replacements() -> Select<Entity> {
+    let nothing = Expr::Constant(Value::from(""));
+    Entity::find()
+        .filter(Expr::col(Column::Replacement).ne(nothing))
+        .filter(Column::UsedAt.is_null())
+}
+
+/// Returns the changes of a user's addresses that wait.
+pub(crate) async fn email_changes(
+    connection: &impl ConnectionTrait,
+    user: Uuid,
+    now: Time,
+) -> Result<Vec<Model>, DbErr> {
+    let is_open = Column::Purpose
+        .is_in([Purpose::Email, Purpose::RecoveryEmail])
+        .and(Column::ExpiresAt.gt(now));
+    let waiting = Entity::find().filter(Column::UserId.eq(user)).filter(Column::UsedAt.is_null());
+    waiting.filter(is_open.or(Column::Replacement.ne(""))).all(connection).await
 }
 
 /// Ends the open challenges of a user for one purpose.
@@ -142,12 +175,14 @@ pub(crate) async fn end_purpose(
     use_where(tx, of_user, now).await.map(|_| ())
 }
 
-/// Ends the open challenges of a user, but for those that undo a change of the address.
+/// Ends the open challenges of a user, but for those that undo a change of the address. A replacement of the
+/// address that still waits ends too.
 ///
 /// Call it when somebody else may know the password. Otherwise an address that they have asked for could
 /// still be confirmed later.
 pub(crate) async fn end_all(tx: &Transaction, user: Uuid, now: Time) -> Result<(), DbErr> {
-    let of_user = Column::UserId.eq(user).and(Column::Purpose.ne(Purpose::UndoEmail));
+    let ends = Column::Purpose.ne(Purpose::UndoEmail).or(Column::Replacement.ne(""));
+    let of_user = Column::UserId.eq(user).and(ends);
     use_where(tx, of_user, now).await.map(|_| ())
 }
 

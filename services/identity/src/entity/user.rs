@@ -29,6 +29,8 @@ pub(crate) struct Model {
     pub must_change_password: bool,
     /// The language of mails about the account (BCP 47). Empty if it is not known.
     pub locale: String,
+    /// The time zone of the pages. Empty if the person has not chosen one.
+    pub time_zone: String,
     /// The phone number in the form of E.164. May be empty.
     pub phone: String,
     pub is_platform_owner: bool,
@@ -155,6 +157,7 @@ impl From<Model> for proto::User {
             created_at: Some(api::timestamp(user.created_at)),
             updated_at: Some(api::timestamp(user.updated_at)),
             locale: user.locale,
+            time_zone: user.time_zone,
             phone: user.phone,
             recovery_email: user.recovery_email,
             must_change_password: user.must_change_password,

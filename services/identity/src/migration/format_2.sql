@@ -7,3 +7,11 @@ ALTER TABLE users ADD COLUMN former_email varchar(254) NOT NULL DEFAULT '';
 ALTER TABLE users ADD COLUMN dispute_ends_at timestamptz;
 -- Every second, Usher looks for disputes that end.
 CREATE INDEX users_dispute_ends_at ON users (dispute_ends_at) WHERE dispute_ends_at IS NOT NULL;
+
+-- The time zone of the pages; empty if the person has not chosen one.
+ALTER TABLE users ADD COLUMN time_zone varchar(64) NOT NULL DEFAULT '';
+
+-- The address that the account gets when this link expires unused; empty for other links.
+ALTER TABLE challenges ADD COLUMN replacement varchar(254) NOT NULL DEFAULT '';
+-- Every second, Usher looks for addresses to replace.
+CREATE INDEX challenges_replacements ON challenges (expires_at) WHERE replacement <> '' AND used_at IS NULL;

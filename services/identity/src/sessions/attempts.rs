@@ -9,16 +9,23 @@
 //!
 //! After that, the next attempt must wait 30 s, the one after it a minute, and so on, up to an hour. A device
 //! that has signed in before has its own count: other people's wrong passwords never delay it.
+//!
+//! Many people may share a source. So its pause does not apply to accounts that have signed in from there within
+//! thirty days, and operators can name networks that have no limit of their own.
 
 use std::time::Duration;
 
 use cache::{Cache, Unavailable};
+use ipnet::IpNet;
 use kernel::EmailAddress;
 
 use crate::{error::Error, source::Source, throttle::Throttle};
 
 const HOUR: Duration = Duration::from_secs(3_600);
 const DAY: Duration = Duration::from_secs(24 * 3_600);
+const FAMILIAR: Duration = Duration::from_secs(30 * 24 * 3_600);
+/// The most sources that an account becomes known at within that time.
+const MAX_SOURCES: u64 = 20;
 
 /// An attempt to sign in. It counts as failed until it succeeds, so that simultaneous guesses count too.
 pub(crate) struct Attempt<'a> {
@@ -29,6 +36,12 @@ pub(crate) struct Attempt<'a> {
     others: Option<[Throttle; 2]>,
     /// The number of failures in `own`, this attempt included.
     count: u64,
+    /// The key that says that the account has signed in from this source.
+    familiar: String,
+    /// The key of the number of such sources.
+    sources: String,
+    /// The pause of the source, if the attempt goes on in spite of it.
+    skipped_pause: Duration,
 }
 
 impl<'a> Attempt<'a> {
@@ -42,16 +55,24 @@ impl<'a> Attempt<'a> {
         email: &EmailAddress,
         from: Source,
         device: Option<i32>,
+        unlimited: &[IpNet],
     ) -> Result<Self, Error> {
         let email = email.as_str();
+        let per_source = if from.is_in(unlimited) { u64::MAX } else { 30 };
         let (own, others) = match device {
             Some(device) => (Throttle::new(&format!("{email} by {device}"), 10, DAY), None),
             None => (
                 Throttle::new(&format!("{email} from {from}"), 10, DAY),
-                Some([Throttle::new(email, 100, DAY), Throttle::new(&from.to_string(), 30, HOUR)]),
+                Some([
+                    Throttle::new(email, 100, DAY),
+                    Throttle::new(&from.to_string(), per_source, HOUR),
+                ]),
             ),
         };
-        let mut attempt = Self { cache, own, others, count: 0 };
+        let familiar = Throttle::new(&format!("{email} known at {from}"), 0, FAMILIAR).key;
+        let sources = Throttle::new(&format!("sources of {email}"), 0, FAMILIAR).key;
+        let mut attempt =
+            Self { cache, own, others, count: 0, familiar, sources, skipped_pause: Duration::ZERO };
         match attempt.admit().await {
             Ok(Duration::ZERO) => Ok(attempt),
             Ok(retry_after) => Err(Error::TooManyAttempts { retry_after }),
@@ -63,7 +84,7 @@ impl<'a> Attempt<'a> {
     }
 
     async fn admit(&mut self) -> Result<Duration, Unavailable> {
-        let Self { cache, own, others, count } = self;
+        let Self { cache, own, others, count, familiar, skipped_pause, .. } = self;
         let Some([account, source]) = others else {
             let (counted, left) = own.enter(cache).await?;
             *count = counted;
@@ -72,7 +93,12 @@ impl<'a> Attempt<'a> {
         let pauses = [own.pause(), account.pause(), source.pause()];
         let [first, second, third] = pauses.each_ref().map(|pause| cache.remaining(pause));
         let (first, second, third) = tokio::try_join!(first, second, third)?;
-        let left = first.max(second).max(third);
+        let mut left = first.max(second);
+        if !third.is_zero() && cache.value(familiar).await? > 0 {
+            *skipped_pause = third;
+        } else {
+            left = left.max(third);
+        }
         if !left.is_zero() {
             return Ok(left);
         }
@@ -86,18 +112,24 @@ impl<'a> Attempt<'a> {
         account.admit(cache, all).await
     }
 
-    /// Records that the password was wrong.
+    /// Records that the password was wrong, and returns the error. During a pause of the source it is the same as for
+    /// an unknown address.
     ///
     /// Only the first failure of a source at an account counts against the source. Many people may share one
     /// IP address, and each mistypes a password now and then.
-    pub(crate) async fn fail(self) {
-        let Some([_, source]) = self.others.as_ref().filter(|_| self.count == 1) else { return };
-        let counted = async {
-            let count = self.cache.count(&source.key, source.lifetime).await?;
-            source.admit(self.cache, count).await
-        };
-        if let Err(error) = counted.await {
-            tracing::warn!(%error, "failed sign-ins are not counted");
+    pub(crate) async fn fail(self) -> Error {
+        if let Some([_, source]) = self.others.as_ref().filter(|_| self.count == 1) {
+            let counted = async {
+                let count = self.cache.count(&source.key, source.lifetime).await?;
+                source.admit(self.cache, count).await
+            };
+            if let Err(error) = counted.await {
+                tracing::warn!(%error, "failed sign-ins are not counted");
+            }
+        }
+        match self.skipped_pause {
+            Duration::ZERO => Error::CredentialsInvalid,
+            retry_after => Error::TooManyAttempts { retry_after },
         }
     }
 
@@ -119,7 +151,7 @@ impl<'a> Attempt<'a> {
     /// count of the account from all sources together.
     pub(crate) async fn succeed(self) {
         let cleared = async {
-            self.own.clear(self.cache).await?;
+            tokio::try_join!(self.own.clear(self.cache), self.become_familiar())?;
             let Some([account, source]) = &self.others else { return Ok(()) };
             self.cache.lower(&account.key).await?;
             if self.count > 1 { self.cache.lower(&source.key).await } else { Ok(()) }
@@ -127,6 +159,16 @@ impl<'a> Attempt<'a> {
         if let Err(error) = cleared.await {
             tracing::warn!(%error, "failed sign-ins stay counted");
         }
+    }
+
+    /// Remembers the source for the account. These are counters, because marks must keep their room in the cache.
+    async fn become_familiar(&self) -> Result<(), Unavailable> {
+        let Self { cache, familiar, sources, .. } = self;
+        if cache.value(familiar).await? == 0 && cache.count(sources, FAMILIAR).await? <= MAX_SOURCES
+        {
+            cache.count(familiar, FAMILIAR).await?;
+        }
+        Ok(())
     }
 }
 
@@ -145,13 +187,39 @@ mod tests {
         let from = Source::from(IpAddr::from([192, 0, 2, 7]));
         for device in [None, Some(1)] {
             for _ in 0..20 {
-                Attempt::begin(&cache, &ada, from, device).await.unwrap().take_back().await;
+                Attempt::begin(&cache, &ada, from, device, &[]).await.unwrap().take_back().await;
             }
             for _ in 0..10 {
-                Attempt::begin(&cache, &ada, from, device).await.unwrap().fail().await;
+                Attempt::begin(&cache, &ada, from, device, &[]).await.unwrap().fail().await;
             }
-            let eleventh = Attempt::begin(&cache, &ada, from, device).await;
+            let eleventh = Attempt::begin(&cache, &ada, from, device, &[]).await;
             assert!(matches!(eleventh, Err(Error::TooManyAttempts { .. })), "{device:?}");
+        }
+    }
+
+    #[tokio::test]
+    async fn people_of_one_building_do_not_wait_for_the_mistakes_of_strangers() {
+        let from = Source::from(IpAddr::from([192, 0, 2, 7]));
+        for (networks, is_limited) in
+            [(Vec::new(), true), (vec!["192.0.2.0/24".parse().unwrap()], false)]
+        {
+            let cache = Cache::open(&CacheUrl::Memory, None).unwrap();
+            let begin = async |name: &str| {
+                let email = EmailAddress::parse(&format!("{name}@example.com")).unwrap();
+                Attempt::begin(&cache, &email, from, None, &networks).await
+            };
+            begin("ada").await.unwrap().succeed().await;
+            for number in 0..30 {
+                begin(&format!("stranger{number}")).await.unwrap().fail().await;
+            }
+            assert_eq!(begin("newcomer").await.is_err(), is_limited);
+            begin("ada").await.unwrap().succeed().await;
+            // A wrong password does not tell that the account is known here. Its own limit stays.
+            for _ in 0..10 {
+                let error = begin("ada").await.unwrap().fail().await;
+                assert_eq!(matches!(error, Error::TooManyAttempts { .. }), is_limited);
+            }
+            assert!(begin("ada").await.is_err());
         }
     }
 }

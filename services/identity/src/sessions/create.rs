@@ -18,8 +18,8 @@ use crate::{
 
 /// Signs a user in with mail address and password.
 ///
-/// An unknown address, a wrong password and an account that cannot sign in get the same answer, after the
-/// same time. [`super::attempts`] limits how often a password may be wrong.
+/// An unknown address and a wrong password get the same answer, after the same time. Only the right password
+/// shows that an account is suspended. [`super::attempts`] limits how often a password may be wrong.
 ///
 /// If the hash of the password was made with earlier parameters, the password is hashed anew. A person who
 /// must change their password gets a link for that by mail. Nobody can sign in while two addresses want the account
@@ -43,9 +43,11 @@ pub(crate) async fn create(
     let known = identity.device_key(device.is_browser).open(&device.token);
     let known = known.filter(|known| user.as_ref().is_some_and(|user| user.id == known.id));
     let number = known.map(|known| known.generation);
-    let attempt = Attempt::begin(&identity.cache, &email, device.from, number).await?;
+    let attempt =
+        Attempt::begin(&identity.cache, &email, device.from, number, &identity.unlimited_networks)
+            .await?;
 
-    let user = user.filter(|user| user.status == user::Status::Active);
+    let user = user.filter(|user| user.status != user::Status::Invited);
     let hash = user.as_ref().and_then(|user| user.password_hash.clone());
     let matches = match identity.hashing.verify(device.from, password.clone(), hash).await {
         Ok(matches) => matches,
@@ -55,9 +57,12 @@ pub(crate) async fn create(
         }
     };
     let Some(user) = user.filter(|_| matches) else {
-        attempt.fail().await;
-        return Err(Error::CredentialsInvalid);
+        return Err(attempt.fail().await);
     };
+    if user.status == user::Status::Suspended {
+        attempt.take_back().await;
+        return Err(Error::AccountSuspended);
+    }
 
     // The link for a new password counts like one that the person has asked for.
     let may_mail = !user.must_change_password || user.is_disputed() || {

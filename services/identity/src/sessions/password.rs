@@ -57,7 +57,7 @@ impl Identity {
         // nothing.
         let [.., a, b, c, d] = own_session(caller)?.into_bytes();
         let session = i32::from_be_bytes([a, b, c, d]);
-        let attempt = Attempt::begin(&self.cache, email, from, Some(session)).await?;
+        let attempt = Attempt::begin(&self.cache, email, from, Some(session), &[]).await?;
         let user = user::Entity::find_by_id(caller.subject).one(self.database.read()).await?;
         let user = user.filter(|user| user.status == Status::Active);
         let chosen_at = user.as_ref().and_then(|user| user.password_changed_at);
@@ -67,10 +67,7 @@ impl Identity {
                 attempt.succeed().await;
                 Ok(chosen_at)
             }
-            Ok(false) => {
-                attempt.fail().await;
-                Err(Error::CredentialsInvalid)
-            }
+            Ok(false) => Err(attempt.fail().await),
             Err(error) => {
                 attempt.take_back().await;
                 Err(error)

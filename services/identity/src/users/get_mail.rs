@@ -38,6 +38,7 @@ pub(crate) async fn get_mail(
         AccountMail::NewDevice => new_device(identity, subject).await?,
         AccountMail::EmailConfirmation => email_confirmation(identity, subject).await?,
         AccountMail::EmailChanged => email_changed(identity, subject).await?,
+        AccountMail::EmailReplaced => email_replaced(identity, subject).await?,
         AccountMail::EmailReclaimed => email_reclaimed(identity, subject).await?,
         AccountMail::EmailDisputed => email_disputed(identity, subject).await?,
         AccountMail::VerificationCode => verification_code(identity, subject).await?,
@@ -80,6 +81,19 @@ async fn email_changed(identity: &Identity, id: Uuid) -> Contents {
     let mut variables = link_variables(identity, &link, "undo-address");
     variables.push(("new_address", new));
     Ok(Some(to_address(link, user, "address-changed", variables)))
+}
+
+/// The mail goes to the address that is replaced: once before the change, and once after it.
+async fn email_replaced(identity: &Identity, id: Uuid) -> Contents {
+    let Some((link, user)) = of_account(identity, id).await? else { return Ok(None) };
+    let mut variables = link_variables(identity, &link, "undo-address");
+    if link.replacement.is_empty() {
+        variables.push(("new_address", user.email.clone()));
+        variables.push(("changed_at", stamp(link.created_at)));
+    } else {
+        variables.push(("new_address", link.replacement.clone()));
+    }
+    Ok(Some(to_address(link, user, "address-replaced", variables)))
 }
 
 /// The mail goes to the present address, which can object.

@@ -1,5 +1,5 @@
 use api::identity::v1::{UpdateUserRequest, UpdateUserResponse, UserChange};
-use kernel::{DisplayName, Fields, Locale, Malformed, parse_id};
+use kernel::{DisplayName, Fields, Locale, Malformed, TimeZone, parse_id};
 use sea_orm::{entity::prelude::*, sea_query::Expr};
 use service::Caller;
 
@@ -17,8 +17,8 @@ use crate::{
 };
 
 /// The paths that the mask can contain.
-const PATHS: [&str; 5] =
-    ["display_name", "locale", "phone", "recovery_email", "must_change_password"];
+const PATHS: [&str; 6] =
+    ["display_name", "locale", "time_zone", "phone", "recovery_email", "must_change_password"];
 
 /// Changes the fields of an account that the mask names.
 ///
@@ -44,7 +44,7 @@ pub(crate) async fn update(
         if !PATHS.contains(&path.as_str()) {
             fields.reject(
                 format!("update_mask[{index}]"),
-                Malformed("display_name, locale, phone, recovery_email or must_change_password"),
+                Malformed("display_name, locale, time_zone, phone, recovery_email or must_change_password"),
             );
         }
     }
@@ -57,6 +57,9 @@ pub(crate) async fn update(
     let locale = has("locale").then(|| fields.read("user.locale", Locale::parse(&wanted.locale)));
     let phone =
         has("phone").then(|| fields.read_optional("user.phone", &wanted.phone, phone::parse));
+    if has("time_zone") {
+        fields.read_optional("user.time_zone", &wanted.time_zone, TimeZone::parse);
+    }
     if has("recovery_email") && !wanted.recovery_email.is_empty() {
         let why = Malformed("an empty text; a new address must be confirmed");
         fields.reject("user.recovery_email", why);
@@ -89,6 +92,9 @@ pub(crate) async fn update(
     if let Some(locale) = locale.flatten() {
         after.locale = locale.into();
     }
+    if has("time_zone") {
+        after.time_zone = wanted.time_zone;
+    }
     if let Some(phone) = phone.flatten() {
         after.phone = phone.unwrap_or_default();
     }
@@ -110,6 +116,7 @@ pub(crate) async fn update(
         user::Entity::update_many()
             .col_expr(Column::DisplayName, Expr::value(after.display_name.as_str()))
             .col_expr(Column::Locale, Expr::value(after.locale.as_str()))
+            .col_expr(Column::TimeZone, Expr::value(after.time_zone.as_str()))
             .col_expr(Column::Phone, Expr::value(after.phone.as_str()))
             .col_expr(Column::RecoveryEmail, Expr::value(after.recovery_email.as_str()))
             .col_expr(Column::MustChangePassword, Expr::value(after.must_change_password))

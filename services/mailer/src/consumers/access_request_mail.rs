@@ -135,6 +135,14 @@ fn template_variables(
     if let Received | Asked | Reminded | Decided | Settled = kind {
         variables.push(("proposed_by", request.proposed_by_display_name.clone()));
     }
+    if let Received | Asked | Reminded | Decided = kind
+        && !request.invited_by_display_name.is_empty()
+    {
+        variables.push(("invited_by", request.invited_by_display_name.clone()));
+    }
+    if kind == Received && request.undecidable {
+        variables.push(("undecidable", "yes".to_owned()));
+    }
     match kind {
         Received => variables.extend([
             ("reason", request.reason.clone()),
@@ -222,6 +230,17 @@ mod tests {
                 (request, ""),
             );
         }
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn an_earlier_notification_service_gets_only_the_variables_that_it_knows() {
+        let stage = Stage::set(World::default()).await;
+        stage.world().request.access_request.as_mut().unwrap().invited_by_display_name =
+            "Grace".to_owned();
+        stage.world().failures.insert("RenderMail", VecDeque::from([Code::InvalidArgument]));
+        stage.consume(stage.request(Asked)).await.unwrap();
+        assert_eq!(stage.sink.mails().len(), 1);
+        assert!(!stage.world().filled[0].variables.contains_key("invited_by"));
     }
 
     #[tokio::test(flavor = "multi_thread")]
@@ -350,6 +369,7 @@ mod tests {
             let text = format!("before{attack}after");
             world.user.display_name = text.clone();
             world.rendered = RenderMailResponse {
+                logo: Vec::new(),
                 subject: text.clone(),
                 text: text.clone(),
                 html: format!("<p>{text}</p>"),

@@ -435,6 +435,7 @@ mod tests {
                 invitation.display_name = text.clone();
                 world.mail.organisation_display_name = text.clone();
                 world.rendered = RenderMailResponse {
+                    logo: Vec::new(),
                     subject: text.clone(),
                     text: text.clone(),
                     html: format!("<p>{text}</p>"),

@@ -10,7 +10,7 @@ use kernel::{Fields, parse_id};
 use sea_orm::ConnectionTrait;
 use service::{Caller, RECIPIENT_WINDOW, recipient_key};
 
-use super::{RESEND, may_read, may_see_all, new_message_id, publish, to_api};
+use super::{find_to_resend, may_see_all, new_message_id, publish, to_api};
 use crate::{
     Notification,
     domain::{
@@ -23,7 +23,6 @@ use crate::{
         suppression,
     },
     error::Error,
-    rights::may,
 };
 
 /// Sends a delivery again, as a new mail with new attempts.
@@ -46,14 +45,8 @@ pub(crate) async fn resend_delivery(
 ) -> Result<ResendDeliveryResponse, Error> {
     let ResendDeliveryRequest { id, force } = request;
     let id = Fields::only("id", parse_id(&id))?;
-    // The organisation of the delivery decides who may send it, so it is loaded first.
     let database = notification.database.read();
-    let row = delivery::find(database, id).await?.ok_or(Error::DeliveryNotFound)?;
-    if !may(notification, caller, row.organisation_id, RESEND).await? {
-        let sees_it = may_read(notification, caller, row.organisation_id).await?;
-        let missing = Error::PermissionMissing(RESEND);
-        return Err(if sees_it { missing } else { Error::DeliveryNotFound });
-    }
+    let row = find_to_resend(notification, caller, id).await?;
     let sees_all = may_see_all(notification, caller).await?;
     // A resend that is refused must not count towards the limit.
     require_resendable(database, &row, force).await?;

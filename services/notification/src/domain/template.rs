@@ -29,6 +29,8 @@ pub(crate) enum Template {
     AddressConfirmation,
     /// To the earlier address: the account has another one. With a link to undo that.
     AddressChanged,
+    /// The platform owner gives the account another address, or has done so. With a link to object.
+    AddressReplaced,
     /// To the present address: an earlier one wants the account back. With a link to object.
     AddressReclaimed,
     /// To one of two addresses that want the same account: how that stands.
@@ -51,7 +53,7 @@ pub(crate) enum Template {
 
 impl Template {
     /// Every template.
-    pub(crate) const ALL: [Self; 21] = [
+    pub(crate) const ALL: [Self; 22] = [
         Self::InvitationNewUser,
         Self::InvitationExistingUser,
         Self::InvitationReminder,
@@ -64,6 +66,7 @@ impl Template {
         Self::NewDevice,
         Self::AddressConfirmation,
         Self::AddressChanged,
+        Self::AddressReplaced,
         Self::AddressReclaimed,
         Self::AddressDisputed,
         Self::AnonymousRegistration,
@@ -90,6 +93,7 @@ impl Template {
             Self::NewDevice => "new-device",
             Self::AddressConfirmation => "address-confirmation",
             Self::AddressChanged => "address-changed",
+            Self::AddressReplaced => "address-replaced",
             Self::AddressReclaimed => "address-reclaimed",
             Self::AddressDisputed => "address-disputed",
             Self::AnonymousRegistration => "anonymous-registration",
@@ -195,7 +199,7 @@ impl Language {
     /// Formats a moment in the style of this language. It is in UTC and says so, because the time zone of the
     /// reader is not known.
     pub(crate) fn moment(&self, time: Time) -> String {
-        kernel::write_date_and_time(&time, self.tag())
+        kernel::write_date_and_time(&time, kernel::TimeZone::default(), self.tag())
     }
 
     /// Returns the sentence above a link that can be copied, for mail readers that do not show the button.

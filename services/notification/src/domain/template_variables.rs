@@ -30,6 +30,8 @@ const RECEIVED: &[Variable] = &[
     needed("link", Kind::Link),
     optional("recipient_name", Kind::Line),
     optional("proposed_by", Kind::Line),
+    optional("invited_by", Kind::Line),
+    optional("undecidable", Kind::Flag),
     optional("reason", Kind::Quotation),
     optional("expires_at", Kind::Moment),
 ];
@@ -41,6 +43,7 @@ const ASKED: &[Variable] = &[
     needed("link", Kind::Link),
     optional("recipient_name", Kind::Line),
     optional("proposed_by", Kind::Line),
+    optional("invited_by", Kind::Line),
     optional("reason", Kind::Quotation),
     optional("due_at", Kind::Moment),
 ];
@@ -52,6 +55,7 @@ const DECIDED: &[Variable] = &[
     needed("link", Kind::Link),
     optional("recipient_name", Kind::Line),
     optional("proposed_by", Kind::Line),
+    optional("invited_by", Kind::Line),
     optional("decided_by", Kind::Line),
     optional("decision_reason", Kind::Quotation),
 ];
@@ -128,6 +132,14 @@ const MOVED: &[Variable] = &[
     optional("recipient_name", Kind::Line),
 ];
 
+const REPLACED: &[Variable] = &[
+    needed("new_address", Kind::Line),
+    needed("link", Kind::Link),
+    needed("expires_at", Kind::Moment),
+    optional("recipient_name", Kind::Line),
+    optional("changed_at", Kind::Moment),
+];
+
 const RECLAIMED: &[Variable] = &[
     needed("other_address", Kind::Line),
     needed("link", Kind::Link),
@@ -169,6 +181,7 @@ impl Template {
             Self::VerificationCode => CODE,
             Self::PasswordReset | Self::AddressConfirmation => RESET,
             Self::AddressChanged => MOVED,
+            Self::AddressReplaced => REPLACED,
             Self::AddressReclaimed => RECLAIMED,
             Self::AddressDisputed => DISPUTED,
             Self::PasswordChanged => CHANGED,

@@ -20,6 +20,8 @@ pub(crate) enum Kind {
     Moment,
     /// The outcome of an access request: `approved`, `rejected`, `expired` or `withdrawn`.
     Outcome,
+    /// `yes`, or nothing. A mail does not show it, but chooses its words by it.
+    Flag,
     /// A code for the reader to type: 4 to 12 letters and digits.
     Code,
 }
@@ -147,6 +149,8 @@ const SAMPLES: &[(&str, &str)] = &[
     ("code", "482916"),
     ("added_by", "Grace Hopper"),
     ("proposed_by", "Grace Hopper"),
+    ("invited_by", "Katherine Johnson"),
+    ("undecidable", "yes"),
     ("begins_at", "2026-06-02T12:00:00Z"),
     ("expires_at", "2026-06-03T12:00:00Z"),
     ("due_at", "2026-06-04T12:00:00Z"),
@@ -188,6 +192,8 @@ impl Variable {
                 .map_err(|_| "expected a moment such as 2026-01-31T12:00:00Z"),
             Kind::Outcome if OUTCOMES.contains(&text) => Ok(Value::Line(text.to_owned())),
             Kind::Outcome => Err("expected approved, rejected, expired or withdrawn"),
+            Kind::Flag if text == "yes" => Ok(Value::Line(text.to_owned())),
+            Kind::Flag => Err("expected yes, or nothing"),
             Kind::Code if is_code(text) => Ok(Value::Line(text.to_owned())),
             Kind::Code => Err("expected 4 to 12 letters and digits"),
         }

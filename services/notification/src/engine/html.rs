@@ -1,5 +1,6 @@
 //! Draws a mail as HTML. Mail readers ignore style sheets, so each element carries its own style.
 
+use kernel::Colour;
 use minijinja::HtmlEscape;
 use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
 
@@ -39,6 +40,31 @@ struct Page<'a> {
     is_small: bool,
     hint: Option<&'a str>,
 }
+
+/// The colour of links and buttons, and the beginnings of their styles. People's text cannot contain these, because
+/// its quotation marks are escaped.
+const COLOUR: &str = "#1d4ed8";
+const LINK_STYLE: &str = "style=\"color:";
+const BUTTON_STYLE: &str = "style=\"background-color:";
+
+/// Gives a finished mail the colour of an organisation, and the logo with this URL.
+pub(crate) fn brand(mut html: String, colour: Option<Colour>, logo_url: Option<&str>) -> String {
+    if let Some(colour) = colour {
+        for style in [LINK_STYLE, BUTTON_STYLE] {
+            html = html.replace(&format!("{style}{COLOUR}"), &format!("{style}{colour}"));
+        }
+    }
+    if let Some(url) = logo_url {
+        let style =
+            "display:block; height:48px; max-width:100%; object-fit:contain; margin:0 0 24px;";
+        let logo = format!("<img src=\"{url}\" alt=\"\" height=\"48\" style=\"{style}\">\n");
+        html = html.replacen(TOP, &format!("{TOP}{logo}"), 1);
+    }
+    html
+}
+
+/// The end of the last tag that `layout.html` has before the content.
+const TOP: &str = "overflow-wrap:anywhere;\">\n";
 
 const SMALL: &str = " font-size:14px; color:#4b5563;";
 
@@ -105,7 +131,7 @@ impl Page<'_> {
             Tag::Strong => ("<strong>".to_owned(), "</strong>"),
             Tag::Link { dest_url, .. } if is_safe(dest_url) => {
                 let address = HtmlEscape(dest_url).to_string();
-                let open = format!("<a href=\"{address}\" style=\"color:#1d4ed8;\">");
+                let open = format!("<a href=\"{address}\" {LINK_STYLE}{COLOUR};\">");
                 self.address = Some((address, self.out.len() + open.len()));
                 (open, "</a>")
             }
@@ -149,7 +175,7 @@ impl Page<'_> {
             &format!(
                 "<table role=\"presentation\" cellpadding=\"0\" cellspacing=\"0\" \
                  style=\"margin:28px 0;\">\n<tr>\n\
-                 <td style=\"background-color:#1d4ed8; border-radius:6px;\">\n\
+                 <td {BUTTON_STYLE}{COLOUR}; border-radius:6px;\">\n\
                  <a href=\"{address}\" style=\"{face}\">{label}</a>\n</td>\n</tr>\n</table>\n\
                  <p style=\"margin:0 0 16px;{SMALL}\">{hint}\
                  <span style=\"word-break:break-all; color:#1f2937;\">{address}</span></p>\n"

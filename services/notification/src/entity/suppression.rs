@@ -5,7 +5,9 @@ use std::collections::HashMap;
 use api::notification::v1::{Suppression, SuppressionReason};
 use db::{PageRequest, Transaction};
 use kernel::{EmailAddress, Time, Uuid};
-use sea_orm::{ActiveValue::Set, QueryTrait as _, entity::prelude::*, sea_query::OnConflict};
+use sea_orm::{
+    ActiveValue::Set, ExprTrait as _, QueryTrait as _, entity::prelude::*, sea_query::OnConflict,
+};
 
 use crate::domain::{delivery::Reason as DeliveryReason, template::Template};
 
@@ -19,6 +21,8 @@ pub(crate) struct Model {
     /// A UUIDv7, so that pages are in order of creation.
     pub id: Uuid,
     pub reason: Reason,
+    /// The strongest other reason, beside a bounce or a complaint. It stays when mails are allowed again.
+    pub further_reason: Option<Reason>,
     pub note: String,
     /// The delivery that led to the suppression.
     pub delivery_id: Option<Uuid>,
@@ -81,13 +85,17 @@ pub(crate) async fn list(
 /// Puts an address on the list. An address that is there already keeps its first reason.
 ///
 /// `Unsubscribed` is weaker than every other reason: any other one replaces it, and it replaces none. One
-/// statement decides this, so two calls at once cannot weaken a reason.
+/// statement decides this, so two calls at once cannot weaken a reason. Beside a bounce or a complaint, the
+/// other reason is kept as the further one.
 pub(crate) async fn insert_if_absent(tx: &Transaction, row: Model) -> Result<(), DbErr> {
     let is_stronger = row.reason != Reason::Unsubscribed;
+    let email = row.email.clone();
+    let reason = row.reason;
     let row = ActiveModel {
         email: Set(row.email),
         id: Set(row.id),
         reason: Set(row.reason),
+        further_reason: Set(None),
         note: Set(row.note),
         delivery_id: Set(row.delivery_id),
         created_at: Set(row.created_at),
@@ -95,11 +103,26 @@ pub(crate) async fn insert_if_absent(tx: &Transaction, row: Model) -> Result<(),
     let mut key = OnConflict::column(Column::Email);
     if is_stronger {
         let all = [Column::Id, Column::Reason, Column::Note, Column::DeliveryId, Column::CreatedAt];
-        key.update_columns(all).action_and_where(Column::Reason.eq(Reason::Unsubscribed));
+        key.update_columns(all)
+            .value(Column::FurtherReason, Expr::value(Reason::Unsubscribed))
+            .action_and_where(Column::Reason.eq(Reason::Unsubscribed));
     } else {
         key.do_nothing();
     }
-    Entity::insert(row).on_conflict(key).exec_without_returning(&**tx).await.map(|_| ())
+    Entity::insert(row).on_conflict(key).exec_without_returning(&**tx).await?;
+    if reason != Reason::Bounced {
+        let is_weaker =
+            Column::FurtherReason.is_null().or(Column::FurtherReason.eq(Reason::Unsubscribed));
+        let is_weaker = is_weaker.or(Expr::value(reason == Reason::Manual));
+        Entity::update_many()
+            .col_expr(Column::FurtherReason, Expr::value(reason))
+            .filter(Column::Email.eq(email))
+            .filter(Column::Reason.is_in([Reason::Bounced, Reason::Complained]))
+            .filter(is_weaker)
+            .exec(&**tx)
+            .await?;
+    }
+    Ok(())
 }
 
 /// Puts the recipient of a delivery on the list.
@@ -114,6 +137,7 @@ pub(crate) async fn insert_recipient(
         email: delivery.recipient.clone(),
         id,
         reason,
+        further_reason: None,
         note: String::new(),
         delivery_id: Some(delivery.id),
         created_at: now,

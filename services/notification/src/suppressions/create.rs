@@ -34,6 +34,7 @@ pub(crate) async fn create_suppression(
         reason: Reason::Manual,
         note,
         delivery_id: None,
+        further_reason: None,
         created_at: notification.clock.now(),
     };
 

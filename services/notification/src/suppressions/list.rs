@@ -1,13 +1,14 @@
 use api::notification::v1::{ListSuppressionsRequest, ListSuppressionsResponse};
 use db::PageRequest;
 use kernel::{EmailAddress, Fields};
-use service::Caller;
+use service::{Caller, CallerKind};
 
 use crate::{Notification, entity::suppression, error::Error, rights};
 
 /// Returns the suppression list in order of creation, or only the entry of one address.
 ///
-/// Needs `operations.manage` at the platform, or the scope of that name.
+/// Needs `operations.manage` at the platform, or the scope of that name. People can always read the entry of their
+/// own address, without its note.
 pub(crate) async fn list_suppressions(
     notification: &Notification,
     caller: &Caller,
@@ -20,9 +21,16 @@ pub(crate) async fn list_suppressions(
     let (Some(email), Some(page)) = (email, page) else {
         return Err(Error::Invalid(fields));
     };
-    rights::require_operator(notification, caller).await?;
+    let is_own = matches!(&caller.kind, CallerKind::Person { email: own, .. } if email.as_ref() == Some(own));
+    let is_operator = match rights::require_operator(notification, caller).await {
+        Err(Error::PermissionMissing(_)) if is_own => false,
+        outcome => outcome.map(|()| true)?,
+    };
     let rows = suppression::list(notification.database.read(), email, &page).await?;
-    let page = page.cut(rows, |row| row.id);
+    let mut page = page.cut(rows, |row| row.id);
+    if !is_operator {
+        page.rows.iter_mut().for_each(|row| row.note.clear());
+    }
     Ok(ListSuppressionsResponse {
         suppressions: page.rows.into_iter().map(Into::into).collect(),
         next_page_token: page.next_page_token,

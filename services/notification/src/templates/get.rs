@@ -1,11 +1,13 @@
-use api::notification::v1::{GetTemplateRequest, GetTemplateResponse};
+use api::notification::v1::{
+    GetTemplateRequest, GetTemplateResponse, Template as ApiTemplate, TemplateVariable,
+};
 use kernel::{Fields, Malformed};
 use service::Caller;
 
 use super::{application, built_in, built_in_to_api, parse_key, to_api};
 use crate::{
     Notification,
-    domain::place::Place,
+    domain::{place::Place, variable::Variable},
     entity::template,
     error::Error,
     rights::{self, READ_TEMPLATES},
@@ -45,10 +47,15 @@ pub(crate) async fn get_template(
     rights::require_read(notification, caller, key.organisation_id).await?;
     let at = (key.organisation_id, key.application_id);
     let database = notification.database.read();
+    let with_variables = |template: ApiTemplate| {
+        let to_api =
+            |it: &Variable| TemplateVariable { name: it.name.to_owned(), optional: !it.is_needed };
+        ApiTemplate { variables: key.template.variables().iter().map(to_api).collect(), ..template }
+    };
     if version > 0 {
         let row = template::version(database, &key, version).await?;
         let row = row.filter(|row| !row.is_deletion).ok_or(Error::TemplateNotFound)?;
-        return Ok(GetTemplateResponse { template: Some(to_api(row, at, true)) });
+        return Ok(GetTemplateResponse { template: Some(with_variables(to_api(row, at, true))) });
     }
     let path = rights::path(notification, key.organisation_id).await?;
     let place = Place::new(&path, application(key.application_id));
@@ -70,5 +77,5 @@ pub(crate) async fn get_template(
             built_in_to_api(key.template, language, source)
         }
     };
-    Ok(GetTemplateResponse { template: Some(template) })
+    Ok(GetTemplateResponse { template: Some(with_variables(template)) })
 }

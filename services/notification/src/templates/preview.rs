@@ -1,12 +1,14 @@
 use api::notification::v1::{PreviewTemplateRequest, PreviewTemplateResponse};
+use base64::{Engine as _, prelude::BASE64_STANDARD};
 use kernel::Fields;
 use service::Caller;
 
 use super::{application, fill, parse_key};
 use crate::{
     Notification,
+    brands::{self, Brand},
     domain::{place::Place, variable::Variables},
-    engine::Rendered,
+    engine::{self, Rendered},
     entity::template,
     error::Error,
     rights,
@@ -47,5 +49,11 @@ pub(crate) async fn preview_template(
         }
         notification.engine.render(&source, &key.language, &variables)?
     };
-    Ok(PreviewTemplateResponse { subject, text, html })
+    let Brand { colour, logo } = brands::read(&notification.peers, key.organisation_id).await;
+    let logo = logo.map(|png| format!("data:image/png;base64,{}", BASE64_STANDARD.encode(png)));
+    Ok(PreviewTemplateResponse {
+        subject,
+        text,
+        html: engine::brand(html, colour, logo.as_deref()),
+    })
 }

@@ -8,13 +8,14 @@ use service::{Caller, batch};
 use super::fill;
 use crate::{
     Notification,
+    brands::Brand,
     deliveries::require_worker,
     domain::{
         place::Place,
         template::{Language, Locale, Template, TemplateKey},
         variable::Variables,
     },
-    engine::Rendered,
+    engine::{self, Rendered},
     entity::template,
     error::Error,
 };
@@ -75,9 +76,12 @@ async fn render_all(
         }
         let (_, (found, settings)) = &chosen[index];
         let filled = fill(notification, *template, languages, found.as_ref(), variables);
+        let Brand { colour, logo } =
+            notification.brands.recent(&notification.peers, place.organisation()).await;
         outcomes.push(filled.map(|Rendered { subject, text, html }| {
             let sender = Some(notification.sender(settings.clone()));
-            RenderMailResponse { subject, text, html, sender }
+            let html = engine::brand(html, colour, logo.is_some().then_some("cid:logo@usher"));
+            RenderMailResponse { subject, text, html, sender, logo: logo.unwrap_or_default() }
         }));
     }
     Ok(outcomes)
@@ -271,6 +275,8 @@ mod tests {
                     ("changed_at" | "signed_in_at" | "settled_at", _) => {
                         "01.06.2026, 12:00 Uhr (UTC)"
                     }
+                    ("undecidable", "en") => "Nobody can decide",
+                    ("undecidable", _) => "Noch kann niemand",
                     ("outcome", "en") => "rejected",
                     ("outcome", _) => "abgelehnt",
                     _ => variable.sample(),
@@ -381,7 +387,7 @@ mod tests {
                         Kind::Line => attack.to_owned(),
                         Kind::Quotation => format!("{attack}\n{attack}"),
                         Kind::Link => format!("https://a.example/{}", attack.replace(' ', "")),
-                        Kind::Moment | Kind::Outcome | Kind::Code => continue,
+                        Kind::Moment | Kind::Outcome | Kind::Flag | Kind::Code => continue,
                     };
                     let mail = render(&stage, with(&request, variable.name, &given)).await;
                     let page = read(&mail.html);

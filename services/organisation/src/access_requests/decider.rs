@@ -204,7 +204,9 @@ pub(super) async fn build_protos(
     let requests = rows.iter().zip(requests).map(|(row, request)| {
         let obstacle = decider.require(row).err().and_then(|error| error.reason());
         let obstacle = obstacle.unwrap_or_default().to_owned();
-        decider.facts.name_offered(row, AccessRequest { obstacle, ..request })
+        // The state is the last thing that a decision checks.
+        let may_reopen = row.can_be_reopened(now) && obstacle == "ACCESS_REQUEST_SETTLED";
+        decider.facts.name_offered(row, AccessRequest { obstacle, may_reopen, ..request })
     });
     Ok(requests.collect())
 }

@@ -1,8 +1,10 @@
 use api::organisation::v1::{GetAccessRequestRequest, GetAccessRequestResponse};
 use kernel::{Fields, parse_id};
 
-use super::decider;
-use crate::{Organisations, access_requests, call::Call, error::Error};
+use super::{approvers::find_approvers, decider};
+use crate::{
+    Organisations, access_requests, call::Call, entity::access_request::State, error::Error,
+};
 
 /// Returns one access request, and the reason if the caller may not decide on it.
 ///
@@ -18,6 +20,14 @@ pub(crate) async fn get(
     let (database, now) = (service.database.read(), service.clock.now());
     let visible = access_requests::find_visible_to(database, id, call, now).await?;
     let found = visible.ok_or(Error::AccessRequestNotFound)?;
-    let access_request = decider::build_protos(database, call, vec![found], now).await?.pop();
+    let mut access_request =
+        decider::build_protos(database, call, vec![found.clone()], now).await?.pop();
+    if let Some(request) = &mut access_request
+        && found.state_at(now) == State::Pending
+    {
+        let approvers = find_approvers(database, &found, now).await?;
+        request.no_approvers = approvers.none_near;
+        request.undecidable = approvers.people.is_empty();
+    }
     Ok(GetAccessRequestResponse { access_request })
 }

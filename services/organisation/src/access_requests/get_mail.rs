@@ -1,11 +1,11 @@
 use api::organisation::v1::{
-    AccessRequest, AccessRequestMail, GetAccessRequestMailRequest, GetAccessRequestMailResponse,
+    AccessRequestMail, GetAccessRequestMailRequest, GetAccessRequestMailResponse,
 };
 use db::DbErr;
 use kernel::{Fields, Malformed, Time, Uuid, in_language, parse_id};
 use sea_orm::{ConnectionTrait, EntityTrait as _};
 
-use super::decider::RequestFacts;
+use super::{approvers::find_approvers, decider::RequestFacts, view};
 use crate::{
     Organisations,
     call::Call,
@@ -50,8 +50,7 @@ pub(crate) async fn get_mail(
     let found = access_request::Entity::find_by_id(id).one(database).await?;
     let found = found.ok_or(Error::AccessRequestNotFound)?;
     let at = organisation::Entity::find_by_id(found.organisation_id).one(database).await?;
-    let ids: Vec<_> =
-        [recipient].into_iter().chain(found.people()).chain(found.decided_by).collect();
+    let ids: Vec<_> = [recipient].into_iter().chain(found.decided_by).collect();
     let people = person::of(database, &ids).await?;
     let to = people.get(&recipient).filter(|person| !person.email.is_empty());
     let is_due =
@@ -67,12 +66,10 @@ pub(crate) async fn get_mail(
     let organisation_path = organisation::path(database, found.organisation_id).await?;
     let decided_by = found.decided_by.and_then(|id| people.get(&id));
     let application = application.map(|it| it.display_name).unwrap_or_default();
-    let roles = access_request::find_roles(database, std::slice::from_ref(&found)).await?;
-    let mut access_request = AccessRequest {
-        organisation_display_name: at.display_name.clone(),
-        application_display_name: application.clone(),
-        ..found.clone().into_proto(&people, &roles, now)
-    };
+    let mut access_request = view::build_proto(database, found.clone(), now).await?;
+    if mail == AccessRequestMail::Received {
+        access_request.undecidable = find_approvers(database, &found, now).await?.people.is_empty();
+    }
     if found.invitation_id.is_some() {
         let facts = RequestFacts::read(database, std::slice::from_ref(&found), now).await?;
         access_request = facts.name_offered(&found, access_request);

@@ -77,9 +77,12 @@ impl NewAccessRequest {
     }
 
     /// Returns true if somebody could decide on the request.
-    pub(crate) async fn is_decidable(&self, change: &Change<'_>) -> Result<bool, DbErr> {
-        let row = self.clone().row(change.now);
-        Ok(!find_approvers(&**change, &row, change.now).await?.people.is_empty())
+    pub(crate) async fn is_decidable(
+        &self,
+        connection: &impl ConnectionTrait,
+        now: Time,
+    ) -> Result<bool, DbErr> {
+        Ok(!find_approvers(connection, &self.clone().row(now), now).await?.people.is_empty())
     }
 }
 

@@ -7,6 +7,7 @@ mod lists;
 mod mails;
 mod proposing;
 mod races;
+mod reopening;
 mod time;
 
 use api::organisation::v1::*;

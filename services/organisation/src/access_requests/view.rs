@@ -1,16 +1,18 @@
+use std::collections::HashMap;
+
 use api::organisation::v1 as proto;
-use kernel::Time;
-use sea_orm::{ConnectionTrait, DbErr};
+use kernel::{Time, Uuid};
+use sea_orm::{ColumnTrait as _, ConnectionTrait, DbErr, EntityTrait as _, QueryFilter as _};
 
 use crate::entity::{
     access_request::{Model, find_roles},
-    application, organisation, person,
+    application, invitation, organisation, person,
 };
 
 /// Converts requests to their API form, with the names of people, roles, organisations and applications. The
 /// order stays the same.
 ///
-/// It needs at most five queries for any number of requests.
+/// It needs at most six queries for any number of requests.
 pub(super) async fn build_protos(
     connection: &impl ConnectionTrait,
     rows: Vec<Model>,
@@ -19,7 +21,9 @@ pub(super) async fn build_protos(
     if rows.is_empty() {
         return Ok(Vec::new());
     }
+    let inviters = find_inviters(connection, &rows).await?;
     let people = rows.iter().flat_map(|row| row.people().chain(row.decided_by));
+    let people = people.chain(inviters.values().copied());
     let people = person::of(connection, &people.collect::<Vec<_>>()).await?;
     let organisations: Vec<_> = rows.iter().map(|row| row.organisation_id).collect();
     let organisations = organisation::names(connection, &organisations).await?;
@@ -30,7 +34,12 @@ pub(super) async fn build_protos(
         let decided_by = row.decided_by.and_then(|id| people.get(&id));
         let organisation = organisations.get(&row.organisation_id).cloned();
         let application = row.application_id.and_then(|id| applications.get(&id).cloned());
+        let inviter = row.invitation_id.map(|id| inviters.get(&id).and_then(|it| people.get(it)));
+        // A service account invites in the name of the organisation.
+        let inviter =
+            inviter.and_then(|it| it.map(|it| it.display_name.clone()).or(organisation.clone()));
         proto::AccessRequest {
+            invited_by_display_name: inviter.unwrap_or_default(),
             organisation_display_name: organisation.unwrap_or_default(),
             application_display_name: application.unwrap_or_default(),
             decided_by_display_name: decided_by
@@ -49,4 +58,20 @@ pub(super) async fn build_proto(
     now: Time,
 ) -> Result<proto::AccessRequest, DbErr> {
     Ok(build_protos(connection, vec![row], now).await?.pop().unwrap_or_default())
+}
+
+/// Returns the inviter of each invitation that one of the requests belongs to.
+async fn find_inviters(
+    connection: &impl ConnectionTrait,
+    rows: &[Model],
+) -> Result<HashMap<Uuid, Uuid>, DbErr> {
+    let ids: Vec<_> = rows.iter().filter_map(|row| row.invitation_id).collect();
+    if ids.is_empty() {
+        return Ok(HashMap::new());
+    }
+    let found = invitation::Entity::find()
+        .filter(invitation::Column::Id.is_in(ids))
+        .all(connection)
+        .await?;
+    Ok(found.into_iter().map(|it| (it.id, it.inviter_id)).collect())
 }

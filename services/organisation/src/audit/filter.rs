@@ -1,7 +1,7 @@
 use api::organisation::v1 as proto;
-use kernel::{Duration, Fields, Malformed, Time, Uuid, parse_id};
+use kernel::{Duration, Fields, Malformed, Time, Uuid, first_id, parse_id};
 use sea_orm::{
-    Condition,
+    Condition, EntityTrait as _, QueryFilter as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
     sea_query::{ExprTrait as _, LikeExpr},
 };
@@ -11,7 +11,7 @@ use crate::{
         permission::Permission,
         rights::{Denied, Rights},
     },
-    entity::{ancestor, audit_record::Column, organisation::PLATFORM},
+    entity::{access_request, ancestor, audit_record::Column, invitation, organisation::PLATFORM},
 };
 
 /// The filter of a caller who reads the history.
@@ -19,6 +19,7 @@ use crate::{
 pub(crate) struct Filter {
     organisation: Option<Uuid>,
     actor: Option<Uuid>,
+    person: Option<Uuid>,
     action: Option<String>,
     target: Option<Uuid>,
     invitation: Option<Uuid>,
@@ -48,11 +49,13 @@ impl Filter {
             from,
             until,
             refused,
+            person_id,
         } = filter.unwrap_or_default();
         let mut id =
             |name: &str, text: &str| fields.read_optional(format!("filter.{name}"), text, parse_id);
         let organisation = id("organisation_id", &organisation_id);
         let actor = id("actor_id", &actor_id);
+        let person = id("person_id", &person_id);
         let target = id("target_id", &target_id);
         let invitation = id("invitation_id", &invitation_id);
         let access_request = id("access_request_id", &access_request_id);
@@ -72,6 +75,7 @@ impl Filter {
             // All organisations are below the platform.
             organisation: organisation?.filter(|id| *id != PLATFORM),
             actor: actor?,
+            person: person?,
             action: action?,
             target: target?,
             invitation: invitation?,
@@ -112,6 +116,7 @@ impl Filter {
         Condition::all()
             .add_option(self.organisation.map(below))
             .add_option(self.actor.map(|id| Column::ActorId.eq(id)))
+            .add_option(self.person.map(is_about))
             .add_option(self.action.as_deref().map(is_action))
             .add_option(self.target.map(|id| Column::TargetId.eq(id)))
             .add_option(self.invitation.map(|id| Column::InvitationId.eq(id)))
@@ -120,6 +125,19 @@ impl Filter {
             .add_option(self.until.map(until))
             .add_option(self.refused.then(|| Column::Refusal.ne("")))
     }
+}
+
+/// Returns the condition that a person did something, or that it was done to them.
+fn is_about(person: Uuid) -> Condition {
+    let invitations = invitation::Entity::find().select_only().column(invitation::Column::Id);
+    let invitations = invitations.filter(invitation::Column::InviteeId.eq(person));
+    let requests = access_request::Entity::find().select_only().column(access_request::Column::Id);
+    let requests = requests.filter(access_request::Column::RequesterId.eq(person));
+    Condition::any()
+        .add(Column::ActorId.eq(person))
+        .add(Column::TargetId.eq(person))
+        .add(Column::InvitationId.in_subquery(invitations.into_query()))
+        .add(Column::AccessRequestId.in_subquery(requests.into_query()))
 }
 
 /// Parses an action such as `noun.verb`, or `noun.` for all actions of the noun.
@@ -147,10 +165,4 @@ fn moment(at: prost_types::Timestamp) -> Result<Time, Malformed> {
     let years = -62_135_596_800..=253_402_300_799;
     let at = years.contains(&at.seconds).then(|| api::time(&at)).flatten();
     at.ok_or(Malformed("a time in the years 1 to 9999"))
-}
-
-/// Returns the smallest identifier (UUIDv7) that can be created at a given time.
-fn first_id(at: Time) -> Uuid {
-    let milliseconds = u128::try_from(at.timestamp_millis()).unwrap_or_default();
-    Uuid::from_u128(milliseconds << 80)
 }

@@ -61,8 +61,8 @@ fn decode(event: &UserChanged, message: &Message) -> Option<(Uuid, RemoteAction)
     let kind = if event.by_service_account { ActorKind::ServiceAccount } else { ActorKind::Person };
     let (actor, kind) = match event.actor_id.as_str() {
         "" if event.change() == UserChange::Disposed => (Uuid::nil(), ActorKind::Usher),
-        // Two addresses want the account, so nobody knows if this was the user.
-        "" if event.fields.iter().any(|it| it == "email_dispute") => {
+        // Two addresses want the account, or a waiting time has ended. So nobody knows if this was the user.
+        "" if event.fields.iter().any(|it| it == "email_dispute" || it == "email_replacement") => {
             (Uuid::nil(), ActorKind::Usher)
         }
         // A person with a mailed link was not signed in, but is the user.

@@ -1,4 +1,4 @@
-use kernel::EmailAddress;
+use kernel::{Duration, EmailAddress};
 
 /// The settings of one organisation for invitations to it and below it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -8,6 +8,8 @@ pub(crate) struct NodePolicy {
     pub approval_required: bool,
     /// True if an address that has an account is refused. `None` inherits the setting.
     pub refuses_accounts: Option<bool>,
+    /// The time for which links work. `None` inherits it.
+    pub life: Option<Duration>,
 }
 
 /// The rules for invitations to an organisation: its own settings and those of all organisations above it.
@@ -47,6 +49,11 @@ impl InvitationPolicy {
     /// Returns true if an address that has an account is refused. The nearest setting decides.
     pub(crate) fn refuses_accounts(&self) -> bool {
         self.0.iter().find_map(|node| node.refuses_accounts).unwrap_or(false)
+    }
+
+    /// Returns the time for which links work, if an organisation sets it. The nearest setting decides.
+    pub(crate) fn life(&self) -> Option<Duration> {
+        self.0.iter().find_map(|node| node.life)
     }
 }
 

@@ -1,11 +1,11 @@
 use std::collections::HashMap;
 
-use api::organisation::v1::{self as proto};
+use api::organisation::v1 as proto;
 use kernel::{Malformed, Time, Uuid};
 use sea_orm::{Condition, ConnectionTrait, entity::prelude::*};
 
 use super::{person, role};
-use crate::domain::access_request::Deadlines;
+use crate::domain::{UNDO_TIME, access_request::Deadlines};
 
 /// A member's request for a role or an application.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -74,6 +74,11 @@ impl Model {
     pub(crate) fn state_at(&self, now: Time) -> State {
         let is_over = self.state == State::Pending && self.expires_at <= now;
         if is_over { State::Expired } else { self.state }
+    }
+
+    /// Returns true if the request was rejected so recently that this can be undone.
+    pub(crate) fn can_be_reopened(&self, now: Time) -> bool {
+        self.state == State::Rejected && self.decided_at.is_some_and(|at| now < at + UNDO_TIME)
     }
 
     /// The application that the member asks for.

@@ -95,6 +95,17 @@ impl Related<organisation::Entity> for Entity {
 impl ActiveModelBehavior for ActiveModel {}
 
 impl Model {
+    /// The page at which people enter the application: where it starts a sign-in, or else the start page of its
+    /// site. `None` for an application on people's devices.
+    pub(crate) fn entrance_url(&self, issuer: &str) -> Option<String> {
+        let landing = self.landing_url(issuer)?;
+        if !self.initiate_login_url.is_empty() {
+            return Some(landing);
+        }
+        let site = Url::parse(&landing).ok().filter(|it| !self.is_public || it.scheme() == "https");
+        site.map(|it| it.origin().ascii_serialization())
+    }
+
     /// The URL that a person is sent to after accepting an invitation. `None` if the application has no URLs.
     ///
     /// It is the URL at which the application starts a sign-in, with the parameter `iss` (OpenID Connect

@@ -1,5 +1,5 @@
 use api::organisation::v1 as proto;
-use sea_orm::entity::prelude::*;
+use sea_orm::{ExprTrait as _, QueryOrder as _, entity::prelude::*};
 
 /// A record of the history: something that was done or refused. It names people only by identifier.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -75,4 +75,42 @@ impl Model {
             hash: self.hash.unwrap_or_default(),
         }
     }
+}
+
+/// Returns the time at which an action was last done to a target in an organisation.
+pub(crate) async fn last_time(
+    connection: &impl ConnectionTrait,
+    action: &str,
+    target: Uuid,
+    organisation: Uuid,
+) -> Result<Option<DateTimeUtc>, DbErr> {
+    let records = Entity::find()
+        .filter(Column::TargetId.eq(target))
+        .filter(Column::OrganisationId.eq(organisation))
+        .filter(Column::Action.eq(action))
+        .filter(Column::Refusal.eq(""));
+    Ok(records.order_by_desc(Column::Id).one(connection).await?.map(|record| record.at))
+}
+
+/// Returns true if, after the identifier `since` was made, a person was added to an organisation or changed there,
+/// or was suspended or removed there or above.
+pub(crate) async fn has_changed_member(
+    connection: &impl ConnectionTrait,
+    person: Uuid,
+    organisation: Uuid,
+    since: Uuid,
+) -> Result<bool, DbErr> {
+    let chain = super::organisation::chain(connection, organisation).await?;
+    let is_ended = Column::Action
+        .is_in(["members.remove", "members.suspend"])
+        .and(Column::OrganisationId.is_in(chain.iter().map(|it| it.id).chain([organisation])));
+    let is_set = Column::Action
+        .is_in(["members.create", "members.update"])
+        .and(Column::OrganisationId.eq(organisation));
+    let records = Entity::find()
+        .filter(Column::TargetId.eq(person))
+        .filter(Column::Id.gt(since))
+        .filter(is_ended.or(is_set))
+        .filter(Column::Refusal.eq(""));
+    Ok(records.one(connection).await?.is_some())
 }

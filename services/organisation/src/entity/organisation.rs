@@ -2,7 +2,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use api::organisation::v1 as proto;
 use db::Words;
-use kernel::Uuid;
+use kernel::{Duration, Uuid};
 use sea_orm::{
     Condition, ConnectionTrait, DatabaseTransaction, JoinType, QueryOrder as _, QuerySelect as _,
     QueryTrait as _, entity::prelude::*, sea_query::LockType,
@@ -46,6 +46,13 @@ pub(crate) struct Model {
     /// The key of the default role. Empty inherits it.
     pub default_role: String,
     pub existing_account: ExistingAccount,
+    /// The hours for which the links of invitations work. 0 inherits them.
+    pub life_hours: i32,
+    /// The colour, such as `#1f4f8f`. Empty inherits it.
+    pub colour: String,
+    /// The name of the time zone. Empty inherits it.
+    pub time_zone: String,
+    pub logo_id: Option<Uuid>,
     /// The version, which every change increases.
     pub version: i32,
     pub created_at: DateTimeUtc,
@@ -87,6 +94,8 @@ impl Model {
             ExistingAccount::Refuse => proto::ExistingAccountPolicy::Refuse,
         };
         proto::Organisation {
+            appearance: Some(appearance(std::slice::from_ref(&self))),
+            effective_appearance: None,
             id: self.id.to_string(),
             parent_id: path.last().map(|parent| parent.id.clone()).unwrap_or_default(),
             display_name: self.display_name,
@@ -103,6 +112,7 @@ impl Model {
                 approval_required: self.approval_required,
                 default_role: self.default_role,
                 existing_account: existing_account.into(),
+                life_hours: self.life_hours,
             }),
             path,
             effective_invitation_policy: None,
@@ -120,12 +130,26 @@ impl From<Model> for NodePolicy {
         Self {
             allowed_domains: node.allowed_domains.split_whitespace().map(str::to_owned).collect(),
             approval_required: node.approval_required,
+            life: (node.life_hours > 0).then(|| Duration::hours(node.life_hours.into())),
             refuses_accounts: match node.existing_account {
                 ExistingAccount::Inherit => None,
                 ExistingAccount::Associate => Some(false),
                 ExistingAccount::Refuse => Some(true),
             },
         }
+    }
+}
+
+/// Returns the look of the first organisation of a [`chain`]. For each field, the nearest value counts.
+pub(crate) fn appearance(chain: &[Model]) -> proto::Appearance {
+    let nearest = |field: fn(&Model) -> &String| {
+        chain.iter().map(field).find(|text| !text.is_empty()).cloned().unwrap_or_default()
+    };
+    let logo = chain.iter().find_map(|it| it.logo_id);
+    proto::Appearance {
+        colour: nearest(|it| &it.colour),
+        time_zone: nearest(|it| &it.time_zone),
+        logo_id: logo.map(|id| id.to_string()).unwrap_or_default(),
     }
 }
 

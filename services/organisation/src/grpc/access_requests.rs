@@ -71,4 +71,20 @@ impl AccessRequestService for Organisations {
         let (call, request) = Call::read(request, "access_requests.get_mail")?;
         self.answer(&call, slices::get_mail::get_mail(self, &call, request)).await
     }
+
+    async fn reopen_access_request(
+        &self,
+        request: Request<ReopenAccessRequestRequest>,
+    ) -> Answer<ReopenAccessRequestResponse> {
+        let (call, request) = Call::change(request, "access_requests.reopen", |it| &it.request_id)?;
+        self.answer(&call, slices::reopen::reopen(self, &call, request)).await
+    }
+
+    async fn count_access_requests(
+        &self,
+        request: Request<CountAccessRequestsRequest>,
+    ) -> Answer<CountAccessRequestsResponse> {
+        let (call, request) = Call::read(request, "access_requests.list")?;
+        self.answer(&call, slices::count::count(self, &call, request)).await
+    }
 }

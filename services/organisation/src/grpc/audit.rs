@@ -25,4 +25,12 @@ impl AuditService for Organisations {
             Err(error) => Err(self.refuse(&call, error).await),
         }
     }
+
+    async fn find_audit_people(
+        &self,
+        request: Request<FindAuditPeopleRequest>,
+    ) -> Answer<FindAuditPeopleResponse> {
+        let (call, request) = Call::read(request, "audit.list")?;
+        self.answer(&call, crate::audit::find_people::find_people(self, &call, request)).await
+    }
 }

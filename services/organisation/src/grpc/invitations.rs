@@ -126,4 +126,19 @@ impl InvitationService for Organisations {
         let (call, request) = Call::read(request, "invitations.get_mail")?;
         self.answer(&call, slices::get_mail::get_mail(self, &call, request)).await
     }
+
+    async fn renew_invitation_link(
+        &self,
+        request: Request<RenewInvitationLinkRequest>,
+    ) -> Answer<RenewInvitationLinkResponse> {
+        Ok(tonic::Response::new(slices::renew_link::renew_link(self, request.into_inner()).await?))
+    }
+
+    async fn count_invitations(
+        &self,
+        request: Request<CountInvitationsRequest>,
+    ) -> Answer<CountInvitationsResponse> {
+        let (call, request) = Call::read(request, "invitations.list")?;
+        self.answer(&call, slices::count::count(self, &call, request)).await
+    }
 }

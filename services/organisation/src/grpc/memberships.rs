@@ -93,4 +93,20 @@ impl MembershipService for Organisations {
         let (call, request) = Call::read(request, "users.find_unused")?;
         self.answer(&call, slices::find_unused::find_unused(self, &call, request)).await
     }
+
+    async fn restore_membership(
+        &self,
+        request: Request<RestoreMembershipRequest>,
+    ) -> Answer<RestoreMembershipResponse> {
+        let (call, request) = Call::change(request, "members.restore", |it| &it.request_id)?;
+        self.answer(&call, slices::restore::restore(self, &call, request)).await
+    }
+
+    async fn list_removed_memberships(
+        &self,
+        request: Request<ListRemovedMembershipsRequest>,
+    ) -> Answer<ListRemovedMembershipsResponse> {
+        let (call, request) = Call::read(request, "members.list")?;
+        self.answer(&call, slices::list_removed::list_removed(self, &call, request)).await
+    }
 }

@@ -77,4 +77,22 @@ impl OrganisationService for Organisations {
         let (call, request) = Call::change(request, "organisations.move", |it| &it.request_id)?;
         self.answer(&call, slices::move_to::move_to(self, &call, request)).await
     }
+
+    async fn update_logo(&self, request: Request<UpdateLogoRequest>) -> Answer<UpdateLogoResponse> {
+        let (call, request) = Call::change(request, "organisations.update", |it| &it.request_id)?;
+        self.answer(&call, slices::update_logo::update_logo(self, &call, request)).await
+    }
+
+    async fn get_logo(&self, request: Request<GetLogoRequest>) -> Answer<GetLogoResponse> {
+        Ok(tonic::Response::new(slices::get_logo::get_logo(self, request.into_inner()).await?))
+    }
+
+    async fn get_appearance(
+        &self,
+        request: Request<GetAppearanceRequest>,
+    ) -> Answer<GetAppearanceResponse> {
+        Ok(tonic::Response::new(
+            slices::get_appearance::get_appearance(self, request.into_inner()).await?,
+        ))
+    }
 }

@@ -7,7 +7,10 @@ use api::organisation::v1 as proto;
 use kernel::{EmailAddress, Time, Uuid};
 use sea_orm::{ConnectionTrait, entity::prelude::*};
 
-use super::offer::{OfferGrant, ResolvedOffer};
+use super::{
+    joining::is_first_approver,
+    offer::{OfferGrant, ResolvedOffer},
+};
 use crate::{
     applications::Grantor,
     call::Call,
@@ -114,7 +117,10 @@ pub(crate) async fn build_protos(
         let rights_of = |subject| rights.get(&(subject, offer.organisation_id)).cloned();
         if invitation.acceptable {
             match facts.evaluate(offer, &rights_of(offer.inviter_id).unwrap_or_default(), now) {
-                Ok(it) => invitation.approval_required = it.policy.approval_required(),
+                Ok(Acceptance { grant, policy }) => {
+                    invitation.approval_required = policy.approval_required()
+                        && !is_first_approver(connection, offer, grant.roles.roles(), now).await?;
+                }
                 Err(error) => {
                     invitation.acceptable = false;
                     invitation.obstacle = error.reason().unwrap_or("INVITER_LOST_RIGHT").to_owned();

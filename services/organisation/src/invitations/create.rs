@@ -64,8 +64,13 @@ impl Creation {
     }
 
     async fn count(&self, service: &Organisations, draft: &Draft) -> Option<ExceededLimit> {
-        let count =
-            || service.count_against_limits(&self.call, draft.organisation, draft.email.as_str());
+        let count = || {
+            service.count_against_limits(
+                self.call.subject,
+                draft.organisation,
+                draft.email.as_str(),
+            )
+        };
         *self.exceeded.get_or_init(count).await
     }
 

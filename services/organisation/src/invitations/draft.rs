@@ -55,6 +55,7 @@ struct ParsedInvitation {
     email: Option<EmailAddress>,
     display_name: Option<String>,
     offer: Offer,
+    /// `None` if the request names no time, or a wrong one.
     life: Option<Duration>,
 }
 
@@ -123,8 +124,9 @@ impl Draft {
                 offer.resolve(service.database.read(), organisation, &mut fields, place).await?
             }
         };
-        let (Some(email), Some(display_name), Some(life), true) =
-            (email, display_name, life, fields.violations().is_empty())
+        let life = life.or(policy.life()).unwrap_or(service.link_life);
+        let (Some(email), Some(display_name), true) =
+            (email, display_name, fields.violations().is_empty())
         else {
             return Err(Error::Invalid(fields));
         };
@@ -341,10 +343,7 @@ fn parse_invitation(
     };
     let name = fields.read(at("display_name"), DisplayName::parse_optional(name));
     let display_name = name.map(|name| name.map(String::from).unwrap_or_default());
-    let life = match life {
-        None => Some(service.link_life),
-        Some(life) => fields.read("life", read_link_life(life)),
-    };
+    let life = life.and_then(|life| fields.read("life", read_link_life(life)));
     ParsedInvitation { fields, organisation, email, display_name, offer, life }
 }
 

@@ -5,7 +5,10 @@ use api::organisation::v1::{
 use super::acceptance::{self, for_invitee};
 use crate::{
     Organisations,
-    entity::invitation::{InvitationDetails, State},
+    entity::{
+        invitation::{InvitationDetails, State},
+        organisation,
+    },
     error::Error,
 };
 
@@ -16,7 +19,8 @@ use crate::{
 /// mail scanners open links.
 ///
 /// Other people may read an old mail. So if the invitation is no longer pending, the answer does not say what was
-/// offered. It has only what the page needs when somebody sends its form twice.
+/// offered. It has only what the page needs when somebody sends its form twice. An expired link also names the
+/// organisation and the inviter, so that the person knows whom to ask.
 ///
 /// The token is the credential: its keyed hash is verified. Only the latest link of an invitation is valid.
 pub(crate) async fn inspect_link(
@@ -33,25 +37,24 @@ pub(crate) async fn inspect_link(
     let redirect_url = landing_url.unwrap_or_default();
     let database = service.database.read();
     let now = service.clock.now();
-    if invitation.state_at(now) != State::Pending {
-        let Invitation { id, state, locale, invitee_id, .. } = invitation.into_proto(now);
-        let invitation = Invitation { id, state, locale, invitee_id, ..Default::default() };
-        let invitation = Some(invitation);
-        return Ok(InspectInvitationLinkResponse {
-            invitation,
-            redirect_url,
-            ..Default::default()
-        });
+    let state = invitation.state_at(now);
+    let mut answer = InspectInvitationLinkResponse { redirect_url, ..Default::default() };
+    if let State::Pending | State::Expired = state {
+        let chain = organisation::chain(database, invitation.organisation_id).await?;
+        answer.appearance = Some(organisation::appearance(&chain));
+        answer.organisation_display_name = organisation_name;
+        answer.inviter_display_name = inviter_name;
     }
-    Ok(InspectInvitationLinkResponse {
-        invitation: acceptance::build_proto(database, invitation, None, now)
-            .await?
-            .map(for_invitee),
-        organisation_display_name: organisation_name,
-        application_display_name: application.map(|it| it.display_name).unwrap_or_default(),
-        redirect_url,
-        inviter_display_name: inviter_name,
-    })
+    if state == State::Pending {
+        answer.application_display_name = application.map(|it| it.display_name).unwrap_or_default();
+        let invitation = acceptance::build_proto(database, invitation, None, now).await?;
+        answer.invitation = invitation.map(for_invitee);
+    } else {
+        let Invitation { id, state, locale, invitee_id, .. } = invitation.into_proto(now);
+        answer.invitation =
+            Some(Invitation { id, state, locale, invitee_id, ..Default::default() });
+    }
+    Ok(answer)
 }
 
 #[cfg(test)]
@@ -154,7 +157,7 @@ mod tests {
                 InvitationState::Revoked => drop(revoke(&owner, &offered.id).await.unwrap()),
                 _ => stage.pass(Duration::hours(48)),
             }
-            let expected = InspectInvitationLinkResponse {
+            let mut expected = InspectInvitationLinkResponse {
                 invitation: Some(Invitation {
                     id: offered.id.clone(),
                     state: state.into(),
@@ -165,6 +168,11 @@ mod tests {
                 redirect_url: "https://shop.example.com/start".to_owned(),
                 ..Default::default()
             };
+            if state == InvitationState::Expired {
+                expected.organisation_display_name = "ABC Holdings".to_owned();
+                expected.inviter_display_name = "abc-holdings-owner".to_owned();
+                expected.appearance = Some(Default::default());
+            }
             assert_eq!(inspect(&owner, link(&stage, &offered)).await.unwrap(), expected);
         }
     }

@@ -1,12 +1,12 @@
 //! Turns an offer into a membership: the steps that accepting an invitation and approving it share.
 
-use kernel::Uuid;
+use kernel::{Time, Uuid};
 use sea_orm::{entity::prelude::*, sea_query::Expr};
 
 use super::{offer::OfferGrant, settlement};
 use crate::{
     Organisations,
-    access_requests::lifecycle,
+    access_requests::lifecycle::{self, NewAccessRequest},
     call::Call,
     change::Change,
     domain::{
@@ -72,20 +72,11 @@ pub(crate) async fn request_approval(
     found: &invitation::Model,
     roles: &Roles,
 ) -> Result<Option<Uuid>, Error> {
-    let new = lifecycle::NewAccessRequest {
-        id: service.clock.new_id(),
-        organisation_id: found.organisation_id,
-        requester_id: found.invitee_id,
-        proposed_by: None,
-        roles: roles.clone(),
-        target: Target::Invitation(found.id),
-        reason: Reason::default(),
-        deadlines: Deadlines::starting_at(change.now, service.request_periods),
-    };
-    let will_approve = roles.permissions().contains(Permission::RequestsDecide);
-    if will_approve && !new.is_decidable(change).await? {
+    if is_first_approver(&**change, found, roles, change.now).await? {
         return Ok(None);
     }
+    let deadlines = Deadlines::starting_at(change.now, service.request_periods);
+    let new = access_request(service.clock.new_id(), found, roles, deadlines);
     // An invitation is accepted once, so it has at most one request.
     let opened = lifecycle::open(change, new).await?;
     let id = opened.map_or_else(|pending| pending, |opened| opened.id);
@@ -95,4 +86,37 @@ pub(crate) async fn request_approval(
         .exec(&**change)
         .await?;
     Ok(Some(id))
+}
+
+/// Returns true if the invitee would be the first person who can approve. That needs no approval.
+pub(crate) async fn is_first_approver(
+    connection: &impl ConnectionTrait,
+    found: &invitation::Model,
+    roles: &Roles,
+    now: Time,
+) -> Result<bool, DbErr> {
+    if !roles.permissions().contains(Permission::RequestsDecide) {
+        return Ok(false);
+    }
+    let deadlines = Deadlines { remind_at: now, due_at: now, expires_at: now };
+    let request = access_request(Uuid::nil(), found, roles, deadlines);
+    Ok(!request.is_decidable(connection, now).await?)
+}
+
+fn access_request(
+    id: Uuid,
+    found: &invitation::Model,
+    roles: &Roles,
+    deadlines: Deadlines,
+) -> NewAccessRequest {
+    NewAccessRequest {
+        id,
+        organisation_id: found.organisation_id,
+        requester_id: found.invitee_id,
+        proposed_by: None,
+        roles: roles.clone(),
+        target: Target::Invitation(found.id),
+        reason: Reason::default(),
+        deadlines,
+    }
 }

@@ -5,12 +5,14 @@ use std::time::Duration;
 use kernel::Uuid;
 use service::{RECIPIENT_WINDOW, Settings, recipient_key};
 
-use crate::{Organisations, call::Call, error::Error};
+use crate::{Organisations, call::Call, entity::invitation, error::Error};
 
 const HOUR: Duration = Duration::from_secs(3_600);
 const DAY: Duration = Duration::from_secs(86_400);
 /// The number of results within an hour that tell one inviter if an address has an account.
 const MAX_ACCOUNTS_TOLD: u64 = 200;
+/// The number of times in a day that one expired link can ask for a new one.
+const MAX_RENEWALS: u64 = 3;
 
 /// The number of invitations, reissues and direct additions that are allowed in a period.
 #[derive(Clone, Copy, Debug)]
@@ -66,18 +68,37 @@ impl Organisations {
         organisation: Uuid,
         email: &str,
     ) -> Result<(), Error> {
-        let exceeded = self.count_against_limits(call, organisation, email).await;
+        let exceeded = self.count_against_limits(call.subject, organisation, email).await;
         self.require_within_limits(call, exceeded).await
+    }
+
+    /// Counts the renewal of an expired link like a reissue by its inviter. Returns the first limit that is exceeded.
+    ///
+    /// Refused calls count too, and they need no account. So a link gets only a few of them in a day.
+    pub(crate) async fn count_renewal(&self, found: &invitation::Model) -> Option<ExceededLimit> {
+        let own = [Counted::new(
+            "recipient",
+            &format!("{}:{}", found.id, found.issue),
+            DAY,
+            MAX_RENEWALS,
+        )];
+        match self.first_over(&own).await {
+            Ok(Some(exceeded)) => Some(exceeded),
+            _ => {
+                self.count_against_limits(found.inviter_id, found.organisation_id, &found.email)
+                    .await
+            }
+        }
     }
 
     /// Does the counting of [`Self::count_invitation`]. Returns the first limit that is exceeded.
     pub(crate) async fn count_against_limits(
         &self,
-        call: &Call,
+        inviter: Uuid,
         organisation: Uuid,
         email: &str,
     ) -> Option<ExceededLimit> {
-        let (inviter, limits) = (call.subject, self.limits);
+        let limits = self.limits;
         let counted = [
             Counted::new("inviter", &inviter.to_string(), HOUR, limits.inviter),
             Counted::new("organisation", &organisation.to_string(), DAY, limits.organisation),
@@ -119,9 +140,9 @@ impl Organisations {
     }
 
     /// Increases all counters. Returns the first limit that is exceeded, and the time until its period ends.
-    async fn first_over(
+    async fn first_over<const N: usize>(
         &self,
-        counted: &[Counted; 3],
+        counted: &[Counted; N],
     ) -> Result<Option<ExceededLimit>, cache::Unavailable> {
         let counts = self.cache.count_each(counted.each_ref().map(|it| (&*it.key, it.window)));
         let mut over = counted.iter().zip(counts.await?).filter(|(it, count)| *count > it.most);

@@ -1,24 +1,19 @@
-use api::organisation::v1::{
-    InvitationReissued, ReissueInvitationRequest, ReissueInvitationResponse,
-};
-use kernel::{Fields, Time, parse_id};
-use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
-use service::Event;
+use api::organisation::v1::{ReissueInvitationRequest, ReissueInvitationResponse};
+use kernel::{Fields, parse_id};
+use sea_orm::entity::prelude::*;
 
 use super::{
-    acceptance::{self, InviterRights},
     draft,
+    next_issue::{self, Inviter},
     offer::ResolvedOffer,
-    settlement,
 };
 use crate::{
     Organisations,
     applications::Grantor,
-    audit::write::Record,
     call::Call,
     domain::permission::Permission,
     entity::{
-        invitation::{self, Column, DeliveryState, State},
+        invitation::{self, State},
         person, role,
     },
     error::Error,
@@ -52,59 +47,9 @@ pub(crate) async fn reissue(
     let grantor = Grantor { kind: call.giver(), rights: &rights, to_self };
     let resolved = ResolvedOffer::of(&*change, &found, roles.ok_or(Error::RoleNotFound)?).await?;
     resolved.grant(&grantor, found.membership_expires_at)?;
-    settlement::expire_due(&change, &[(found.organisation_id, &found.email)]).await?;
-    let expires_at = now + service.link_life;
-    let kind: invitation::Giver = call.giver().into();
-    let reissued = invitation::Entity::update_many()
-        .col_expr(Column::State, Expr::value(State::Pending))
-        .col_expr(Column::Issue, Expr::col(Column::Issue).add(1))
-        .col_expr(Column::InviterId, Expr::value(call.subject))
-        .col_expr(Column::InviteeId, Expr::value(invitee))
-        .col_expr(Column::InviterKind, Expr::value(kind))
-        .col_expr(Column::ExpiresAt, Expr::value(expires_at))
-        .col_expr(Column::RemindAt, Expr::value(service.remind_at(now, expires_at)))
-        .col_expr(Column::UpdatedAt, Expr::value(now))
-        // Forget the delivery of earlier mails: their link no longer works.
-        .col_expr(Column::DeliveryState, Expr::value(DeliveryState::Queued))
-        .col_expr(Column::DeliveryReason, Expr::value(""))
-        .col_expr(Column::DeliveryChangedAt, Expr::value(None::<Time>))
-        .col_expr(Column::DeliveryVersion, Expr::value(0))
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
-        .filter(Column::Id.eq(id))
-        .filter(Column::State.is_in([State::Pending, State::Expired]))
-        .exec(&*change)
-        .await;
-    let reissued = match reissued {
-        // The same address has a later pending invitation. That one can be reissued.
-        Err(error) if db::is_unique_violation(&error) => {
-            drop(change);
-            let database = service.database.read();
-            let pending = invitation::find_pending(database, found.organisation_id, &found.email);
-            return Err(Error::InvitationPending(pending.await?));
-        }
-        reissued => reissued?.rows_affected,
-    };
-    let found = invitation::Entity::find_by_id(id).one(&*change).await?;
-    let found = found.ok_or(Error::InvitationNotFound)?;
-    if reissued == 0 {
-        return Err(Error::NotPending(found.state_at(now)));
-    }
-    // A link that nobody can use is not mailed.
-    let inviters = InviterRights::from([((call.subject, found.organisation_id), rights)]);
-    let offer = std::slice::from_ref(&found);
-    if let Some(Err(error)) = acceptance::evaluate(&*change, offer, &inviters, now).await?.pop() {
-        return Err(error);
-    }
     person::remember_caller(&*change, call).await?;
-    let event = InvitationReissued {
-        invitation_id: found.id.to_string(),
-        organisation_id: found.organisation_id.to_string(),
-        issue: found.issue,
-    };
-    let key = "organisation.invitation.reissued.v1";
-    change.publish([Event::required(key, found.id, &event)]).await?;
-    let record = Record::of("invitation", found.id, found.organisation_id).invitation(found.id);
-    change.record(record.detail(format!("issue={}", found.issue))).await?;
+    let inviter = Inviter { id: call.subject, kind: call.giver().into(), rights };
+    let (change, found) = next_issue::begin(service, change, &found, inviter, invitee).await?;
     change.commit(ReissueInvitationResponse { invitation: Some(found.into_proto(now)) }).await
 }
 

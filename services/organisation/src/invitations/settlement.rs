@@ -85,7 +85,12 @@ pub(crate) async fn revoke_offered(
     invitee: Uuid,
     organisation: Uuid,
 ) -> Result<(), DbErr> {
-    revoke_each(change, offered_below(invitee, organisation).all(&**change).await?).await
+    revoke_each(
+        change,
+        offered_below(invitee, organisation).all(&**change).await?,
+        "membership_ended",
+    )
+    .await
 }
 
 /// Revokes all pending invitations of a user whose account ends.
@@ -97,15 +102,15 @@ pub(crate) async fn revoke_all_offered(change: &Change<'_>, invitee: Uuid) -> Re
         .filter(Column::State.eq(State::Pending))
         .order_by_asc(Column::Id)
         .lock(LockType::NoKeyUpdate);
-    revoke_each(change, offered.all(&**change).await?).await
+    revoke_each(change, offered.all(&**change).await?, "membership_ended").await
 }
 
-async fn revoke_each(change: &Change<'_>, offers: Vec<Model>) -> Result<(), DbErr> {
+async fn revoke_each(change: &Change<'_>, offers: Vec<Model>, reason: &str) -> Result<(), DbErr> {
     for offered in offers {
         if revoke(change, offered.id).await? {
             publish_settled(change, &offered, State::Revoked).await?;
             let record = Record::of("invitation", offered.id, offered.organisation_id);
-            let why = "state=revoked\nreason=membership_ended";
+            let why = format!("state=revoked\nreason={reason}");
             change.record(record.invitation(offered.id).detail(why)).await?;
         }
     }
@@ -301,21 +306,29 @@ pub(crate) async fn lock_offered_below(
 
 /// Accepts the pending invitations of a user that offer nothing new.
 ///
-/// An invitation offers nothing new if the user already has its roles and access to its application. Event:
+/// An invitation offers nothing new if the user already has its roles and access to its application. An
+/// expired invitation is revoked instead, and also if the user has joined since. Event:
 /// `organisation.invitation.settled.v1`.
 pub(crate) async fn settle_offered(
     change: &Change<'_>,
     subject: Uuid,
     organisation: Uuid,
 ) -> Result<(), DbErr> {
-    let pending = Entity::find()
+    let open = Entity::find()
         .filter(Column::InviteeId.eq(subject))
         .filter(Column::OrganisationId.eq(organisation))
-        .filter(Column::State.eq(State::Pending))
-        .filter(Column::ExpiresAt.gt(change.now))
+        .filter(Column::State.is_in([State::Pending, State::Expired]))
         .all(&**change)
         .await?;
-    for offered in pending {
+    for offered in open {
+        if offered.state_at(change.now) == State::Expired {
+            let member = membership::find_not_ended(&**change, subject, organisation, change.now);
+            let has_joined_since = member.await?.is_some_and(|it| it.id > offered.id);
+            if has_joined_since || !offers_more(change, &offered).await? {
+                revoke_each(change, vec![offered], "joined").await?;
+            }
+            continue;
+        }
         if offers_more(change, &offered).await? || !accept(change, offered.id).await? {
             continue;
         }

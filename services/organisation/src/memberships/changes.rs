@@ -16,7 +16,7 @@ use crate::{
     domain::role::Roles,
     entity::{
         membership::{self, Column, Entity, Model},
-        organisation,
+        organisation, removal,
     },
     invitations::settlement,
 };
@@ -76,6 +76,8 @@ pub(crate) async fn end(change: &Change<'_>, found: &Model, roles: &Roles) -> Re
     let subject = found.subject_id;
     let organisation = found.organisation_id;
     Entity::delete_by_id((subject, organisation)).exec(&**change).await?;
+    // An earlier removal must not bring back a membership from before this one.
+    removal::Entity::delete_by_id((subject, organisation)).exec(&**change).await?;
     revoke_pending(change, subject, organisation).await?;
     let has_owner = lock_and_check_owner(change, found, roles, change.now).await?;
     announce(change, "organisation.membership.removed.v1", subject, organisation).await?;

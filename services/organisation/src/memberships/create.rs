@@ -1,17 +1,10 @@
-use api::{
-    identity::v1::{
-        GetServiceAccountRequest, GetUserRequest, UserStatus,
-        service_account_service_client::ServiceAccountServiceClient,
-        user_service_client::UserServiceClient,
-    },
-    organisation::v1::{CreateMembershipRequest, CreateMembershipResponse, MembershipMailDue},
-};
-use kernel::{Fields, Time, Uuid, parse_id};
-use sea_orm::{ConnectionTrait, EntityTrait as _};
+use api::organisation::v1::{CreateMembershipRequest, CreateMembershipResponse, MembershipMailDue};
+use kernel::{Fields, Uuid, parse_id};
+use sea_orm::ConnectionTrait;
 use service::Event;
-use tonic::{Code, Status};
 
 use super::{
+    accounts::{account_of, require_bound_above},
     changes,
     grants::{self, NewMembership},
     span::read_span,
@@ -21,11 +14,10 @@ use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
-    change::Change,
     domain::{
         invitation_policy::InvitationPolicy,
         permission::Permission,
-        rights::{Denied, Grant},
+        rights::Denied,
         role::{RoleKey, Roles},
     },
     entity::{
@@ -116,7 +108,7 @@ pub(crate) async fn create(
     person::remember(&*change, subject, email, name, account.as_of.unwrap_or(change.now)).await?;
     let new =
         NewMembership { id: service.clock.new_id(), is_service_account, span, now: change.now };
-    join(&change, subject, organisation, &grant, new).await?;
+    grants::join(&change, subject, organisation, &grant, new).await?;
     settlement::settle_offered(&change, subject, organisation).await?;
     let key = "organisation.membership.created.v1";
     changes::announce(&change, key, subject, organisation).await?;
@@ -190,83 +182,4 @@ async fn require_no_consent(
         return Err(Error::InvitationRequired);
     }
     Ok(policy)
-}
-
-/// The name and address of an account.
-#[derive(Default)]
-struct Account {
-    email: String,
-    display_name: String,
-    /// The organisation that a service account was made for.
-    made_for: String,
-    /// The time of the newest change of a person's account. A later suspension must still count.
-    as_of: Option<Time>,
-}
-
-/// Refuses a service account that was made for another organisation. It can be a member there and below.
-async fn require_bound_above(
-    service: &Organisations,
-    account: &Account,
-    organisation: Uuid,
-) -> Result<(), Error> {
-    if account.made_for.is_empty() {
-        return Ok(());
-    }
-    let path = organisation::path(service.database.read(), organisation).await?;
-    if path.contains(&account.made_for) { Ok(()) } else { Err(Error::ServiceAccountBound) }
-}
-
-/// Gets an account from the identity service. Fails if it cannot sign in.
-async fn account_of(
-    service: &Organisations,
-    id: Uuid,
-    is_service_account: bool,
-) -> Result<Account, Error> {
-    let auth = service.peers.own().await.map_err(of_peer)?;
-    let channel = service.peers.identity(auth);
-    let id = id.to_string();
-    if is_service_account {
-        let mut client = ServiceAccountServiceClient::new(channel);
-        let answer = client.get_service_account(GetServiceAccountRequest { id }).await;
-        let account = answer.map_err(of_peer)?.into_inner().service_account.unwrap_or_default();
-        let display_name = account.name;
-        let made_for = account.organisation_id;
-        return Ok(Account { display_name, made_for, ..Account::default() });
-    }
-    let answer = UserServiceClient::new(channel).get_user(GetUserRequest { id }).await;
-    let user = answer.map_err(of_peer)?.into_inner().user.unwrap_or_default();
-    match user.status() {
-        UserStatus::Active => {
-            let as_of = user.updated_at.as_ref().and_then(api::time);
-            let email = user.email;
-            let display_name = user.display_name;
-            Ok(Account { email, display_name, as_of, ..Account::default() })
-        }
-        UserStatus::Invited | UserStatus::Suspended | UserStatus::Disposed => {
-            Err(Error::AccountUnusable)
-        }
-        UserStatus::Unspecified => Err(Error::Internal("a user without a status".to_owned())),
-    }
-}
-
-fn of_peer(status: Status) -> Error {
-    match status.code() {
-        Code::NotFound => Error::UserNotFound,
-        _ => Error::Peer(Box::new(status)),
-    }
-}
-
-/// Creates the membership. Fails if there is one already. The caller must then drop the change, because the
-/// roles were added to the existing membership.
-async fn join(
-    change: &Change<'_>,
-    subject: Uuid,
-    organisation: Uuid,
-    grant: &Grant,
-    new: NewMembership,
-) -> Result<(), Error> {
-    grants::add_roles(&**change, subject, organisation, grant, new).await?;
-    let member = membership::Entity::find_by_id((subject, organisation)).one(&**change).await?;
-    let begun = member.is_some_and(|member| member.id == new.id);
-    if begun { Ok(()) } else { Err(Error::AlreadyMember) }
 }

@@ -20,6 +20,7 @@ use crate::{
         membership::{self, Column, Entity, State},
         membership_role, person,
     },
+    error::Error,
 };
 
 /// A person who gets roles or access at an organisation.
@@ -165,4 +166,19 @@ pub(crate) struct NewMembership {
     pub is_service_account: bool,
     pub span: Span,
     pub now: Time,
+}
+
+/// Creates the membership. Fails if there is one already. The caller must then drop the change, because the
+/// roles were added to the existing membership.
+pub(super) async fn join(
+    change: &Change<'_>,
+    subject: Uuid,
+    organisation: Uuid,
+    grant: &Grant,
+    new: NewMembership,
+) -> Result<(), Error> {
+    add_roles(&**change, subject, organisation, grant, new).await?;
+    let member = membership::Entity::find_by_id((subject, organisation)).one(&**change).await?;
+    let begun = member.is_some_and(|member| member.id == new.id);
+    if begun { Ok(()) } else { Err(Error::AlreadyMember) }
 }

@@ -7,7 +7,7 @@ use sea_orm::{
     Condition, ConnectionTrait, ExprTrait as _, JoinType, QuerySelect as _, QueryTrait as _,
     Select, Value,
     entity::prelude::*,
-    sea_query::{Expr, LikeExpr, SimpleExpr},
+    sea_query::{Expr, LikeExpr, SelectStatement, SimpleExpr},
 };
 
 use super::view;
@@ -19,13 +19,16 @@ use crate::{
         role::{Role, RoleKey},
         span::Span,
     },
-    entity::{invitation, invitation_word, membership, membership_role, person, role},
+    entity::{
+        invitation, invitation_word, membership, membership_role, organisation, person, reach, role,
+    },
     error::Error,
 };
 
 /// Lists the members of an organisation together with the people who have a pending invitation.
 ///
-/// Needs `members.read` at the organisation.
+/// Needs `members.read` at the organisation. A search without an organisation finds people wherever the caller
+/// has that permission.
 ///
 /// One query reads a page of members, and another a page of invitations in the same order. Two more queries
 /// read the roles and names of the members. Each order has its indexes: `memberships_organisation` and
@@ -53,7 +56,15 @@ pub(crate) async fn list(
         show_total,
     } = request;
     let mut fields = Fields::default();
-    let organisation = fields.read("organisation_id", parse_id(&organisation_id));
+    let query = Query::of(&query);
+    let is_everywhere = organisation_id.is_empty()
+        && role.is_empty()
+        && query.is_some()
+        && call.acts_only_in.is_none();
+    let organisation = match is_everywhere {
+        true => Some(None),
+        false => fields.read("organisation_id", parse_id(&organisation_id)).map(Some),
+    };
     let keys = &["display_name"];
     let page = PageRequest::parse_ordered(&mut fields, page_size, &page_token, &order_by, keys);
     let state = MembershipState::try_from(state).map_err(|_| Malformed("a membership's state"));
@@ -61,31 +72,45 @@ pub(crate) async fn list(
     let key = fields.read_optional("role", &role, RoleKey::parse);
     let Some(organisation) = organisation else { return Err(Error::Invalid(fields)) };
     let database = service.database.read();
-    let rights = service.rights(call, database, organisation).await?;
-    rights.require(Permission::MembersRead)?;
-    let role = match key {
-        Some(Some(key)) => find_role(database, organisation, &key, &mut fields).await?.map(Some),
-        key => key.map(|_| None),
+    let now = service.clock.now();
+    let place = match organisation {
+        Some(id) => {
+            service.rights(call, database, id).await?.require(Permission::MembersRead)?;
+            Place::One(id)
+        }
+        None => {
+            let having = |permission| reach::of(database, call.subject, permission, now);
+            Place::All(Box::new(
+                [Permission::OrganisationsRead, Permission::MembersRead].map(having),
+            ))
+        }
+    };
+    let role = match (organisation, key) {
+        (Some(id), Some(Some(key))) => find_role(database, id, &key, &mut fields).await?.map(Some),
+        (_, key) => key.map(|_| None),
     };
     let (Some(page), Some(state), Some(role)) = (page, state, role) else {
         return Err(Error::Invalid(fields));
     };
-    let now = service.clock.now();
-    let filter = Filter { organisation, state, role, query: Query::of(&query), now };
+    let filter = Filter { place, state, role, query, now };
     let rows = filter.rows(database, &page).await?;
     let total_size = if show_total { filter.count(database).await? } else { 0 };
     let page = page.cut_ordered(rows, Row::place);
+    let places: Vec<_> = page.rows.iter().map(Row::organisation).collect();
     let members = page.rows.iter().filter_map(Row::member).cloned().collect();
     let mut members = view::build_protos(database, members, now).await?.into_iter();
     let shown = page.rows.into_iter().filter_map(|row| match row {
         Row::Member(_) => members.next(),
         Row::Invited(invitation) => Some(as_membership(*invitation)),
     });
-    Ok(ListMembershipsResponse {
-        memberships: shown.collect(),
-        next_page_token: page.next_page_token,
-        total_size,
-    })
+    let mut memberships: Vec<_> = shown.collect();
+    if is_everywhere {
+        let names = organisation::names(database, &places).await?;
+        for (membership, place) in memberships.iter_mut().zip(places) {
+            membership.organisation_display_name = names.get(&place).cloned().unwrap_or_default();
+        }
+    }
+    Ok(ListMembershipsResponse { memberships, next_page_token: page.next_page_token, total_size })
 }
 
 async fn find_role(
@@ -104,12 +129,30 @@ async fn find_role(
 
 /// The filter of the list.
 struct Filter {
-    organisation: Uuid,
+    place: Place,
     /// `Unspecified` matches every state.
     state: MembershipState,
     role: Option<Role>,
     query: Option<Query>,
     now: Time,
+}
+
+/// The organisations whose people are listed.
+enum Place {
+    One(Uuid),
+    /// The organisations that both queries select.
+    All(Box<[SelectStatement; 2]>),
+}
+
+impl Place {
+    fn contains(&self, organisation: impl ColumnTrait) -> Expr {
+        match self {
+            Self::One(id) => organisation.eq(*id),
+            Self::All(both) => organisation
+                .in_subquery(both[0].clone())
+                .and(organisation.in_subquery(both[1].clone())),
+        }
+    }
 }
 
 /// The folded search text: beginnings of words of a name in any order, or the beginning of an address.
@@ -141,6 +184,13 @@ impl Row {
         match self {
             Self::Member(row) => (row.search_name.clone(), row.id),
             Self::Invited(row) => (row.search_name.clone(), row.id),
+        }
+    }
+
+    fn organisation(&self) -> Uuid {
+        match self {
+            Self::Member(row) => row.organisation_id,
+            Self::Invited(row) => row.organisation_id,
         }
     }
 
@@ -202,7 +252,7 @@ impl Filter {
     fn members(&self) -> Select<membership::Entity> {
         use membership::{Column, Entity};
         let mut rows = Entity::find()
-            .filter(Column::OrganisationId.eq(self.organisation))
+            .filter(self.place.contains(Column::OrganisationId))
             .filter(self.in_state());
         if let Some(role) = &self.role {
             let held = Entity::belongs_to(membership_role::Entity)
@@ -257,10 +307,10 @@ impl Filter {
             .select_only()
             .column(membership::Column::Id)
             .filter(column(membership::Column::SubjectId).eq(column(Column::InviteeId)))
-            .filter(membership::Column::OrganisationId.eq(self.organisation))
+            .filter(column(membership::Column::OrganisationId).eq(column(Column::OrganisationId)))
             .into_query();
         let mut rows = Entity::find()
-            .filter(Column::OrganisationId.eq(self.organisation))
+            .filter(self.place.contains(Column::OrganisationId))
             .filter(column(Column::State).eq(constant("pending")))
             .filter(Column::ExpiresAt.gt(self.now))
             .filter(Expr::exists(membership).not());
@@ -277,7 +327,7 @@ impl Filter {
             rows = rows.filter(at_a_place);
         }
         let found = |rows: Select<Entity>, beginning: &str| {
-            let here = invitation_word::Column::OrganisationId.eq(self.organisation);
+            let here = self.place.contains(invitation_word::Column::OrganisationId);
             rows.filter(db::among(
                 connection,
                 Column::Id,
@@ -326,5 +376,6 @@ fn as_membership(invitation: invitation::Model) -> Membership {
         is_service_account: false,
         organisation_display_name: String::new(),
         role_display_names: Vec::new(),
+        suspended_at: None,
     }
 }

@@ -11,6 +11,7 @@ use crate::{
     call::Call,
     domain::permission::Permission,
     entity::{
+        application, audit_record,
         membership::{self, Column},
         organisation::{self, PLATFORM},
     },
@@ -26,11 +27,12 @@ pub(crate) async fn list_own(
     call: &Call,
     request: ListSubjectMembershipsRequest,
 ) -> Result<ListSubjectMembershipsResponse, Error> {
-    let ListSubjectMembershipsRequest { user_id, page_size, page_token } = request;
+    let ListSubjectMembershipsRequest { user_id, page_size, page_token, application_id } = request;
     let mut fields = Fields::default();
     let subject = fields.read_optional("user_id", &user_id, parse_id);
     let page = PageRequest::parse(&mut fields, page_size, &page_token);
-    let (Some(subject), Some(page)) = (subject, page) else {
+    let application = fields.read_optional("application_id", &application_id, parse_id);
+    let (Some(subject), Some(page), Some(application)) = (subject, page, application) else {
         return Err(Error::Invalid(fields));
     };
     let subject = subject.unwrap_or(call.subject);
@@ -42,14 +44,23 @@ pub(crate) async fn list_own(
     }
     let own = membership::Entity::find().filter(Column::SubjectId.eq(subject));
     let rows = page.apply(own, None::<Column>, Column::OrganisationId).all(database).await?;
-    let page = page.cut(rows, |row| row.organisation_id);
+    let mut page = page.cut(rows, |row| row.organisation_id);
+    if let Some(application) = application {
+        let places: Vec<_> =
+            page.rows.iter().map(|row| (row.organisation_id, application)).collect();
+        let usable = application::find_usable_at_each(database, &places).await?;
+        page.rows.retain(|row| usable.contains_key(&(row.organisation_id, application)));
+    }
     let organisations: Vec<_> = page.rows.iter().map(|row| row.organisation_id).collect();
     let names = organisation::names(database, &organisations).await?;
     let mut memberships = view::build_protos(database, page.rows, service.clock.now()).await?;
     for (membership, organisation) in memberships.iter_mut().zip(organisations) {
-        if !is_own || membership.state() == MembershipState::Active {
-            membership.organisation_display_name =
-                names.get(&organisation).cloned().unwrap_or_default();
+        membership.organisation_display_name =
+            names.get(&organisation).cloned().unwrap_or_default();
+        if membership.state() == MembershipState::Suspended {
+            let at =
+                audit_record::last_time(database, "members.suspend", subject, organisation).await?;
+            membership.suspended_at = at.map(api::timestamp);
         }
     }
     Ok(ListSubjectMembershipsResponse { memberships, next_page_token: page.next_page_token })

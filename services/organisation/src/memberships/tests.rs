@@ -9,6 +9,8 @@ mod last_owner;
 mod listing;
 mod mail;
 mod promises;
+mod restoring;
+mod searching;
 mod staff;
 mod threats;
 mod time;

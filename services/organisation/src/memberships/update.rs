@@ -140,6 +140,7 @@ fn read_request(fields: &mut Fields, membership: Membership, mask: &Mask, now: T
         invitation_id: _,
         is_service_account: _,
         organisation_display_name: _,
+        suspended_at: _,
         role_display_names: _,
     } = membership;
     let organisation = fields.read("membership.organisation_id", parse_id(&organisation_id));

@@ -52,6 +52,7 @@ pub(crate) async fn build_protos(
             invitation_id: String::new(),
             is_service_account: row.is_service_account,
             organisation_display_name: String::new(),
+            suspended_at: None,
         }
     };
     Ok(rows.into_iter().map(show).collect())

@@ -23,3 +23,31 @@ ALTER TABLE invitation_import_rows ADD COLUMN needs_confirmation boolean NOT NUL
 
 -- The name of the row's organisation. Empty for the organisation of the import.
 ALTER TABLE invitation_import_rows ADD COLUMN organisation_name text NOT NULL DEFAULT '';
+
+-- The look of an organisation, and the hours for which its links work. Empty texts and 0 are inherited.
+ALTER TABLE organisations ADD COLUMN colour varchar(7) NOT NULL DEFAULT '';
+ALTER TABLE organisations ADD COLUMN time_zone varchar(64) NOT NULL DEFAULT '';
+ALTER TABLE organisations ADD COLUMN logo_id uuid;
+ALTER TABLE organisations ADD COLUMN life_hours integer NOT NULL DEFAULT 0;
+
+-- Each new logo has a new identifier, so that browsers can keep it.
+CREATE TABLE logos (
+    id uuid NOT NULL PRIMARY KEY,
+    png bytea NOT NULL
+);
+
+-- Memberships that somebody has removed. They are kept for a day, so that the removal can be undone.
+CREATE TABLE removals (
+    subject_id uuid NOT NULL,
+    organisation_id uuid NOT NULL,
+    state varchar(16) NOT NULL,
+    is_service_account boolean NOT NULL,
+    roles text NOT NULL,
+    application_roles text NOT NULL,
+    valid_from timestamptz,
+    expires_at timestamptz,
+    joined_at timestamptz NOT NULL,
+    removed_by uuid NOT NULL,
+    removed_at timestamptz NOT NULL,
+    PRIMARY KEY (subject_id, organisation_id)
+);

@@ -1,7 +1,7 @@
 use api::organisation::v1::{
     ExistingAccountPolicy, GetOrganisationRequest, GetOrganisationResponse, InvitationPolicy,
 };
-use kernel::{Fields, parse_id};
+use kernel::{Duration, Fields, parse_id};
 use sea_orm::{ConnectionTrait, DbErr, EntityTrait as _};
 
 use super::view::build_proto;
@@ -44,7 +44,9 @@ pub(crate) async fn get(
     organisation.may_move = !rights.archived && rights.require_to_move().is_ok();
     organisation.may_set_external_id =
         !rights.archived && rights.require_to_set_external_id(depth).is_ok();
-    organisation.effective_invitation_policy = Some(effective_policy(database, chain).await?);
+    organisation.effective_appearance = Some(organisation::appearance(&chain));
+    let policy = effective_policy(database, chain, service.link_life).await?;
+    organisation.effective_invitation_policy = Some(policy);
     Ok(GetOrganisationResponse { organisation: Some(organisation) })
 }
 
@@ -56,6 +58,7 @@ const NO_DOMAIN: &str = "invalid";
 async fn effective_policy(
     connection: &impl ConnectionTrait,
     chain: Vec<Model>,
+    usual_life: Duration,
 ) -> Result<InvitationPolicy, DbErr> {
     let default_role = roles::default_role_of(connection, &chain).await?.to_string();
     let policy = invitation_policy::InvitationPolicy::of(chain.into_iter().map(NodePolicy::from));
@@ -73,5 +76,7 @@ async fn effective_policy(
         approval_required: policy.approval_required(),
         default_role,
         existing_account: existing_account.into(),
+        life_hours: i32::try_from(policy.life().unwrap_or(usual_life).num_hours())
+            .unwrap_or_default(),
     })
 }

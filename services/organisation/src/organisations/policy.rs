@@ -1,11 +1,11 @@
 use api::organisation::v1 as proto;
-use kernel::{Fields, MailDomain, Malformed, Uuid};
+use kernel::{Duration, Fields, MailDomain, Malformed, Uuid};
 use sea_orm::{ConnectionTrait, DbErr};
 
 use crate::{
     Organisations,
     call::Call,
-    domain::{permission::Permission, role::RoleKey},
+    domain::{invitation::parse_life, permission::Permission, role::RoleKey},
     entity::{organisation::ExistingAccount, role},
 };
 
@@ -22,6 +22,8 @@ pub(crate) struct PolicyChange {
     /// The key of the default role. `Some(None)` inherits it.
     pub default_role: Option<Option<RoleKey>>,
     pub existing_account: Option<ExistingAccount>,
+    /// `Some(0)` inherits the time.
+    pub life_hours: Option<i32>,
 }
 
 impl PolicyChange {
@@ -38,6 +40,7 @@ impl PolicyChange {
             approval_required,
             default_role,
             existing_account,
+            life_hours,
         } = policy;
         let mut change = Self::default();
         if named("allowed_domains") {
@@ -56,6 +59,13 @@ impl PolicyChange {
                 .map_err(|_| Malformed("an ExistingAccountPolicy"));
             change.existing_account =
                 fields.read(format!("{path}.existing_account"), known).map(|_| existing.into());
+        }
+        if named("life_hours") {
+            let life = match life_hours {
+                0 => Ok(0),
+                hours => parse_life(Duration::hours(hours.into())).map(|_| hours),
+            };
+            change.life_hours = fields.read(format!("{path}.life_hours"), life);
         }
         change
     }

@@ -1,5 +1,6 @@
 //! Tests for the tree of organisations, and their shared functions.
 
+mod appearance;
 mod archive;
 mod external_id;
 mod list;
@@ -33,6 +34,7 @@ async fn get(who: &Account, id: &str) -> Result<Organisation, tonic::Status> {
 fn as_listed(organisation: Organisation) -> Organisation {
     Organisation {
         effective_invitation_policy: None,
+        effective_appearance: None,
         can_have_sub_organisations: false,
         root: false,
         may_move: false,

@@ -1,12 +1,17 @@
 use api::organisation::v1::{
-    Organisation, OrganisationChanged, UpdateOrganisationRequest, UpdateOrganisationResponse,
+    Appearance, Organisation, OrganisationChanged, UpdateOrganisationRequest,
+    UpdateOrganisationResponse,
 };
-use kernel::{DisplayName, Fields, Mask, Uuid, fold, parse_id};
+use kernel::{Colour, DisplayName, Fields, Mask, TimeZone, Uuid, fold, parse_id};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 use service::Event;
 
-use super::policy::{PolicyChange, add_unknown_role, default_role};
-use super::{parse_external_id, view::find_proto, write_error};
+use super::{
+    parse_external_id,
+    policy::{PolicyChange, add_unknown_role, default_role},
+    view::find_proto,
+    write_error,
+};
 use crate::{
     Organisations,
     audit::write::Record,
@@ -28,10 +33,15 @@ const PATHS: &[&str] = &[
     "invitation_policy.approval_required",
     "invitation_policy.default_role",
     "invitation_policy.existing_account",
+    "invitation_policy.life_hours",
+    "appearance",
+    "appearance.colour",
+    "appearance.time_zone",
 ];
 
 /// Changes the fields of an organisation that the mask names: its name, its external identifier, its
-/// invitation policy, or a field of the policy (AIP-134). A non-empty etag must be the current one (AIP-154).
+/// invitation policy, its appearance, or a field of these (AIP-134).
+/// A non-empty etag must be the current one (AIP-154).
 ///
 /// Needs `organisations.update` at the organisation. The default role must be one that can be given there. It
 /// does not weaken the grant ceiling: an inviter who names no role needs its permissions, too. Event:
@@ -46,8 +56,15 @@ pub(crate) async fn update(
 ) -> Result<UpdateOrganisationResponse, Error> {
     let UpdateOrganisationRequest { organisation, update_mask, request_id: _ } = request;
     // Callers cannot set the other fields.
-    let Organisation { id, display_name, external_id, etag: expected, invitation_policy, .. } =
-        organisation.unwrap_or_default();
+    let Organisation {
+        id,
+        display_name,
+        external_id,
+        etag: expected,
+        invitation_policy,
+        appearance,
+        ..
+    } = organisation.unwrap_or_default();
     let mut fields = Fields::default();
     let id = fields.read("organisation.id", parse_id(&id));
     let mask = Mask::read(&mut fields, update_mask.unwrap_or_default().paths, PATHS);
@@ -63,6 +80,7 @@ pub(crate) async fn update(
         PolicyChange::read(&mut fields, POLICY, invitation_policy.unwrap_or_default(), |field| {
             mask.has("invitation_policy") || mask.has(&format!("invitation_policy.{field}"))
         });
+    let look = read_appearance(&mut fields, &mask, appearance.unwrap_or_default());
     let Some(id) = id else { return Err(Error::Invalid(fields)) };
     organisation::require_not_platform(id)?;
     if !fields.violations().is_empty() {
@@ -86,12 +104,32 @@ pub(crate) async fn update(
         return Err(Error::EtagMismatch);
     }
     let only_this = (!expected.is_empty()).then_some(found.version);
-    write(&change, id, only_this, name, external_id, policy).await?;
+    write(&change, id, only_this, name, external_id, policy, look).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.updated.v1", id, &event)]).await?;
     change.record(Record::of("organisation", id, id).detail(mask.to_string())).await?;
     let answer = find_proto(&*change, id, &rights).await?;
     change.commit(UpdateOrganisationResponse { organisation: Some(answer) }).await
+}
+
+/// Reads the fields of the appearance that the mask names, each with its column.
+fn read_appearance(fields: &mut Fields, mask: &Mask, wanted: Appearance) -> Vec<(Column, String)> {
+    let has = |field: &str| mask.has("appearance") || mask.has(&format!("appearance.{field}"));
+    let mut columns = Vec::new();
+    if has("colour") {
+        let parse = |text: &str| Colour::parse(text).map(|colour| colour.to_string());
+        let colour = fields.read_optional("organisation.appearance.colour", &wanted.colour, parse);
+        columns.push((Column::Colour, colour.flatten().unwrap_or_default()));
+    }
+    if has("time_zone") {
+        fields.read_optional(
+            "organisation.appearance.time_zone",
+            &wanted.time_zone,
+            TimeZone::parse,
+        );
+        columns.push((Column::TimeZone, wanted.time_zone));
+    }
+    columns
 }
 
 async fn write(
@@ -101,6 +139,7 @@ async fn write(
     name: Option<DisplayName>,
     external_id: Option<String>,
     policy: PolicyChange,
+    look: Vec<(Column, String)>,
 ) -> Result<(), Error> {
     let mut update = organisation::Entity::update_many()
         .col_expr(Column::UpdatedAt, Expr::value(change.now))
@@ -122,8 +161,13 @@ async fn write(
         let key = default_role(&**change, id, &policy, POLICY).await?.map_err(Error::Invalid)?;
         update = update.col_expr(Column::DefaultRole, Expr::value(key));
     }
-    let PolicyChange { allowed_domains, approval_required, default_role: _, existing_account } =
-        policy;
+    let PolicyChange {
+        allowed_domains,
+        approval_required,
+        default_role: _,
+        existing_account,
+        life_hours,
+    } = policy;
     if let Some(domains) = allowed_domains {
         update = update.col_expr(Column::AllowedDomains, Expr::value(domains));
     }
@@ -132,6 +176,12 @@ async fn write(
     }
     if let Some(existing) = existing_account {
         update = update.col_expr(Column::ExistingAccount, Expr::value(existing));
+    }
+    if let Some(hours) = life_hours {
+        update = update.col_expr(Column::LifeHours, Expr::value(hours));
+    }
+    for (column, text) in look {
+        update = update.col_expr(column, Expr::value(text));
     }
     let written = update.exec(&**change).await;
     let written =

@@ -58,7 +58,7 @@ async fn an_administrator_invites_promotes_and_removes_people() {
     browser.press("Resume").await;
     browser.press("Remove from the organisation").await;
     browser.press("Remove now").await;
-    browser.sees("Ada Lovelace was removed.").await;
+    browser.sees("Ada Lovelace: removed.").await;
     browser.sees("owner@example.com").await;
     browser.check("member-removed").await;
     let me = ada.get("/api/me").await.expect(200);

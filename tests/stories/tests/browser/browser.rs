@@ -1,7 +1,14 @@
-use std::{path::PathBuf, process::Stdio, time::Duration};
+use std::{
+    cell::Cell,
+    path::{Path, PathBuf},
+    process::Stdio,
+    time::Duration,
+};
 
 use base64::{Engine as _, prelude::BASE64_STANDARD};
-use fantoccini::{Client, ClientBuilder, Locator, wd::WebDriverCompatibleCommand};
+use fantoccini::{
+    Client, ClientBuilder, Locator, elements::Element, key::Key, wd::WebDriverCompatibleCommand,
+};
 use http::Method;
 use hyper_util::client::legacy::connect::HttpConnector;
 use rustix::process::{Pid, Signal, kill_process_group};
@@ -24,6 +31,7 @@ pub struct Browser {
     /// The folder for pictures.
     pictures: Option<PathBuf>,
     language: &'static str,
+    clicks: Cell<u32>,
 }
 
 /// Returns an environment variable that `cargo xtask test` sets.
@@ -53,8 +61,8 @@ impl WebDriverCompatibleCommand for DevTools {
 /// The rules of axe about colours. All others are the same for light and dark pages.
 const COLOUR_RULES: [&str; 2] = ["color-contrast", "link-in-text-block"];
 
-/// The widths of a telephone and of a computer, in CSS pixels.
-const WIDTHS: [u32; 2] = [360, 1_280];
+/// The widths of a small telephone and of a computer, in CSS pixels. The computer at 200 % has half of its width.
+const WIDTHS: [u32; 2] = [320, 1_280];
 
 impl Browser {
     /// `language` is the preferred one (BCP 47).
@@ -84,22 +92,25 @@ impl Browser {
         tokio::spawn(async move { while let Ok(Some(_)) = lines.next_line().await {} });
 
         let options = json!({
-            "args": [
-                "--headless=new",
-                "--no-sandbox",
-                "--disable-gpu",
-                "--disable-dev-shm-usage",
-                "--hide-scrollbars",
-            ],
-            "prefs": { "intl.accept_languages": language },
-        });
+                    "args": [
+                        "--headless=new",
+                        "--no-sandbox",
+                        "--disable-gpu",
+                        "--disable-dev-shm-usage",
+                        "--hide-scrollbars",
+        // A computer with a mouse.
+        "--blink-settings=primaryPointerType=4,availablePointerTypes=4",
+                    ],
+                    "prefs": { "intl.accept_languages": language },
+                });
         let mut builder = ClientBuilder::new(HttpConnector::new());
         builder.capabilities([("goog:chromeOptions".to_owned(), options)].into_iter().collect());
         let client = builder.connect(&format!("http://{address}")).await.expect("Chromium");
         let pictures = std::env::var_os("USHER_TEST_PICTURES").map(PathBuf::from);
         let axe = std::fs::read_to_string(variable("USHER_TEST_AXE")).expect("axe");
-        let browser = Self { client, driver, axe, pictures, language };
+        let browser = Self { client, driver, axe, pictures, language, clicks: Cell::new(0) };
         browser.allow_scripts(false).await;
+        browser.widen().await;
         browser
     }
 
@@ -127,11 +138,48 @@ impl Browser {
 
     /// Types a text into the visible field with this name.
     pub async fn fill(&self, name: &str, text: &str) {
-        let selector = format!("[name='{name}']:not([type=hidden]):not(details:not([open]) *)");
+        let selector = format!(
+            "main [name='{name}']:not([type=hidden], details:not([open]) *, [popover]:not(:popover-open) *)"
+        );
         let field = self.client.find(Locator::Css(&selector)).await;
         let field = field.unwrap_or_else(|error| panic!("{name}: {error}"));
+        let focused = self.client.active_element().await.expect("the focus");
+        self.count(focused.element_id() != field.element_id());
         field.clear().await.expect(name);
         field.send_keys(text).await.expect(name);
+    }
+
+    /// Types into the search of the bar, and presses Enter.
+    pub async fn search(&self, text: &str) {
+        let field = self.client.find(Locator::Css("header input")).await.expect("the search");
+        self.count(true);
+        field.send_keys(&format!("{text}{}", char::from(Key::Enter))).await.expect(text);
+    }
+
+    /// Presses Escape.
+    pub async fn escape(&self) {
+        let focused = self.client.active_element().await.expect("the focus");
+        focused.send_keys(&Key::Escape.to_string()).await.expect("Escape");
+    }
+
+    /// Chooses a file for the field with this name.
+    pub async fn attach(&self, name: &str, file: &Path) {
+        let field = self.client.find(Locator::Css(&format!("[name='{name}']"))).await.expect(name);
+        field.send_keys(&file.display().to_string()).await.expect(name);
+    }
+
+    /// Returns the value of an expression in JavaScript.
+    pub async fn value(&self, expression: &str) -> Value {
+        self.client.execute(&format!("return {expression}"), Vec::new()).await.expect(expression)
+    }
+
+    /// Returns the clicks since the last call. A field without the focus takes one.
+    pub fn clicks(&self) -> u32 {
+        self.clicks.take()
+    }
+
+    fn count(&self, is_click: bool) {
+        self.clicks.set(self.clicks.get() + u32::from(is_click));
     }
 
     /// Fills in and sends the form to sign in, which must be open.
@@ -148,10 +196,12 @@ impl Browser {
         list.expect(name).select_by_label(entry).await.expect(entry);
     }
 
-    /// Ticks the box with this value, or removes its tick.
+    /// Ticks the box with this value or label, or removes its tick.
     pub async fn tick(&self, value: &str) {
-        let selector = format!("input[type=checkbox][value='{value}']");
+        let selector =
+            format!("input[type=checkbox]:is([value='{value}'], [aria-label='{value}'])");
         let found = self.client.find(Locator::Css(&selector)).await;
+        self.count(true);
         found.expect(value).click().await.expect(value);
     }
 
@@ -181,27 +231,37 @@ impl Browser {
         }
     }
 
+    /// Presses a button in the bar for ticked rows. The rows have buttons with the same words.
+    pub async fn press_in_bar(&self, words: &str) {
+        let path = format!("//*[@class='actions']//button[.='{words}']");
+        self.count(true);
+        self.client.find(Locator::XPath(&path)).await.expect(words).click().await.expect(words);
+    }
+
     /// Returns false if the button was not pressed, because its page is not there yet.
     async fn press_found(&self, words: &str) -> bool {
-        let named = format!(
-            r#"(//button | //a | //summary)[normalize-space(.)="{words}" or @aria-label="{words}"]"#
-        );
-        let visible = format!("{named}[self::summary or not(ancestor::details[not(@open)])]");
-        let menu = format!("{named}/ancestor::details[not(@open)]/summary");
-        let mut found = self.client.find(Locator::XPath(&visible)).await;
-        if found.is_err()
-            && let Ok(menu) = self.client.find(Locator::XPath(&menu)).await
-            && menu.click().await.is_ok()
-        {
-            found = self.client.find(Locator::XPath(&visible)).await;
+        let find = "const named = [...document.querySelectorAll('button, a, summary')].filter(it => \
+              [it.textContent.trim().replace(/\\s+/g, ' '), it.ariaLabel].includes(arguments[0])); \
+            const shown = named.find(it => it.checkVisibility()), menu = named[0]?.closest('details:not([open]), [popover]'); \
+            return [shown ?? menu?.querySelector('summary') ?? document.querySelector(`[popovertarget='${menu?.id}']`), !!shown]";
+        let Ok(found) = self.client.execute(find, vec![json!(words)]).await else { return false };
+        let Some(id) = found[0].as_object().and_then(|it| it.values().next()?.as_str()) else {
+            return false;
+        };
+        let is_shown = found[1] == true;
+        let found = Element::from_element_id(self.client.clone(), id.to_owned().into());
+        if !is_shown {
+            // This opens the menu. The next attempt finds the button.
+            self.count(found.click().await.is_ok());
+            return false;
         }
-        let Ok(found) = found else { return false };
-        // Marks the page as left, and returns true if it was marked before. A summary does not leave its page.
+        // Marks the page as left, and returns true if it was marked before. Opening a menu does not leave the page.
         let mark = "const page = document.documentElement, was_left = page.hasAttribute('data-left'); \
-                    if (arguments[0].localName !== 'summary') page.setAttribute('data-left', ''); \
-                    return was_left";
+            if (!arguments[0].matches('summary, [popovertarget]')) page.setAttribute('data-left', ''); \
+            return was_left";
         let button = serde_json::to_value(&found).expect("a button");
         let Ok(was_left) = self.client.execute(mark, vec![button]).await else { return false };
+        self.count(true);
         match found.click().await {
             // The button has disappeared with its page. If an earlier press had left the page, this one came too
             // late. Otherwise it is the reason, and a second press could do harm.
@@ -250,6 +310,22 @@ impl Browser {
                 self.check_once(&name, rules).await;
             }
         }
+        let zoomed =
+            json!({ "width": 640, "height": 400, "deviceScaleFactor": 2, "mobile": false });
+        self.tell("Emulation.setDeviceMetricsOverride", zoomed).await;
+        assert_eq!(
+            self.value("document.documentElement.scrollWidth <= 640").await,
+            true,
+            "{name} at 200 %"
+        );
+        self.widen().await;
+    }
+
+    /// Gives the window the size of a computer.
+    async fn widen(&self) {
+        let size =
+            json!({ "width": WIDTHS[1], "height": 800, "deviceScaleFactor": 1, "mobile": false });
+        self.tell("Emulation.setDeviceMetricsOverride", size).await;
     }
 
     /// Checks the page as it is, by these rules of axe. An empty list means all.

@@ -47,8 +47,8 @@ async fn an_invitee_accepts_with_one_click_and_an_approver_decides() {
     browser.check("home-of-approver").await;
     browser.press("Organisations").await;
     browser.check("bar").await;
-    browser.fill("query", "mary").await;
-    browser.press("Search").await;
+    browser.escape().await;
+    browser.search("school").await;
     browser.sees("Northern Schools Trust").await;
     browser.check("organisations-found").await;
     browser.press("St. Mary's Primary School").await;

@@ -19,7 +19,7 @@ async fn ten_people_are_invited_with_one_form_and_get_ten_mails() {
     open_as_owner(&browser, &format!("{home}organisations/{root}/invitations")).await;
     browser.sees("Nobody has been invited yet.").await;
     browser.check("invitations-none").await;
-    browser.press("Invite somebody").await;
+    browser.press("Invite people").await;
     browser.check("invite-many").await;
 
     let address = |n: usize| format!("person{n}@example.com");

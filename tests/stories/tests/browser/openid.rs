@@ -87,7 +87,7 @@ async fn source_000_people_of_schools_sign_in_to_an_application() {
     ada.sign_in("ada@example.com").await;
     ada.sees("You have no access to Manage School yet").await;
     ada.press("Ask for access").await;
-    ada.choose_option("Manage School").await;
+    ada.sees("Ask for access to Manage School").await;
     ada.press("Send the request").await;
     ada.sees("Nobody has decided yet.").await;
     approver.open(&platform.anonymous().url("/requests")).await;

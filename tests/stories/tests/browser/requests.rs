@@ -61,9 +61,8 @@ async fn source_000_an_approver_decides_about_a_role_and_a_service() {
     browser.press("Ada Lovelace asks for the role Approver").await;
     browser.sees("I look after new colleagues.").await;
     browser.press("Approve").await;
-    browser.sees("It was approved.").await;
-    browser.press("Requests").await;
-    browser.press("Ada Lovelace asks for access to Timetable").await;
+    // The next request follows by itself.
+    browser.sees("Ada Lovelace asks for access to Timetable").await;
     browser.press("Reject").await;
     browser.sees("Enter a reason.").await;
     browser.press("Approve").await;
@@ -115,7 +114,8 @@ async fn support_decides_where_nobody_else_can() {
     browser.press("Bob wants to join with the role User").await;
     browser.sees("somebody else must decide").await;
     sign_in(&browser, &platform, stories::OWNER, "/requests").await;
-    browser.sees("nobody there can decide").await;
+    browser.sees("Waiting for your decision").await;
+    assert!(!browser.text().await.contains("nobody there can decide"));
     browser.check("requests-of-support").await;
     browser.press("Bob wants to join with the role User").await;
     browser.press("Approve").await;

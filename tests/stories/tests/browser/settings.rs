@@ -50,7 +50,7 @@ async fn source_002_users_of_a_root_invite_and_see_people_below() {
         browser
             .sees(if organisation == &root { "ada@example.com" } else { "carl@example.com" })
             .await;
-        browser.press("Invite somebody").await;
+        browser.press("Invite people").await;
         browser.fill("email", email).await;
         browser.press("Invite").await;
         platform.link_mailed_to(email).await;
@@ -97,9 +97,9 @@ async fn an_owner_changes_rules_and_mails_and_moves_and_closes_an_organisation()
     browser.press("Invitation to somebody without an account").await;
     browser.fill("subject", "Come to {{ organisation }}").await;
     browser.press("Preview").await;
-    browser.sees("There is no placeholder “organisation”.").await;
+    browser.sees("There is no field “organisation”.").await;
     browser.check("settings-mail-wrong").await;
-    browser.fill("subject", "Come to {{ organisation_name }}").await;
+    browser.fill("subject", "Come to {Organisation}").await;
     browser.press("Preview").await;
     browser.sees("Come to ABC Holdings").await;
     browser.check("settings-mail").await;

@@ -1,7 +1,7 @@
 //! Failures may delay a mail, but never lose or duplicate it.
 
 use api::notification::v1::{
-    DeliveryState, ListDeliveriesRequest, ResendDeliveryRequest,
+    DeliveryState, ListDeliveriesRequest, ReportBounceRequest, ResendDeliveryRequest,
     delivery_service_client::DeliveryServiceClient,
 };
 use kernel::Duration;
@@ -130,15 +130,8 @@ async fn an_invitation_shows_when_its_mail_failed_was_resent_and_bounced() {
     assert_eq!(ids.len(), 2);
     assert_ne!(ids[0], ids[1]);
 
-    let message_id = mail.header("Message-ID").expect("a Message-ID");
-    let report = format!(
-        "Content-Type: multipart/report; report-type=delivery-status; boundary=b\r\n\r\n\
-         --b\r\nContent-Type: message/delivery-status\r\n\r\n\
-         Reporting-MTA: dns; mx.example.com\r\n\r\n\
-         Final-Recipient: rfc822; ada@example.com\r\nAction: failed\r\nStatus: 5.1.1\r\n\r\n\
-         --b\r\nContent-Type: text/rfc822-headers\r\n\r\n\
-         Message-ID: <{message_id}>\r\n\r\n--b--\r\n"
-    );
+    let report =
+        bounce_report(&mail.header("Message-ID").expect("a Message-ID"), "ada@example.com");
     // The mail server pipes the bounce report into the command. Exit code 75 makes it try again if the
     // service is down or the credentials are missing.
     let token = platform.service_token("mail-server", &["bounces.report"]).await;
@@ -248,4 +241,67 @@ async fn the_same_event_delivered_twice_sends_one_mail() {
     .await;
     let to_ada = sink.mails_to("ada@example.com").len();
     assert_eq!(to_ada, 2, "one for each event, not for each copy");
+}
+
+/// Returns the report of a mail server that a mailbox does not exist.
+fn bounce_report(message_id: &str, email: &str) -> String {
+    format!(
+        "Content-Type: multipart/report; report-type=delivery-status; boundary=b\r\n\r\n\
+         --b\r\nContent-Type: message/delivery-status\r\n\r\n\
+         Reporting-MTA: dns; mx.example.com\r\n\r\n\
+         Final-Recipient: rfc822; {email}\r\nAction: failed\r\nStatus: 5.1.1\r\n\r\n\
+         --b\r\nContent-Type: text/rfc822-headers\r\n\r\n\
+         Message-ID: <{message_id}>\r\n\r\n--b--\r\n"
+    )
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_pages_allow_mails_to_a_repaired_mailbox() {
+    let sink = SmtpSink::start().await;
+    let mut raw = RawSettings::default();
+    raw.set("smtp_url", format!("smtp://{}", sink.address()));
+    let mut platform = Platform::embedded(raw, None).await;
+    platform.sink = Some(sink);
+    let sink = platform.sink.as_ref().expect("a mail server");
+    let owner = platform.owner().await;
+    let root = owner.create_organisation("ABC Holdings", None).await;
+    let token = platform.service_token("mail-server", &["bounces.report"]).await;
+    let mut client = DeliveryServiceClient::new(platform.notification());
+    let visitor = platform.anonymous();
+    let cookie = visitor.sign_in_at_the_page(stories::OWNER, stories::PASSWORD).await;
+
+    for page in ["invitation", "mail", "member"] {
+        let email = format!("{page}@example.com");
+        let invitation = owner.invite(&root, &email, "user").await;
+        expect_delivery(&owner, &invitation, "sent", "").await;
+        let message_id = sink.mail_to(&email).await.header("Message-ID").expect("a Message-ID");
+        let raw = bounce_report(&message_id, &email).into_bytes();
+        client.report_bounce(with_token(&token, ReportBounceRequest { raw })).await.expect(page);
+        expect_delivery(&owner, &invitation, "bounced", "address").await;
+        let request = ListDeliveriesRequest { recipient: email.clone(), ..Default::default() };
+        let listed = client.list_deliveries(with_token(owner.token(), request)).await;
+        let mail = listed.expect(page).into_inner().deliveries.remove(0).id;
+        let path = match page {
+            "invitation" => format!("/organisations/{root}/invitations/{invitation}"),
+            "mail" => format!("/platform/deliveries/{mail}"),
+            _ => {
+                visitor
+                    .enrol(&platform.link_mailed_to(&email).await, "Ada", stories::PASSWORD)
+                    .await;
+                let me = visitor.sign_in(&email, stories::PASSWORD).await.get("/api/me").await;
+                format!("/organisations/{root}/members/{}", me.body["id"].as_str().expect("an id"))
+            }
+        };
+        assert!(
+            visitor.open_with_cookie(&path, &cookie).await.contains("Allow mails again"),
+            "{page}"
+        );
+        let button = if page == "mail" { ("action", "allow") } else { ("allow", &*mail) };
+        let answer = visitor.submit_with_cookie(&visitor.url(&path), &[button], &cookie).await;
+        assert_eq!(answer.status, 303, "{}", answer.page);
+        if page == "member" {
+            visitor.post("/api/forgotten-password", &serde_json::json!({ "email": email })).await;
+        }
+        platform.nth_mail_to(&email, 2).await;
+    }
 }

@@ -40,12 +40,16 @@ const PUBLIC: &[&str] = &[
     "usher.notification.v1.SuppressionService/Unsubscribe",
     "usher.organisation.v1.InvitationService/DeclineInvitationLink",
     "usher.organisation.v1.InvitationService/InspectInvitationLink",
+    "usher.organisation.v1.InvitationService/RenewInvitationLink",
+    "usher.organisation.v1.OrganisationService/GetAppearance",
+    "usher.organisation.v1.OrganisationService/GetLogo",
 ];
 
 /// RPCs that every caller with a token may use. They return only what concerns the caller, or the fixed list
 /// of permissions.
 const ANY_TOKEN: &[&str] = &[
     "usher.identity.v1.ChallengeService/RequestEmailChange",
+    "usher.identity.v1.ChallengeService/ResendEmailChange",
     "usher.identity.v1.DeviceLoginService/ApproveDeviceLogin",
     "usher.identity.v1.DeviceLoginService/DenyDeviceLogin",
     "usher.identity.v1.DeviceLoginService/GetDeviceLogin",

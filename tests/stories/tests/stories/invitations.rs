@@ -60,7 +60,7 @@ async fn an_expired_link_says_so_and_a_reissue_revives_the_invitation(platform: 
     let owner = platform.owner().await;
     let (status, page) = platform.anonymous().open(&link).await;
     assert_eq!(status, 410);
-    assert!(page.contains("expired") && !page.contains("<form"), "{page}");
+    assert!(page.contains("expired") && !page.contains("<input"), "{page}");
     assert_ne!(platform.anonymous().enrol(&link, "Ada", PASSWORD).await.0, 200);
     assert_eq!(owner.state_of(&invitation).await, "expired");
     reissue(&owner, &invitation).await.expect(200);
@@ -78,7 +78,7 @@ async fn a_revoked_link_says_so_and_revoking_twice_has_one_effect(platform: Plat
     assert_eq!(owner.set_state(&invitation, "revoked").await.expect(200), revoked);
     let (status, page) = platform.anonymous().open(&link).await;
     assert_eq!(status, 410);
-    assert!(!page.contains("<form"), "{page}");
+    assert!(!page.contains("<input"), "{page}");
     assert_ne!(platform.anonymous().enrol(&link, "Ada", PASSWORD).await.0, 200);
     assert_eq!(reissue(&owner, &invitation).await.reason(), "INVITATION_REVOKED");
 }

@@ -2,9 +2,13 @@
 
 use std::collections::BTreeSet;
 
-use api::notification::v1::{
-    Delivery, DeliveryState, ListDeliveriesRequest, ListTemplatesRequest,
-    delivery_service_client::DeliveryServiceClient, template_service_client::TemplateServiceClient,
+use api::{
+    identity::v1::{ReplaceEmailRequest, challenge_service_client::ChallengeServiceClient},
+    notification::v1::{
+        Delivery, DeliveryState, ListDeliveriesRequest, ListTemplatesRequest,
+        delivery_service_client::DeliveryServiceClient,
+        template_service_client::TemplateServiceClient,
+    },
 };
 use kernel::Duration;
 use serde_json::json;
@@ -37,6 +41,7 @@ async fn every_link_in_a_mail_works() {
     approvers_hear_of_a_request_until_it_is_decided(&mut scene, &root).await;
     a_member_is_invited_and_added_elsewhere(&mut scene).await;
     a_member_moves_and_forgets_the_password(&mut scene).await;
+    the_platform_owner_replaces_an_address(&mut scene).await;
 
     let opened: BTreeSet<_> = scene
         .deliveries()
@@ -164,6 +169,22 @@ async fn a_member_moves_and_forgets_the_password(scene: &mut Scene) {
     let (status, page) = scene.visitor.submit(&undoing, &[]).await;
     assert_eq!(status, 200, "{page}");
     scene.open_links("ada@new.example", 4).await;
+}
+
+/// The old address can object.
+async fn the_platform_owner_replaces_an_address(scene: &mut Scene) {
+    let boss = scene.visitor.sign_in("boss@example.com", PASSWORD).await.get("/api/me").await;
+    let request = ReplaceEmailRequest {
+        user_id: boss.body["id"].as_str().expect("an id").to_owned(),
+        email: "boss@new.example".to_owned(),
+        password: PASSWORD.to_owned(),
+    };
+    let owner = scene.platform.owner().await;
+    let mut challenges = ChallengeServiceClient::new(scene.platform.identity());
+    challenges.replace_email(with_token(owner.token(), request)).await.expect("a replacement");
+    let objection = scene.open_links("boss@example.com", 6).await.remove(0);
+    let (status, page) = scene.visitor.submit(&objection, &[]).await;
+    assert_eq!(status, 200, "{page}");
 }
 
 impl Scene {

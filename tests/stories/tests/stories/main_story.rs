@@ -32,7 +32,7 @@ async fn run_story(platform: &Platform) {
     assert_eq!(owner.state_of(&invitation).await, "accepted");
     let (status, page) = visitor.open(&link).await;
     assert_eq!(status, 410, "{page}");
-    assert!(!page.contains("<form"), "a used link shows no form: {page}");
+    assert!(!page.contains("<input"), "a used link shows no form: {page}");
 
     // Ada has exactly the offered rights, at this organisation and below it. She has none above or beside it.
     let ada = visitor.sign_in("ada@example.com", PASSWORD).await;

@@ -93,7 +93,7 @@ async fn user_accepts_invitation(
     let link = platform.link_mailed_to("invitee@example.com").await;
     let (status, page) = platform.anonymous().open(&link).await;
     assert_eq!(status, 200, "{page}");
-    assert!(page.contains("<form") && page.contains("ABC Holdings - Child 1"), "{page}");
+    assert!(page.contains("<input") && page.contains("ABC Holdings - Child 1"), "{page}");
     assert_eq!(inviter.state_of(invitation).await, "pending", "opening consumes nothing");
     let (status, page) = platform.anonymous().enrol(&link, "Invitee", PASSWORD).await;
     assert_eq!(status, 200, "{page}");

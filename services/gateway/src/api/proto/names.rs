@@ -92,6 +92,7 @@ pub(crate) fn is_nullable(field: &FieldDescriptor) -> bool {
             "application_display_name",
             "offered_application_display_name",
             "invitation_id",
+            "invited_by_display_name",
             "decided_by_id",
             "decided_by_display_name",
             "decision_reason",
@@ -132,7 +133,9 @@ pub(crate) fn is_nullable(field: &FieldDescriptor) -> bool {
         "InvitationPolicy" => &["default_role"],
         "Membership" => &["invitation_id"],
         "MoveOrganisationRequest" => &["new_parent_id"],
-        "Organisation" => &["parent_id", "external_id", "effective_invitation_policy"],
+        "Organisation" => {
+            &["parent_id", "external_id", "effective_invitation_policy", "effective_appearance"]
+        }
         "Role" => &["organisation_id", "application_id", "given_below"],
         "Template" => &["organisation_id", "application_id"],
         "User" => &["email_dispute"],
@@ -157,11 +160,12 @@ pub(crate) enum Form {
 
 pub(crate) fn form(field: &FieldDescriptor) -> Form {
     match key(field) {
-        ("GetSenderResponse", "organisation_id")
+        ("AccessRequest", "may_reopen")
+        | ("GetSenderResponse", "organisation_id")
         | ("Invitation", "may_reissue" | "may_update")
         | ("InvitationImport", "inviter_display_name")
         | ("InvitationImportRow", "roles" | "organisation_display_name")
-        | ("Membership", "organisation_display_name")
+        | ("Membership", "organisation_display_name" | "suspended_at")
         | ("Organisation", "can_have_sub_organisations" | "root")
         | ("Organisation", "may_move" | "may_set_external_id") => Form::Hidden,
         (

@@ -145,6 +145,7 @@ fn link_page(token: &str, link: &Challenge) -> Response {
         ChallengePurpose::Email | ChallengePurpose::RecoveryEmail => {
             ("confirm-address", "address-confirm")
         }
+        ChallengePurpose::ReplaceEmail => ("undo-address", "address-replacing"),
         ChallengePurpose::UndoEmail => ("undo-address", "address-undo"),
         _ => return challenge::dead_end("link-invalid", None),
     };
@@ -154,7 +155,11 @@ fn link_page(token: &str, link: &Challenge) -> Response {
     let content = AddressLink {
         action: format!("/{path}/{token}"),
         heading: say(&format!("{message}.title")),
-        about: markup(message, "email", &link.email),
+        about: markup(
+            message,
+            "email",
+            if link.new_email.is_empty() { &link.email } else { &link.new_email },
+        ),
         button: say(&format!("{message}.button")),
     };
     page(StatusCode::OK, content)
@@ -219,6 +224,9 @@ async fn undo(
     let link = challenge::inspect(&gateway, &token).await?;
     Ok(match &link.email_dispute {
         Some(dispute) => dispute_page(&token, &link, dispute),
+        None if link.purpose() == ChallengePurpose::ReplaceEmail => {
+            notice(StatusCode::OK, "address-kept", None)
+        }
         None => notice(StatusCode::OK, "address-undone", None),
     })
 }

@@ -9,7 +9,7 @@ use crate::{
     web::form::Submitted,
 };
 
-/// `POST /account`: changes the name and the language, and leads back to the page (303).
+/// `POST /account`: changes the name, the language and the time zone, and leads back to the page (303).
 ///
 /// Errors: 422 with the page, the typed text and all errors.
 pub(super) async fn update(
@@ -19,9 +19,12 @@ pub(super) async fn update(
     let typed = User {
         display_name: form.text("display_name").trim().to_owned(),
         locale: form.text("locale").to_owned(),
+        time_zone: form.text("time_zone").to_owned(),
         ..Default::default()
     };
-    let paths = vec!["display_name".to_owned(), "locale".to_owned()];
+    let mut paths = vec!["display_name".to_owned(), "locale".to_owned()];
+    // The forms of earlier versions do not have this field.
+    paths.extend(form.texts("time_zone").map(|_| "time_zone".to_owned()).take(1));
     let request = UpdateUserRequest {
         user: Some(typed.clone()),
         update_mask: Some(FieldMask { paths }),
@@ -32,7 +35,7 @@ pub(super) async fn update(
     };
     let errors = refusal.explain(refusals::OWN_NAME)?;
     let mut account = Account::read(&gateway, &person, errors).await?;
-    let User { display_name, locale, .. } = typed;
-    account.user = User { display_name, locale, ..account.user };
+    let User { display_name, locale, time_zone, .. } = typed;
+    account.user = User { display_name, locale, time_zone, ..account.user };
     Ok(account.page())
 }

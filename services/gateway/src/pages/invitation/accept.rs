@@ -30,7 +30,7 @@ pub(super) async fn accept(
         return join(&gateway, &link, invitee).await;
     }
     let invitee = match sign_in(&gateway, &visitor, &link, &form).await {
-        Err(_) if link.is_accepted => return Err(DeadEnd::Used.into()),
+        Err(_) if link.is_accepted => return Err(DeadEnd::used(link.redirect_url.clone())),
         invitee => invitee?,
     };
     join_after_sign_in(&gateway, &link, invitee, earlier).await

@@ -79,7 +79,7 @@ async fn sign_in_again(
             let invitee = NewSession::new(answer.tokens, answer.device_token, answer.user)?;
             join_after_sign_in(gateway, link, invitee, earlier).await
         }
-        Err(_) if link.is_accepted => Err(DeadEnd::Used.into()),
+        Err(_) if link.is_accepted => Err(DeadEnd::used(link.redirect_url.clone())),
         Err(_) => Ok(forms::sign_in_instead(link)),
     }
 }

@@ -14,7 +14,7 @@ pub(in crate::pages) enum LinkError {
     DeadEnd(DeadEnd),
     /// Something failed. The link can still be used.
     Failed(Box<Problem>),
-    /// The typed text is wrong: the person gets the form again.
+    /// The person gets another page: the form again, or the way on from a used or expired link.
     Form(Box<Response>),
 }
 
@@ -50,7 +50,7 @@ impl DeadEnd {
             "LINK_EXPIRED" | "INVITATION_EXPIRED" => Self::Expired,
             "LINK_REVOKED" | "INVITATION_REVOKED" => Self::Revoked,
             "INVITATION_DECLINED" => Self::Declined,
-            "INVITER_LOST_RIGHT" => Self::Withdrawn,
+            "INVITER_LOST_RIGHT" | "INVITATION_SUPERSEDED" => Self::Withdrawn,
             "ORGANISATION_ARCHIVED" | "DOMAIN_NOT_ALLOWED" => Self::Closed,
             "ACCOUNT_UNUSABLE" => Self::AccountUnusable,
             "MEMBERSHIP_SUSPENDED" => Self::Suspended,
@@ -67,6 +67,15 @@ impl DeadEnd {
         }
     }
 
+    /// Returns the page of a used link. It leads to the application, or to the sign-in page.
+    pub(super) fn used(application_url: Option<String>) -> LinkError {
+        let onward = match application_url {
+            Some(url) => (url, say("end-used.application")),
+            None => ("/sign-in".to_owned(), say("sign-in")),
+        };
+        page(StatusCode::GONE, DeadEndPage { onward: Some(onward), ..Self::Used.page() }).into()
+    }
+
     fn page(self) -> DeadEndPage {
         let message = match self {
             Self::Invalid => "end-invalid",
@@ -80,7 +89,7 @@ impl DeadEnd {
             Self::Suspended => "end-suspended",
         };
         let part = |name: &str| say(&format!("{message}.{name}"));
-        DeadEndPage { heading: say(message), why: part("why"), next: part("next") }
+        DeadEndPage { heading: say(message), why: part("why"), next: part("next"), onward: None }
     }
 }
 
@@ -90,6 +99,8 @@ struct DeadEndPage {
     heading: String,
     why: String,
     next: String,
+    /// The URL of the button, and its words.
+    onward: Option<(String, String)>,
 }
 
 impl From<DeadEnd> for LinkError {
@@ -128,6 +139,7 @@ impl From<Status> for LinkError {
 impl IntoResponse for LinkError {
     fn into_response(self) -> Response {
         match self {
+            Self::DeadEnd(DeadEnd::Used) => DeadEnd::used(None).into_response(),
             Self::DeadEnd(end) => page(end.status(), end.page()),
             Self::Failed(problem) => problem.into_response(),
             Self::Form(form) => *form,

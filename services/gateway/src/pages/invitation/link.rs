@@ -11,19 +11,16 @@ use tonic::{Code, Status};
 
 use super::{
     error::{DeadEnd, LinkError},
+    renew,
     terms::terms,
 };
 use crate::{
-    http::{
-        clients::Gateway,
-        problem::Problem,
-        timestamp::{moment, stamp},
-    },
+    http::{clients::Gateway, problem::Problem},
     markup_with,
     pages::rights::role_list,
     web::{
         language,
-        top::{person, user},
+        top::{person, set_appearance, user},
     },
 };
 
@@ -69,7 +66,7 @@ impl Link {
     /// Errors: the page for the reason why the link cannot be used, also if it was used before.
     pub async fn read(gateway: &Gateway, token: LinkToken) -> Result<Self, LinkError> {
         let link = Self::submitted(gateway, token).await?;
-        if link.is_accepted { Err(DeadEnd::Used.into()) } else { Ok(link) }
+        if link.is_accepted { Err(DeadEnd::used(link.redirect_url)) } else { Ok(link) }
     }
 
     /// Reads the link of a submitted form. This changes nothing.
@@ -93,11 +90,19 @@ impl Link {
         };
         let invitation = answer.invitation.ok_or_else(Problem::internal)?;
         language::follow_mail(&invitation.locale);
+        set_appearance(answer.appearance);
         match invitation.state() {
             InvitationState::Pending | InvitationState::Accepted => {}
             InvitationState::Declined => return Err(DeadEnd::Declined.into()),
             InvitationState::Revoked => return Err(DeadEnd::Revoked.into()),
-            InvitationState::Expired => return Err(DeadEnd::Expired.into()),
+            InvitationState::Expired => {
+                return Err(renew::offer(
+                    token,
+                    answer.organisation_display_name,
+                    answer.inviter_display_name,
+                )
+                .into());
+            }
             InvitationState::Unspecified => return Err(Problem::internal().into()),
         }
         if let Some(end) = DeadEnd::of(&invitation.obstacle) {
@@ -151,12 +156,6 @@ impl Link {
     /// Returns the names of the offered roles, as a list.
     pub fn roles(&self) -> String {
         role_list(&self.invitation.role_display_names)
-    }
-
-    /// Returns the time at which the link stops working, for people and for programs.
-    pub fn until(&self) -> Option<(String, String)> {
-        let until = moment(self.invitation.expires_at)?;
-        Some((language::date_and_time(&until), stamp(&until)))
     }
 }
 

@@ -212,6 +212,11 @@ impl Typed {
     }
 }
 
+/// Returns true if a field under "More" is wrong, so that the page must open it.
+fn has_rare_error(errors: &Errors) -> bool {
+    errors.all().any(|(field, _)| !["display_name", "redirect_urls"].contains(&field))
+}
+
 /// Reads a choice between `yes` and `no`. `None` for everything else, as in a form of an earlier version.
 fn read_yes_or_no(form: &Form, name: &str) -> Option<bool> {
     match form.text(name) {

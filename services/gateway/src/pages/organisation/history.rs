@@ -8,7 +8,7 @@ mod sentence;
 
 use std::collections::HashMap;
 
-use api::organisation::v1::{AuditRecord, ListAuditRecordsRequest, ListRolesRequest, Membership};
+use api::organisation::v1::{AuditPerson, AuditRecord, ListAuditRecordsRequest, ListRolesRequest};
 use askama::Template;
 use axum::{
     Router,
@@ -46,7 +46,7 @@ struct History {
     head: Head,
     choice: Choice,
     /// The people whom the typed name fits, if there are several.
-    people: Vec<Membership>,
+    people: Vec<AuditPerson>,
     days: Vec<Day>,
     next_page_token: String,
     errors: Errors,
@@ -65,7 +65,7 @@ struct Entry {
     place: Option<(String, String)>,
 }
 
-/// `GET /organisations/{id}/history?actor=&who=&kind=&from=&until=&outcome=&page_token=`: lists what happened
+/// `GET /organisations/{id}/history?person=&actor=&who=&kind=&from=&until=&outcome=&page_token=`: lists what happened
 /// in an organisation and below it, the newest first.
 ///
 /// Errors: 303 to the sign-in page without a session; 403 or 404 if the person may not see it; 422 for a
@@ -81,7 +81,7 @@ async fn list(
     ensure_valid([parameters.fields])?;
     let head = Head::read(&gateway, &person, &id, "history").await?;
     let mut errors = Errors::default();
-    let people = choice.find_actor(&gateway, &person, &head, &mut errors).await?;
+    let people = choice.find_person(&gateway, &person, &head, &mut errors).await?;
     let filter = choice.filter(&id, &mut errors);
     let (days, next_page_token) = Default::default();
     let mut content = History { head, choice, people, days, next_page_token, errors };
@@ -97,7 +97,7 @@ async fn list(
             role_names(&gateway, &person, &id),
         )?;
         let names = Names { names: listed.names, members: listed.members, roles };
-        if let Some(name) = names.names.get(&content.choice.actor) {
+        if let Some(name) = names.names.get(content.choice.chosen()) {
             content.choice.name = name.clone();
         }
         content.days = by_day(&names, &id, &listed.records);

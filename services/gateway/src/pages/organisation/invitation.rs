@@ -1,7 +1,10 @@
 pub(super) mod edit;
 mod mails;
 
-use api::organisation::v1::{GetInvitationRequest, Invitation, InvitationState};
+use api::{
+    notification::v1::AllowMailsRequest,
+    organisation::v1::{GetInvitationRequest, Invitation, InvitationState},
+};
 use askama::Template;
 use axum::{
     extract::{Path, State},
@@ -93,8 +96,13 @@ impl OneInvitation {
         role_list(&self.invitation.role_display_names)
     }
 
-    fn invited_on(&self) -> String {
-        moment(self.invitation.created_at).map(|at| language::date(&at)).unwrap_or_default()
+    /// Returns the newest mail if the address gets none because of a bounce, and the person may change that.
+    fn bounced_mail(&self) -> Option<&str> {
+        let has_bounced = super::has_bounced(&self.invitation.delivery_reason);
+        let newest = self.mails.as_ref()?.first().filter(|_| has_bounced && self.is_open());
+        newest
+            .map(Mail::id)
+            .filter(|_| self.head.may("deliveries.resend") && self.invitation.may_reissue)
     }
 
     /// Returns the first and the last day of the membership, if it has them, each with its label.
@@ -132,7 +140,7 @@ pub(super) async fn show(
 }
 
 /// `POST /organisations/{id}/invitations/{invitation_id}`: sends an invitation again or takes it back, and
-/// leads back to its page (303).
+/// leads back to its page (303). With `allow`, it first lets mails go to the address again.
 ///
 /// Errors: 422 with the page and the reason.
 pub(super) async fn change(
@@ -142,9 +150,17 @@ pub(super) async fn change(
 ) -> Result<Response, Problem> {
     let action = if form.text("action") == "revoke" { "revoke" } else { "reissue" };
     let request_id = form.text("request_id").to_owned();
-    let Err(refusal) =
-        form.submit(apply(&gateway, &person, action, ids.1.clone(), request_id)).await
-    else {
+    let change = async {
+        let delivery_id = form.text("allow").to_owned();
+        if !delivery_id.is_empty() {
+            gateway
+                .suppressions(person.clone())
+                .allow_mails(AllowMailsRequest { delivery_id })
+                .await?;
+        }
+        apply(&gateway, &person, action, ids.1.clone(), request_id).await
+    };
+    let Err(refusal) = form.submit(change).await else {
         let next = format!("/organisations/{}/invitations/{}?done={action}", ids.0, ids.1);
         return Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response());
     };

@@ -1,4 +1,5 @@
 mod apply;
+mod charts;
 mod groups;
 mod words;
 
@@ -16,13 +17,6 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use service::Auth;
 use tonic::Status;
 
-pub(super) use self::{
-    apply::{apply, explain},
-    words::{
-        done_in_words, mail_in_words, state_in_words, until_in_words, valid_until, with_reason,
-    },
-};
-
 use self::groups::{GROUPS, Group};
 use super::invite::MAX_PEOPLE;
 use crate::{
@@ -31,12 +25,24 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    pages::head::{Head, name_or_address},
+    pages::{
+        answers::{Answer, for_each_ticked},
+        head::{Head, name_or_address},
+    },
     web::{
+        chart::Chart,
         errors::Errors,
         form::{Submitted, request_id_for},
         layout::page,
         session::SignedIn,
+    },
+};
+
+pub(super) use self::{
+    apply::{apply, explain},
+    words::{
+        done_in_words, mail_in_words, state_in_words, tone, until_in_words, valid_until,
+        with_reason,
     },
 };
 
@@ -84,6 +90,9 @@ struct Invitations {
     next_page_token: String,
     /// What has just been done, as markup.
     notice: String,
+    /// What has just been done with several invitations.
+    answers: Vec<Answer>,
+    charts: Vec<Chart>,
     has_mailbox: bool,
     /// Sent with the buttons, so that a second click sends no second mail.
     request_id: String,
@@ -118,6 +127,7 @@ impl Invitations {
             tokio::try_join!(Head::read(gateway, person, id, "invitations"), groups, async {
                 Ok::<_, Status>(notice(gateway, person, &wanted).await)
             },)?;
+        let charts = charts::read(gateway, person, id).await;
         let counts = groups.iter().map(|(_, listed)| listed.total_size).collect();
         let chosen = groups.into_iter().find(|(is_chosen, _)| *is_chosen);
         let ListInvitationsResponse { invitations, next_page_token, total_size: _ } =
@@ -131,6 +141,8 @@ impl Invitations {
             invitations,
             next_page_token,
             notice,
+            answers: Vec::new(),
+            charts,
             has_mailbox: gateway.has_mailbox,
             request_id,
             errors,
@@ -147,6 +159,13 @@ impl Invitations {
     /// Returns true if there are invitations, or if the search has hidden them.
     fn has_any(&self) -> bool {
         !self.wanted.query.is_empty() || self.counts.iter().any(|count| *count > 0)
+    }
+
+    /// Returns true if the list has ticks and a bar of buttons.
+    fn has_ticks(&self) -> bool {
+        let may_change =
+            self.head.may("invitations.reissue") || self.head.may("invitations.revoke");
+        may_change && self.wanted.group.word != "settled"
     }
 
     /// Says what is noteworthy about an invitation in its group.
@@ -191,6 +210,8 @@ pub(super) async fn list(
 /// `POST /organisations/{id}/invitations?state=&query=`: sends one of the invitations again or takes it back,
 /// and leads back to the list (303).
 ///
+/// With `action`, it does so for all ticked invitations, and shows the list with an answer for each.
+///
 /// Errors: 422 with the list and the reason.
 pub(super) async fn change(
     State(gateway): State<Gateway>,
@@ -202,12 +223,19 @@ pub(super) async fn change(
     let action = if form.text("revoke").is_empty() { "reissue" } else { "revoke" };
     let invitation = form.text(action);
     if invitation.is_empty() {
-        return Ok(page(StatusCode::OK, Invitations::read(&gateway, &person, &id, wanted).await?));
+        let each = for_each_ticked(&form, |id| apply::answer(&gateway, &person, &form, id));
+        let outcome = form.submit(each).await;
+        let mut content = Invitations::read(&gateway, &person, &id, wanted).await?;
+        match outcome {
+            Ok(answers) => content.answers = answers,
+            Err(refusal) => content.errors = refusal.explain(&[])?,
+        }
+        return Ok(page(content.errors.status(), content));
     }
     let request_id = request_id_for(form.text("request_id"), invitation);
     let change = apply(&gateway, &person, action, invitation.to_owned(), request_id);
     if let Err(refusal) = form.submit(change).await {
-        let errors = explain(refusal, "invitations")?;
+        let errors = explain(refusal, "people")?;
         let content = Invitations::read(&gateway, &person, &id, wanted).await?;
         return Ok(page(errors.status(), Invitations { errors, ..content }));
     }

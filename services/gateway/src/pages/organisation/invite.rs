@@ -1,6 +1,7 @@
 //! The form that invites people into an organisation.
 
 mod earlier;
+mod member;
 mod name;
 pub(super) mod offers;
 mod recipients;
@@ -256,8 +257,8 @@ pub(super) async fn create(
 ///
 /// `None` if the results have more to say, or if the person may not see the list.
 fn next_page(head: &Head, results: &Results) -> Option<String> {
-    let Results { invited, pending, members, left, .. } = results;
-    let is_all = left.is_empty() && pending.is_empty() && members.is_empty();
+    let Results { invited, pending, members, changed, left, .. } = results;
+    let is_all = left.is_empty() && pending.is_empty() && members.is_empty() && changed.is_empty();
     let first = invited.first().filter(|_| is_all && head.may("invitations.read"))?;
     let list = format!("/organisations/{}/invitations", head.organisation.id);
     Some(format!("{list}?done=invite&invitation={}&people={}", first.id, invited.len()))

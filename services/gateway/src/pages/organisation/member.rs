@@ -4,12 +4,15 @@ mod change;
 mod offer;
 mod seen;
 
-use std::collections::HashMap;
+use std::{collections::HashMap, time::Duration};
 
-use api::organisation::v1::{
-    AccessRequestState, AllowedMembershipChanges, GetMembershipRequest, GetMembershipResponse,
-    ListAccessRequestsRequest, ListRolesRequest, ListSubjectPermissionsRequest, Membership,
-    MembershipState, Role,
+use api::{
+    notification::v1::ListDeliveriesRequest,
+    organisation::v1::{
+        AccessRequestState, AllowedMembershipChanges, GetMembershipRequest, GetMembershipResponse,
+        ListAccessRequestsRequest, ListRolesRequest, ListSubjectPermissionsRequest, Membership,
+        MembershipState, Role,
+    },
 };
 use askama::Template;
 use axum::{
@@ -17,10 +20,8 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
-use service::Auth;
+use service::{Auth, deadline};
 use tonic::Status;
-
-pub(super) use change::change;
 
 use self::{offer::Offer, seen::Seen};
 use super::{
@@ -40,8 +41,12 @@ use crate::{
         rights::{list_roles, role_in_words, role_names},
     },
     say,
-    web::{errors::Errors, language, layout::page, notice::notice, session::SignedIn, top::user},
+    web::{
+        errors::Errors, language, layout::page, notice::notice, session::SignedIn, time, top::user,
+    },
 };
+
+pub(super) use change::change;
 
 #[derive(Template)]
 #[template(path = "organisation/member.html")]
@@ -55,6 +60,8 @@ struct Member {
     roles: Vec<(Role, Offer)>,
     allowed: AllowedMembershipChanges,
     sources: Vec<Source>,
+    /// The newest mail to the member, if it came back and the signed-in person may allow mails again.
+    bounced_mail: Option<String>,
     /// The version that the forms of the page change.
     seen: Seen,
     /// The typed last day and the typed reason.
@@ -101,15 +108,14 @@ impl Member {
         });
         Ok(Self {
             roles: offered.collect(),
+            bounced_mail: bounced_mail(gateway, person, &head, &member.email).await,
             head,
             notice: None,
             is_oneself,
             allowed,
             sources,
             seen: Seen::of(&member),
-            until: moment(member.expires_at)
-                .map(|at| at.date_naive().to_string())
-                .unwrap_or_default(),
+            until: time::field(member.expires_at),
             reason: String::new(),
             request_id: gateway.clock.new_id().to_string(),
             errors: Errors::default(),
@@ -134,8 +140,10 @@ impl Member {
                 let message = if is_held { "member-now" } else { "member-no-longer" };
                 markup_with(message, 1, &[("person", name), ("role", &role.display_name)])
             }
+            ("mails", _) => say("allow-done"),
             ("state", _) if is_suspended => markup("member-now-suspended", "person", name),
-            ("state", _) => markup("member-now-resumed", "person", name),
+            ("resumed", _) if is_suspended => markup("member-account-suspended", "person", name),
+            ("state" | "resumed", _) => markup("member-now-resumed", "person", name),
             _ => say("account-saved"),
         })
     }
@@ -186,6 +194,31 @@ async fn waiting_requests(
     Ok(here.flat_map(|it| it.roles.into_iter().map(move |role| (role, it.id.clone()))).collect())
 }
 
+async fn bounced_mail(
+    gateway: &Gateway,
+    person: &Auth,
+    head: &Head,
+    email: &str,
+) -> Option<String> {
+    if email.is_empty() || !head.may("deliveries.resend") {
+        return None;
+    }
+    let request = ListDeliveriesRequest {
+        organisation_id: head.organisation.id.clone(),
+        recipient: email.to_owned(),
+        order_by: "created_at desc".to_owned(),
+        page_size: 1,
+        ..Default::default()
+    };
+    // The page also works while the notification service is away.
+    let mut deliveries = gateway.deliveries(person.clone());
+    let listed = deadline::within(Duration::from_millis(500), deliveries.list_deliveries(request))
+        .await?
+        .ok()?;
+    let newest = listed.into_inner().deliveries.pop()?;
+    super::has_bounced(&newest.reason).then_some(newest.id)
+}
+
 /// `GET /organisations/{id}/members/{user_id}?saved=&role=`: shows a member, with a button for each role, and
 /// where the member's rights come from.
 ///
@@ -204,6 +237,7 @@ pub(super) async fn show(
         Err(problem) => return gone(&ids.0, problem),
     };
     content.notice = content.say_changed(&saved, &role);
+    content.bounced_mail.take_if(|_| saved == "mails");
     Ok(page(StatusCode::OK, content))
 }
 

@@ -1,10 +1,13 @@
+pub(super) mod change;
+pub(super) mod export;
+
 use api::organisation::v1::{
-    ListMembershipsRequest, ListRolesRequest, Membership, MembershipState, Role,
+    ListMembershipsRequest, ListMembershipsResponse, ListRemovedMembershipsRequest,
+    ListRolesRequest, Membership, MembershipState, Role,
 };
 use askama::Template;
 use axum::{
     extract::{Path, State},
-    http::StatusCode,
     response::Response,
 };
 use service::Auth;
@@ -18,28 +21,34 @@ use crate::{
         timestamp::moment,
     },
     pages::{
+        answers::Answer,
         head::{Head, name_or_address},
         rights::{list_roles, role_names},
     },
-    say, say_count, say_with,
-    web::{language, layout::page, session::SignedIn},
+    say, say_count,
+    web::{errors::Errors, language, layout::page, session::SignedIn, time, top::user},
 };
 
 /// The choices of the list: the value of `state`, its message, and what is listed.
-const STATES: [(&str, &str, MembershipState); 5] = [
+const STATES: [(&str, &str, MembershipState); 6] = [
     ("", "every-state", MembershipState::Unspecified),
     ("active", "members-active", MembershipState::Active),
     ("invited", "members-invited", MembershipState::Invited),
     ("suspended", "members-suspended", MembershipState::Suspended),
     ("later", "members-later", MembershipState::NotYetValid),
+    ("removed", "members-removed", MembershipState::Expired),
 ];
 
 #[derive(Template)]
 #[template(path = "organisation/members.html")]
 struct Members {
     head: Head,
-    /// A sentence about what the person has just done.
-    notice: Option<String>,
+    done: Done,
+    errors: Errors,
+    /// Sent with the forms, so that a second click does nothing more.
+    request_id: String,
+    /// The roles that the list offers to give. Ownership is given on the page of a member, after a warning.
+    offered: Vec<Role>,
     query: String,
     /// The key of the only role whose members are listed.
     role: String,
@@ -50,6 +59,15 @@ struct Members {
     /// The number of matches on all pages; 1000 means 1000 or more.
     total: usize,
     next_page_token: String,
+}
+
+/// What the person has just done.
+#[derive(Default)]
+pub(super) struct Done {
+    pub answers: Vec<Answer>,
+    /// True if the answers are about removals, which can be undone.
+    pub is_removal: bool,
+    pub errors: Errors,
 }
 
 /// The filter of the list, and the wanted page. The default is the first page of all members.
@@ -63,9 +81,61 @@ pub(super) struct Wanted {
     page_token: String,
 }
 
+impl Wanted {
+    fn read(mut parameters: Query) -> Result<Self, Problem> {
+        let wanted = Self {
+            query: parameters.text("query"),
+            role: parameters.text("role"),
+            state: parameters.text("state"),
+            page_token: parameters.text("page_token"),
+        };
+        ensure_valid([parameters.fields])?;
+        Ok(wanted)
+    }
+
+    fn state(&self) -> &'static (&'static str, &'static str, MembershipState) {
+        STATES.iter().find(|(word, ..)| *word == self.state).unwrap_or(&STATES[0])
+    }
+
+    fn request(&self, organisation: &str) -> ListMembershipsRequest {
+        ListMembershipsRequest {
+            organisation_id: organisation.to_owned(),
+            state: self.state().2.into(),
+            query: self.query.clone(),
+            role: self.role.clone(),
+            page_token: self.page_token.clone(),
+            order_by: "display_name".to_owned(),
+            ..Default::default()
+        }
+    }
+}
+
 impl Members {
+    /// Returns true if the list has ticks and a bar of buttons.
+    fn has_ticks(&self) -> bool {
+        match self.state {
+            "removed" => self.head.may("members.create"),
+            _ => !self.offered.is_empty() || self.head.may("members.remove"),
+        }
+    }
+
+    /// Returns true if the row of a member offers one role instead of those that they have.
+    fn has_role_choice(&self, member: &Membership) -> bool {
+        let is_offered = |key: &String| self.offered.iter().any(|role| role.key == *key);
+        self.state != "removed"
+            && is_changeable(member)
+            && self.offered.len() > 1
+            && member.roles.iter().all(is_offered)
+    }
+
+    /// Returns the people whose removal was just done.
+    fn removed(&self) -> Vec<&Answer> {
+        let may_undo = self.done.is_removal && self.head.may("members.create");
+        self.done.answers.iter().filter(|answer| may_undo && answer.is_done).collect()
+    }
+
     /// Returns the choices of a state with their words for people.
-    fn states(&self) -> [(&'static str, String); 5] {
+    fn states(&self) -> [(&'static str, String); 6] {
         STATES.map(|(word, message, _)| (word, say(message)))
     }
 
@@ -96,9 +166,19 @@ pub(super) fn begun_on(member: &Membership) -> String {
     moment(begun).map(|at| language::date(&at)).unwrap_or_default()
 }
 
-/// Says since when a person has been a member.
+/// Says when a person was invited, has joined or was removed, as markup.
 fn since(member: &Membership) -> String {
-    say_with("since", "date", &begun_on(member))
+    match member.state() {
+        MembershipState::Invited => time::said("when-invited", &member.created_at),
+        MembershipState::NotYetValid => time::said("when-begins", &member.valid_from),
+        MembershipState::Expired => time::said("when-removed", &member.expires_at),
+        _ => time::said("when-joined", &member.valid_from.or(member.created_at)),
+    }
+}
+
+/// Returns true if the list can change this row. People change their own membership on its page.
+fn is_changeable(member: &Membership) -> bool {
+    member.invitation_id.is_empty() && user().is_some_and(|user| user.id != member.user_id)
 }
 
 /// `GET /organisations/{id}?query=&role=&state=&page_token=`: lists the members by name.
@@ -110,16 +190,9 @@ pub(super) async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut parameters: Query,
+    parameters: Query,
 ) -> Result<Response, Problem> {
-    let wanted = Wanted {
-        query: parameters.text("query"),
-        role: parameters.text("role"),
-        state: parameters.text("state"),
-        page_token: parameters.text("page_token"),
-    };
-    ensure_valid([parameters.fields])?;
-    show(&gateway, &person, &id, wanted, None).await
+    show(&gateway, &person, &id, Wanted::read(parameters)?, Done::default()).await
 }
 
 /// Shows the members, and says what the person has just done.
@@ -127,42 +200,51 @@ pub(super) async fn show(
     gateway: &Gateway,
     person: &Auth,
     id: &str,
-    Wanted { query, role, state, page_token }: Wanted,
-    notice: Option<String>,
+    wanted: Wanted,
+    mut done: Done,
 ) -> Result<Response, Problem> {
     let head = Head::read(gateway, person, id, "members").await?;
     if !head.may("members.read") {
         return own::show(gateway, person, head).await;
     }
-    let chosen = STATES.iter().find(|(word, ..)| *word == state);
-    let (state, _, listed) = *chosen.unwrap_or(&STATES[0]);
-    let request = ListMembershipsRequest {
-        organisation_id: id.to_owned(),
-        state: listed.into(),
-        query: query.clone(),
-        role: role.clone(),
-        page_token,
-        order_by: "display_name".to_owned(),
-        show_total: true,
-        ..Default::default()
+    let state = wanted.state().0;
+    let mut memberships = gateway.memberships(person.clone());
+    let listed = async {
+        if state != "removed" {
+            let request = ListMembershipsRequest { show_total: true, ..wanted.request(id) };
+            return Ok(memberships.list_memberships(request).await?.into_inner());
+        }
+        let request = ListRemovedMembershipsRequest { organisation_id: id.to_owned() };
+        let memberships =
+            memberships.list_removed_memberships(request).await?.into_inner().memberships;
+        let total_size = i32::try_from(memberships.len()).unwrap_or_default();
+        Ok(ListMembershipsResponse { memberships, total_size, ..Default::default() })
     };
     let of_roles = ListRolesRequest { organisation_id: id.to_owned(), ..Default::default() };
-    let mut memberships = gateway.memberships(person.clone());
-    let (members, roles) = tokio::try_join!(
-        memberships.list_memberships(request),
-        list_roles(gateway, person, of_roles),
-    )?;
-    let members = members.into_inner();
+    let grantable = ListRolesRequest { grantable: true, ..of_roles.clone() };
+    let offered = async {
+        if head.may("members.update") {
+            list_roles(gateway, person, grantable).await
+        } else {
+            Ok(Vec::new())
+        }
+    };
+    let (listed, roles, mut offered) =
+        tokio::try_join!(listed, list_roles(gateway, person, of_roles), offered)?;
+    offered.retain(|role| role.key != "owner");
     let content = Members {
         head,
-        notice,
-        query,
-        role,
+        errors: std::mem::take(&mut done.errors),
+        done,
+        request_id: gateway.clock.new_id().to_string(),
+        offered,
+        query: wanted.query,
+        role: wanted.role,
         state,
         roles,
-        members: members.memberships,
-        total: usize::try_from(members.total_size).unwrap_or_default(),
-        next_page_token: members.next_page_token,
+        members: listed.memberships,
+        total: usize::try_from(listed.total_size).unwrap_or_default(),
+        next_page_token: listed.next_page_token,
     };
-    Ok(page(StatusCode::OK, content))
+    Ok(page(content.errors.status(), content))
 }

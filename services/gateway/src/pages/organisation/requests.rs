@@ -1,7 +1,8 @@
 mod ask;
 
 use api::organisation::v1::{
-    AccessRequest, AccessRequestState, ListAccessRequestsRequest, ListOwnAccessRequestsRequest,
+    AccessRequest, AccessRequestState, CountAccessRequestsRequest, ListAccessRequestsRequest,
+    ListOwnAccessRequestsRequest,
 };
 use askama::Template;
 use axum::{
@@ -11,6 +12,7 @@ use axum::{
     response::Response,
     routing::get,
 };
+use service::Auth;
 
 use crate::{
     http::{
@@ -18,9 +20,14 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    pages::head::Head,
+    pages::{head::Head, requests::Deciding},
     say,
-    web::{layout::page, session::SignedIn},
+    web::{
+        chart::{Bar, Chart},
+        language::say_count,
+        layout::page,
+        session::SignedIn,
+    },
 };
 
 pub(super) fn routes() -> Router<Gateway> {
@@ -52,6 +59,9 @@ struct Requests {
     next_page_token: String,
     /// The newest of the person's own requests here.
     own: Vec<AccessRequest>,
+    deciding: Deciding,
+    /// The waiting requests by their age, if there are any.
+    chart: Option<Chart>,
 }
 
 impl Requests {
@@ -76,6 +86,7 @@ async fn list(
 ) -> Result<Response, Problem> {
     let wanted = parameters.text("state");
     let page_token = parameters.text("page_token");
+    let decided = parameters.text("decided");
     ensure_valid([parameters.fields])?;
     let chosen = CHOICES.iter().find(|(word, ..)| *word == wanted);
     let (state, _, in_state) = *chosen.unwrap_or(&CHOICES[0]);
@@ -93,10 +104,12 @@ async fn list(
     )?;
     let own = own.into_inner().access_requests;
     let (mut requests, mut next_page_token) = Default::default();
+    let mut chart = None;
     if head.may("requests.read") {
+        chart = read_chart(&gateway, &person, &id).await;
         let is_waiting = in_state == AccessRequestState::Pending;
         let request = ListAccessRequestsRequest {
-            organisation_id: id,
+            organisation_id: id.clone(),
             state: in_state.into(),
             order_by: if is_waiting { String::new() } else { newest },
             page_token,
@@ -105,5 +118,25 @@ async fn list(
         let listed = service.list_access_requests(request).await?.into_inner();
         (requests, next_page_token) = (listed.access_requests, listed.next_page_token);
     }
-    Ok(page(StatusCode::OK, Requests { head, state, requests, next_page_token, own }))
+    let deciding =
+        Deciding::read(&gateway, &person, format!("/organisations/{id}/requests"), decided).await;
+    Ok(page(
+        StatusCode::OK,
+        Requests { head, state, requests, next_page_token, own, deciding, chart },
+    ))
+}
+
+async fn read_chart(gateway: &Gateway, person: &Auth, organisation: &str) -> Option<Chart> {
+    let request = CountAccessRequestsRequest { organisation_id: organisation.to_owned() };
+    let counted = gateway.access_requests(person.clone()).count_access_requests(request).await;
+    let by_days = counted.ok()?.into_inner().by_days;
+    let all: i32 = by_days.iter().sum();
+    let bar = |(days, count)| Bar { label: say_count("chart-days", days), numbers: vec![count] };
+    (all > 0).then(|| Chart {
+        title: say("chart-waiting"),
+        figure: all.to_string(),
+        tone: "wait",
+        headings: ["chart-age", "requests"].map(say).into(),
+        bars: by_days.into_iter().enumerate().map(bar).collect(),
+    })
 }

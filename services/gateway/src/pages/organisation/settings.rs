@@ -2,6 +2,7 @@
 //! use.
 
 mod invitations;
+mod look;
 mod mail;
 mod mails;
 mod move_to;
@@ -51,6 +52,7 @@ pub(super) fn routes() -> Router<Gateway> {
             "/organisations/{id}/settings/invitations",
             get(invitations::show).post(invitations::change),
         )
+        .route("/organisations/{id}/settings/look", get(look::show).post(look::change))
         .route("/organisations/{id}/settings/roles", get(roles::list))
         .route("/organisations/{id}/settings/roles/{role}", get(role::show).post(role::change))
         .route("/organisations/{id}/settings/mails", get(mails::list))
@@ -101,6 +103,7 @@ impl Settings {
         let subjects = [
             ("organisations", "settings-below", self.head.may("organisations.read")),
             ("invitations", "settings-rules", self.head.may("organisations.update")),
+            ("look", "settings-look", self.head.may("organisations.update")),
             ("roles", "settings-roles", manages_roles),
             ("mails", "settings-mails", self.head.may("templates.read")),
             ("move", "settings-move", self.head.organisation.may_move),

@@ -1,8 +1,10 @@
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
 
+use super::{RESET_COOKIE, reset_mark};
 use crate::{
-    http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
+    http::{clients::Gateway, cookies, input::Query, problem::Problem, visitor::Visitor},
+    openid::application_of,
     pages::{
         invitation::{Link, LinkError, LinkToken},
         refusals,
@@ -50,12 +52,21 @@ pub(super) async fn send(
 ) -> Result<Response, Problem> {
     let email = form.text("email").trim().to_owned();
     let next = local_path(form.text("next")).to_owned();
+    let application = application_of(&gateway, &next).await;
     if !form.text("ask").is_empty() {
         let errors = Errors::default();
         return Ok(page(StatusCode::OK, Forgotten { email, next, errors }));
     }
     let Err(status) = gateway.request_password_reset(&visitor, &email, &next).await else {
-        return Ok(page(StatusCode::OK, Sent { email, has_mailbox: gateway.has_mailbox }));
+        let mut sent = page(StatusCode::OK, Sent { email, has_mailbox: gateway.has_mailbox });
+        if application.is_some() {
+            let attributes = cookies::attributes(&gateway);
+            cookies::add(
+                &mut sent,
+                &format!("{RESET_COOKIE}={}; Max-Age=3600{attributes}", reset_mark(&next)),
+            );
+        }
+        return Ok(sent);
     };
     show_again(status.into(), refusals::FORGOTTEN_PASSWORD, |errors| {
         page(errors.status(), Forgotten { email, next, errors })

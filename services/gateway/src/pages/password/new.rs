@@ -2,13 +2,16 @@ use api::identity::v1::{Challenge, ChallengePurpose, ChallengeState};
 use askama::Template;
 use axum::{
     extract::{Path, State},
-    http::{StatusCode, header::LOCATION},
+    http::{HeaderMap, StatusCode, header::LOCATION},
     response::{IntoResponse as _, Response},
 };
 
-use super::{check, refuse};
+use super::{RESET_COOKIE, check, refuse, reset_mark};
 use crate::{
-    http::{clients::Gateway, headers::allow_redirects, problem::Problem, visitor::Visitor},
+    http::{
+        clients::Gateway, cookies, headers::allow_redirects, problem::Problem, visitor::Visitor,
+    },
+    openid::{Application, application_of},
     pages::challenge::{dead_end, dead_end_for, dead_end_of, inspect},
     web::{
         errors::Errors,
@@ -32,6 +35,12 @@ struct Link {
 struct NewPassword {
     link: Link,
     errors: Errors,
+}
+
+#[derive(Template)]
+#[template(path = "password/saved.html")]
+struct Saved {
+    application: Application,
 }
 
 impl NewPassword {
@@ -64,6 +73,8 @@ fn sets_password(link: &Challenge, states: &[ChallengeState]) -> bool {
 /// `POST /new-password/{token}`: sets the new password, signs the person in, and leads on to the page where
 /// they were (303).
 ///
+/// An application would not know its request in another browser. There a page leads to the application instead.
+///
 /// If the form is submitted twice, both requests lead to the same page: the second one signs in with the new
 /// password.
 ///
@@ -73,6 +84,7 @@ pub(super) async fn save(
     Path(token): Path<String>,
     visitor: Visitor,
     earlier: Session,
+    headers: HeaderMap,
     form: Form,
 ) -> Result<Response, Problem> {
     let link = Link { challenge: inspect(&gateway, &token).await?, token };
@@ -105,6 +117,10 @@ pub(super) async fn save(
         },
     };
     let next = local_path(&link.challenge.return_path).to_owned();
-    let onward = (StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response();
+    let is_same_browser = cookies::read(&headers, RESET_COOKIE) == Some(&reset_mark(&next));
+    let onward = match application_of(&gateway, &next).await {
+        Some(application) if !is_same_browser => page(StatusCode::OK, Saved { application }),
+        _ => (StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response(),
+    };
     Ok(session.keep(&gateway, earlier, onward).await)
 }

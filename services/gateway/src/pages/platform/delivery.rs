@@ -1,6 +1,6 @@
 use api::notification::v1::{
-    AttemptOutcome, Delivery, DeliveryAttempt, DeliveryState, GetDeliveryRequest,
-    ResendDeliveryRequest,
+    AllowMailsRequest, AttemptOutcome, Delivery, DeliveryAttempt, DeliveryState,
+    GetDeliveryRequest, ResendDeliveryRequest,
 };
 use askama::Template;
 use axum::{
@@ -16,7 +16,7 @@ use super::{
 };
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
-    pages::{head::Head, refusals},
+    pages::{head::Head, organisation::has_bounced, refusals},
     say,
     web::{
         errors::Errors,
@@ -93,7 +93,8 @@ pub(super) async fn show(
     Ok(page(StatusCode::OK, content))
 }
 
-/// `POST /platform/deliveries/{id}`: sends a mail again, and leads back to its page (303).
+/// `POST /platform/deliveries/{id}`: sends a mail again, also to a mailbox that was repaired. It leads back to its
+/// page (303).
 ///
 /// Errors: 422 with the page and the reason.
 pub(super) async fn resend(
@@ -104,9 +105,17 @@ pub(super) async fn resend(
     let request =
         ResendDeliveryRequest { id: id.clone(), force: form.text("action") == "send-twice" };
     let mut deliveries = gateway.deliveries(person.clone());
-    let Err(refusal) = form.submit(deliveries.resend_delivery(request)).await else {
+    let send = async {
+        if form.text("action") == "allow" {
+            let request = AllowMailsRequest { delivery_id: id.clone() };
+            gateway.suppressions(person.clone()).allow_mails(request).await?;
+        }
+        deliveries.resend_delivery(request).await
+    };
+    let Err(refusal) = form.submit(send).await else {
         return Ok(Redirect::to(&format!("/platform/deliveries/{id}")).into_response());
     };
-    let errors = refusal.explain(refusals::DELIVERY)?;
+    let errors = refusal
+        .explain(&refusals::beside("actions", &[refusals::DELIVERY, refusals::ALLOW_MAILS]))?;
     Ok(page(errors.status(), OneDelivery::read(&gateway, &person, &id, errors).await?))
 }

@@ -1,6 +1,7 @@
 use api::{
     identity::v1::{
-        DecideEmailDisputeRequest, EraseUserRequest, GetUserRequest, ResumeUserRequest,
+        CancelEmailChangeRequest, Challenge, ChallengePurpose, DecideEmailDisputeRequest,
+        EraseUserRequest, GetUserRequest, ReplaceEmailRequest, ResumeUserRequest,
         RevokeUserSessionsRequest, SuspendUserRequest, UpdateUserRequest, User, UserStatus,
     },
     organisation::v1::{ListSubjectMembershipsRequest, Membership},
@@ -19,10 +20,18 @@ use super::{head, users::status_in_words};
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
     pages::{
+        challenge::email_changes,
         head::{Head, name_or_address},
         refusals,
     },
-    web::{errors::Errors, form::Submitted, language, layout::page, session::SignedIn, top},
+    web::{
+        errors::Errors,
+        form::{Form, Submitted},
+        language,
+        layout::page,
+        session::SignedIn,
+        top,
+    },
 };
 
 #[derive(Template)]
@@ -33,6 +42,10 @@ struct OneUser {
     /// The first hundred memberships.
     memberships: Vec<Membership>,
     has_more: bool,
+    /// The address that the account gets soon, if nobody objects.
+    replacement: Option<Challenge>,
+    /// The typed new address.
+    new_email: String,
     errors: Errors,
 }
 
@@ -57,7 +70,19 @@ impl OneUser {
         )?;
         let user = user.user.ok_or_else(Problem::internal)?;
         let has_more = !listed.next_page_token.is_empty();
-        Ok(Self { head, user, memberships: listed.memberships, has_more, errors })
+        let replacement = email_changes(gateway, person, id)
+            .await
+            .into_iter()
+            .find(|it| !it.new_email.is_empty());
+        Ok(Self {
+            head,
+            user,
+            memberships: listed.memberships,
+            has_more,
+            replacement,
+            new_email: String::new(),
+            errors,
+        })
     }
 
     /// Returns true if the account can be suspended or erased here. People manage their own account on its
@@ -66,6 +91,13 @@ impl OneUser {
         let is_own = top::user().is_some_and(|user| user.id == self.user.id);
         let exists = self.user.status() != UserStatus::Disposed;
         !is_own && !self.user.is_platform_owner && exists
+    }
+
+    /// Returns true if the signed-in person may give the account another address.
+    fn may_replace_address(&self) -> bool {
+        self.may_change()
+            && self.is_active()
+            && top::user().is_some_and(|user| user.is_platform_owner)
     }
 
     fn is_active(&self) -> bool {
@@ -103,7 +135,11 @@ pub(super) async fn change(
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let action = form.text("action");
+    let of_address = [refusals::REPLACED_ADDRESS, &refusals::password("own_password")].concat();
     let (outcome, rows) = match form.text("winner") {
+        _ if action == "address" => {
+            (form.submit(replace_address(&gateway, &person, &id, &form)).await, &*of_address)
+        }
         "" => (form.submit(apply(&gateway, &person, &id, action)).await, refusals::USER),
         email => (form.submit(decide(&gateway, &person, &id, email)).await, refusals::DISPUTE),
     };
@@ -115,7 +151,25 @@ pub(super) async fn change(
         return Ok(Redirect::to(&next).into_response());
     };
     let errors = refusal.explain(rows)?;
-    Ok(page(errors.status(), OneUser::read(&gateway, &person, &id, errors).await?))
+    let content = OneUser::read(&gateway, &person, &id, errors).await?;
+    Ok(page(
+        content.errors.status(),
+        OneUser { new_email: form.text("new_email").to_owned(), ..content },
+    ))
+}
+
+async fn replace_address(
+    gateway: &Gateway,
+    person: &Auth,
+    id: &str,
+    form: &Form,
+) -> Result<(), Status> {
+    let request = ReplaceEmailRequest {
+        user_id: id.to_owned(),
+        email: form.text("new_email").trim().to_owned(),
+        password: form.text("own_password").to_owned(),
+    };
+    gateway.challenges(person.clone()).replace_email(request).await.map(drop)
 }
 
 /// Gives the account to one of the two addresses that want it.
@@ -143,6 +197,13 @@ async fn apply(gateway: &Gateway, person: &Auth, id: &str, action: &str) -> Resu
                 ..Default::default()
             };
             users.update_user(request).await.map(|_| ())
+        }
+        "keep-address" => {
+            let request = CancelEmailChangeRequest {
+                user_id: id,
+                purpose: ChallengePurpose::ReplaceEmail.into(),
+            };
+            gateway.challenges(person.clone()).cancel_email_change(request).await.map(drop)
         }
         "erase" => {
             users.erase_user(EraseUserRequest { id, password: String::new() }).await.map(|_| ())

@@ -132,6 +132,7 @@ impl InvitationService for FakeServices {
         let found = self.invitation().unwrap();
         if found.state() != InvitationState::Pending {
             return Ok(Response::new(organisation::InspectInvitationLinkResponse {
+                appearance: None,
                 invitation: Some(Invitation {
                     id: found.id,
                     state: found.state,
@@ -144,6 +145,7 @@ impl InvitationService for FakeServices {
             }));
         }
         Ok(Response::new(organisation::InspectInvitationLinkResponse {
+            appearance: None,
             invitation: Some(found),
             organisation_display_name: self.0.lock().unwrap().organisation.clone(),
             application_display_name: link.application.to_owned(),

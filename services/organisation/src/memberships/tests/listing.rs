@@ -185,6 +185,7 @@ async fn everybody_lists_their_own_memberships(bench: Bench) {
     suspend(&owner, &child, &ada).await.unwrap();
     let own = async |by: &Account, of: &str, token: &str| {
         let request = ListSubjectMembershipsRequest {
+            application_id: String::new(),
             user_id: of.to_owned(),
             page_size: 1,
             page_token: token.to_owned(),
@@ -200,8 +201,5 @@ async fn everybody_lists_their_own_memberships(bench: Bench) {
     let id = ada.id.to_string();
     assert_eq!(reason(own(&owner, &id, "").await), "PERMISSION_MISSING");
     let checker = stage.account("checker", "permissions.check");
-    let mut seen = own(&checker, &id, "").await.unwrap();
-    // The person may not see the organisation where they are suspended.
-    assert_eq!(std::mem::take(&mut seen.memberships[0].organisation_display_name), "Child");
-    assert_eq!(seen, first);
+    assert_eq!(own(&checker, &id, "").await.unwrap(), first);
 }

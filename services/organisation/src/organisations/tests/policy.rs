@@ -102,6 +102,7 @@ async fn a_policy_is_stored_normalised_and_changed_field_by_field(bench: Bench) 
 
     let mut wanted = child.clone();
     wanted.invitation_policy = Some(InvitationPolicy {
+        life_hours: 0,
         approval_required: true,
         existing_account: ExistingAccountPolicy::Refuse.into(),
         // The mask does not name these two fields, so they are ignored.
@@ -131,12 +132,14 @@ async fn the_effective_policy_is_what_invitations_follow(bench: Bench) {
     let effective =
         async |id: &str| get(&owner, id).await.unwrap().effective_invitation_policy.unwrap();
     let associate = ExistingAccountPolicy::Associate.into();
-    let expected = InvitationPolicy { existing_account: associate, ..policy(&[], "user") };
+    let expected =
+        InvitationPolicy { existing_account: associate, life_hours: 48, ..policy(&[], "user") };
     assert_eq!(effective(&root).await, expected);
 
     let above = InvitationPolicy {
         approval_required: true,
         existing_account: ExistingAccountPolicy::Refuse.into(),
+        life_hours: 72,
         ..policy(&["a.example", "b.example"], "team")
     };
     let middle = create(&owner, &root, "Middle", above).await.unwrap().id;
@@ -145,6 +148,7 @@ async fn the_effective_policy_is_what_invitations_follow(bench: Bench) {
     let expected = InvitationPolicy {
         approval_required: true,
         existing_account: ExistingAccountPolicy::Refuse.into(),
+        life_hours: 72,
         ..policy(&["b.example"], "team")
     };
     assert_eq!(effective(&bottom.id).await, expected);

@@ -132,11 +132,14 @@ impl Reader {
                     ..Form::default()
                 });
             }
+            // It only decides what the Enter key does.
+            "button" if found("hidden").is_some() => {}
             "button" => {
                 let (name, value, action) = (value("name"), value("value"), value("formaction"));
                 let label = found("aria-label").map(|(_, it)| it.clone()).unwrap_or_default();
                 self.naming = Some((format!("the button {name}={value}"), label));
-                if let Some(form) = &mut self.form {
+                if let Some(form) = self.form.as_mut().filter(|_| found("popovertarget").is_none())
+                {
                     form.buttons.push(Button { name, value, action });
                 }
             }

@@ -6,7 +6,7 @@ use axum::{
     response::Response,
 };
 
-use super::{Typed, lines};
+use super::{Typed, has_rare_error, lines};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{head::Head, refusals},

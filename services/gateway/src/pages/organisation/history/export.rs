@@ -15,6 +15,7 @@ use crate::{
         problem::Problem,
         timestamp::moment,
     },
+    pages::head::Head,
     say,
     web::{csv, errors::Errors, language::Reader, session::SignedIn},
 };
@@ -36,10 +37,12 @@ pub(super) async fn export(
     let choice = Choice::read(&mut parameters);
     let mut errors = Errors::default();
     ensure_valid([parameters.fields])?;
+    // The days of the filter are in the time zone of the organisation.
+    Head::read(&gateway, &person, &id, "history").await?;
     let filter = Some(choice.filter(&id, &mut errors));
     if !errors.is_empty() {
         // Without the wrong part of the filter, the file would have records that nobody asked for.
-        let page = format!("/organisations/{id}/history{}", choice.query(&choice.actor));
+        let page = format!("/organisations/{id}/history{}", choice.query(choice.chosen()));
         return Ok(Redirect::to(&page).into_response());
     }
     let roles = role_names(&gateway, &person, &id).await?;

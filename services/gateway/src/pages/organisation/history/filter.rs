@@ -1,14 +1,14 @@
-use api::organisation::v1::{AuditFilter, ListMembershipsRequest, Membership};
-use kernel::{Duration, parse_id};
+use api::organisation::v1::{AuditFilter, AuditPerson, FindAuditPeopleRequest};
+use kernel::parse_id;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use prost_types::Timestamp;
 use service::Auth;
 
 use super::{Head, name_or_address};
 use crate::{
-    http::{clients::Gateway, input::Query, problem::Problem, timestamp::parse_stamp},
+    http::{clients::Gateway, input::Query, problem::Problem},
     say,
-    web::errors::Errors,
+    web::{errors::Errors, time},
 };
 
 /// The kinds of action: the value of `kind`, which begins the actions, and the words for people.
@@ -25,12 +25,15 @@ const KINDS: [(&str, &str); 9] = [
 ];
 
 /// The chosen filter, as the form shows it.
+#[derive(Clone)]
 pub(super) struct Choice {
     /// The typed name or address of a person.
     pub who: String,
     /// The identifier of the person whose actions are listed.
     pub actor: String,
-    /// The name of that person, if it is known.
+    /// The identifier of the person who has done something, or to whom it was done.
+    pub person: String,
+    /// The name of the chosen person, if it is known.
     pub name: String,
     /// A value of [`KINDS`], or empty.
     pub kind: &'static str,
@@ -47,6 +50,9 @@ impl Choice {
         Self {
             who: parameters.text("who").trim().to_owned(),
             actor: parse_id(&actor).map(|id| id.to_string()).unwrap_or_default(),
+            person: parse_id(&parameters.text("person"))
+                .map(|id| id.to_string())
+                .unwrap_or_default(),
             name: String::new(),
             kind: KINDS.iter().find(|(word, _)| *word == kind).map_or("", |(word, _)| word),
             from: parameters.text("from").trim().to_owned(),
@@ -55,44 +61,39 @@ impl Choice {
         }
     }
 
-    /// Finds the member with the typed name. Returns the members if it fits several.
-    pub async fn find_actor(
+    /// Finds the person with the typed name, also if they have left. Returns the people if it fits several.
+    pub async fn find_person(
         &mut self,
         gateway: &Gateway,
         person: &Auth,
         head: &Head,
         errors: &mut Errors,
-    ) -> Result<Vec<Membership>, Problem> {
+    ) -> Result<Vec<AuditPerson>, Problem> {
         if self.who.is_empty() || !head.may("members.read") {
             return Ok(Vec::new());
         }
-        let request = ListMembershipsRequest {
+        let request = FindAuditPeopleRequest {
             organisation_id: head.organisation.id.clone(),
             query: self.who.clone(),
-            page_size: 20,
-            order_by: "display_name".to_owned(),
-            ..Default::default()
         };
-        let found = match gateway.memberships(person.clone()).list_memberships(request).await {
-            Ok(found) => found.into_inner().memberships,
+        let mut people = match gateway.audit(person.clone()).find_audit_people(request).await {
+            Ok(found) => found.into_inner().people,
             // The text cannot be a name, for example because it is too long.
             Err(status) if status.code() == tonic::Code::InvalidArgument => Vec::new(),
             Err(status) => return Err(status.into()),
         };
-        // Invited people have done nothing yet.
-        let members = found.into_iter().filter(|member| member.invitation_id.is_empty());
-        let mut members: Vec<_> = members.collect();
-        match members.as_slice() {
+        self.actor.clear();
+        match people.as_slice() {
             [] => errors.add("who", say("history-nobody")),
             [only] => {
-                self.actor = only.user_id.clone();
+                self.person = only.id.clone();
                 self.name = name_or_address(&only.display_name, &only.email).to_owned();
                 self.who.clear();
-                members.clear();
+                people.clear();
             }
             _ => {}
         }
-        Ok(members)
+        Ok(people)
     }
 
     /// Builds the filter for the history of an organisation.
@@ -100,10 +101,9 @@ impl Choice {
         let from = date(&self.from, "from", errors);
         let until = date(&self.until, "until", errors);
         // The last day is included.
-        let until = until.map(|Timestamp { seconds, nanos }| {
-            let seconds = seconds + Duration::days(1).num_seconds();
-            Timestamp { seconds, nanos }
-        });
+        let until = until
+            .and(time::end_of(&self.until))
+            .map(|end| Timestamp { seconds: end.seconds + 1, ..end });
         if let (Some(from), Some(until)) = (&from, &until)
             && from.seconds >= until.seconds
         {
@@ -112,6 +112,7 @@ impl Choice {
         AuditFilter {
             organisation_id: organisation.to_owned(),
             actor_id: self.actor.clone(),
+            person_id: self.person.clone(),
             action: if self.kind.is_empty() { String::new() } else { format!("{}.", self.kind) },
             from,
             until,
@@ -120,11 +121,11 @@ impl Choice {
         }
     }
 
-    /// Returns the filter as a query for links. `actor` replaces the person.
-    pub fn query(&self, actor: &str) -> String {
+    /// Returns the filter as a query for links. `person` replaces the chosen person.
+    pub fn query(&self, person: &str) -> String {
         let outcome = if self.refused { "refused" } else { "" };
         let values = [
-            ("actor", actor),
+            (if person == self.actor { "actor" } else { "person" }, person),
             ("kind", self.kind),
             ("from", &self.from),
             ("until", &self.until),
@@ -136,6 +137,17 @@ impl Choice {
         format!("?{}", given.map(write).collect::<String>())
     }
 
+    /// Returns the identifier of the chosen person. Empty if the filter is for everybody.
+    pub fn chosen(&self) -> &str {
+        if self.person.is_empty() { &self.actor } else { &self.person }
+    }
+
+    /// Returns the query for the last days, including today. 0 means all days.
+    pub fn of_last(&self, days: i64) -> String {
+        let from = if days == 0 { String::new() } else { time::field_before(days - 1) };
+        Self { from, until: String::new(), ..self.clone() }.query(self.chosen())
+    }
+
     /// Returns the kinds of action with their words for people.
     pub fn kinds(&self) -> [(&'static str, String); KINDS.len()] {
         KINDS.map(|(word, message)| (word, say(message)))
@@ -143,7 +155,7 @@ impl Choice {
 
     /// Returns true if the filter leaves anything out.
     pub fn is_narrow(&self) -> bool {
-        !self.actor.is_empty() || self.has_fields()
+        !self.chosen().is_empty() || self.has_fields()
     }
 
     /// Returns true if a field of the form narrows the filter. The page names the person elsewhere.
@@ -152,13 +164,12 @@ impl Choice {
     }
 }
 
-/// Reads a day, as browsers send it. It begins at midnight in UTC.
+/// Reads a day, as browsers send it. It begins at midnight in the reader's time zone.
 fn date(text: &str, field: &str, errors: &mut Errors) -> Option<Timestamp> {
     if text.is_empty() {
         return None;
     }
-    let is_date = text.len() == 10;
-    let day = parse_stamp(&format!("{text}T00:00:00Z")).ok().filter(|_| is_date);
+    let day = time::start_of(text);
     if day.is_none() {
         errors.add(field, say("history-wrong-date"));
     }

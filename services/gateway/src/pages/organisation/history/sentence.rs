@@ -66,6 +66,7 @@ fn message(record: &AuditRecord) -> &'static str {
         ("membership", "access_requests.approve") => "history-gave",
         ("membership", _) if noun != "members" => "history-left",
         ("application_access", _) if noun != "applications" => "history-access",
+        ("invitation", _) if detail(record, "reason") == "joined" => "history-invitation-joined",
         ("invitation", _) if noun != "invitations" && was_accepted => "history-needless",
         ("invitation", "invitations.accept") => "history-needless",
         ("organisation", "invitations.import") => "history-accounts-told",
@@ -221,7 +222,7 @@ mod tests {
             (
                 "approver",
                 "user",
-                "Grace Hopper changed what Ada Lovelace is: User instead of Approver.",
+                "Grace Hopper changed the roles of Ada Lovelace: User instead of Approver.",
             ),
             (
                 "user",

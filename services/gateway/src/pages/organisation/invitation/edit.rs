@@ -9,11 +9,7 @@ use prost_types::{FieldMask, Timestamp};
 use service::Auth;
 
 use crate::{
-    http::{
-        clients::Gateway,
-        problem::Problem,
-        timestamp::{moment, parse_stamp},
-    },
+    http::{clients::Gateway, problem::Problem},
     pages::{
         head::{Head, name_or_address},
         organisation::invite::offers::Offers,
@@ -27,6 +23,7 @@ use crate::{
         layout::page,
         refusal::Refusal,
         session::SignedIn,
+        time,
     },
 };
 
@@ -50,9 +47,6 @@ struct Texts([String; FIELDS.len()]);
 
 impl Texts {
     fn of(invitation: &Invitation) -> Self {
-        let date = |at: Option<Timestamp>| {
-            moment(at).map(|at| at.format("%Y-%m-%d").to_string()).unwrap_or_default()
-        };
         let mut roles = invitation.roles.clone();
         roles.sort();
         Self([
@@ -63,9 +57,9 @@ impl Texts {
             invitation.application_id.clone(),
             invitation.locale.clone(),
             invitation.personal_message.clone(),
-            date(invitation.membership_valid_from),
-            date(invitation.membership_expires_at),
-            date(invitation.expires_at),
+            time::field(invitation.membership_valid_from),
+            time::field(invitation.membership_expires_at),
+            time::field(invitation.expires_at),
         ])
     }
 
@@ -92,17 +86,17 @@ impl Texts {
     ///
     /// A membership and a link end after the day that is named.
     fn to_invitation(&self, errors: &mut Errors) -> Invitation {
-        let mut date = |field: &str, time: &str, message: &str| {
+        let mut date = |field: &str, parse: fn(&str) -> Option<Timestamp>, message: &str| {
             let text = Some(self.get(field)).filter(|text| !text.is_empty())?;
-            let at = parse_stamp(&format!("{text}T{time}Z")).ok();
+            let at = parse(text);
             if at.is_none() {
                 errors.add(field, say(message));
             }
             at
         };
-        let membership_valid_from = date("begins", "00:00:00", "invitation-wrong-begin");
-        let membership_expires_at = date("ends", "23:59:59", "invitation-wrong-end");
-        let expires_at = date("valid_until", "23:59:59", "invitation-wrong-life");
+        let membership_valid_from = date("begins", time::start_of, "invitation-wrong-begin");
+        let membership_expires_at = date("ends", time::end_of, "invitation-wrong-end");
+        let expires_at = date("valid_until", time::end_of, "invitation-wrong-life");
         Invitation {
             roles: self.get("role").split_whitespace().map(str::to_owned).collect(),
             first_name: self.get("first_name").to_owned(),

@@ -49,6 +49,10 @@ pub(super) async fn read_mails(
 }
 
 impl Mail {
+    pub fn id(&self) -> &str {
+        &self.delivery.id
+    }
+
     /// Says what the mail is about.
     pub fn subject(&self) -> String {
         say(match &*self.delivery.template {

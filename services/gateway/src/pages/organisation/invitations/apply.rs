@@ -1,11 +1,18 @@
-use api::organisation::v1::{ReissueInvitationRequest, RevokeInvitationRequest};
+use api::organisation::v1::{
+    GetInvitationRequest, ReissueInvitationRequest, RevokeInvitationRequest,
+};
 use service::Auth;
 use tonic::Status;
 
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::refusals,
-    web::{errors::Errors, refusal::Refusal},
+    pages::{answers::Answer, head::name_or_address, refusals},
+    web::{
+        errors::Errors,
+        form::{Form, request_id_for},
+        language::say,
+        refusal::{Refusal, Row},
+    },
 };
 
 /// Sends an invitation again. With the action `revoke`, takes it back instead.
@@ -29,6 +36,29 @@ pub(in crate::pages::organisation) fn explain(
     refusal: Refusal,
     field: &'static str,
 ) -> Result<Errors, Problem> {
-    let rows = [refusals::INVITED_ADDRESS, refusals::OFFER, refusals::EXISTING_INVITATION];
-    refusal.explain(&refusals::beside(field, &rows))
+    refusal.explain(&refusals::beside(field, &ROWS))
+}
+
+const ROWS: [&[Row]; 4] = [
+    refusals::ALLOW_MAILS,
+    refusals::INVITED_ADDRESS,
+    refusals::OFFER,
+    refusals::EXISTING_INVITATION,
+];
+
+/// Does the `action` of a form with one of its ticked invitations, and says what became of it.
+pub(super) async fn answer(gateway: &Gateway, person: &Auth, form: &Form, id: String) -> Answer {
+    let action = form.text("action");
+    let mut name = String::new();
+    let outcome = async {
+        let request = GetInvitationRequest { id: id.clone() };
+        let found = gateway.invitations(person.clone()).get_invitation(request).await?;
+        let invitation = found.into_inner().invitation.unwrap_or_default();
+        name_or_address(&invitation.display_name, &invitation.email).clone_into(&mut name);
+        let request_id = request_id_for(form.text("request_id"), &format!("{action} {id}"));
+        apply(gateway, person, action, id.clone(), request_id).await?;
+        Ok(say(if action == "revoke" { "answer-taken-back" } else { "answer-sent-again" }))
+    };
+    let outcome = outcome.await;
+    Answer::of(&id, &name, outcome, &ROWS.concat())
 }

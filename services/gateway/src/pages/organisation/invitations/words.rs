@@ -4,8 +4,11 @@ use api::organisation::v1::{Invitation, InvitationDeliveryState, InvitationState
 
 use crate::{
     http::timestamp::moment,
-    markup_with, say, say_with,
-    web::language::{self, find_message},
+    markup_with, say,
+    web::{
+        language::{self, find_message},
+        time,
+    },
 };
 
 /// Says in which state an invitation is.
@@ -44,13 +47,23 @@ pub(in crate::pages::organisation) fn valid_until(invitation: &Invitation) -> St
     moment(invitation.expires_at).map(|at| language::date(&at)).unwrap_or_default()
 }
 
-/// Says until when the link of an invitation works. Empty if the invitation is settled.
+/// Says when the link of an invitation expires, or when a settled invitation was last changed. Returns markup.
 pub(in crate::pages::organisation) fn until_in_words(invitation: &Invitation) -> String {
     match invitation.state() {
-        InvitationState::Pending | InvitationState::Expired => {
-            say_with("invitation-until", "date", &valid_until(invitation))
-        }
-        _ => String::new(),
+        InvitationState::Pending => time::said("when-expires", &invitation.expires_at),
+        InvitationState::Expired => time::said("when-expired", &invitation.expires_at),
+        _ => time::said("when", &invitation.updated_at),
+    }
+}
+
+/// Returns the colour of an invitation's mark. Most have none.
+pub(in crate::pages::organisation) fn tone(invitation: &Invitation) -> &'static str {
+    use InvitationDeliveryState::{Bounced, Failed, Queued, Suppressed};
+    match (invitation.state(), invitation.delivery_state()) {
+        (InvitationState::Accepted, _) => "done",
+        (InvitationState::Pending, Failed | Bounced | Suppressed) => "back",
+        (InvitationState::Pending, Queued) => "wait",
+        _ => "",
     }
 }
 

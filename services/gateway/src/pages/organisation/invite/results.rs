@@ -1,10 +1,12 @@
 use std::collections::BTreeMap;
 
-use api::organisation::v1::{CreateInvitationRequest, GetInvitationRequest, Invitation};
+use api::organisation::v1::{
+    CreateInvitationRequest, GetInvitationRequest, Invitation, Membership,
+};
 use futures::{StreamExt as _, stream};
 use service::Auth;
 
-use super::{TypedInvitation, recipients::Recipient};
+use super::{TypedInvitation, member::give_at_once, recipients::Recipient};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::refusals,
@@ -23,6 +25,8 @@ pub(super) struct Results {
     pub pending: Vec<Invitation>,
     /// The addresses of people who have all that is offered.
     pub members: Vec<String>,
+    /// The members who got the role at once, without an invitation.
+    pub changed: Vec<Membership>,
     /// The people who were not invited, because something must be corrected first.
     pub left: Vec<Recipient>,
     pub errors: Errors,
@@ -30,7 +34,10 @@ pub(super) struct Results {
 
 impl Results {
     pub fn is_empty(&self) -> bool {
-        self.invited.is_empty() && self.pending.is_empty() && self.members.is_empty()
+        self.invited.is_empty()
+            && self.pending.is_empty()
+            && self.members.is_empty()
+            && self.changed.is_empty()
     }
 }
 
@@ -63,6 +70,10 @@ pub(super) async fn invite(
             }
             Ok(Outcome::Pending(invitation)) => {
                 results.pending.push(invitation);
+                continue;
+            }
+            Ok(Outcome::Changed(member)) => {
+                results.changed.push(member);
                 continue;
             }
             Ok(Outcome::Member) => {
@@ -102,6 +113,7 @@ pub(super) async fn invite(
 enum Outcome {
     Invited(Invitation),
     Pending(Invitation),
+    Changed(Membership),
     Member,
 }
 
@@ -112,6 +124,10 @@ async fn create(
     typed: &TypedInvitation,
     recipient: &Recipient,
 ) -> Result<Outcome, Problem> {
+    if let Some(member) = give_at_once(gateway, person, organisation, typed, &recipient.email).await
+    {
+        return Ok(Outcome::Changed(member));
+    }
     let given = |text: &str| Some(text.to_owned()).filter(|text| !text.is_empty());
     let names = match typed.has_name() {
         true => [&typed.first_name, &typed.last_name],

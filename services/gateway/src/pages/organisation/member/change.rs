@@ -1,6 +1,9 @@
-use api::organisation::v1::{
-    CreateAccessRequestRequest, GetMembershipRequest, Membership, RemoveMembershipRequest,
-    ResumeMembershipRequest, SuspendMembershipRequest, UpdateMembershipRequest,
+use api::{
+    notification::v1::AllowMailsRequest,
+    organisation::v1::{
+        CreateAccessRequestRequest, GetMembershipRequest, Membership, RemoveMembershipRequest,
+        ResumeMembershipRequest, SuspendMembershipRequest, UpdateMembershipRequest,
+    },
 };
 use axum::{
     extract::{Path, State},
@@ -13,14 +16,15 @@ use service::Auth;
 
 use super::{Member, gone, seen::Seen};
 use crate::{
-    http::{clients::Gateway, problem::Problem, timestamp::parse_stamp},
-    pages::{head::name_or_address, organisation::members, refusals},
+    http::{clients::Gateway, problem::Problem},
+    pages::{answers::Answer, head::name_or_address, organisation::members, refusals},
     say, say_with,
     web::{
         errors::Errors,
         form::{Form, Submitted},
         layout::page,
         refusal::Refusal,
+        time,
         top::user,
     },
 };
@@ -41,13 +45,11 @@ pub(in crate::pages::organisation) async fn change(
     let removed = if removes_another { find_name(&gateway, &person, &ids).await } else { None };
     let Err(refusal) = form.submit(apply(&gateway, &person, &ids, &form)).await else {
         if removes_another {
-            let notice = match removed {
-                Some(name) => say_with("member-removed", "person", &name),
-                // It was the second click.
-                None => say("member-gone"),
-            };
-            let all = members::Wanted::default();
-            return members::show(&gateway, &person, &ids.0, all, Some(notice)).await;
+            let outcome = Ok(say("answer-removed"));
+            let answer = Answer::of(&ids.1, &removed.unwrap_or_default(), outcome, &[]);
+            let done =
+                members::Done { answers: vec![answer], is_removal: true, ..Default::default() };
+            return members::show(&gateway, &person, &ids.0, Default::default(), done).await;
         }
         let next = if form.text("action") == "remove" {
             // The person no longer sees the organisation.
@@ -90,7 +92,9 @@ fn notice_for(form: &Form) -> String {
     let role = [form.text("give"), form.text("take")].concat();
     match form.text("action") {
         _ if !form.text("ask").is_empty() => String::new(),
-        "suspend" | "resume" => "?saved=state".to_owned(),
+        _ if !form.text("allow").is_empty() => "?saved=mails".to_owned(),
+        "suspend" => "?saved=state".to_owned(),
+        "resume" => "?saved=resumed".to_owned(),
         _ if role.is_empty() => "?saved=1".to_owned(),
         _ => format!("?saved=role&role={}", utf8_percent_encode(&role, NON_ALPHANUMERIC)),
     }
@@ -101,6 +105,7 @@ fn explain(refusal: Refusal, form: &Form, now: &Member) -> Result<Errors, Proble
     let (field, first_rows) = match form.text("action") {
         "until" => ("until", refusals::MEMBER_END),
         _ if !form.text("ask").is_empty() => ("reason", refusals::PROPOSAL),
+        _ if !form.text("allow").is_empty() => ("roles", refusals::ALLOW_MAILS),
         _ => ("roles", &[][..]),
     };
     if refusal.is("ETAG_MISMATCH") {
@@ -137,6 +142,10 @@ async fn apply(
             };
             gateway.access_requests(person.clone()).create_access_request(request).await?;
         }
+        _ if !form.text("allow").is_empty() => {
+            let request = AllowMailsRequest { delivery_id: form.text("allow").to_owned() };
+            gateway.suppressions(person.clone()).allow_mails(request).await?;
+        }
         "suspend" => {
             let request = SuspendMembershipRequest { organisation_id, user_id, request_id };
             memberships.suspend_membership(request).await?;
@@ -170,8 +179,8 @@ fn read_change(form: &Form) -> Result<(&'static str, Membership), Problem> {
     match form.text("action") {
         "until" => {
             // The membership lasts until the end of this day.
-            let end = parse_stamp(&format!("{}T23:59:59Z", form.text("until")));
-            let end = end.map_err(|_| Problem::malformed("The last day is not a date."))?;
+            let end = time::end_of(form.text("until"));
+            let end = end.ok_or_else(|| Problem::malformed("The last day is not a date."))?;
             Ok(("expires_at", Membership { expires_at: Some(end), ..changed }))
         }
         "lasting" => Ok(("expires_at", changed)),

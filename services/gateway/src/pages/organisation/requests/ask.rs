@@ -21,7 +21,10 @@ use crate::{
         rights::{list_roles, role_in_words},
     },
     say,
-    web::{errors::Errors, form::Submitted, layout::page, refusal::Refusal, session::SignedIn},
+    web::{
+        errors::Errors, form::Submitted, layout::page, notice::notice, refusal::Refusal,
+        session::SignedIn,
+    },
 };
 
 #[derive(Template)]
@@ -125,7 +128,15 @@ pub(super) async fn show(
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {
-    Ok(page(StatusCode::OK, Ask::read(&gateway, &person, &id).await?))
+    match Ask::read(&gateway, &person, &id).await {
+        Err(problem)
+            if problem.status == StatusCode::NOT_FOUND
+                && own_membership(&gateway, &person, &id).await.is_some() =>
+        {
+            Ok(notice(StatusCode::OK, "access-ask-hidden", Some("/requests")))
+        }
+        content => Ok(page(StatusCode::OK, content?)),
+    }
 }
 
 /// `POST /organisations/{id}/requests/new`: asks for a role or an application, and leads to the request

@@ -25,6 +25,7 @@ use crate::{
     web::{
         errors::Errors,
         form::{Form, Submitted},
+        language::say_count,
         layout::page,
         session::SignedIn,
     },
@@ -129,6 +130,28 @@ impl Rules {
         }
     }
 
+    /// Returns the hours to choose from: usual ones, and the present ones.
+    fn lives(&self) -> BTreeSet<i32> {
+        let usual = [1, 2, 3, 7, 14, 30, 90].map(|days| days * 24);
+        usual.into_iter().chain([self.typed.life_hours]).filter(|hours| *hours > 0).collect()
+    }
+
+    /// Says how long links work if the organisation chooses nothing.
+    fn inherited_life(&self) -> String {
+        let effective = self.head.organisation.effective_invitation_policy.as_ref();
+        let has_own =
+            self.head.organisation.invitation_policy.as_ref().is_some_and(|it| it.life_hours > 0);
+        match (&self.inherited, effective) {
+            (Some(above), _) => {
+                say_with("rules-inherit", "value", &life_in_words(&above.life_hours))
+            }
+            (None, Some(usual)) if !has_own => {
+                format!("{} ({})", say("rules-usual-life"), life_in_words(&usual.life_hours))
+            }
+            (None, _) => say("rules-usual-life"),
+        }
+    }
+
     /// Says beside each field what is saved at the moment, where that differs from the typed text.
     fn show_changes(&mut self) {
         let now = self.head.organisation.invitation_policy.clone().unwrap_or_default();
@@ -149,6 +172,7 @@ impl Rules {
                 now.default_role == self.typed.default_role,
                 if role.is_empty() { say("rules-inherited") } else { role },
             ),
+            ("life_hours", now.life_hours == self.typed.life_hours, life_in_words(&now.life_hours)),
             (
                 "existing_account",
                 now.existing_account == self.typed.existing_account,
@@ -169,6 +193,14 @@ fn domains_in_words(policy: &InvitationPolicy) -> String {
         // The lists of two organisations have no domain in common.
         [none] if none == "invalid" => say("rules-no-domain"),
         domains => domains.join(", "),
+    }
+}
+
+fn life_in_words(hours: &i32) -> String {
+    match usize::try_from(*hours).unwrap_or_default() {
+        0 => say("rules-inherited"),
+        hours if hours % 24 == 0 => say_count("rules-days", hours / 24),
+        hours => say_count("rules-hours", hours),
     }
 }
 
@@ -253,6 +285,7 @@ fn add_errors(problem: &Problem, typed: &InvitationPolicy, errors: &mut Errors) 
                 errors.add(field, say_with("rules-wrong-domain", "domain", domain));
             }
             None if field == "allowed_domains" => errors.add(field, say("rules-many-domains")),
+            None if field == "life_hours" => errors.add(field, say("invitation-wrong-life")),
             None => errors.add("default_role", say("invite-wrong-role")),
         }
     }
@@ -273,5 +306,6 @@ fn read_rules(form: &Form) -> InvitationPolicy {
         approval_required: !form.text("approval_required").is_empty(),
         default_role: form.text("default_role").to_owned(),
         existing_account: existing.into(),
+        life_hours: form.text("life_hours").parse().unwrap_or_default(),
     }
 }

@@ -1,8 +1,9 @@
+mod fields;
 mod key;
 mod text;
 
 use api::notification::v1::{
-    DeleteTemplateRequest, PreviewTemplateResponse, UpdateTemplateRequest,
+    DeleteTemplateRequest, PreviewTemplateResponse, TemplateVariable, UpdateTemplateRequest,
 };
 use askama::Template;
 use axum::{
@@ -23,7 +24,7 @@ use super::{
 use crate::{
     http::{
         clients::Gateway,
-        headers::allow_inline_styles,
+        headers::{allow_inline_styles, allow_script},
         input::{Query, ensure_valid},
         problem::Problem,
     },
@@ -34,10 +35,12 @@ use crate::{
         form::{Form, Submitted},
         language,
         layout::page,
-        refusal::Refusal,
         session::SignedIn,
     },
 };
+
+/// Inserts a field at the cursor. Without this script, its button adds it at the end.
+const SCRIPT: &str = include_str!("../../../../assets/insert.js");
 
 /// The text of one mail in one language, with a preview.
 #[derive(Template)]
@@ -45,7 +48,11 @@ use crate::{
 struct Mail {
     head: Head,
     at: MailKey,
+    /// The source. With `has_fields`, the form shows `typed` instead.
     text: Text,
+    has_fields: bool,
+    typed: Text,
+    variables: Vec<TemplateVariable>,
     /// The etag of the organisation's own text. Empty if it has none.
     etag: String,
     /// The text that applies without the organisation's own.
@@ -67,6 +74,9 @@ impl Mail {
             head,
             at,
             text: Text::parse(&applies.source),
+            has_fields: true,
+            typed: Text::parse(&applies.source).with_fields(),
+            variables: applies.variables,
             etag: applies.etag,
             inherited: Text::parse(&inherited.source),
             saved: None,
@@ -78,17 +88,34 @@ impl Mail {
     fn show(self) -> Response {
         let status = self.errors.status();
         // The preview is in a frame that can do nothing. Mails have inline styles.
-        allow_inline_styles(page(status, self))
+        allow_script(allow_inline_styles(page(status, self)), SCRIPT)
+    }
+
+    /// Returns what people can insert: each variable as a field, or as it stands in a source.
+    fn insertions(&self) -> Vec<String> {
+        let shown =
+            self.variables.iter().filter(|it| !["outcome", "undecidable"].contains(&&*it.name));
+        shown
+            .map(|it| {
+                if self.has_fields {
+                    fields::field(&it.name)
+                } else {
+                    format!("{{{{ {} }}}}", it.name)
+                }
+            })
+            .collect()
     }
 }
 
 /// Adds the errors of the text, each at its field and with its line.
-fn add_errors(problem: &Problem, errors: &mut Errors) {
+fn add_errors(problem: &Problem, has_fields: bool, errors: &mut Errors) {
     for wrong in problem.errors.iter().filter(|wrong| wrong.field == "source") {
         let description = wrong.description.trim_start_matches("line ");
         let (line, what) = description.split_once(": ").unwrap_or(("1", description));
         let what = error_in_words(what);
         match line.parse().unwrap_or(1_usize).checked_sub(LINES_ABOVE) {
+            // The lines of a text with fields are not those of its source.
+            Some(1..) if has_fields => errors.add("body", what),
             Some(line @ 1..) => {
                 let line = say_with("mail-line", "line", &line.to_string());
                 errors.add("body", format!("{line}: {what}"));
@@ -131,7 +158,7 @@ pub(super) async fn show(
 }
 
 /// `POST /organisations/{id}/settings/mails/{template}`: shows a preview of the typed text, saves it, or goes
-/// back to the inherited text. The last two lead to the list (303).
+/// back to the inherited text. The last two lead to the list (303). Other buttons change between fields and source.
 ///
 /// Errors: 422 with the page, the typed text and all errors. If somebody else has changed the text in the
 /// meantime, the page shows their text, too.
@@ -142,49 +169,66 @@ pub(super) async fn change(
 ) -> Result<Response, Problem> {
     let language = form.text("language").to_lowercase();
     let at = MailKey { organisation_id, template, language };
-    let refusal = match form.text("action") {
-        "preview" => Refusal::Kept,
-        action => match form.submit(apply(&gateway, &person, &at, action, &form)).await {
-            Ok(()) => {
-                let MailKey { organisation_id: id, language, .. } = at;
-                let list =
-                    format!("/organisations/{id}/settings/mails?mail_language={language}&saved=1");
-                return Ok(Redirect::to(&list).into_response());
-            }
-            Err(refusal) => refusal,
-        },
-    };
     let mut mail = Mail::read(&gateway, &person, at).await?;
-    let stored = std::mem::replace(&mut mail.text, Text::read(&form));
-    mail.saved = refusal.is("ETAG_MISMATCH").then_some(stored);
-    mail.errors = refusal.explain_with(refusals::MAIL_TEXT, add_errors)?;
+    let stored = mail.text.clone();
+    let action = form.text("action");
+    mail.has_fields = form.text("view") == "fields";
+    mail.typed = Text::read(&form);
+    if !form.text("insert").is_empty() {
+        mail.typed.body = format!("{}\n\n{}", mail.typed.body.trim_end(), form.text("insert"));
+    }
+    mail.text = mail.typed.clone();
+    if mail.has_fields {
+        mail.text = Text::parse(&form.text("base").replace("\r\n", "\n"));
+        match mail.typed.without_fields(&mail.text, &mail.variables) {
+            Ok(source) => mail.text = source,
+            Err(_) if action == "inherit" => {}
+            Err(errors) => {
+                return Ok(Mail { errors, etag: form.text("etag").to_owned(), ..mail }.show());
+            }
+        }
+    }
+
+    if let "save" | "inherit" = action {
+        let Err(refusal) = form.submit(apply(&gateway, &person, &mail, &form)).await else {
+            let MailKey { organisation_id: id, language, .. } = mail.at;
+            let list =
+                format!("/organisations/{id}/settings/mails?mail_language={language}&saved=1");
+            return Ok(Redirect::to(&list).into_response());
+        };
+        mail.saved = refusal.is("ETAG_MISMATCH").then_some(stored);
+        mail.errors = refusal.explain_with(refusals::MAIL_TEXT, |problem, errors| {
+            add_errors(problem, mail.has_fields, errors)
+        })?;
+    } else if let "source" | "fields" = action {
+        mail.has_fields = action == "fields";
+        mail.typed = if mail.has_fields { mail.text.with_fields() } else { mail.text.clone() };
+    }
+    if mail.saved.is_none() {
+        // A change by somebody else must still be noticed when the text is saved.
+        form.text("etag").clone_into(&mut mail.etag);
+    }
     if mail.errors.is_empty() {
         match mail.at.preview(&gateway, &person, &mail.text).await {
             Ok(preview) => mail.preview = Some(preview),
             Err(problem) if problem.errors.is_empty() => return Err(problem),
-            Err(problem) => add_errors(&problem, &mut mail.errors),
+            Err(problem) => add_errors(&problem, mail.has_fields, &mut mail.errors),
         }
     }
     Ok(mail.show())
 }
 
-async fn apply(
-    gateway: &Gateway,
-    person: &Auth,
-    at: &MailKey,
-    action: &str,
-    form: &Form,
-) -> Result<(), Problem> {
-    let MailKey { organisation_id, template, language } = at.clone();
+async fn apply(gateway: &Gateway, person: &Auth, mail: &Mail, form: &Form) -> Result<(), Problem> {
+    let MailKey { organisation_id, template, language } = mail.at.clone();
     let application_id = String::new();
     let etag = own_etag(form);
     let mut templates = gateway.templates(person.clone());
-    if action == "inherit" {
+    if form.text("action") == "inherit" {
         let request =
             DeleteTemplateRequest { organisation_id, application_id, template, language, etag };
         templates.delete_template(request).await?;
     } else {
-        let source = Text::read(form).source();
+        let source = mail.text.source();
         let request = UpdateTemplateRequest {
             organisation_id,
             application_id,

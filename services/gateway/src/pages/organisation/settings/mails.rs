@@ -37,6 +37,15 @@ struct Mails {
     is_saved: bool,
 }
 
+/// Returns the message of the group in which a template is listed.
+fn group_of(template: &Template) -> &'static str {
+    match template.template.split('-').next() {
+        Some("invitation" | "member") => "mails-invitations",
+        Some("access") => "requests",
+        _ => "mails-accounts",
+    }
+}
+
 /// Says which mail a template is for.
 pub(super) fn mail_in_words(key: &str) -> String {
     find_message(&format!("mail-template-{key}")).unwrap_or_else(|| key.to_owned())

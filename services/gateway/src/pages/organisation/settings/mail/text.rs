@@ -1,4 +1,7 @@
-use crate::web::form::Form;
+use api::notification::v1::TemplateVariable;
+
+use super::fields;
+use crate::web::{errors::Errors, form::Form};
 
 /// The text of a mail, as people edit it.
 #[derive(Clone, Default, PartialEq)]
@@ -27,18 +30,26 @@ impl Text {
         format!("Subject: {}\n\n{}\n", self.subject, self.body.trim_end())
     }
 
-    /// Returns the placeholders of the text, such as `{{ organisation_name }}`, each once.
-    pub fn placeholders(&self) -> Vec<&str> {
-        let mut found = Vec::new();
-        for text in [&self.subject, &self.body] {
-            for (_, after) in text.match_indices("{{").map(|(at, _)| text.split_at(at)) {
-                let end = after.find("}}").map_or(after.len(), |end| end + 2);
-                if !found.contains(&&after[..end]) {
-                    found.push(&after[..end]);
-                }
-            }
-        }
-        found
+    /// Returns the text with fields in place of its variables and conditions.
+    pub fn with_fields(&self) -> Self {
+        Self { subject: fields::write(&self.subject), body: fields::write(&self.body) }
+    }
+
+    /// Returns the source of a text with fields, which was written from `base`.
+    pub fn without_fields(
+        &self,
+        base: &Self,
+        variables: &[TemplateVariable],
+    ) -> Result<Self, Errors> {
+        let mut errors = Errors::default();
+        let mut read = |field, text, base| {
+            fields::read(text, base, variables)
+                .map_err(|sentence| errors.add(field, sentence))
+                .unwrap_or_default()
+        };
+        let subject = read("subject", &self.subject, &base.subject);
+        let body = read("body", &self.body, &base.body);
+        errors.require_none().map(|()| Self { subject, body })
     }
 }
 
@@ -47,7 +58,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_text_has_a_subject_and_a_body_and_names_its_placeholders() {
+    fn a_text_has_a_subject_and_a_body() {
         let source = "Subject: Join {{ name }}\n\nHello,\n\n{{ link }} {{ name }}\n";
         let text = Text::parse(source);
         assert_eq!(
@@ -55,6 +66,5 @@ mod tests {
             ("Join {{ name }}", "Hello,\n\n{{ link }} {{ name }}")
         );
         assert_eq!(text.source(), source);
-        assert_eq!(text.placeholders(), ["{{ name }}", "{{ link }}"]);
     }
 }

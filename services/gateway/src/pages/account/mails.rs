@@ -1,0 +1,36 @@
+use api::notification::v1::{AllowMailsRequest, ListSuppressionsRequest, SuppressionReason};
+
+use axum::{extract::State, response::Response};
+use service::Auth;
+
+use super::{done, show_with};
+use crate::{
+    http::{clients::Gateway, problem::Problem},
+    pages::refusals,
+    web::{form::Submitted, language::say},
+};
+
+/// Says which mails the person's address does not get. `None` if it gets all, or if only an operator can help.
+pub(super) async fn suppression(gateway: &Gateway, person: &Auth, email: &str) -> Option<String> {
+    let request = ListSuppressionsRequest { email: email.to_owned(), ..Default::default() };
+    let listed = gateway.suppressions(person.clone()).list_suppressions(request).await.ok()?;
+    match listed.into_inner().suppressions.first()?.reason() {
+        SuppressionReason::Bounced | SuppressionReason::Complained => Some(say("allow-own")),
+        SuppressionReason::Unsubscribed => Some(say("allow-own-reminders")),
+        SuppressionReason::Manual | SuppressionReason::Unspecified => None,
+    }
+}
+
+/// `POST /account/mails`: lets mails go to the person's own address again, and leads back to the page (303).
+///
+/// Errors: 422 with the page and the reason.
+pub(super) async fn allow(
+    State(gateway): State<Gateway>,
+    Submitted { person, form }: Submitted,
+) -> Result<Response, Problem> {
+    let mut suppressions = gateway.suppressions(person.clone());
+    match form.submit(suppressions.allow_mails(AllowMailsRequest::default())).await {
+        Ok(_) => Ok(done()),
+        Err(refusal) => show_with(&gateway, &person, refusal.explain(refusals::ALLOW_MAILS)?).await,
+    }
+}

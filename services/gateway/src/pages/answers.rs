@@ -1,0 +1,63 @@
+//! One action for several people, with an answer for each.
+
+use futures::{StreamExt as _, stream};
+
+use crate::{
+    http::problem::Problem,
+    web::{
+        errors::Errors,
+        form::Form,
+        language::{say, say_with},
+        refusal::{Refusal, Row, sentences},
+    },
+};
+
+/// The most rows that a page lists.
+const MAX_TICKED: usize = 100;
+/// The most calls that one form makes at the same time.
+const MAX_CALLS: usize = 8;
+
+/// What became of one of the chosen people.
+pub(super) struct Answer {
+    /// The value of their tick.
+    pub key: String,
+    pub name: String,
+    pub is_done: bool,
+    /// What was done, or why it was not.
+    pub words: String,
+}
+
+impl Answer {
+    /// Puts an outcome into words. `rows` has the sentences for refusals.
+    pub fn of(key: &str, name: &str, outcome: Result<String, Problem>, rows: &[Row]) -> Self {
+        let explain = |problem: Problem| match sentences(&problem, rows).all().next() {
+            Some((_, sentence)) => sentence.to_owned(),
+            None => say_with("problem-other", "detail", &problem.detail),
+        };
+        let name = if name.is_empty() { say("history-somebody") } else { name.to_owned() };
+        Self {
+            key: key.to_owned(),
+            name,
+            is_done: outcome.is_ok(),
+            words: outcome.unwrap_or_else(explain),
+        }
+    }
+}
+
+/// Does something for each ticked row. A refusal for one does not stop the others.
+pub(super) async fn for_each_ticked<F: Future<Output = Answer>>(
+    form: &Form,
+    act: impl Fn(String) -> F,
+) -> Result<Vec<Answer>, Refusal> {
+    let field = if form.text("all").is_empty() { "ticked" } else { "shown" };
+    let mut keys = Vec::new();
+    for key in form.texts(field).take(MAX_TICKED).map(str::to_owned) {
+        if kernel::parse_id(&key).is_ok() && !keys.contains(&key) {
+            keys.push(key);
+        }
+    }
+    if keys.is_empty() {
+        return Err(Errors::one("people", say("tick-none")).into());
+    }
+    Ok(stream::iter(keys).map(act).buffered(MAX_CALLS).collect().await)
+}

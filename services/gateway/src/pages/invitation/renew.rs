@@ -1,0 +1,51 @@
+use api::organisation::v1::RenewInvitationLinkRequest;
+use askama::Template;
+use axum::{extract::State, http::StatusCode, response::Response};
+use service::Auth;
+
+use super::{LinkError, LinkToken};
+use crate::{
+    http::{clients::Gateway, problem::Problem},
+    web::{form::Form, layout::page, notice::notice},
+};
+
+#[derive(Template)]
+#[template(path = "invitation/expired.html")]
+struct Expired {
+    token: String,
+    organisation: String,
+    inviter: String,
+}
+
+/// The page of an expired link (410). Others may read an old mail, so it does not say what was offered to whom.
+pub(super) fn offer(token: String, organisation: String, inviter: String) -> Response {
+    page(StatusCode::GONE, Expired { token, organisation, inviter })
+}
+
+/// `POST /invitations/{token}/renew`: mails a new link to the invited address. The page never shows that link.
+///
+/// Errors: 429 if too many invitations were sent; the pages of [`super::open`].
+pub(super) async fn renew(
+    State(gateway): State<Gateway>,
+    LinkToken(link_token): LinkToken,
+    _: Form,
+) -> Result<Response, LinkError> {
+    let request = RenewInvitationLinkRequest { link_token };
+    match gateway
+        .invitations(Auth::Anonymous)
+        .renew_invitation_link(request)
+        .await
+        .map_err(Problem::from)
+    {
+        Ok(_) => Ok(notice(StatusCode::OK, "renew-sent", None)),
+        Err(problem) if problem.reason == "TOO_MANY_INVITATIONS" => {
+            Ok(notice(problem.status, "renew-later", None))
+        }
+        Err(problem)
+            if ["INVITATION_PENDING", "INVITATION_SUPERSEDED"].contains(&&*problem.reason) =>
+        {
+            Ok(notice(StatusCode::GONE, "renew-superseded", Some("/sign-in")))
+        }
+        Err(problem) => Err(problem.into()),
+    }
+}

@@ -1,0 +1,55 @@
+use std::collections::BTreeMap;
+
+use api::organisation::v1::{CountInvitationsRequest, InvitationWeek};
+use service::Auth;
+
+use crate::{
+    http::{clients::Gateway, timestamp::moment},
+    web::{
+        chart::{Bar, Chart},
+        language::{self, say, say_with_all},
+        top::time_zone,
+    },
+};
+
+/// Returns the charts of the last twelve weeks. There are none without invitations, or without an answer: the list
+/// is useful without them.
+pub(super) async fn read(gateway: &Gateway, person: &Auth, organisation: &str) -> Vec<Chart> {
+    let request = CountInvitationsRequest {
+        organisation_id: organisation.to_owned(),
+        time_zone: time_zone().name().to_owned(),
+    };
+    let counted = gateway.invitations(person.clone()).count_invitations(request).await;
+    let weeks = counted.map(|it| it.into_inner().weeks).unwrap_or_default();
+    if weeks.iter().all(|week| week.created == 0) {
+        return Vec::new();
+    }
+    let sum =
+        |number: fn(&InvitationWeek) -> i32| weeks.iter().map(number).sum::<i32>().to_string();
+    let bars = |numbers: fn(&InvitationWeek) -> Vec<i32>| {
+        let label = |week: &InvitationWeek| {
+            moment(week.start).map(|at| language::date(&at)).unwrap_or_default()
+        };
+        weeks.iter().map(|week| Bar { label: label(week), numbers: numbers(week) }).collect()
+    };
+    let share = BTreeMap::from([
+        ("part".to_owned(), sum(|it| it.accepted)),
+        ("all".to_owned(), sum(|it| it.created)),
+    ]);
+    vec![
+        Chart {
+            title: say("chart-invitations"),
+            figure: say_with_all("chart-share", &share),
+            tone: "done",
+            headings: ["chart-week", "chart-sent", "chart-accepted"].map(say).into(),
+            bars: bars(|it| vec![it.created, it.accepted]),
+        },
+        Chart {
+            title: say("chart-undelivered"),
+            figure: sum(|it| it.undelivered),
+            tone: "back",
+            headings: ["chart-week", "chart-undelivered"].map(say).into(),
+            bars: bars(|it| vec![it.undelivered]),
+        },
+    ]
+}

@@ -1,0 +1,185 @@
+use api::organisation::v1::{
+    GetMembershipRequest, Membership, RemoveMembershipRequest, RestoreMembershipRequest,
+    UpdateMembershipRequest,
+};
+
+use axum::{
+    extract::{Path, State},
+    response::Response,
+};
+use prost_types::FieldMask;
+use service::Auth;
+
+use super::{Done, Wanted, show};
+use crate::{
+    http::{clients::Gateway, input::Query, problem::Problem},
+    pages::{
+        answers::{Answer, for_each_ticked},
+        head::name_or_address,
+        refusals,
+        rights::role_list,
+    },
+    web::{
+        form::{Form, Submitted, request_id_for},
+        language::{say, say_with},
+        refusal::Refusal,
+        top::user,
+    },
+};
+
+/// `POST /organisations/{id}?query=&role=&state=`: does what the pressed button says, and shows the list with an
+/// answer for each person.
+///
+/// The buttons of the bar are for all ticked people: `give` or `take` a role, `remove`, `restore`. The button `only`
+/// in a row replaces the roles of one member, and `undo` restores one.
+///
+/// Errors: 422 with the list if nobody is ticked.
+pub(in crate::pages::organisation) async fn change(
+    State(gateway): State<Gateway>,
+    Path(id): Path<String>,
+    parameters: Query,
+    Submitted { person, form }: Submitted,
+) -> Result<Response, Problem> {
+    let wanted = Wanted::read(parameters)?;
+    let calls = Calls { gateway: &gateway, person: &person, organisation: &id, form: &form };
+    let action = form.text("action");
+    let change = async {
+        match form.text("only").split(' ').collect::<Vec<_>>()[..] {
+            [member, etag, role] => {
+                Ok(vec![calls.change(member.to_owned(), Change::Only { role, etag }).await])
+            }
+            _ if !form.text("undo").is_empty() => {
+                Ok(vec![calls.restore(form.text("undo").to_owned()).await])
+            }
+            _ if action == "restore" => {
+                for_each_ticked(&form, |member| calls.restore(member)).await
+            }
+            _ => {
+                let change = match action {
+                    _ if !form.text("give").is_empty() => Change::Give(form.text("give")),
+                    _ if !form.text("take").is_empty() => Change::Take(form.text("take")),
+                    "remove" => Change::Remove,
+                    _ => return Err(Refusal::Kept),
+                };
+                for_each_ticked(&form, |member| calls.change(member, change)).await
+            }
+        }
+    };
+    let done = match form.submit(change).await {
+        Ok(answers) => Done { answers, is_removal: action == "remove", ..Done::default() },
+        Err(refusal) => Done { errors: refusal.explain(&[])?, ..Done::default() },
+    };
+    show(&gateway, &person, &id, wanted, done).await
+}
+
+#[derive(Clone, Copy)]
+enum Change<'a> {
+    Give(&'a str),
+    Take(&'a str),
+    /// The role replaces those that the list has shown with this etag.
+    Only {
+        role: &'a str,
+        etag: &'a str,
+    },
+    Remove,
+}
+
+/// The calls that one form makes.
+struct Calls<'a> {
+    gateway: &'a Gateway,
+    person: &'a Auth,
+    organisation: &'a str,
+    form: &'a Form,
+}
+
+impl Calls<'_> {
+    async fn change(&self, user_id: String, change: Change<'_>) -> Answer {
+        let request = GetMembershipRequest {
+            organisation_id: self.organisation.to_owned(),
+            user_id: user_id.clone(),
+            show_allowed_changes: false,
+        };
+        let found = self.gateway.memberships(self.person.clone()).get_membership(request).await;
+        let member = match found {
+            Ok(answer) => answer.into_inner().membership.unwrap_or_default(),
+            Err(status) => return Answer::of(&user_id, "", Err(status.into()), &rows()),
+        };
+        let name = name_or_address(&member.display_name, &member.email).to_owned();
+        Answer::of(&user_id, &name, self.apply(member, change).await, &rows())
+    }
+
+    /// Makes a change, and says what the member has now.
+    async fn apply(&self, mut member: Membership, change: Change<'_>) -> Result<String, Problem> {
+        if user().is_some_and(|user| user.id == member.user_id) {
+            return Err(Problem::malformed("Change your own membership on its page."));
+        }
+        let mut memberships = self.gateway.memberships(self.person.clone());
+        let before = member.roles.clone();
+        match change {
+            Change::Give(role) if before.iter().any(|it| it == role) => {}
+            Change::Give(role) => member.roles.push(role.to_owned()),
+            Change::Take(role) => member.roles.retain(|it| it != role),
+            Change::Only { role, etag } => {
+                member.roles = vec![role.to_owned()];
+                etag.clone_into(&mut member.etag);
+            }
+            Change::Remove => {
+                let Membership { organisation_id, user_id, .. } = member;
+                let request_id = self.request_id("remove", &user_id);
+                memberships
+                    .remove_membership(RemoveMembershipRequest {
+                        organisation_id,
+                        user_id,
+                        request_id,
+                    })
+                    .await?;
+                return Ok(say("answer-removed"));
+            }
+        }
+        if member.roles != before {
+            let update_mask = Some(FieldMask { paths: vec!["roles".to_owned()] });
+            let request = UpdateMembershipRequest {
+                membership: Some(member),
+                update_mask,
+                request_id: String::new(),
+            };
+            member = memberships
+                .update_membership(request)
+                .await?
+                .into_inner()
+                .membership
+                .unwrap_or_default();
+        }
+        Ok(say_with("answer-roles", "roles", &role_list(&member.role_display_names)))
+    }
+
+    async fn restore(&self, user_id: String) -> Answer {
+        let request = RestoreMembershipRequest {
+            organisation_id: self.organisation.to_owned(),
+            request_id: self.request_id("restore", &user_id),
+            user_id: user_id.clone(),
+        };
+        let outcome =
+            match self.gateway.memberships(self.person.clone()).restore_membership(request).await {
+                Ok(answer) => Ok(say_with(
+                    "answer-restored",
+                    "roles",
+                    &role_list(
+                        &answer.into_inner().membership.unwrap_or_default().role_display_names,
+                    ),
+                )),
+                Err(status) => Err(status.into()),
+            };
+        // A removed person cannot be looked up, so the form has their name.
+        let name = self.form.text(&format!("name-{user_id}"));
+        Answer::of(&user_id, name, outcome, &[refusals::RESTORE, &rows()].concat())
+    }
+
+    fn request_id(&self, action: &str, member: &str) -> String {
+        request_id_for(self.form.text("request_id"), &format!("{action} {member}"))
+    }
+}
+
+fn rows() -> Vec<crate::web::refusal::Row> {
+    [refusals::LISTED_MEMBER, refusals::MEMBER].concat()
+}

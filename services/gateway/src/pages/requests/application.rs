@@ -1,0 +1,111 @@
+use api::organisation::v1::{
+    CreateAccessRequestRequest, ListSubjectMembershipsRequest, Membership, MembershipState,
+};
+use askama::Template;
+use axum::{
+    extract::State,
+    http::StatusCode,
+    response::{IntoResponse as _, Redirect, Response},
+};
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use service::Auth;
+
+use crate::{
+    http::{clients::Gateway, input::Query, problem::Problem},
+    openid::{Application, application_of},
+    pages::refusals,
+    web::{
+        errors::Errors,
+        form::Submitted,
+        layout::page,
+        refusal::Refusal,
+        session::{SignedIn, local_path},
+    },
+};
+
+#[derive(Template)]
+#[template(path = "requests/application.html")]
+struct Ask {
+    application: Application,
+    /// The path of the sign-in that was refused.
+    next: String,
+    /// The person's memberships in organisations that can use the application.
+    memberships: Vec<Membership>,
+    organisation: String,
+    reason: String,
+    /// Sent with the form, so that a second click gets the answer of the first.
+    request_id: String,
+    errors: Errors,
+}
+
+impl Ask {
+    async fn read(gateway: &Gateway, person: &Auth, next: String) -> Result<Self, Problem> {
+        let next = local_path(&next).to_owned();
+        let application = application_of(gateway, &next).await.ok_or_else(Problem::path_unknown)?;
+        let request = ListSubjectMembershipsRequest {
+            application_id: application.id.clone(),
+            page_size: 100,
+            ..Default::default()
+        };
+        let listed = gateway.memberships(person.clone()).list_subject_memberships(request).await?;
+        let mut memberships = listed.into_inner().memberships;
+        memberships.retain(|it| it.state() == MembershipState::Active);
+        Ok(Self {
+            application,
+            next,
+            organisation: memberships
+                .first()
+                .map(|it| it.organisation_id.clone())
+                .unwrap_or_default(),
+            memberships,
+            reason: String::new(),
+            request_id: gateway.clock.new_id().to_string(),
+            errors: Errors::default(),
+        })
+    }
+}
+
+/// `GET /requests/application?next=`: shows the form to ask for the application that has refused a sign-in. It
+/// needs no permission at the organisation.
+///
+/// Errors: 303 to the sign-in page without a session; 404 if `next` is no request of an application.
+pub(super) async fn show(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+    mut parameters: Query,
+) -> Result<Response, Problem> {
+    Ok(page(StatusCode::OK, Ask::read(&gateway, &person, parameters.text("next")).await?))
+}
+
+/// `POST /requests/application`: asks for the default role of the application, and leads to the request (303). A
+/// person who has asked before gets to their earlier request.
+///
+/// Errors: 422 with the form, the typed text and the reason.
+pub(super) async fn ask(
+    State(gateway): State<Gateway>,
+    Submitted { person, form }: Submitted,
+) -> Result<Response, Problem> {
+    let mut content = Ask::read(&gateway, &person, form.text("next").to_owned()).await?;
+    form.text("choice").clone_into(&mut content.organisation);
+    form.text("reason").clone_into(&mut content.reason);
+    let request = CreateAccessRequestRequest {
+        organisation_id: content.organisation.clone(),
+        application_id: content.application.id.clone(),
+        reason: content.reason.clone(),
+        request_id: form.text("request_id").to_owned(),
+        ..Default::default()
+    };
+    let id = match form.submit(gateway.access_requests(person).create_access_request(request)).await
+    {
+        Ok(answer) => answer.into_inner().access_request.unwrap_or_default().id,
+        Err(Refusal::Service(mut problem)) if problem.reason == "ACCESS_REQUEST_PENDING" => {
+            problem.metadata.remove("access_request_id").unwrap_or_default()
+        }
+        Err(refusal) => {
+            content.errors = refusal.explain(refusals::ACCESS_REQUEST)?;
+            return Ok(page(content.errors.status(), content));
+        }
+    };
+    let next = utf8_percent_encode(&content.next, NON_ALPHANUMERIC);
+    Ok(Redirect::to(&format!("/access-requests/{id}?next={next}")).into_response())
+}

@@ -1,0 +1,106 @@
+//! Times as people say them, and days as they type them, in the reader's time zone.
+
+use chrono::NaiveDate;
+use kernel::{Duration, Time};
+use prost_types::Timestamp;
+
+use super::{
+    language::{self, say, say_count, say_with},
+    top,
+};
+use crate::http::timestamp::{moment, stamp};
+
+/// Returns a message with the variable `when`, such as "joined 3 days ago", as markup. Its title is the exact time.
+pub(crate) fn said(message: &str, at: &Option<Timestamp>) -> String {
+    moment(*at)
+        .map(|at| element(&at, &say_with(message, "when", &when(&at, &top::now()))))
+        .unwrap_or_default()
+}
+
+/// Returns the time that is left, such as "for 2 days", as markup. Its title is the exact time.
+pub(crate) fn left(until: &Option<Timestamp>) -> String {
+    moment(*until).map(|at| element(&at, &span("time-for", at - top::now()))).unwrap_or_default()
+}
+
+fn element(at: &Time, words: &str) -> String {
+    format!(
+        "<time datetime=\"{}\" title=\"{}\">{words}</time>",
+        stamp(at),
+        language::date_and_time(at)
+    )
+}
+
+/// Says when something happens: by hours within a day, by the calendar within a month, and otherwise by its date.
+fn when(at: &Time, now: &Time) -> String {
+    let zone = top::time_zone();
+    let days = zone.day(at) - zone.day(now);
+    let distance = (*at - *now).abs();
+    let direction = if at > now { "time-in" } else { "time-ago" };
+    match days.num_days() {
+        _ if distance < Duration::minutes(1) => say("time-now"),
+        _ if distance < Duration::days(1) => span(direction, distance),
+        -30..=30 => span(direction, days.abs().max(Duration::days(1))),
+        _ => say_with("time-on", "date", &language::date(at)),
+    }
+}
+
+/// Writes a length of time in the nearest whole minutes, hours or days. The message has an attribute for each.
+fn span(message: &str, length: Duration) -> String {
+    let minutes = usize::try_from((length.num_seconds() + 30) / 60).unwrap_or_default();
+    match minutes {
+        0..55 => say_count(&format!("{message}.minutes"), minutes.max(1)),
+        55..1_410 => say_count(&format!("{message}.hours"), (minutes + 30) / 60),
+        _ => say_count(&format!("{message}.days"), (minutes + 720) / 1_440),
+    }
+}
+
+/// Writes the day of a time as a field for dates has it: `2026-05-28`. Empty without a time.
+pub(crate) fn field(at: Option<Timestamp>) -> String {
+    moment(at).map(|at| top::time_zone().day(&at).to_string()).unwrap_or_default()
+}
+
+/// Returns the day that is some days before today, as a field for dates has it.
+pub(crate) fn field_before(days: i64) -> String {
+    (top::time_zone().day(&top::now()) - Duration::days(days)).to_string()
+}
+
+/// Returns the first moment of the day in a field for dates.
+pub(crate) fn start_of(field: &str) -> Option<Timestamp> {
+    Some(api::timestamp(top::time_zone().start_of(parse_day(field)?)))
+}
+
+/// Returns the last second of the day in a field for dates.
+pub(crate) fn end_of(field: &str) -> Option<Timestamp> {
+    let next = top::time_zone().start_of(parse_day(field)?.succ_opt()?);
+    Some(api::timestamp(next - Duration::seconds(1)))
+}
+
+fn parse_day(field: &str) -> Option<NaiveDate> {
+    field
+        .parse()
+        .ok()
+        .filter(|_| field.len() == 10 && field.starts_with(|it: char| it.is_ascii_digit()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn times_are_written_as_people_say_them() {
+        let now: Time = "2026-06-10T12:00:00Z".parse().unwrap();
+        for (minutes, words) in [
+            (0, "just now"),
+            (-1, "a minute ago"),
+            (-40, "40 minutes ago"),
+            (-59, "an hour ago"),
+            (-25 * 60, "yesterday"),
+            (-3 * 24 * 60, "3 days ago"),
+            (48 * 60 - 1, "in 2 days"),
+            (-40 * 24 * 60, "on 1 May 2026"),
+        ] {
+            assert_eq!(when(&(now + Duration::minutes(minutes)), &now), words);
+        }
+        assert_eq!(span("time-for", Duration::seconds(3_590)), "for one hour");
+    }
+}

@@ -1,0 +1,60 @@
+//! The colours and logos of organisations, for their mails. The organisation service has them.
+
+use std::time::Duration;
+
+use api::organisation::v1::{
+    GetAppearanceRequest, GetLogoRequest, organisation_service_client::OrganisationServiceClient,
+};
+use kernel::{Colour, Uuid};
+use service::{Auth, Peers, deadline};
+use tonic::Status;
+
+use crate::rights::PLATFORM;
+
+/// The colour and the logo of an organisation. The default is Usher's own look.
+#[derive(Clone, Default)]
+pub(crate) struct Brand {
+    pub colour: Option<Colour>,
+    /// A PNG file.
+    pub logo: Option<Vec<u8>>,
+}
+
+/// The brands of the organisations that have just sent mails. Many mails at once then need only one call.
+pub(crate) struct Brands(moka::future::Cache<Uuid, Brand>);
+
+const KEPT: Duration = Duration::from_secs(5);
+const MAX_KEPT: u64 = 200;
+const TIME: Duration = Duration::from_secs(2);
+
+impl Brands {
+    pub(crate) fn new() -> Self {
+        Self(moka::future::Cache::builder().time_to_live(KEPT).max_capacity(MAX_KEPT).build())
+    }
+
+    /// Returns the brand of an organisation, as it was at most five seconds ago.
+    pub(crate) async fn recent(&self, peers: &Peers, organisation: Uuid) -> Brand {
+        self.0.get_with(organisation, read(peers, organisation)).await
+    }
+}
+
+/// Returns the brand of an organisation. Without an answer it is Usher's own: that is better than no mail.
+pub(crate) async fn read(peers: &Peers, organisation: Uuid) -> Brand {
+    if organisation == PLATFORM {
+        return Brand::default();
+    }
+    let answer = deadline::within(TIME, ask(peers, organisation)).await;
+    answer.and_then(Result::ok).unwrap_or_default()
+}
+
+async fn ask(peers: &Peers, organisation: Uuid) -> Result<Brand, Status> {
+    let mut client = OrganisationServiceClient::new(peers.organisation(Auth::Anonymous));
+    let request =
+        GetAppearanceRequest { organisation_id: organisation.to_string(), ..Default::default() };
+    let appearance =
+        client.get_appearance(request).await?.into_inner().appearance.unwrap_or_default();
+    let logo = match appearance.logo_id {
+        id if id.is_empty() => None,
+        id => Some(client.get_logo(GetLogoRequest { id }).await?.into_inner().png),
+    };
+    Ok(Brand { colour: Colour::parse(&appearance.colour).ok(), logo })
+}

@@ -1,0 +1,87 @@
+use std::time::Duration;
+
+use api::notification::v1::{AllowMailsRequest, AllowMailsResponse};
+use kernel::{Fields, Malformed, parse_id};
+use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
+use service::{Caller, CallerKind, recipient_key};
+
+use crate::{
+    Notification,
+    deliveries::find_to_resend,
+    entity::suppression::{self, Column, Entity, Model, Reason},
+    error::Error,
+};
+
+const DAY: Duration = Duration::from_secs(24 * 3_600);
+
+/// Lets mails go to an address again.
+///
+/// | Reason of the suppression | It can be lifted by |
+/// |---|---|
+/// | a bounce | the person, and callers with `deliveries.resend` for a delivery to the address |
+/// | a complaint, unsubscribing | the person |
+/// | an operator's decision | nobody here |
+///
+/// Mails to a dead mailbox harm the platform's reputation. So this works once a day for each address, whichever
+/// organisation asks.
+pub(crate) async fn allow_mails(
+    notification: &Notification,
+    caller: &Caller,
+    request: AllowMailsRequest,
+) -> Result<AllowMailsResponse, Error> {
+    let AllowMailsRequest { delivery_id } = request;
+    let is_own = delivery_id.is_empty();
+    let email = match &caller.kind {
+        CallerKind::Person { email, .. } if is_own => email.to_string(),
+        _ if is_own => return Err(Fields::rejected("delivery_id", Malformed("a UUID")).into()),
+        _ => {
+            let id = Fields::only("delivery_id", parse_id(&delivery_id))?;
+            find_to_resend(notification, caller, id).await?.recipient
+        }
+    };
+    let Some(found) = suppression::find(notification.database.read(), &email).await? else {
+        return Ok(AllowMailsResponse {});
+    };
+    remaining_reason(&found, is_own)?;
+    count(notification, &email).await?;
+
+    let tx = notification.database.begin().await?;
+    // A complaint may have arrived in the meantime.
+    if let Some(found) = Entity::find_by_id(&email).lock(LockType::Update).one(&*tx).await? {
+        if let Some(reason) = remaining_reason(&found, is_own)? {
+            Entity::update_many()
+                .col_expr(Column::Reason, Expr::value(reason))
+                .filter(Column::Email.eq(&email))
+                .exec(&*tx)
+                .await?;
+        } else {
+            Entity::delete_by_id(&email).exec(&*tx).await?;
+        }
+    }
+    tx.commit().await?;
+    Ok(AllowMailsResponse {})
+}
+
+/// Returns the reason that stays after mails are allowed. Fails if the caller cannot lift the suppression.
+fn remaining_reason(found: &Model, is_own: bool) -> Result<Option<Reason>, Error> {
+    match (found.reason, found.further_reason) {
+        (Reason::Manual, _) | (_, Some(Reason::Manual)) => Err(Error::SuppressionKept),
+        _ if is_own => Ok(None),
+        (Reason::Bounced, further @ (None | Some(Reason::Unsubscribed))) => Ok(further),
+        _ => Err(Error::SuppressionKept),
+    }
+}
+
+/// Counts the call for its address. If the cache is down, the address stays suppressed.
+async fn count(notification: &Notification, email: &str) -> Result<(), Error> {
+    let cache = &notification.cache;
+    let key = format!("{}:allowed", recipient_key(email));
+    match cache.count(&key, DAY).await {
+        Ok(1) => Ok(()),
+        Ok(_) => Err(Error::AllowedTooOften(cache.remaining(&key).await.unwrap_or(DAY))),
+        Err(_) => Err(Error::PeerUnavailable(tonic::Code::Unavailable)),
+    }
+}
+
+#[cfg(test)]
+mod tests;

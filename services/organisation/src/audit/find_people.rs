@@ -1,0 +1,102 @@
+use api::organisation::v1::{AuditPerson, FindAuditPeopleRequest, FindAuditPeopleResponse};
+use kernel::{EmailAddress, Fields, Malformed, fold, parse_id, words};
+use sea_orm::{
+    ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
+    sea_query::Expr,
+};
+
+use crate::{
+    Organisations,
+    call::Call,
+    domain::permission::Permission,
+    entity::{
+        ancestor,
+        audit_record::{self, Column},
+        invitation, membership, person,
+    },
+    error::Error,
+};
+
+const MAX_PEOPLE: u64 = 20;
+
+/// Finds people in the history of an organisation and below it, also if they have left.
+///
+/// Refused calls do not count: a stranger's attempt must not tell their name. Needs `audit.read` and
+/// `members.read` at the organisation.
+pub(crate) async fn find_people(
+    service: &Organisations,
+    call: &Call,
+    request: FindAuditPeopleRequest,
+) -> Result<FindAuditPeopleResponse, Error> {
+    let FindAuditPeopleRequest { organisation_id, query } = request;
+    let mut fields = Fields::default();
+    let organisation = fields.read("organisation_id", parse_id(&organisation_id));
+    let query = Some(query).filter(|it| it.chars().count() <= 254 && !words(it).is_empty());
+    let query = fields.read("query", query.ok_or(Malformed("a name or an address")));
+    let (Some(organisation), Some(query)) = (organisation, query) else {
+        return Err(Error::Invalid(fields));
+    };
+    let database = service.database.read();
+    let rights = service.rights(call, database, organisation).await?;
+    rights.require(Permission::AuditRead)?;
+    rights.require(Permission::MembersRead)?;
+
+    let occurs_as = |column: Column| {
+        let records = audit_record::Entity::find()
+            .select_only()
+            .column(Column::Id)
+            .filter(
+                Expr::col(column.as_column_ref()).equals(person::Column::UserId.as_column_ref()),
+            )
+            .filter(Column::OrganisationId.in_subquery(ancestor::subtree(organisation)))
+            .filter(Column::Refusal.eq(""));
+        Expr::exists(records.into_query())
+    };
+    let found = person::Entity::find()
+        .filter(person::Column::UserId.in_subquery(person::named(&query)))
+        .filter(occurs_as(Column::TargetId).or(occurs_as(Column::ActorId)))
+        .order_by_asc(person::Column::DisplayName)
+        .limit(MAX_PEOPLE)
+        .all(database)
+        .await?;
+    let members = membership::Entity::find()
+        .filter(membership::Column::SubjectId.is_in(found.iter().map(|it| it.user_id)))
+        .filter(membership::Column::OrganisationId.in_subquery(ancestor::subtree(organisation)))
+        .all(database)
+        .await?;
+    // The beginning of an address would spell out the address of somebody who is no member.
+    let address = Some(fold(&query)).filter(|it| it.contains('@'));
+    let to_proto = |person: person::Model| {
+        let is_member = members.iter().any(|it| it.subject_id == person.user_id);
+        (is_member || address.as_ref().is_none_or(|it| it.as_bytes() == person.search_email)).then(
+            || AuditPerson {
+                id: person.user_id.to_string(),
+                display_name: person.display_name,
+                email: if is_member { person.email } else { String::new() },
+            },
+        )
+    };
+    let mut people: Vec<_> = found.into_iter().filter_map(to_proto).collect();
+    if people.is_empty() && rights.allow(Permission::InvitationsRead) {
+        people.extend(find_invitee(database, organisation, &query).await?);
+    }
+    Ok(FindAuditPeopleResponse { people })
+}
+
+/// Finds somebody who was only invited, by their whole address.
+async fn find_invitee(
+    connection: &impl ConnectionTrait,
+    organisation: Uuid,
+    query: &str,
+) -> Result<Option<AuditPerson>, DbErr> {
+    let Ok(email) = EmailAddress::parse(query) else { return Ok(None) };
+    let newest = invitation::Entity::find()
+        .filter(invitation::Column::Email.eq(email.as_str()))
+        .filter(invitation::Column::OrganisationId.in_subquery(ancestor::subtree(organisation)))
+        .order_by_desc(invitation::Column::Id);
+    Ok(newest.one(connection).await?.map(|it| AuditPerson {
+        id: it.invitee_id.to_string(),
+        display_name: String::new(),
+        email: it.email,
+    }))
+}

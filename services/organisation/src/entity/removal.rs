@@ -1,0 +1,45 @@
+use kernel::Time;
+use sea_orm::{ExprTrait as _, Select, entity::prelude::*};
+
+use super::membership::State;
+use crate::domain::UNDO_TIME;
+
+/// A membership that somebody has removed. It is kept for a day, so that the removal can be undone.
+#[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
+#[sea_orm(table_name = "removals")]
+pub(crate) struct Model {
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub subject_id: Uuid,
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub organisation_id: Uuid,
+    pub state: State,
+    pub is_service_account: bool,
+    /// The keys of the roles, separated by spaces.
+    pub roles: String,
+    /// The identifiers of the roles in applications, separated by spaces.
+    pub application_roles: String,
+    pub valid_from: Option<DateTimeUtc>,
+    pub expires_at: Option<DateTimeUtc>,
+    pub joined_at: DateTimeUtc,
+    pub removed_by: Uuid,
+    pub removed_at: DateTimeUtc,
+}
+
+#[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
+pub(crate) enum Relation {}
+
+impl ActiveModelBehavior for ActiveModel {}
+
+/// Selects the removals at an organisation that can be undone. The membership would not have ended by itself.
+pub(crate) fn undoable(organisation: Uuid, now: Time) -> Select<Entity> {
+    Entity::find()
+        .filter(Column::OrganisationId.eq(organisation))
+        .filter(Column::RemovedAt.gt(now - UNDO_TIME))
+        .filter(Column::ExpiresAt.is_null().or(Column::ExpiresAt.gt(now)))
+}
+
+/// Deletes the removals that nobody can undo any more.
+pub(crate) async fn prune(connection: &impl ConnectionTrait, now: Time) -> Result<(), DbErr> {
+    let old = Entity::delete_many().filter(Column::RemovedAt.lte(now - UNDO_TIME));
+    old.exec(connection).await.map(drop)
+}

@@ -1,0 +1,97 @@
+//! The next link of an invitation. An administrator or the invitee can ask for it.
+
+use api::organisation::v1::InvitationReissued;
+use kernel::Time;
+use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
+use service::Event;
+
+use super::{
+    acceptance::{self, InviterRights},
+    settlement,
+};
+use crate::{
+    Organisations,
+    audit::write::Record,
+    change::Change,
+    domain::rights::Rights,
+    entity::{
+        invitation::{self, Column, DeliveryState, Giver, Model, State},
+        organisation,
+    },
+    error::Error,
+};
+
+/// The inviter of the new link, with their rights at the organisation.
+pub(super) struct Inviter {
+    pub id: Uuid,
+    pub kind: Giver,
+    pub rights: Rights,
+}
+
+/// Gives a locked invitation a new link, and asks for its mail. Returns the change and the invitation.
+///
+/// Errors: the invitation is neither pending nor expired, or nobody could accept it.
+/// Event: `organisation.invitation.reissued.v1`.
+pub(super) async fn begin<'a>(
+    service: &Organisations,
+    change: Change<'a>,
+    found: &Model,
+    inviter: Inviter,
+    invitee: Uuid,
+) -> Result<(Change<'a>, Model), Error> {
+    let id = found.id;
+    let now = change.now;
+    settlement::expire_due(&change, &[(found.organisation_id, &found.email)]).await?;
+    let policy = organisation::invitation_policy(&*change, found.organisation_id).await?;
+    let expires_at = now + policy.life().unwrap_or(service.link_life);
+    let reissued = invitation::Entity::update_many()
+        .col_expr(Column::State, Expr::value(State::Pending))
+        .col_expr(Column::Issue, Expr::col(Column::Issue).add(1))
+        .col_expr(Column::InviterId, Expr::value(inviter.id))
+        .col_expr(Column::InviteeId, Expr::value(invitee))
+        .col_expr(Column::InviterKind, Expr::value(inviter.kind))
+        .col_expr(Column::ExpiresAt, Expr::value(expires_at))
+        .col_expr(Column::RemindAt, Expr::value(service.remind_at(now, expires_at)))
+        .col_expr(Column::UpdatedAt, Expr::value(now))
+        // Forget the delivery of earlier mails: their link no longer works.
+        .col_expr(Column::DeliveryState, Expr::value(DeliveryState::Queued))
+        .col_expr(Column::DeliveryReason, Expr::value(""))
+        .col_expr(Column::DeliveryChangedAt, Expr::value(None::<Time>))
+        .col_expr(Column::DeliveryVersion, Expr::value(0))
+        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
+        .filter(Column::Id.eq(id))
+        .filter(Column::State.is_in([State::Pending, State::Expired]))
+        .exec(&*change)
+        .await;
+    let reissued = match reissued {
+        // The same address has a later pending invitation. That one can be reissued.
+        Err(error) if db::is_unique_violation(&error) => {
+            drop(change);
+            let database = service.database.read();
+            let pending = invitation::find_pending(database, found.organisation_id, &found.email);
+            return Err(Error::InvitationPending(pending.await?));
+        }
+        reissued => reissued?.rows_affected,
+    };
+    let found = invitation::Entity::find_by_id(id).one(&*change).await?;
+    let found = found.ok_or(Error::InvitationNotFound)?;
+    if reissued == 0 {
+        return Err(Error::NotPending(found.state_at(now)));
+    }
+    // A link that nobody can use is not mailed.
+    let inviters = InviterRights::from([((inviter.id, found.organisation_id), inviter.rights)]);
+    let offer = std::slice::from_ref(&found);
+    if let Some(Err(error)) = acceptance::evaluate(&*change, offer, &inviters, now).await?.pop() {
+        return Err(error);
+    }
+    let event = InvitationReissued {
+        invitation_id: found.id.to_string(),
+        organisation_id: found.organisation_id.to_string(),
+        issue: found.issue,
+    };
+    let key = "organisation.invitation.reissued.v1";
+    change.publish([Event::required(key, found.id, &event)]).await?;
+    let record = Record::of("invitation", found.id, found.organisation_id).invitation(found.id);
+    change.record(record.detail(format!("issue={}", found.issue))).await?;
+    Ok((change, found))
+}

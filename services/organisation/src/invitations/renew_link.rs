@@ -1,0 +1,97 @@
+use api::organisation::v1::{RenewInvitationLinkRequest, RenewInvitationLinkResponse};
+use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
+
+use super::{
+    acceptance::{self, InviterRights},
+    draft,
+    next_issue::{self, Inviter},
+};
+use crate::{
+    Organisations,
+    entity::{
+        audit_record,
+        invitation::{Column, Entity, Model, State},
+        membership,
+    },
+    error::Error,
+};
+
+/// Mails a new link for an expired invitation to the invited address. The old link stops working.
+///
+/// No account is needed: the token of the expired link is the credential. It counts as a reissue by the inviter,
+/// who must still have the rights for it. Event: `organisation.invitation.reissued.v1`.
+pub(crate) async fn renew_link(
+    service: &Organisations,
+    request: RenewInvitationLinkRequest,
+) -> Result<RenewInvitationLinkResponse, Error> {
+    let RenewInvitationLinkRequest { link_token } = request;
+    let sealed = service.link_key.open(&link_token).ok_or(Error::LinkInvalid)?;
+
+    // A refusal must not use up the inviter's limits, so everything is checked before the counting, too.
+    let database = service.database.read();
+    let found = Entity::find_by_id(sealed.id).one(database).await?.ok_or(Error::LinkInvalid)?;
+    if authorise(service, database, &found, sealed.generation).await?.is_none() {
+        return Ok(RenewInvitationLinkResponse {});
+    }
+    if let Some((limit, retry_after)) = service.count_renewal(&found).await {
+        return Err(Error::TooManyInvitations { limit, retry_after });
+    }
+    let invitee = draft::find_or_create_invitee(service, &found).await?;
+
+    let change = service.begin_as_usher("invitations.renew").await?;
+    let locked = Entity::find_by_id(sealed.id).lock(LockType::NoKeyUpdate).one(&*change).await?;
+    let found = locked.ok_or(Error::LinkInvalid)?;
+    if let Some(inviter) = authorise(service, &*change, &found, sealed.generation).await? {
+        let (change, _) = next_issue::begin(service, change, &found, inviter, invitee).await?;
+        change.commit_as_usher().await?;
+    }
+    Ok(RenewInvitationLinkResponse {})
+}
+
+/// Checks that the link with this number may be renewed, and returns the inviter. `None` if the next link is on its
+/// way already.
+async fn authorise(
+    service: &Organisations,
+    connection: &impl ConnectionTrait,
+    found: &Model,
+    issue: i32,
+) -> Result<Option<Inviter>, Error> {
+    let now = service.clock.now();
+    match (found.state_at(now), found.issue - issue) {
+        (State::Expired, 0) => {}
+        (State::Pending, 1) => return Ok(None),
+        (State::Pending, 0) | (_, ..0 | 1..) => return Err(Error::LinkInvalid),
+        (state, 0) => return Err(Error::NotPending(state)),
+    }
+    if found.email.is_empty() || is_superseded(connection, found).await? {
+        return Err(Error::InvitationSuperseded);
+    }
+    let rights =
+        membership::rights(connection, found.inviter_id, found.organisation_id, now).await?;
+    let inviters =
+        InviterRights::from([((found.inviter_id, found.organisation_id), rights.clone())]);
+    let renewed =
+        Model { state: State::Pending, expires_at: now + service.link_life, ..found.clone() };
+    acceptance::evaluate(connection, &[renewed], &inviters, now).await?.pop().transpose()?;
+    Ok(Some(Inviter { id: found.inviter_id, kind: found.inviter_kind, rights }))
+}
+
+/// Returns true if the organisation has decided about the invitee since: by another invitation, or by a change of
+/// their membership. An old mail must not undo that.
+async fn is_superseded(connection: &impl ConnectionTrait, found: &Model) -> Result<bool, DbErr> {
+    let later = Entity::find()
+        .filter(Column::OrganisationId.eq(found.organisation_id))
+        .filter(Column::Email.eq(&found.email))
+        .filter(Column::Id.gt(found.id));
+    Ok(later.one(connection).await?.is_some()
+        || audit_record::has_changed_member(
+            connection,
+            found.invitee_id,
+            found.organisation_id,
+            found.id,
+        )
+        .await?)
+}
+
+#[cfg(test)]
+mod tests;

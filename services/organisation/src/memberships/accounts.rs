@@ -1,0 +1,75 @@
+//! The accounts of people and programs that become members without an invitation.
+
+use api::identity::v1::{
+    GetServiceAccountRequest, GetUserRequest, UserStatus,
+    service_account_service_client::ServiceAccountServiceClient,
+    user_service_client::UserServiceClient,
+};
+use kernel::{Time, Uuid};
+use tonic::{Code, Status};
+
+use crate::{Organisations, entity::organisation, error::Error};
+
+/// The name and address of an account.
+#[derive(Default)]
+pub(super) struct Account {
+    pub email: String,
+    pub display_name: String,
+    /// The organisation that a service account was made for.
+    made_for: String,
+    /// The time of the newest change of a person's account. A later suspension must still count.
+    pub as_of: Option<Time>,
+}
+
+/// Refuses a service account that was made for another organisation. It can be a member there and below.
+pub(super) async fn require_bound_above(
+    service: &Organisations,
+    account: &Account,
+    organisation: Uuid,
+) -> Result<(), Error> {
+    if account.made_for.is_empty() {
+        return Ok(());
+    }
+    let path = organisation::path(service.database.read(), organisation).await?;
+    if path.contains(&account.made_for) { Ok(()) } else { Err(Error::ServiceAccountBound) }
+}
+
+/// Gets an account from the identity service. Fails if it cannot sign in.
+pub(super) async fn account_of(
+    service: &Organisations,
+    id: Uuid,
+    is_service_account: bool,
+) -> Result<Account, Error> {
+    let auth = service.peers.own().await.map_err(of_peer)?;
+    let channel = service.peers.identity(auth);
+    let id = id.to_string();
+    if is_service_account {
+        let mut client = ServiceAccountServiceClient::new(channel);
+        let answer = client.get_service_account(GetServiceAccountRequest { id }).await;
+        let account = answer.map_err(of_peer)?.into_inner().service_account.unwrap_or_default();
+        let display_name = account.name;
+        let made_for = account.organisation_id;
+        return Ok(Account { display_name, made_for, ..Account::default() });
+    }
+    let answer = UserServiceClient::new(channel).get_user(GetUserRequest { id }).await;
+    let user = answer.map_err(of_peer)?.into_inner().user.unwrap_or_default();
+    match user.status() {
+        UserStatus::Active => {
+            let as_of = user.updated_at.as_ref().and_then(api::time);
+            let email = user.email;
+            let display_name = user.display_name;
+            Ok(Account { email, display_name, as_of, ..Account::default() })
+        }
+        UserStatus::Invited | UserStatus::Suspended | UserStatus::Disposed => {
+            Err(Error::AccountUnusable)
+        }
+        UserStatus::Unspecified => Err(Error::Internal("a user without a status".to_owned())),
+    }
+}
+
+fn of_peer(status: Status) -> Error {
+    match status.code() {
+        Code::NotFound => Error::UserNotFound,
+        _ => Error::Peer(Box::new(status)),
+    }
+}

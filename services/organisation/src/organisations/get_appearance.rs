@@ -1,0 +1,41 @@
+use api::organisation::v1::{GetAppearanceRequest, GetAppearanceResponse};
+use kernel::{Fields, parse_id};
+use sea_orm::EntityTrait as _;
+
+use crate::{
+    Organisations,
+    entity::{application, organisation},
+    error::Error,
+};
+
+/// Returns the look that applies to an organisation, or to the one that runs an application.
+///
+/// It needs no token, because the sign-in page shows the look to everybody. So an unknown identifier gets the
+/// usual look instead of an error.
+pub(crate) async fn get_appearance(
+    service: &Organisations,
+    request: GetAppearanceRequest,
+) -> Result<GetAppearanceResponse, Error> {
+    let GetAppearanceRequest { organisation_id, application_id } = request;
+    let mut fields = Fields::default();
+    let organisation = fields.read_optional("organisation_id", &organisation_id, parse_id);
+    let application = fields.read_optional("application_id", &application_id, parse_id);
+    let (Some(organisation), Some(application)) = (organisation, application) else {
+        return Err(Error::Invalid(fields));
+    };
+
+    let database = service.database.read();
+    let application = match application {
+        Some(id) => application::Entity::find_by_id(id).one(database).await?,
+        None => None,
+    };
+    let chain = match application.as_ref().map(|it| it.organisation_id).or(organisation) {
+        Some(id) => organisation::chain(database, id).await?,
+        None => Vec::new(),
+    };
+    let url = application.and_then(|it| it.entrance_url(&service.public_url));
+    Ok(GetAppearanceResponse {
+        appearance: Some(organisation::appearance(&chain)),
+        application_url: url.unwrap_or_default(),
+    })
+}
