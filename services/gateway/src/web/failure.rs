@@ -80,6 +80,9 @@ fn failure_page(problem: &Problem, mut response: Response, asked: &str) -> Respo
     let refused = person().filter(|_| is_refused).map(|person| (person, sign_in_path(asked)));
     let detail = own.or_else(|| {
         Some(match problem.status {
+            StatusCode::NOT_FOUND if problem.reason == "ORGANISATION_NOT_FOUND" => {
+                say("problem-unseen")
+            }
             StatusCode::NOT_FOUND => say("problem-not-found"),
             StatusCode::FORBIDDEN => say("problem-forbidden"),
             StatusCode::SERVICE_UNAVAILABLE => say("problem-unavailable"),

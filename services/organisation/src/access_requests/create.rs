@@ -43,7 +43,7 @@ pub(crate) async fn create(
     let change = service.begin(call).await?;
     // Nobody can delete or replace the requested role before this is committed.
     organisation::lock_roles(&change, organisation, false).await?;
-    let rights = lock_caller(&change, call, organisation).await?;
+    let rights = lock_caller(&change, call, organisation, application.is_some()).await?;
     let (role, target) = match (application, key) {
         (Some(application), key) => {
             let is_below = rights.held.iter().all(|held| held.distance > 0);
@@ -137,10 +137,14 @@ async fn lock_caller(
     change: &Change<'_>,
     call: &Call,
     organisation: Uuid,
+    is_for_application: bool,
 ) -> Result<Rights, Error> {
     call.set_organisation(organisation);
     let rights = membership::lock_rights(change, call.subject, organisation, change.now).await?;
-    rights.require(Permission::OrganisationsRead)?;
+    // Every member can ask for an application, also with a role that does not show the organisation.
+    if !is_for_application || rights.held.iter().all(|held| held.distance > 0) {
+        rights.require(Permission::OrganisationsRead)?;
+    }
     // Nobody asks for rights at the platform: its staff are invited.
     organisation::require_not_platform(organisation)?;
     if rights.archived {

@@ -156,6 +156,15 @@ async fn an_application_is_asked_for_and_reached_from_another_browser() {
     second.press("Send the request").await;
     second.sees("Back to Payroll").await;
     assert_eq!(main_link(&second).await, "https://payroll.example");
+    let asked =
+        owner.get(&format!("/api/access-requests?organisation_id={school}")).await.expect(200);
+    let path = format!(
+        "/api/access-requests/{}",
+        asked["access_requests"][0]["id"].as_str().expect("an id")
+    );
+    owner.patch(&path, &json!({ "status": "approved" })).await.expect(200);
+    second.open(&platform.anonymous().url(&path.replace("/api", ""))).await;
+    second.sees("It was approved.").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -195,6 +204,9 @@ async fn members_closed_organisations_and_people_who_have_left_are_found() {
         .await
         .expect(204);
     browser.open(&platform.anonymous().url(&format!("/organisations/{trust}/history"))).await;
+    browser.fill("who", "babbage").await;
+    browser.press("Search").await;
+    browser.sees("Nobody was found.").await;
     browser.fill("who", "lovelace").await;
     browser.press("Search").await;
     browser.press("Last 7 days").await;

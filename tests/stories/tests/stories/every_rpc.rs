@@ -69,6 +69,7 @@ const ANY_TOKEN: &[&str] = &[
 
 /// RPCs that an application can call for the person who is signed in to it (the scope `api`).
 const FOR_APPLICATIONS: &[&str] = &[
+    "usher.organisation.v1.InvitationService/CountInvitations",
     "usher.organisation.v1.InvitationService/CreateInvitation",
     "usher.organisation.v1.InvitationService/GetInvitation",
     "usher.organisation.v1.InvitationService/ListInvitations",
@@ -78,6 +79,7 @@ const FOR_APPLICATIONS: &[&str] = &[
     "usher.organisation.v1.MembershipService/CreateMembership",
     "usher.organisation.v1.MembershipService/GetMembership",
     "usher.organisation.v1.MembershipService/ListMemberships",
+    "usher.organisation.v1.MembershipService/ListRemovedMemberships",
     // Needs a right at the platform, which no application has.
     "usher.organisation.v1.MembershipService/RemoveAllMemberships",
     "usher.organisation.v1.MembershipService/RemoveMembership",
@@ -319,6 +321,7 @@ fn plausible_request(method: &MethodDescriptor, organisation: &str, invitation: 
         "email" | "recipient" => "eve@example.com",
         "name" | "key" | "replacement" => "another",
         "code" => "123456",
+        "time_zone" => "UTC",
         "template" => "invitation-new-user",
         "locale" | "language" => "en",
         "reply_to" => "eve@example.com",

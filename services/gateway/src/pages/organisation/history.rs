@@ -81,14 +81,14 @@ async fn list(
     ensure_valid([parameters.fields])?;
     let head = Head::read(&gateway, &person, &id, "history").await?;
     let mut errors = Errors::default();
-    let people = choice.find_person(&gateway, &person, &head, &mut errors).await?;
+    let people = choice.find_person(&gateway, &person, &head).await?;
     let filter = choice.filter(&id, &mut errors);
     let (days, next_page_token) = Default::default();
     let mut content = History { head, choice, people, days, next_page_token, errors };
     if !content.errors.is_empty() {
         return Ok(page(StatusCode::UNPROCESSABLE_ENTITY, content));
     }
-    if content.people.is_empty() {
+    if content.choice.who.is_empty() {
         let request =
             ListAuditRecordsRequest { filter: Some(filter), page_token, ..Default::default() };
         let mut audit = gateway.audit(person.clone());

@@ -67,9 +67,9 @@ impl Choice {
         gateway: &Gateway,
         person: &Auth,
         head: &Head,
-        errors: &mut Errors,
     ) -> Result<Vec<AuditPerson>, Problem> {
         if self.who.is_empty() || !head.may("members.read") {
+            self.who.clear();
             return Ok(Vec::new());
         }
         let request = FindAuditPeopleRequest {
@@ -83,15 +83,11 @@ impl Choice {
             Err(status) => return Err(status.into()),
         };
         self.actor.clear();
-        match people.as_slice() {
-            [] => errors.add("who", say("history-nobody")),
-            [only] => {
-                self.person = only.id.clone();
-                self.name = name_or_address(&only.display_name, &only.email).to_owned();
-                self.who.clear();
-                people.clear();
-            }
-            _ => {}
+        if let [only] = people.as_slice() {
+            self.person = only.id.clone();
+            self.name = name_or_address(&only.display_name, &only.email).to_owned();
+            self.who.clear();
+            people.clear();
         }
         Ok(people)
     }
