@@ -16,7 +16,7 @@ use axum::{
 use service::Auth;
 
 use super::{
-    requests::{self, Deciding, date},
+    requests::{self, Deciding},
     rights::{list_roles, role_in_words, role_name},
 };
 use crate::{
@@ -136,14 +136,6 @@ impl Page {
             }
             _ => say_with("person-writes", "person", proposer),
         }
-    }
-
-    fn due_on(&self) -> String {
-        date(self.request.due_at)
-    }
-
-    fn decided_on(&self) -> String {
-        date(self.request.decided_at)
     }
 
     /// Returns the state of the request as a sentence.

@@ -14,7 +14,7 @@ use axum::{
     response::{IntoResponse as _, Response},
     routing::get,
 };
-use prost_types::Timestamp;
+
 use service::Auth;
 use tonic::Status;
 
@@ -24,10 +24,9 @@ use crate::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
-        timestamp::moment,
     },
     markup_with, say,
-    web::{form::request_id_for, language, layout::page, session::SignedIn, top::user},
+    web::{form::request_id_for, layout::page, session::SignedIn, top::user},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
@@ -133,11 +132,6 @@ pub(super) fn state_in_words(request: &AccessRequest) -> String {
         AccessRequestState::Withdrawn => "request-state-withdrawn",
         AccessRequestState::Expired => "request-state-expired",
     })
-}
-
-/// Returns a date for people.
-pub(super) fn date(at: Option<Timestamp>) -> String {
-    moment(at).map(|at| language::date(&at)).unwrap_or_default()
 }
 
 /// Returns the colour of a request's state.

@@ -17,6 +17,16 @@ pub(crate) fn said(message: &str, at: &Option<Timestamp>) -> String {
         .unwrap_or_default()
 }
 
+/// Returns a time such as "3 days ago", as markup. Its title is the exact time.
+pub(crate) fn near(at: &Option<Timestamp>) -> String {
+    moment(*at).map(|at| element(&at, &when(&at, &top::now()))).unwrap_or_default()
+}
+
+/// Returns the date of a time that people plan by, as markup. Its title is the exact time.
+pub(crate) fn day(at: &Option<Timestamp>) -> String {
+    moment(*at).map(|at| element(&at, &language::date(&at))).unwrap_or_default()
+}
+
 /// Returns the time that is left, such as "for 2 days", as markup. Its title is the exact time.
 pub(crate) fn left(until: &Option<Timestamp>) -> String {
     moment(*until).map(|at| element(&at, &span("time-for", at - top::now()))).unwrap_or_default()

@@ -86,10 +86,12 @@ async fn an_owner_changes_rules_and_mails_and_moves_and_closes_an_organisation()
     browser.sees("“abc” is not a domain.").await;
     browser.check("settings-rules-wrong").await;
     browser.fill("allowed_domains", "example.com").await;
+    browser.choose("life_hours", "7 days").await;
     browser.press("Save").await;
     browser.sees("Your changes are saved.").await;
     browser.open(&page(&format!("{child}/settings/invitations"))).await;
     browser.sees("example.com").await;
+    browser.sees("7 days").await;
     browser.check("settings-rules-inherited").await;
 
     browser.open(&page(&format!("{root}/settings"))).await;

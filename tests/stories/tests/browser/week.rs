@@ -167,10 +167,21 @@ async fn each_ticked_person_gets_an_answer_and_a_rejection_can_be_undone() {
     browser.open(&platform.anonymous().url(&format!("/organisations/{school}/requests"))).await;
     browser.sees("Requests that wait\n2").await;
     browser.check("requests-with-chart").await;
+    let height = browser.value("document.querySelector('main button').offsetHeight").await;
+    assert_eq!(height, 36, "the height of a button for a mouse");
 
     browser.press("Members").await;
+    browser.tick("Choose =Ada").await;
+    browser.press("Give role").await;
+    browser.press("Approver").await;
+    browser.sees("=Ada: is now Approver, User.").await;
+    browser.tick("Choose =Ada").await;
+    browser.press("Take role away").await;
+    browser.press("Approver").await;
+    browser.sees("=Ada: is now User.").await;
     browser.press("Organisations").await;
     browser.sees("All organisations").await;
+    browser.sees("New organisation in North School").await;
     browser.escape().await;
     assert!(!browser.text().await.contains("All organisations"));
     browser.tick("Choose everybody on this page").await;

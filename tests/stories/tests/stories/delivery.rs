@@ -268,7 +268,7 @@ async fn the_pages_allow_mails_to_a_repaired_mailbox() {
     let token = platform.service_token("mail-server", &["bounces.report"]).await;
     let mut client = DeliveryServiceClient::new(platform.notification());
     let visitor = platform.anonymous();
-    let cookie = visitor.sign_in_at_the_page(stories::OWNER, stories::PASSWORD).await;
+    let cookie = visitor.sign_in_at_the_page(stories::OWNER, PASSWORD).await;
 
     for page in ["invitation", "mail", "member"] {
         let email = format!("{page}@example.com");
@@ -285,10 +285,8 @@ async fn the_pages_allow_mails_to_a_repaired_mailbox() {
             "invitation" => format!("/organisations/{root}/invitations/{invitation}"),
             "mail" => format!("/platform/deliveries/{mail}"),
             _ => {
-                visitor
-                    .enrol(&platform.link_mailed_to(&email).await, "Ada", stories::PASSWORD)
-                    .await;
-                let me = visitor.sign_in(&email, stories::PASSWORD).await.get("/api/me").await;
+                visitor.enrol(&platform.link_mailed_to(&email).await, "Ada", PASSWORD).await;
+                let me = visitor.sign_in(&email, PASSWORD).await.get("/api/me").await;
                 format!("/organisations/{root}/members/{}", me.body["id"].as_str().expect("an id"))
             }
         };
@@ -303,5 +301,28 @@ async fn the_pages_allow_mails_to_a_repaired_mailbox() {
             visitor.post("/api/forgotten-password", &serde_json::json!({ "email": email })).await;
         }
         platform.nth_mail_to(&email, 2).await;
+        if page != "member" {
+            expect_delivery(&owner, &invitation, "sent", "").await;
+        }
     }
+
+    let email = "own@example.com";
+    let invitation = owner.invite(&root, email, "user").await;
+    expect_delivery(&owner, &invitation, "sent", "").await;
+    let message_id = sink.mail_to(email).await.header("Message-ID").expect("a Message-ID");
+    let raw = bounce_report(&message_id, email).into_bytes();
+    client.report_bounce(with_token(&token, ReportBounceRequest { raw })).await.expect(email);
+    expect_delivery(&owner, &invitation, "bounced", "address").await;
+    let list =
+        visitor.open_with_cookie(&format!("/organisations/{root}/invitations"), &cookie).await;
+    let chart = list.split_once("Mails that came back <strong>1</strong>").expect(&list).1;
+    assert!(chart.contains("<svg") && chart.contains("<td>1</td></tr>"), "{chart}");
+    assert!(list.contains("<strong>1 of 4</strong>"), "{list}");
+
+    // People can also allow their own mails.
+    visitor.enrol(&platform.link_mailed_to(email).await, "Ada", PASSWORD).await;
+    let own = visitor.sign_in_at_the_page(email, PASSWORD).await;
+    assert!(visitor.open_with_cookie("/account", &own).await.contains("Allow mails again"));
+    visitor.submit_with_cookie(&visitor.url("/account/mails"), &[], &own).await;
+    assert!(!visitor.open_with_cookie("/account", &own).await.contains("Allow mails again"));
 }

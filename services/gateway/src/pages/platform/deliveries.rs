@@ -11,16 +11,10 @@ use crate::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
-        timestamp::moment,
     },
     pages::head::Head,
     say,
-    web::{
-        errors::Errors,
-        language::{self, find_message},
-        layout::page,
-        session::SignedIn,
-    },
+    web::{errors::Errors, language::find_message, layout::page, session::SignedIn},
 };
 
 /// The choices of the list: the value of `state`, the words for people, and what is listed.
@@ -62,11 +56,6 @@ pub(super) fn state_in_words(delivery: &Delivery) -> String {
 pub(super) fn subject_in_words(delivery: &Delivery) -> String {
     let template = &delivery.template;
     find_message(&format!("mail-template-{template}")).unwrap_or_else(|| template.clone())
-}
-
-/// Returns the time at which Usher was asked for a mail.
-pub(super) fn asked_on(delivery: &Delivery) -> String {
-    moment(delivery.created_at).map(|at| language::date_and_time(&at)).unwrap_or_default()
 }
 
 /// `GET /platform/deliveries?recipient=&state=&page_token=`: lists the mails, the newest first.

@@ -11,7 +11,7 @@ use axum::{
 use service::Auth;
 
 use super::{
-    deliveries::{asked_on, state_in_words, subject_in_words},
+    deliveries::{state_in_words, subject_in_words},
     head,
 };
 use crate::{

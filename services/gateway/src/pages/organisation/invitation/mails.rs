@@ -12,7 +12,7 @@ use crate::{
     http::{clients::Gateway, timestamp::moment},
     pages::organisation::invitations::with_reason,
     say,
-    web::language,
+    web::{language, time},
 };
 
 /// The maximum of mails that the page of an invitation shows.
@@ -62,8 +62,9 @@ impl Mail {
         })
     }
 
+    /// Returns the time of the mail, as markup.
     pub fn time(&self) -> String {
-        moment(self.delivery.created_at).map(|at| language::date_and_time(&at)).unwrap_or_default()
+        time::near(&self.delivery.created_at)
     }
 
     /// Says what became of the mail, with the reason if there is one.
