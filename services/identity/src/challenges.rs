@@ -120,8 +120,8 @@ pub(crate) async fn send_password_link(
 /// longer than the message works. So there is always one that works, however many somebody else asks for.
 ///
 /// `by` is the network that asks for a new password, or else the person or the service. More than thirty
-/// requests an hour by one network or person are refused. A service or an unlimited network asks for many
-/// people, so it has no such limit. If the cache is down, nothing is counted.
+/// requests an hour by one network or person are refused, and more than 1,000 from one of the `unlimited_networks`.
+/// A service has no such limit. If the cache is down, nothing is counted.
 pub(crate) async fn admit(
     identity: &Identity,
     purpose: Purpose,

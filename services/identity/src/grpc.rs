@@ -103,7 +103,8 @@ impl UserService for Identity {
         &self,
         request: Request<UpdateUserRequest>,
     ) -> Result<Response<UpdateUserResponse>, Status> {
-        let (caller, from) = (Caller::of(&request)?, Source::of(&request, "")?);
+        let caller = Caller::of(&request)?;
+        let from = Source::of(&request, "")?;
         let answer = users::update::update(self, &caller, from, request.into_inner());
         Ok(Response::new(answer.await?))
     }
@@ -112,7 +113,8 @@ impl UserService for Identity {
         &self,
         request: Request<ChangePasswordRequest>,
     ) -> Result<Response<ChangePasswordResponse>, Status> {
-        let (caller, from) = (Caller::of(&request)?, Source::of(&request, "")?);
+        let caller = Caller::of(&request)?;
+        let from = Source::of(&request, "")?;
         let answer =
             users::change_password::change_password(self, &caller, from, request.into_inner());
         Ok(Response::new(answer.await?))
@@ -145,7 +147,8 @@ impl UserService for Identity {
         &self,
         request: Request<EraseUserRequest>,
     ) -> Result<Response<EraseUserResponse>, Status> {
-        let (caller, from) = (Caller::of(&request)?, Source::of(&request, "")?);
+        let caller = Caller::of(&request)?;
+        let from = Source::of(&request, "")?;
         let answer = users::erase::erase(self, &caller, from, request.into_inner());
         Ok(Response::new(answer.await?))
     }

@@ -114,7 +114,7 @@ pub(crate) async fn publish_fields(
     publish_names(identity, tx, change, after.id, fields, by).await
 }
 
-/// Does what [`publish_fields`] does, with the names of the fields.
+/// Publishes a change of a user with the names of the changed fields.
 pub(crate) async fn publish_names(
     identity: &Identity,
     tx: &Transaction,

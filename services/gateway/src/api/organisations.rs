@@ -79,8 +79,8 @@ fn about_get() -> Operation {
 /// `PATCH /api/organisations/{id}`: changes, archives or restores an organisation.
 ///
 /// `{"display_name"?, "external_id"?, "invitation_policy"?, "appearance"?}` changes the fields that are in the
-/// body. Within the last two, too, only the given fields change; `null` removes the whole policy. With an `etag` the change happens
-/// only if nobody has changed the organisation since.
+/// body. That also holds within the policy and the appearance; `null` removes the whole policy. With an `etag` the
+/// change happens only if nobody has changed the organisation since.
 ///
 /// `{"archived": true | false}` archives or restores the organisation, and cannot be combined with other fields.
 async fn update(mut call: Call) -> Reply {

@@ -1,4 +1,4 @@
-use std::sync::Arc;
+use std::{sync::Arc, time::Duration};
 
 use api::{
     identity::v1::{
@@ -29,6 +29,9 @@ use ipnet::IpNet;
 use kernel::{Clock, Uuid};
 use service::{Auth, Peer, Peers};
 use tonic::Status;
+
+/// The longest time that a page waits for a part that it can do without, such as its look or its menu.
+pub(crate) const OPTIONAL_CALL_TIME: Duration = Duration::from_millis(500);
 
 /// The state that most handlers share: clients for the other services, and a few settings.
 #[derive(Clone)]

@@ -1,7 +1,5 @@
 //! The application behind a sign-in, for the pages that a person sees on the way.
 
-use std::time::Duration;
-
 use api::organisation::v1::GetAppearanceRequest;
 use service::{Auth, deadline};
 
@@ -9,10 +7,10 @@ use super::{
     authorise::{PATH, translate},
     parameters::Parameters,
 };
-use crate::{http::clients::Gateway, web::top::set_appearance};
-
-/// The longest time that a page waits for the name or the look of an application.
-const TIME: Duration = Duration::from_millis(500);
+use crate::{
+    http::clients::{Gateway, OPTIONAL_CALL_TIME},
+    web::top::set_appearance,
+};
 
 /// The application that has sent a person to sign in.
 pub(crate) struct Application {
@@ -28,7 +26,9 @@ pub(crate) struct Application {
 pub(crate) async fn application_of(gateway: &Gateway, next: &str) -> Option<Application> {
     let parameters = Parameters::of_path(next, PATH)?;
     let mut service = gateway.open_id(Auth::Anonymous);
-    let answer = deadline::within(TIME, service.authorise(translate(&parameters))).await?.ok()?;
+    let answer = deadline::within(OPTIONAL_CALL_TIME, service.authorise(translate(&parameters)))
+        .await?
+        .ok()?;
     let id = parameters.text("client_id").to_owned();
     let url = follow_appearance(gateway, &id).await;
     Some(Application { id, name: answer.into_inner().application_display_name, url })
@@ -39,8 +39,10 @@ pub(crate) async fn follow_appearance(gateway: &Gateway, application: &str) -> O
     let request =
         GetAppearanceRequest { application_id: application.to_owned(), ..Default::default() };
     let mut organisations = gateway.organisations(Auth::Anonymous);
-    let answer =
-        deadline::within(TIME, organisations.get_appearance(request)).await?.ok()?.into_inner();
+    let answer = deadline::within(OPTIONAL_CALL_TIME, organisations.get_appearance(request))
+        .await?
+        .ok()?
+        .into_inner();
     set_appearance(answer.appearance);
     Some(answer.application_url).filter(|url| !url.is_empty())
 }

@@ -13,7 +13,7 @@ use axum::{
     response::{IntoResponse as _, Redirect, Response},
     routing::get,
 };
-use service::Auth;
+use service::{Auth, deadline};
 
 use super::{
     requests::{self, Deciding},
@@ -21,7 +21,7 @@ use super::{
 };
 use crate::{
     http::{
-        clients::Gateway,
+        clients::{Gateway, OPTIONAL_CALL_TIME},
         input::{Query, ensure_valid},
         problem::Problem,
     },
@@ -74,14 +74,12 @@ impl Page {
             organisation_id: request.organisation_id.clone(),
             ..Default::default()
         };
-        set_appearance(
-            gateway
-                .organisations(Auth::Anonymous)
-                .get_appearance(look)
-                .await
-                .ok()
-                .and_then(|it| it.into_inner().appearance),
-        );
+        let mut organisations = gateway.organisations(Auth::Anonymous);
+        if let Some(Ok(answer)) =
+            deadline::within(OPTIONAL_CALL_TIME, organisations.get_appearance(look)).await
+        {
+            set_appearance(answer.into_inner().appearance);
+        }
         let user_id = user().unwrap_or_default().id;
         let is_own = user_id == request.requester_id;
         let decides_on_others = is_own

@@ -17,13 +17,13 @@ const MAX_TICKED: usize = 100;
 /// The most calls that one form makes at the same time.
 const MAX_CALLS: usize = 8;
 
-/// What became of one of the chosen people.
+/// The outcome of an action for one person.
 pub(super) struct Answer {
     /// The value of their tick.
     pub key: String,
     pub name: String,
     pub is_done: bool,
-    /// What was done, or why it was not.
+    /// The result in words, or the reason for the refusal.
     pub words: String,
 }
 

@@ -47,7 +47,7 @@ struct Requests {
     deciding: Deciding,
 }
 
-/// What a list of requests needs for its buttons.
+/// The values for the buttons in a list of requests.
 pub(super) struct Deciding {
     /// The path of the list, to which a decision leads back.
     pub back: String,

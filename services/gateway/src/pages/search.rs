@@ -31,7 +31,7 @@ const MAX_FOUND: i32 = 20;
 
 #[derive(Default, Template)]
 #[template(path = "search.html")]
-struct Found {
+struct SearchResults {
     query: String,
     people: Vec<Membership>,
     organisations: Vec<Organisation>,
@@ -52,7 +52,7 @@ async fn search(
     let query: String = parameters.text("query").trim().chars().take(200).collect();
     ensure_valid([parameters.fields])?;
     if kernel::words(&query).is_empty() {
-        return Ok(page(StatusCode::OK, Found { query, ..Found::default() }));
+        return Ok(page(StatusCode::OK, SearchResults { query, ..SearchResults::default() }));
     }
     let of_people = ListMembershipsRequest {
         query: query.clone(),
@@ -84,7 +84,7 @@ async fn search(
             let has_more = !people.next_page_token.is_empty() || !places.next_page_token.is_empty();
             page(
                 StatusCode::OK,
-                Found {
+                SearchResults {
                     query,
                     people: people.memberships,
                     organisations: places.organisations,

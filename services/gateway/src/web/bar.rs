@@ -3,8 +3,6 @@
 //! Its calls run at the same time as those of the page. Without an answer in time the bar shows less, and the
 //! page is as usual.
 
-use std::time::Duration;
-
 use api::organisation::v1::{ListAccessRequestsRequest, ListOrganisationsRequest, Organisation};
 use askama::Template;
 use service::{Auth, deadline};
@@ -12,10 +10,7 @@ use tokio::task::JoinHandle;
 use tracing::Instrument as _;
 
 use super::top;
-use crate::http::clients::Gateway;
-
-/// The longest time that a call for the bar may take.
-const TIME: Duration = Duration::from_millis(500);
+use crate::http::clients::{Gateway, OPTIONAL_CALL_TIME};
 
 #[derive(Template)]
 #[template(path = "bar.html")]
@@ -125,8 +120,11 @@ async fn menu(gateway: Gateway, person: Auth, parent_id: String) -> Menu {
     };
     let mut organisations = gateway.organisations(person.clone());
     let (listed, may_create) = tokio::join!(
-        deadline::within(TIME, organisations.list_organisations(request)),
-        deadline::within(TIME, gateway.allows_at_platform(person, "organisations.create")),
+        deadline::within(OPTIONAL_CALL_TIME, organisations.list_organisations(request)),
+        deadline::within(
+            OPTIONAL_CALL_TIME,
+            gateway.allows_at_platform(person, "organisations.create")
+        ),
     );
     Menu {
         organisations: listed
@@ -145,6 +143,6 @@ async fn waiting(gateway: Gateway, person: Auth) -> i32 {
         ..Default::default()
     };
     let mut requests = gateway.access_requests(person);
-    let answer = deadline::within(TIME, requests.list_access_requests(request)).await;
+    let answer = deadline::within(OPTIONAL_CALL_TIME, requests.list_access_requests(request)).await;
     answer.and_then(Result::ok).map(|it| it.into_inner().total_size).unwrap_or_default()
 }

@@ -66,7 +66,7 @@ async fn change(
     email: EmailAddress,
 ) -> Result<Vec<Uuid>, Error> {
     let now = identity.clock.now();
-    // Whoever has taken the mailbox may have added the recovery address.
+    // The recovery address goes too: an intruder with the lost password may have added it.
     let after = user::Model {
         email: email.into(),
         recovery_email: String::new(),

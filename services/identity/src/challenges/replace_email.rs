@@ -21,8 +21,8 @@ const WAIT: Duration = Duration::hours(24);
 
 /// Begins to give another address to a person who has lost their password and their mailbox.
 ///
-/// This hands an account to whoever reads the new address. So only the platform owner can do it, with their own
-/// password, and the present address can object for 24 hours. [`super::replace_due`] then makes the change.
+/// The reader of the new address gets the account. So only the platform owner can do this, with their own password.
+/// The present address can object for 24 hours. After that, [`super::replace_due`] makes the change.
 ///
 /// Events: `identity.account.mail.v1`, `identity.user.changed.v1`.
 pub(crate) async fn replace_email(

@@ -20,7 +20,7 @@ testkit::on_both_databases!(
     a_suspended_account_goes_to_nobody_by_itself,
     t32_the_platform_owner_replaces_an_address_after_a_day_of_silence,
     t32_an_objection_stops_the_replacement_of_an_address,
-    t32_a_reset_through_the_old_mailbox_stops_the_replacement_of_its_address,
+    t32_a_password_reset_stops_the_replacement_of_an_address,
 );
 
 const ADA: &str = "ada@example.com";
@@ -252,7 +252,7 @@ async fn t32_an_objection_stops_the_replacement_of_an_address(bench: Bench) {
     assert!(challenge::replacements().one(stage.database.read()).await.unwrap().is_none());
 }
 
-async fn t32_a_reset_through_the_old_mailbox_stops_the_replacement_of_its_address(bench: Bench) {
+async fn t32_a_password_reset_stops_the_replacement_of_an_address(bench: Bench) {
     let stage = Stage::set(bench).await;
     let ada = create(&stage, ADA).await;
     replace(&sign_in(&stage, OWNER.0).await, ada, OWNER.1).await.unwrap();

@@ -92,7 +92,8 @@ impl ChallengeService for Identity {
         &self,
         request: Request<RequestEmailChangeRequest>,
     ) -> Result<Response<RequestEmailChangeResponse>, Status> {
-        let (caller, from) = (Caller::of(&request)?, Source::of(&request, "")?);
+        let caller = Caller::of(&request)?;
+        let from = Source::of(&request, "")?;
         let answer = challenges::request_email_change::request_email_change(
             self,
             &caller,

@@ -10,8 +10,8 @@
 //! After that, the next attempt must wait 30 s, the one after it a minute, and so on, up to an hour. A device
 //! that has signed in before has its own count: other people's wrong passwords never delay it.
 //!
-//! Many people may share a source. So its pause does not apply to accounts that have signed in from there within
-//! thirty days, and operators can name networks that have no limit of their own.
+//! Many people may share a source. So its pause does not apply to accounts that have signed in from there. An account
+//! keeps up to 20 such sources, each for 30 days. Operators can also name networks that have no limit of their own.
 
 use std::time::Duration;
 

@@ -64,26 +64,26 @@ pub(crate) async fn find_people(
         .filter(membership::Column::OrganisationId.in_subquery(ancestor::subtree(organisation)))
         .all(database)
         .await?;
-    // The beginning of an address would spell out the address of somebody who is no member.
+    let is_member =
+        |person: &person::Model| members.iter().any(|it| it.subject_id == person.user_id);
+    // The addresses of non-members are hidden. A search by prefix would let the caller guess them letter by letter.
     let address = Some(fold(&query)).filter(|it| it.contains('@'));
-    let to_proto = |person: person::Model| {
-        let is_member = members.iter().any(|it| it.subject_id == person.user_id);
-        (is_member || address.as_ref().is_none_or(|it| it.as_bytes() == person.search_email)).then(
-            || AuditPerson {
-                id: person.user_id.to_string(),
-                display_name: person.display_name,
-                email: if is_member { person.email } else { String::new() },
-            },
-        )
+    let is_shown = |person: &person::Model| {
+        is_member(person) || address.as_ref().is_none_or(|it| it.as_bytes() == person.search_email)
     };
-    let mut people: Vec<_> = found.into_iter().filter_map(to_proto).collect();
+    let to_proto = |person: person::Model| AuditPerson {
+        id: person.user_id.to_string(),
+        email: if is_member(&person) { person.email } else { String::new() },
+        display_name: person.display_name,
+    };
+    let mut people: Vec<_> = found.into_iter().filter(is_shown).map(to_proto).collect();
     if people.is_empty() && rights.allow(Permission::InvitationsRead) {
         people.extend(find_invitee(database, organisation, &query).await?);
     }
     Ok(FindAuditPeopleResponse { people })
 }
 
-/// Finds somebody who was only invited, by their whole address.
+/// Finds the invitee of the newest invitation to an address. The query must be the whole address.
 async fn find_invitee(
     connection: &impl ConnectionTrait,
     organisation: Uuid,

@@ -4,7 +4,7 @@ use sea_orm::{ExprTrait as _, Select, entity::prelude::*};
 use super::membership::State;
 use crate::domain::UNDO_TIME;
 
-/// A membership that somebody has removed. It is kept for a day, so that the removal can be undone.
+/// A removed membership. It is kept for a day, so that the removal can be undone.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "removals")]
 pub(crate) struct Model {

@@ -64,7 +64,7 @@ pub(super) async fn begin<'a>(
         .exec(&*change)
         .await;
     let reissued = match reissued {
-        // The same address has a later pending invitation. That one can be reissued.
+        // An address has only one pending invitation here. The error names it, so that the caller can reissue it.
         Err(error) if db::is_unique_violation(&error) => {
             drop(change);
             let database = service.database.read();

@@ -57,11 +57,12 @@ async fn authorise(
     issue: i32,
 ) -> Result<Option<Inviter>, Error> {
     let now = service.clock.now();
-    match (found.state_at(now), found.issue - issue) {
-        (State::Expired, 0) => {}
-        (State::Pending, 1) => return Ok(None),
-        (State::Pending, 0) | (_, ..0 | 1..) => return Err(Error::LinkInvalid),
-        (state, 0) => return Err(Error::NotPending(state)),
+    match found.state_at(now) {
+        State::Pending if found.issue - issue == 1 => return Ok(None),
+        _ if found.issue != issue => return Err(Error::LinkInvalid),
+        State::Pending => return Err(Error::LinkInvalid),
+        State::Expired => {}
+        state => return Err(Error::NotPending(state)),
     }
     if found.email.is_empty() || is_superseded(connection, found).await? {
         return Err(Error::InvitationSuperseded);

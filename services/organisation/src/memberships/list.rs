@@ -76,11 +76,11 @@ pub(crate) async fn list(
     let place = match organisation {
         Some(id) => {
             service.rights(call, database, id).await?.require(Permission::MembersRead)?;
-            Place::One(id)
+            OrganisationFilter::One(id)
         }
         None => {
             let having = |permission| reach::of(database, call.subject, permission, now);
-            Place::All(Box::new(
+            OrganisationFilter::All(Box::new(
                 [Permission::OrganisationsRead, Permission::MembersRead].map(having),
             ))
         }
@@ -129,7 +129,7 @@ async fn find_role(
 
 /// The filter of the list.
 struct Filter {
-    place: Place,
+    place: OrganisationFilter,
     /// `Unspecified` matches every state.
     state: MembershipState,
     role: Option<Role>,
@@ -138,13 +138,13 @@ struct Filter {
 }
 
 /// The organisations whose people are listed.
-enum Place {
+enum OrganisationFilter {
     One(Uuid),
     /// The organisations that both queries select.
     All(Box<[SelectStatement; 2]>),
 }
 
-impl Place {
+impl OrganisationFilter {
     fn contains(&self, organisation: impl ColumnTrait) -> Expr {
         match self {
             Self::One(id) => organisation.eq(*id),

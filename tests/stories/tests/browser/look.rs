@@ -8,7 +8,7 @@ use stories::{OWNER, Platform};
 use crate::browser::Browser;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_logo_and_a_colour_reach_pages_invitations_the_sign_in_and_mails_below() {
+async fn the_look_reaches_all_pages_and_mails_below() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
     let trust = owner.create_organisation("Northern Trust", None).await;

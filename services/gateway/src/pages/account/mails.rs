@@ -1,11 +1,13 @@
 use api::notification::v1::{AllowMailsRequest, ListSuppressionsRequest, SuppressionReason};
-
 use axum::{extract::State, response::Response};
-use service::Auth;
+use service::{Auth, deadline};
 
 use super::{done, show_with};
 use crate::{
-    http::{clients::Gateway, problem::Problem},
+    http::{
+        clients::{Gateway, OPTIONAL_CALL_TIME},
+        problem::Problem,
+    },
     pages::refusals,
     web::{form::Submitted, language::say},
 };
@@ -13,7 +15,10 @@ use crate::{
 /// Says which mails the person's address does not get. `None` if it gets all, or if only an operator can help.
 pub(super) async fn suppression(gateway: &Gateway, person: &Auth, email: &str) -> Option<String> {
     let request = ListSuppressionsRequest { email: email.to_owned(), ..Default::default() };
-    let listed = gateway.suppressions(person.clone()).list_suppressions(request).await.ok()?;
+    let mut suppressions = gateway.suppressions(person.clone());
+    let listed = deadline::within(OPTIONAL_CALL_TIME, suppressions.list_suppressions(request))
+        .await?
+        .ok()?;
     match listed.into_inner().suppressions.first()?.reason() {
         SuppressionReason::Bounced | SuppressionReason::Complained => Some(say("allow-own")),
         SuppressionReason::Unsubscribed => Some(say("allow-own-reminders")),

@@ -90,7 +90,7 @@ struct Invitations {
     next_page_token: String,
     /// What has just been done, as markup.
     notice: String,
-    /// What has just been done with several invitations.
+    /// The outcomes of the action for the ticked invitations.
     answers: Vec<Answer>,
     charts: Vec<Chart>,
     has_mailbox: bool,

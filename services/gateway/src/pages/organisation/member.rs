@@ -4,7 +4,7 @@ mod change;
 mod offer;
 mod seen;
 
-use std::{collections::HashMap, time::Duration};
+use std::collections::HashMap;
 
 use api::{
     notification::v1::ListDeliveriesRequest,
@@ -30,7 +30,7 @@ use super::{
 };
 use crate::{
     http::{
-        clients::Gateway,
+        clients::{Gateway, OPTIONAL_CALL_TIME},
         input::{Query, ensure_valid},
         problem::Problem,
         timestamp::moment,
@@ -194,6 +194,7 @@ async fn waiting_requests(
     Ok(here.flat_map(|it| it.roles.into_iter().map(move |role| (role, it.id.clone()))).collect())
 }
 
+/// Returns the newest mail to an address, if it came back and the person may allow mails again.
 async fn bounced_mail(
     gateway: &Gateway,
     person: &Auth,
@@ -210,11 +211,9 @@ async fn bounced_mail(
         page_size: 1,
         ..Default::default()
     };
-    // The page also works while the notification service is away.
     let mut deliveries = gateway.deliveries(person.clone());
-    let listed = deadline::within(Duration::from_millis(500), deliveries.list_deliveries(request))
-        .await?
-        .ok()?;
+    let listed =
+        deadline::within(OPTIONAL_CALL_TIME, deliveries.list_deliveries(request)).await?.ok()?;
     let newest = listed.into_inner().deliveries.pop()?;
     super::has_bounced(&newest.reason).then_some(newest.id)
 }

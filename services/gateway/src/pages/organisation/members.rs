@@ -43,7 +43,7 @@ const STATES: [(&str, &str, MembershipState); 6] = [
 #[template(path = "organisation/members.html")]
 struct Members {
     head: Head,
-    done: Done,
+    done: FormResults,
     errors: Errors,
     /// Sent with the forms, so that a second click does nothing more.
     request_id: String,
@@ -61,9 +61,9 @@ struct Members {
     next_page_token: String,
 }
 
-/// What the person has just done.
+/// The results of the form that was just sent.
 #[derive(Default)]
-pub(super) struct Done {
+pub(super) struct FormResults {
     pub answers: Vec<Answer>,
     /// True if the answers are about removals, which can be undone.
     pub is_removal: bool,
@@ -192,7 +192,7 @@ pub(super) async fn list(
     Path(id): Path<String>,
     parameters: Query,
 ) -> Result<Response, Problem> {
-    show(&gateway, &person, &id, Wanted::read(parameters)?, Done::default()).await
+    show(&gateway, &person, &id, Wanted::read(parameters)?, FormResults::default()).await
 }
 
 /// Shows the members, and says what the person has just done.
@@ -201,7 +201,7 @@ pub(super) async fn show(
     person: &Auth,
     id: &str,
     wanted: Wanted,
-    mut done: Done,
+    mut done: FormResults,
 ) -> Result<Response, Problem> {
     let head = Head::read(gateway, person, id, "members").await?;
     if !head.may("members.read") {

@@ -11,7 +11,7 @@ use crate::{
 };
 
 testkit::on_both_databases!(
-    an_expired_link_is_renewed_once_for_the_time_that_the_organisation_sets,
+    a_link_is_renewed_once_with_the_life_of_the_organisation,
     t06_a_new_link_needs_the_rights_that_the_inviter_has_today,
     t12_an_old_link_undoes_no_later_decision_about_the_person,
     t12_an_old_link_undoes_no_change_of_roles,
@@ -26,7 +26,7 @@ async fn renew(stage: &Stage, invitation: &Invitation) -> Result<(), Status> {
     stage.anybody().renew_invitation_link(request).await.map(drop)
 }
 
-async fn an_expired_link_is_renewed_once_for_the_time_that_the_organisation_sets(bench: Bench) {
+async fn a_link_is_renewed_once_with_the_life_of_the_organisation(bench: Bench) {
     let stage = Stage::set(bench).await;
     let (owner, root) = stage.root("ABC Holdings").await;
     let school = stage.organisation(&owner, "School", &root).await;
@@ -59,6 +59,9 @@ async fn t06_a_new_link_needs_the_rights_that_the_inviter_has_today(bench: Bench
     demote(&stage, &admin, &root).await;
     revoke(&owner, &bob.id).await.unwrap();
     assert_eq!(reason(renew(&stage, &ada).await), "INVITER_LOST_RIGHT");
+    let counted =
+        stage.service.cache.value(&format!("usher:invitations:inviter:{}", admin.id)).await;
+    assert_eq!(counted.unwrap(), 1, "only the invitation counts against the inviter");
     assert_eq!(reason(renew(&stage, &bob).await), "INVITATION_REVOKED");
 }
 

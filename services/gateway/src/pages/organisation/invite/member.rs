@@ -20,7 +20,7 @@ pub(super) async fn give_at_once(
     typed: &TypedInvitation,
     email: &str,
 ) -> Option<Membership> {
-    // Nobody becomes an owner by one click in a form for other things.
+    // The page of a member warns before it gives ownership. This form has no warning, so it invites owners.
     let email = EmailAddress::parse(email).ok().filter(|_| typed.role != "owner")?;
     let request = ListMembershipsRequest {
         organisation_id: organisation.to_owned(),

@@ -47,8 +47,11 @@ pub(in crate::pages::organisation) async fn change(
         if removes_another {
             let outcome = Ok(say("answer-removed"));
             let answer = Answer::of(&ids.1, &removed.unwrap_or_default(), outcome, &[]);
-            let done =
-                members::Done { answers: vec![answer], is_removal: true, ..Default::default() };
+            let done = members::FormResults {
+                answers: vec![answer],
+                is_removal: true,
+                ..Default::default()
+            };
             return members::show(&gateway, &person, &ids.0, Default::default(), done).await;
         }
         let next = if form.text("action") == "remove" {

@@ -10,7 +10,7 @@ use axum::{
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{Done, Wanted, show};
+use super::{FormResults, Wanted, show};
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
     pages::{
@@ -66,8 +66,10 @@ pub(in crate::pages::organisation) async fn change(
         }
     };
     let done = match form.submit(change).await {
-        Ok(answers) => Done { answers, is_removal: action == "remove", ..Done::default() },
-        Err(refusal) => Done { errors: refusal.explain(&[])?, ..Done::default() },
+        Ok(answers) => {
+            FormResults { answers, is_removal: action == "remove", ..FormResults::default() }
+        }
+        Err(refusal) => FormResults { errors: refusal.explain(&[])?, ..FormResults::default() },
     };
     show(&gateway, &person, &id, wanted, done).await
 }
