@@ -8,5 +8,5 @@ breaking:
   use:
     - FILE
   except:
-    # Go packages will be added later.
+    # The releases had no Go packages.
     - FILE_SAME_GO_PACKAGE
