@@ -52,8 +52,10 @@ pub fn etag(version: i32) -> String {
 }
 
 /// Returns true if a change may go on: the caller's etag is that of this version, or empty.
+///
+/// The caller can name several with commas between them, as the header `If-Match` can.
 pub fn etag_matches(given: &str, version: i32) -> bool {
-    given.is_empty() || given == etag(version)
+    given.is_empty() || given.split(',').any(|it| it == etag(version))
 }
 
 /// True if a write failed because of a unique constraint.

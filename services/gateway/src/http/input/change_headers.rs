@@ -15,7 +15,8 @@ use crate::http::problem::Problem;
 pub(crate) struct ChangeHeaders {
     /// The value of `Idempotency-Key`; empty if the header is missing.
     pub request_id: String,
-    if_match: Option<String>,
+    /// The versions that `If-Match` names; empty if any version will do.
+    if_match: Vec<String>,
     pub fields: Fields,
 }
 
@@ -34,35 +35,26 @@ impl ChangeHeaders {
             Some(id) if !id.is_nil() => id.to_string(),
             _ => String::new(),
         };
-        let tag = single(headers, IF_MATCH.as_str()).and_then(|tag| match tag {
-            // `*` means any version. The resource is found by its identifier anyway.
-            None | Some("*") => Ok(None),
-            Some(tag) => unquoted(tag)
-                .filter(|tag| !tag.is_empty() && !tag.contains('"'))
-                .map(|tag| Some(tag.to_owned()))
-                .ok_or_else(|| {
-                    "expected one entity tag in quotes, as in the header ETag".to_owned()
-                }),
-        });
-        let if_match = fields.read("If-Match", tag).flatten();
+        let if_match = fields.read("If-Match", versions(headers)).unwrap_or_default();
         Self { request_id, if_match, fields }
     }
 
     /// Returns the version to change, from `If-Match` or from `etag` in the body; empty if neither is set.
+    ///
+    /// The services read several versions with commas between them.
     pub fn etag(&mut self, body: String) -> String {
-        match &self.if_match {
-            Some(tag) if !body.is_empty() && *tag != body => {
-                self.fields.reject("If-Match", "expected the same value as `etag` in the body");
-                body
-            }
-            Some(tag) => tag.clone(),
-            None => body,
+        if body.is_empty() {
+            return self.if_match.join(",");
         }
+        if !self.if_match.is_empty() && !self.if_match.contains(&body) {
+            self.fields.reject("If-Match", "expected the same value as `etag` in the body");
+        }
+        body
     }
 
     /// Records a violation if `If-Match` names a version. It is for changes that do not check the version.
     pub fn reject_if_match(&mut self) {
-        if self.if_match.is_some() {
+        if !self.if_match.is_empty() {
             self.fields
                 .reject("If-Match", "expected to be left out: this request does not support it");
         }
@@ -72,11 +64,32 @@ impl ChangeHeaders {
     /// 9110, section 13.1.1).
     pub fn to_problem(&self, status: Status) -> Problem {
         let problem = Problem::from(status);
-        if self.if_match.is_some() && problem.reason == "ETAG_MISMATCH" {
+        if !self.if_match.is_empty() && problem.reason == "ETAG_MISMATCH" {
             return Problem { status: StatusCode::PRECONDITION_FAILED, ..problem };
         }
         problem
     }
+}
+
+/// Reads `If-Match`, a list of entity tags (RFC 9110, section 13.1.1).
+///
+/// A weak tag counts like a strong one: a proxy that compresses a response marks its `ETag` as weak.
+fn versions(headers: &HeaderMap) -> Result<Vec<String>, &'static str> {
+    const EXPECTED: &str = "expected entity tags in quotes, as in the header ETag";
+    let lines = headers.get_all(IF_MATCH).iter().map(|line| line.to_str().map_err(|_| EXPECTED));
+    let lines = lines.collect::<Result<Vec<_>, _>>()?;
+    // `*` means any version. The resource is found by its identifier anyway.
+    if matches!(*lines, [] | ["*"]) {
+        return Ok(Vec::new());
+    }
+    let tags =
+        lines.iter().flat_map(|line| line.split(',')).map(str::trim).filter(|tag| !tag.is_empty());
+    let read = |tag: &str| {
+        let version = unquoted(tag.strip_prefix("W/").unwrap_or(tag));
+        version.filter(|it| !it.is_empty() && !it.contains('"')).map(str::to_owned)
+    };
+    let versions: Option<Vec<_>> = tags.map(read).collect();
+    versions.filter(|it| !it.is_empty()).ok_or(EXPECTED)
 }
 
 /// Returns the value of a header that may occur only once.
@@ -123,12 +136,17 @@ mod tests {
     }
 
     #[test]
-    fn an_if_match_header_is_one_strong_entity_tag() {
+    fn an_if_match_header_is_a_list_of_strong_or_weak_entity_tags() {
         assert_eq!(read(&[("if-match", "\"3\"")]).etag(String::new()), "3");
         assert_eq!(read(&[("if-match", "\"3\"")]).etag("3".to_owned()), "3");
         assert_eq!(read(&[("if-match", "*")]).etag("4".to_owned()), "4");
         assert_eq!(read(&[]).etag("4".to_owned()), "4");
-        for bad in ["3", "W/\"3\"", "\"3\", \"4\"", "\"\""] {
+        assert_eq!(read(&[("if-match", "W/\"3\"")]).etag(String::new()), "3");
+        let mut list = read(&[("if-match", "\"3\" ,, W/\"4\""), ("if-match", "\"5\"")]);
+        assert_eq!(list.etag(String::new()), "3,4,5");
+        assert_eq!(list.etag("4".to_owned()), "4");
+        assert!(list.fields.violations().is_empty());
+        for bad in ["3", "W/3", "\"3\" \"4\"", "\"3\", *", "\"3,4\"", "\"\"", ",", ""] {
             let change = read(&[("if-match", bad)]);
             assert_eq!(change.fields.violations()[0].field, "If-Match", "{bad:?}");
         }
