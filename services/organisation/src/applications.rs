@@ -2,6 +2,7 @@
 
 pub(crate) mod callback_url;
 pub(crate) mod create;
+pub(crate) mod find_lost_access;
 pub(crate) mod get;
 pub(crate) mod get_client;
 pub(crate) mod grant_access;
@@ -17,7 +18,7 @@ pub(crate) mod update;
 pub(crate) mod withdraw_access;
 
 use api::organisation::v1::ApplicationAccessChanged;
-use kernel::{Time, Uuid};
+use kernel::{Malformed, Time, Uuid};
 use sea_orm::{ConnectionTrait, DbErr, EntityTrait as _};
 use service::{Event, Webhooks};
 use url::{Position, Url};
@@ -40,6 +41,9 @@ use crate::{
     },
     error::Error,
 };
+
+/// The rule for `api_application_id`. Otherwise an application could get tokens for the API of strangers.
+const OWN_API: Malformed = Malformed("an application of the same organisation");
 
 /// A person or service account that grants roles or access at an organisation, with their rights there.
 pub(crate) struct Grantor<'a> {
@@ -107,6 +111,20 @@ async fn require_api(
     }
     let rights = service.rights(call, &**change, PLATFORM).await?;
     if rights.allow(Permission::ApplicationsManage) { Ok(()) } else { Err(Error::ApiReserved) }
+}
+
+/// Returns true if the API that `row` names, if any, is an application of this organisation.
+///
+/// The API cannot be removed before the transaction ends.
+async fn lock_api(
+    change: &Change<'_>,
+    row: &application::ActiveModel,
+    organisation: Uuid,
+) -> Result<bool, DbErr> {
+    let Some(&Some(id)) = row.api_application_id.try_as_ref() else { return Ok(true) };
+    let found = application::Entity::find_by_id(id).one(&**change).await?;
+    Ok(found.is_some_and(|api| api.organisation_id == organisation)
+        && application::lock_against_removal(change, id).await?)
 }
 
 /// Creates a client secret. Only its hash is stored.

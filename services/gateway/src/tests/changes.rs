@@ -281,7 +281,8 @@ async fn an_application_is_created_and_changed_and_members_get_access() {
         "public":true,"open":true,"organisation_needed":true,"logout_urls":["https://t.example/y"],
         "initiate_login_url":"https://t.example/z","id_token_algorithm":"ES256",
         "backchannel_logout_url":"https://t.example/out","scopes":["email"],
-        "for_organisations_below":false}"#;
+        "for_organisations_below":false,"id_token_claims":true,"jwt_access_tokens":true,
+        "api_application_id":"a2"}"#;
     let answer = change(&double, "POST", "/api/organisations/o1/applications", "", body).await;
     assert_eq!((answer.status, answer.header("etag")), (StatusCode::CREATED, "\"3\""));
     assert_eq!(answer.json()["callback_secret"], "whsec_x");
@@ -303,6 +304,9 @@ async fn an_application_is_created_and_changed_and_members_get_access() {
         backchannel_logout_url: "https://t.example/out".to_owned(),
         scopes: vec!["email".to_owned()],
         for_organisations_below: Some(false),
+        id_token_claims: true,
+        jwt_access_tokens: true,
+        api_application_id: "a2".to_owned(),
     };
     assert_eq!(double.last_request::<CreateApplicationRequest>(), expected);
     change(&double, "PATCH", "/api/applications/a1", "3", r#"{"redirect_urls":[]}"#).await;

@@ -6,7 +6,7 @@ use sea_orm::{ActiveValue::Set, EntityTrait as _, IntoActiveModel as _, TryIntoM
 use service::Event;
 
 use super::{
-    new_client_secret, require_api, require_callable,
+    OWN_API, lock_api, new_client_secret, require_api, require_callable,
     settings::{FIELDS, Settings},
 };
 use crate::{
@@ -54,6 +54,9 @@ pub(crate) async fn create(
     rights.require(Permission::ApplicationsManage)?;
     organisation::require_not_platform(organisation)?;
     require_api(service, call, &change, "", settings.row.scopes.as_ref()).await?;
+    if !lock_api(&change, &settings.row, organisation).await? {
+        return Err(Fields::rejected("api_application_id", OWN_API).into());
+    }
     let id = service.clock.new_id();
     let now = change.now;
     let default = default_role_row(service.clock.new_id(), id, &key, now);
@@ -113,6 +116,9 @@ fn with_defaults(request: CreateApplicationRequest) -> Application {
         backchannel_logout_url,
         mut scopes,
         for_organisations_below,
+        id_token_claims,
+        jwt_access_tokens,
+        api_application_id,
     } = request;
     if default_role.is_empty() {
         BuiltIn::User.key().clone_into(&mut default_role);
@@ -134,6 +140,10 @@ fn with_defaults(request: CreateApplicationRequest) -> Application {
         backchannel_logout_url,
         scopes,
         for_organisations_below,
+        id_token_claims,
+        jwt_access_tokens,
+        api_application_id,
+
         ..Default::default()
     }
 }

@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// The scope that only the identity service has.
-const SCOPE: &str = "clients.read";
+pub(super) const SCOPE: &str = "clients.read";
 /// The most organisations of one answer.
 const MAX_ORGANISATIONS: u64 = 100;
 
@@ -92,6 +92,8 @@ async fn find_access(
         .filter(Organisation::Id.in_subquery(member_at.into_query()))
         .filter(Organisation::Id.in_subquery(ancestor::subtree(application.organisation_id)))
         .filter(Organisation::ArchivedBy.is_null())
+        // The claim `roles` needs the application's own organisation, however many there are.
+        .order_by_desc(Organisation::Id.eq(application.organisation_id))
         .order_by_asc(Organisation::SearchName)
         .order_by_asc(Organisation::Id)
         .limit(MAX_ORGANISATIONS);
@@ -171,6 +173,7 @@ mod tests {
         t12_only_an_active_member_has_access,
         an_open_application_closes_while_its_organisation_is_archived,
         access_is_listed_in_the_order_of_the_organisations_names,
+        the_own_organisation_is_among_the_first_hundred,
         access_has_the_external_identifier_and_the_permissions_of_all_roles,
     );
 
@@ -328,6 +331,29 @@ mod tests {
         ] {
             assert_eq!(access(&stage, &application, &ada, only_at).await, expected, "{only_at}");
         }
+    }
+
+    async fn the_own_organisation_is_among_the_first_hundred(bench: Bench) {
+        let stage = Stage::set(bench).await;
+        let (owner, root) = stage.root("Zeta Holdings").await;
+        let application = create(&owner, &root).await.id;
+        let ada = stage.person("ada@example.com");
+        let mut organisations = vec![root.clone()];
+        for number in 0..MAX_ORGANISATIONS {
+            organisations
+                .push(stage.organisation(&owner, &format!("School {number}"), &root).await);
+        }
+        for at in &organisations {
+            stage.grant(&ada, at.parse().unwrap(), &["user"]).await;
+            owner
+                .applications()
+                .grant_application_access(grant(&application, at, &ada, &[]))
+                .await
+                .unwrap();
+        }
+        let access = access(&stage, &application, &ada, "").await;
+        assert_eq!(access.len(), 100);
+        assert_eq!(access[99], "Zeta Holdings: user");
     }
 
     async fn access_has_the_external_identifier_and_the_permissions_of_all_roles(bench: Bench) {

@@ -13,7 +13,9 @@ use crate::{
     call::Call,
     change::Change,
     entity::{
-        access_request, application, application_access,
+        access_request,
+        application::{self, Column as Application},
+        application_access,
         invitation::{self, Column as Invitation},
         role,
     },
@@ -22,7 +24,8 @@ use crate::{
 
 /// Removes an application, with its roles and all access to it.
 ///
-/// Requests for it are withdrawn. Invitations that can still be accepted no longer contain it.
+/// Requests for it are withdrawn. Invitations that can still be accepted no longer contain it. Applications that had
+/// it as their API are their own API again.
 ///
 /// Needs `applications.manage` at its organisation. Event: `organisation.application.removed.v1`.
 pub(crate) async fn remove(
@@ -42,6 +45,7 @@ pub(crate) async fn remove(
     }
     withdraw_requests(&change, id).await?;
     remove_from_invitations(&change, id).await?;
+    remove_as_api(&change, &found).await?;
     application_access::Entity::delete_many()
         .filter(application_access::Column::ApplicationId.eq(id))
         .exec(&*change)
@@ -84,6 +88,18 @@ async fn remove_from_invitations(change: &Change<'_>, id: Uuid) -> Result<(), Er
         .col_expr(Invitation::Version, Expr::col(Invitation::Version).add(1))
         .filter(Invitation::ApplicationId.eq(id))
         .filter(Invitation::State.is_in([invitation::State::Pending, invitation::State::Expired]))
+        .exec(&**change)
+        .await?;
+    Ok(())
+}
+
+async fn remove_as_api(change: &Change<'_>, api: &application::Model) -> Result<(), DbErr> {
+    application::Entity::update_many()
+        .col_expr(Application::ApiApplicationId, Expr::value(None::<Uuid>))
+        .col_expr(Application::UpdatedAt, Expr::value(change.now))
+        .col_expr(Application::Version, Expr::col(Application::Version).add(1))
+        .filter(Application::OrganisationId.eq(api.organisation_id))
+        .filter(Application::ApiApplicationId.eq(api.id))
         .exec(&**change)
         .await?;
     Ok(())

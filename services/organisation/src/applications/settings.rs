@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use api::organisation::v1::Application;
-use kernel::{DisplayName, Fields, Malformed, Mask};
+use kernel::{DisplayName, Fields, Malformed, Mask, parse_id};
 use sea_orm::ActiveValue::Set;
 use url::{Host, Url};
 
@@ -27,6 +27,9 @@ pub(super) const FIELDS: &[&str] = &[
     "backchannel_logout_url",
     "scopes",
     "for_organisations_below",
+    "id_token_claims",
+    "jwt_access_tokens",
+    "api_application_id",
 ];
 
 /// The maximum of entries in a list, such as the redirect URLs.
@@ -100,6 +103,12 @@ impl Settings {
             "for_organisations_below" => {
                 row.for_organisations_below = Set(from.for_organisations_below.unwrap_or(true));
             }
+            "id_token_claims" => row.has_id_token_claims = Set(from.id_token_claims),
+            "jwt_access_tokens" => row.has_jwt_access_tokens = Set(from.jwt_access_tokens),
+            "api_application_id" => {
+                row.api_application_id =
+                    Set(fields.read_optional(path, &from.api_application_id, parse_id)?);
+            }
             _ => unreachable!("{field} is in FIELDS, and needs an arm here"),
         }
         Some(())
@@ -152,6 +161,7 @@ fn parse_url(text: &str) -> Result<String, Malformed> {
         "an absolute https URL (http for this machine) without fragment and user \
          information, of at most 2000 characters",
     );
+    refuse_pattern(text)?;
     parse_plain_url(text).map(|_| text.to_owned()).ok_or(EXPECTED)
 }
 
@@ -163,8 +173,16 @@ fn parse_return_url(text: &str) -> Result<String, Malformed> {
     // `example.com:8443/callback` belongs to no app: its https is missing.
     let is_of_app = |url: Url| url.scheme().contains('.') && !url.cannot_be_a_base();
     match parse_exact_url(text).is_some_and(is_of_app) {
-        true => Ok(text.to_owned()),
+        true => refuse_pattern(text).map(|()| text.to_owned()),
         false => parse_url(text),
+    }
+}
+
+/// Refuses a URL with `*` before its query. Other products read it as a pattern, but here it would never match.
+fn refuse_pattern(text: &str) -> Result<(), Malformed> {
+    match text.split('?').next().is_some_and(|start| start.contains('*')) {
+        true => Err(Malformed("an exact URL without *: name each address by itself")),
+        false => Ok(()),
     }
 }
 

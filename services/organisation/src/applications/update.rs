@@ -8,7 +8,7 @@ use sea_orm::{
 use service::Event;
 
 use super::{
-    find_managed, require_api, require_callable,
+    OWN_API, find_managed, lock_api, require_api, require_callable,
     settings::{FIELDS, Settings},
 };
 use crate::{
@@ -52,6 +52,9 @@ pub(crate) async fn update(
                 fields.reject("application.default_role", Malformed("a role of the application"))
             }
         }
+    }
+    if !lock_api(&change, &settings.row, found.organisation_id).await? {
+        fields.reject("application.api_application_id", OWN_API);
     }
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));

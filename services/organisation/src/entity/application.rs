@@ -49,6 +49,12 @@ pub(crate) struct Model {
     pub earlier_client_secret_expires_at: Option<DateTimeUtc>,
     /// True if the organisations below can see and use the application.
     pub for_organisations_below: bool,
+    /// True if ID tokens also have the claims of their scopes.
+    pub has_id_token_claims: bool,
+    /// True if access tokens are JWTs.
+    pub has_jwt_access_tokens: bool,
+    /// The application that JWT access tokens are for. `None` means this one.
+    pub api_application_id: Option<Uuid>,
     pub version: i32,
     pub created_at: DateTimeUtc,
     pub updated_at: DateTimeUtc,
@@ -189,6 +195,12 @@ impl Model {
             scopes: self.scopes.lines().map(str::to_owned).collect(),
             earlier_client_secret_expires_at: earlier_ends_at.map(api::timestamp),
             for_organisations_below: Some(self.for_organisations_below),
+            id_token_claims: self.has_id_token_claims,
+            jwt_access_tokens: self.has_jwt_access_tokens,
+            api_application_id: self
+                .api_application_id
+                .map(|id| id.to_string())
+                .unwrap_or_default(),
         }
     }
 }
@@ -214,7 +226,7 @@ pub(crate) fn usable_at(organisation: Uuid) -> Select<Entity> {
 }
 
 /// Selects each application once for each organisation that can use it.
-fn usable() -> Select<Entity> {
+pub(crate) fn usable() -> Select<Entity> {
     let to_ancestor = Entity::belongs_to(ancestor::Entity)
         .from(Column::OrganisationId)
         .to(ancestor::Column::AncestorId);

@@ -80,6 +80,14 @@ impl ApplicationService for Organisations {
         }
     }
 
+    async fn find_lost_access(
+        &self,
+        request: Request<FindLostAccessRequest>,
+    ) -> Answer<FindLostAccessResponse> {
+        let (call, request) = Call::read(request, "applications.find_lost_access")?;
+        self.answer(&call, slices::find_lost_access::find_lost_access(self, &call, request)).await
+    }
+
     async fn grant_application_access(
         &self,
         request: Request<GrantApplicationAccessRequest>,

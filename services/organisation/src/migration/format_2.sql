@@ -3,6 +3,11 @@
 -- True if the organisations below can see and use the application.
 ALTER TABLE applications ADD COLUMN for_organisations_below boolean NOT NULL DEFAULT true;
 
+-- The form of an application's tokens, and the application that its access tokens are for. Null means itself.
+ALTER TABLE applications ADD COLUMN has_id_token_claims boolean NOT NULL DEFAULT false;
+ALTER TABLE applications ADD COLUMN has_jwt_access_tokens boolean NOT NULL DEFAULT false;
+ALTER TABLE applications ADD COLUMN api_application_id uuid;
+
 -- True if the organisations below can give this role of an application. Null means: only while it is the default
 -- role.
 ALTER TABLE roles ADD COLUMN given_below boolean;

@@ -136,6 +136,10 @@ struct Typed {
     logout_urls: String,
     initiate_login_url: String,
     backchannel_logout_url: String,
+    id_token_claims: bool,
+    jwt_access_tokens: bool,
+    /// The application that JWT access tokens are for; empty for this one. `None` if the form does not say it.
+    api_application_id: Option<String>,
     /// What the application may ask people for. Only the settings have this field.
     scopes: Vec<String>,
 }
@@ -154,6 +158,9 @@ impl Typed {
             logout_urls: form.text("logout_urls").to_owned(),
             initiate_login_url: form.text("initiate_login_url").trim().to_owned(),
             backchannel_logout_url: form.text("backchannel_logout_url").trim().to_owned(),
+            id_token_claims: is_ticked("id_token_claims"),
+            jwt_access_tokens: is_ticked("jwt_access_tokens"),
+            api_application_id: form.texts("api_application_id").next().map(str::to_owned),
             scopes: form.texts("scopes").map(str::to_owned).collect(),
         }
     }
@@ -171,8 +178,15 @@ impl Typed {
             logout_urls: application.logout_urls.join("\n"),
             initiate_login_url: application.initiate_login_url.clone(),
             backchannel_logout_url: application.backchannel_logout_url.clone(),
+            id_token_claims: application.id_token_claims,
+            jwt_access_tokens: application.jwt_access_tokens,
+            api_application_id: Some(application.api_application_id.clone()),
             scopes: application.scopes.clone(),
         }
+    }
+
+    fn has_api(&self, application: &Application) -> bool {
+        self.api_application_id.as_ref() == Some(&application.id)
     }
 
     /// Returns the errors that the person can correct, each at its field and with the wrong line.
@@ -195,21 +209,56 @@ impl Typed {
                 "logout_urls" => &self.logout_urls,
                 "initiate_login_url" => &self.initiate_login_url,
                 "backchannel_logout_url" => &self.backchannel_logout_url,
+                "api_application_id" => {
+                    errors.add("api_application_id", say("application-api-gone"));
+                    continue;
+                }
                 _ => continue,
             };
             let index = index.trim_end_matches(']').parse::<usize>().ok();
             let line = index.and_then(|index| lines(typed).into_iter().nth(index));
             let sentence = match (field, line) {
-                ("initiate_login_url" | "backchannel_logout_url", _) => {
-                    say_with("application-wrong-url", "url", typed)
-                }
+                ("initiate_login_url" | "backchannel_logout_url", _) => explain_url(typed),
                 ("callback_hosts", Some(host)) => say_with("application-wrong-host", "host", &host),
-                (_, Some(url)) => say_with("application-wrong-url", "url", &url),
+                (_, Some(url)) => explain_url(&url),
                 (_, None) => say("application-too-many"),
             };
             errors.add(field, sentence);
         }
     }
+}
+
+/// Says why a URL is refused.
+fn explain_url(url: &str) -> String {
+    say_with(
+        if url.contains('*') { "application-pattern" } else { "application-wrong-url" },
+        "url",
+        url,
+    )
+}
+
+/// Lists the applications that an organisation runs, of which one can be the API of another. It reads at most 1,000.
+async fn list_own(
+    gateway: &Gateway,
+    person: &Auth,
+    organisation: &str,
+) -> Result<Vec<Application>, Status> {
+    let mut service = gateway.applications(person.clone());
+    let mut request = ListApplicationsRequest {
+        organisation_id: organisation.to_owned(),
+        page_size: 100,
+        page_token: String::new(),
+    };
+    let mut own = Vec::new();
+    for _ in 0..10 {
+        let listed = service.list_applications(request.clone()).await?.into_inner();
+        own.extend(listed.applications.into_iter().filter(|it| it.organisation_id == organisation));
+        request.page_token = listed.next_page_token;
+        if request.page_token.is_empty() {
+            break;
+        }
+    }
+    Ok(own)
 }
 
 /// Returns true if a field under "More" is wrong, so that the page must open it.

@@ -68,6 +68,9 @@ pub(super) fn one(
             "organisations below",
             yes_or_no(application.for_organisations_below != Some(false)).to_owned(),
         ),
+        ("ID token claims", yes_or_no(application.id_token_claims).to_owned()),
+        ("JWT access tokens", yes_or_no(application.jwt_access_tokens).to_owned()),
+        ("API application", application.api_application_id),
         ("old secret ends", moment(application.earlier_client_secret_expires_at)),
         ("created", moment(application.created_at)),
         ("changed", moment(application.updated_at)),
@@ -150,6 +153,8 @@ open                 yes
 organisation needed  no
 assign on invite     no
 organisations below  yes
+ID token claims      no
+JWT access tokens    no
 client secret        first
 callback secret      whsec_second
 

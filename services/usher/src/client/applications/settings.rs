@@ -38,6 +38,15 @@ pub struct Settings {
     /// one.
     #[arg(long, value_name = "BOOL")]
     for_organisations_below: Option<bool>,
+    /// True if ID tokens also have the claims of their scopes, such as the mail address, and the roles.
+    #[arg(long, value_name = "BOOL")]
+    id_token_claims: Option<bool>,
+    /// True if access tokens are JWTs. An API that trusts them alone notices a withdrawal after ten minutes.
+    #[arg(long, value_name = "BOOL")]
+    jwt_access_tokens: Option<bool>,
+    /// Application of the same organisation that JWT access tokens are for. Empty means the application itself.
+    #[arg(long, value_name = "ID")]
+    api_application: Option<String>,
 }
 
 /// An application to register.
@@ -104,6 +113,9 @@ impl NewApplication {
             scopes: settings.scope,
             default_role: settings.default_role.unwrap_or_default(),
             for_organisations_below: settings.for_organisations_below,
+            id_token_claims: settings.id_token_claims.unwrap_or_default(),
+            jwt_access_tokens: settings.jwt_access_tokens.unwrap_or_default(),
+            api_application_id: settings.api_application.unwrap_or_default(),
             public: self.public,
             open: self.open,
             organisation_needed: self.organisation_needed,
@@ -132,6 +144,9 @@ impl Changes {
             ("scopes", !settings.scope.is_empty()),
             ("default_role", settings.default_role.is_some()),
             ("for_organisations_below", settings.for_organisations_below.is_some()),
+            ("id_token_claims", settings.id_token_claims.is_some()),
+            ("jwt_access_tokens", settings.jwt_access_tokens.is_some()),
+            ("api_application_id", settings.api_application.is_some()),
             ("open", self.open.is_some()),
             ("organisation_needed", self.organisation_needed.is_some()),
             ("assign_on_invite", self.assign_on_invite.is_some()),
@@ -155,6 +170,9 @@ impl Changes {
             scopes: without_empty(settings.scope),
             default_role: settings.default_role.unwrap_or_default(),
             for_organisations_below: settings.for_organisations_below,
+            id_token_claims: settings.id_token_claims.unwrap_or_default(),
+            jwt_access_tokens: settings.jwt_access_tokens.unwrap_or_default(),
+            api_application_id: settings.api_application.unwrap_or_default(),
             open: self.open.unwrap_or_default(),
             organisation_needed: self.organisation_needed.unwrap_or_default(),
             assign_on_invite: self.assign_on_invite.unwrap_or_default(),

@@ -6,7 +6,7 @@ use axum::{
     response::Response,
 };
 
-use super::{Typed, has_rare_error, lines};
+use super::{Typed, has_rare_error, lines, list_own};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{head::Head, refusals},
@@ -21,6 +21,8 @@ struct New {
     typed: Typed,
     /// True if the application can keep no secret. Nobody can change this later.
     public: bool,
+    /// The applications that can be its API.
+    others: Vec<Application>,
     /// Sent with the form, so that a second click creates no second application.
     request_id: String,
     errors: Errors,
@@ -52,8 +54,11 @@ pub(super) async fn show(
     let head = Head::read(&gateway, &person, &id, "applications").await?;
     head.require("applications.manage")?;
     let request_id = gateway.clock.new_id().to_string();
-    let (typed, public, errors) = Default::default();
-    Ok(page(StatusCode::OK, New { head, typed, public, request_id, errors }))
+    let others = list_own(&gateway, &person, &id).await?;
+    // People who are invited "to use" an application expect that they can.
+    let typed = Typed { assign_on_invite: true, ..Typed::default() };
+    let errors = Errors::default();
+    Ok(page(StatusCode::OK, New { head, typed, public: false, others, request_id, errors }))
 }
 
 /// `POST /organisations/{id}/applications/new`: creates an application, and shows its secrets.
@@ -68,7 +73,7 @@ pub(super) async fn create(
     let public = !form.text("public").is_empty();
     let head = Head::read(&gateway, &person, &id, "applications").await?;
     let request = CreateApplicationRequest {
-        organisation_id: id,
+        organisation_id: id.clone(),
         display_name: typed.display_name.clone(),
         redirect_urls: lines(&typed.redirect_urls),
         callback_hosts: lines(&typed.callback_hosts),
@@ -86,8 +91,13 @@ pub(super) async fn create(
         // The settings can change the default.
         scopes: Vec::new(),
         for_organisations_below: typed.for_organisations_below,
+        id_token_claims: typed.id_token_claims,
+        jwt_access_tokens: typed.jwt_access_tokens,
+        api_application_id: typed.api_application_id.clone().unwrap_or_default(),
     };
-    let refusal = match form.submit(gateway.applications(person).create_application(request)).await
+    let refusal = match form
+        .submit(gateway.applications(person.clone()).create_application(request))
+        .await
     {
         Ok(answer) => {
             let CreateApplicationResponse { application, callback_secret, client_secret } =
@@ -109,5 +119,6 @@ pub(super) async fn create(
         .explain_with(refusals::APPLICATION, |problem, errors| typed.add_errors(problem, errors))?;
     // The corrected form is a new request.
     let request_id = gateway.clock.new_id().to_string();
-    Ok(page(errors.status(), New { head, typed, public, request_id, errors }))
+    let others = list_own(&gateway, &person, &id).await?;
+    Ok(page(errors.status(), New { head, typed, public, others, request_id, errors }))
 }

@@ -119,6 +119,14 @@ impl People {
         Ok(members)
     }
 
+    /// Returns the message that says where members of the organisations below get access.
+    fn where_to_give(&self) -> &'static str {
+        match self.place.application.for_organisations_below {
+            Some(false) => "access-only-here",
+            _ => "access-elsewhere",
+        }
+    }
+
     fn path(&self) -> String {
         let at = &self.place.head.organisation.id;
         let id = &self.place.application.id;

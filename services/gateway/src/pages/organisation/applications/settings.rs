@@ -13,7 +13,7 @@ use axum::{
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{ApplicationHead, Typed, create::Secrets, has_rare_error, lines};
+use super::{ApplicationHead, Typed, create::Secrets, has_rare_error, lines, list_own};
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
     pages::{
@@ -42,6 +42,8 @@ struct Settings {
     /// True if the person may let the application use Usher's API.
     may_give_api: bool,
     roles: Vec<Role>,
+    /// The applications that can be its API.
+    others: Vec<Application>,
     /// The key of the chosen default role.
     default_role: String,
     issuer: String,
@@ -62,7 +64,7 @@ impl Settings {
     ) -> Result<Self, Problem> {
         let of_application =
             ListRolesRequest { application_id: application.clone(), ..Default::default() };
-        let (place, roles, may_give_api) = tokio::try_join!(
+        let (place, roles, mut others, may_give_api) = tokio::try_join!(
             ApplicationHead::read(
                 gateway,
                 person,
@@ -71,9 +73,12 @@ impl Settings {
                 "application-settings"
             ),
             list_roles(gateway, person, of_application),
+            list_own(gateway, person, organisation),
             gateway.allows_at_platform(person.clone(), "applications.manage"),
         )?;
+        others.retain(|other| other.id != *application);
         Ok(Self {
+            others,
             typed: Typed::of(&place.application),
             may_give_api,
             default_role: place.application.default_role.clone(),
@@ -150,6 +155,10 @@ impl Settings {
             BTreeSet::from_iter(&typed.scopes) != BTreeSet::from_iter(&stored.scopes);
         let scopes: Vec<_> = stored.scopes.iter().map(|it| say(&message(it))).collect();
         let role = &self.place.application.default_role;
+        let is_api_changed = typed.api_application_id.is_some()
+            && typed.api_application_id != stored.api_application_id;
+        let api = self.others.iter().find(|other| stored.has_api(other));
+        let api = api.map_or_else(|| say("application-api-itself"), |api| api.display_name.clone());
         let changes = [
             ("display_name", text(&typed.display_name, &stored.display_name)),
             ("redirect_urls", text(&typed.redirect_urls, &stored.redirect_urls)),
@@ -174,6 +183,15 @@ impl Settings {
                 "backchannel_logout_url",
                 text(&typed.backchannel_logout_url, &stored.backchannel_logout_url),
             ),
+            (
+                "id_token_claims",
+                tick("application-id-token", typed.id_token_claims, stored.id_token_claims),
+            ),
+            (
+                "jwt_access_tokens",
+                tick("application-jwt", typed.jwt_access_tokens, stored.jwt_access_tokens),
+            ),
+            ("api_application_id", is_api_changed.then(|| now(&api))),
             ("scopes", are_scopes_changed.then(|| now(&scopes.join(", ")))),
             (
                 "default_role",
@@ -292,6 +310,9 @@ fn update(id: String, typed: &Typed, form: &Form) -> UpdateApplicationRequest {
     if typed.for_organisations_below.is_some() {
         fields.push("for_organisations_below");
     }
+    if typed.api_application_id.is_some() {
+        fields.extend(["id_token_claims", "jwt_access_tokens", "api_application_id"]);
+    }
     let paths = fields.into_iter().map(str::to_owned).collect();
     UpdateApplicationRequest {
         application: Some(Application {
@@ -307,6 +328,9 @@ fn update(id: String, typed: &Typed, form: &Form) -> UpdateApplicationRequest {
             logout_urls: lines(&typed.logout_urls),
             initiate_login_url: typed.initiate_login_url.clone(),
             backchannel_logout_url: typed.backchannel_logout_url.clone(),
+            id_token_claims: typed.id_token_claims,
+            jwt_access_tokens: typed.jwt_access_tokens,
+            api_application_id: typed.api_application_id.clone().unwrap_or_default(),
             scopes: typed.scopes.clone(),
             etag: form.text("etag").to_owned(),
             ..Default::default()

@@ -1,0 +1,166 @@
+use std::collections::HashSet;
+
+use api::organisation::v1::{FindLostAccessRequest, FindLostAccessResponse};
+use kernel::{Fields, Malformed, Time, Uuid, parse_id};
+use sea_orm::{
+    ConnectionTrait, ExprTrait as _, JoinType, QuerySelect as _, RelationTrait as _,
+    entity::prelude::*,
+};
+
+use super::get_client::SCOPE;
+use crate::{
+    Organisations,
+    call::Call,
+    entity::{
+        ancestor, application,
+        application_access::{self, AccessKey, Column as Access},
+        membership::{self, Column as Membership},
+        organisation::{self, Column as Organisation},
+    },
+    error::Error,
+};
+
+/// The most sign-ins of one request.
+const MAX_SIGN_INS: usize = 500;
+
+struct SignIn {
+    id: String,
+    application: Uuid,
+    user: Uuid,
+    /// The only organisation whose access counts.
+    organisation: Option<Uuid>,
+}
+
+/// Returns the sign-ins that [`super::get_client`] would no longer allow, with two queries.
+///
+/// Needs the scope `clients.read`.
+pub(crate) async fn find_lost_access(
+    service: &Organisations,
+    call: &Call,
+    request: FindLostAccessRequest,
+) -> Result<FindLostAccessResponse, Error> {
+    let sign_ins = parse(request)?;
+    if !call.has_scope(SCOPE) {
+        return Err(Error::ScopeMissing(SCOPE));
+    }
+    let database = service.database.read();
+    let access = find_access(database, &sign_ins, service.clock.now()).await?;
+    let anywhere: HashSet<_> =
+        access.iter().map(|&(user, _, application)| (user, application)).collect();
+    let open = find_open(database, &sign_ins).await?;
+    let has_access = |it: &SignIn| match it.organisation {
+        Some(organisation) => access.contains(&(it.user, organisation, it.application)),
+        None => open.contains(&it.application) || anywhere.contains(&(it.user, it.application)),
+    };
+    let lost = sign_ins.into_iter().filter(|it| !has_access(it));
+    Ok(FindLostAccessResponse { ids: lost.map(|it| it.id).collect() })
+}
+
+fn parse(request: FindLostAccessRequest) -> Result<Vec<SignIn>, Fields> {
+    if request.sign_ins.len() > MAX_SIGN_INS {
+        return Err(Fields::rejected("sign_ins", Malformed("at most 500")));
+    }
+    let mut fields = Fields::default();
+    let sign_ins = request.sign_ins.into_iter().enumerate().map(|(index, it)| {
+        let path = |field: &str| format!("sign_ins[{index}].{field}");
+        let application = fields.read(path("application_id"), parse_id(&it.application_id));
+        let user = fields.read(path("user_id"), parse_id(&it.user_id));
+        let organisation =
+            fields.read_optional(path("organisation_id"), &it.organisation_id, parse_id);
+        Some(SignIn {
+            id: it.id,
+            application: application?,
+            user: user?,
+            organisation: organisation?,
+        })
+    });
+    let sign_ins: Vec<_> = sign_ins.flatten().collect();
+    if fields.violations().is_empty() { Ok(sign_ins) } else { Err(fields) }
+}
+
+/// Returns the access that these people have to these applications.
+///
+/// Only active memberships count, at organisations that are not archived and can still use the application.
+async fn find_access(
+    connection: &impl ConnectionTrait,
+    sign_ins: &[SignIn],
+    now: Time,
+) -> Result<HashSet<AccessKey>, DbErr> {
+    let to_access = application::Entity::belongs_to(application_access::Entity)
+        .from(application::Column::Id)
+        .to(Access::ApplicationId);
+    let to_membership = application_access::Entity::belongs_to(membership::Entity)
+        .from((Access::SubjectId, Access::OrganisationId))
+        .to((Membership::SubjectId, Membership::OrganisationId));
+    let to_organisation = application_access::Entity::belongs_to(organisation::Entity)
+        .from(Access::OrganisationId)
+        .to(Organisation::Id);
+    let rows = application::usable()
+        .select_only()
+        .columns([Access::SubjectId, Access::OrganisationId, Access::ApplicationId])
+        .join(JoinType::InnerJoin, to_access.into())
+        .join(JoinType::InnerJoin, to_membership.into())
+        .join(JoinType::InnerJoin, to_organisation.into())
+        .filter(Access::OrganisationId.into_expr().eq(ancestor::Column::OrganisationId.into_expr()))
+        .filter(Access::SubjectId.is_in(sign_ins.iter().map(|it| it.user)))
+        .filter(Access::ApplicationId.is_in(sign_ins.iter().map(|it| it.application)))
+        .filter(membership::is_active(now))
+        .filter(Organisation::ArchivedBy.is_null());
+    Ok(rows.into_tuple().all(connection).await?.into_iter().collect())
+}
+
+/// Returns those of the applications to which everybody can sign in.
+async fn find_open(
+    connection: &impl ConnectionTrait,
+    sign_ins: &[SignIn],
+) -> Result<HashSet<Uuid>, DbErr> {
+    let open = application::Entity::find()
+        .select_only()
+        .column(application::Column::Id)
+        .join(JoinType::InnerJoin, application::Relation::Organisation.def())
+        .filter(application::Column::Id.is_in(sign_ins.iter().map(|it| it.application)))
+        .filter(application::Column::IsOpen.eq(true))
+        .filter(Organisation::ArchivedBy.is_null());
+    Ok(open.into_tuple().all(connection).await?.into_iter().collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use api::organisation::v1::{
+        ArchiveOrganisationRequest, ClientSignIn, CreateApplicationRequest,
+    };
+    use testkit::Bench;
+
+    use super::*;
+    use crate::{
+        applications::tests::new,
+        testing::{Account, Stage, reason},
+    };
+
+    testkit::on_both_databases!(an_open_application_is_lost_while_its_organisation_is_archived);
+
+    async fn an_open_application_is_lost_while_its_organisation_is_archived(bench: Bench) {
+        let stage = Stage::set(bench).await;
+        let (owner, root) = stage.root("ABC Holdings").await;
+        let school = stage.organisation(&owner, "School", &root).await;
+        let request = CreateApplicationRequest { open: true, ..new(&school) };
+        let created = owner.applications().create_application(request).await.unwrap();
+        let sign_in = ClientSignIn {
+            id: "first".to_owned(),
+            application_id: created.into_inner().application.unwrap().id,
+            user_id: owner.id.to_string(),
+            organisation_id: String::new(),
+        };
+        let find = async |caller: &Account, count: usize| {
+            let request = FindLostAccessRequest { sign_ins: vec![sign_in.clone(); count] };
+            caller.applications().find_lost_access(request).await.map(|it| it.into_inner().ids)
+        };
+        let identity = stage.account("identity", SCOPE);
+        assert_eq!(find(&identity, MAX_SIGN_INS).await.unwrap(), [""; 0]);
+        assert_eq!(reason(find(&identity, MAX_SIGN_INS + 1).await), "InvalidArgument");
+        assert_eq!(reason(find(&owner, 1).await), "SCOPE_MISSING");
+        let archive = ArchiveOrganisationRequest { id: school, ..Default::default() };
+        owner.organisations().archive_organisation(archive).await.unwrap();
+        assert_eq!(find(&identity, 1).await.unwrap(), ["first"]);
+    }
+}
