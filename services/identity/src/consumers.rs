@@ -1,6 +1,7 @@
 //! The events of other services, and this service's own.
 
 pub(crate) mod application_logout;
+pub(crate) mod lost_access;
 
 use api::notification::v1::DeliveryChanged;
 use bus::Queue;

@@ -180,6 +180,7 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
     ];
     module.consumers = vec![
         consumers::consumer(identity.clone()),
+        consumers::lost_access::consumer(identity.clone()),
         consumers::application_logout::consumer(identity.clone(), Webhooks::new(&infra.settings)),
     ];
     module.has_ended = Some(sessions::ended::check(database.clone()));

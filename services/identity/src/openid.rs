@@ -8,12 +8,15 @@
 //!
 //! Codes and tokens are sealed, so none of them is stored. All that belong to one sign-in have one row
 //! ([`crate::entity::client_session`]). They are invalid as soon as it is revoked. Usher's own API refuses
-//! them, except access tokens with the scope `api` ([`exchange_access_token`]).
+//! them, except access tokens with the scope `api` ([`exchange_access_token`]). An application can get its access
+//! tokens as JWTs instead ([`access_token`]).
 //!
-//! When the session of the person ends, the applications get a logout token ([`logout_token`]).
+//! When the session of the person ends, or they lose their access, the application gets a logout token
+//! ([`logout_token`]).
 //!
 //! The applications are those of the organisation service.
 
+mod access_token;
 pub(crate) mod authorise;
 pub(crate) mod check_logout;
 mod claims;
@@ -24,6 +27,7 @@ mod grant;
 mod id_token;
 pub(crate) mod introspect;
 pub(crate) mod issue_tokens;
+mod jwt;
 mod key_pair;
 pub(crate) mod keys;
 pub(crate) mod list_keys;

@@ -4,6 +4,7 @@ use api::identity::v1::{
 };
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
+use kernel::EmailAddress;
 use prost_types::Timestamp;
 use service::Auth;
 
@@ -16,11 +17,12 @@ use super::{
 };
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, problem::Problem},
-    say,
+    say, say_with,
     web::{
         language,
         layout::page,
         session::{LONGEST_PATH, redirect_to_sign_in, sign_in_path},
+        top::user,
     },
 };
 
@@ -29,6 +31,9 @@ pub(super) const PATH: &str = "/oauth2/authorize";
 /// The parameter with the time from which a sign-in counts as new. It is our own: the sign-in page leads back
 /// with it.
 const SINCE: &str = "signed_in_since";
+
+/// The value of `prompt` that lets the person go on with their account, or choose another one.
+const SELECT_ACCOUNT: &str = "select_account";
 
 #[derive(Template)]
 #[template(path = "openid/access.html")]
@@ -78,8 +83,9 @@ pub(super) async fn authorise(
     language::follow_application(parameters.text("ui_locales"));
     let request = AuthoriseRequest { confirmed, ..translate(&parameters) };
     let mistake = find_mistake(&parameters, &request);
-    // After a mistake, the call only checks the way back, and must not create a code.
-    let caller = person.filter(|_| mistake.is_none()).unwrap_or(Auth::Anonymous);
+    // After a mistake, and before the person has chosen an account, the call must not create a code.
+    let is_ready = mistake.is_none() && !prompts(&parameters, SELECT_ACCOUNT);
+    let caller = person.filter(|_| is_ready).unwrap_or(Auth::Anonymous);
     let answer = match gateway.open_id(caller).authorise(request).await {
         Ok(answer) => answer.into_inner(),
         Err(status) => return refuse(status.into(), &parameters),
@@ -168,6 +174,12 @@ fn find_mistake(parameters: &Parameters, request: &AuthoriseRequest) -> Option<&
 /// Shows why a request does not lead back to the application.
 fn refuse(problem: Problem, parameters: &Parameters) -> Result<Response, Problem> {
     match &*problem.reason {
+        "APPLICATION_NOT_FOUND" if parameters.text("client_id").is_empty() => {
+            Ok(explain(say_with("openid-missing", "parameter", "client_id"), ""))
+        }
+        "REDIRECT_NOT_REGISTERED" if parameters.text("redirect_uri").is_empty() => {
+            Ok(explain(say_with("openid-missing", "parameter", "redirect_uri"), ""))
+        }
         "APPLICATION_NOT_FOUND" => {
             Ok(explain(say("openid-client-unknown"), parameters.text("client_id")))
         }
@@ -183,11 +195,19 @@ fn refuse(problem: Problem, parameters: &Parameters) -> Result<Response, Problem
 ///
 /// If the application wants a new sign-in, the request then says since when one counts as new. So the person is
 /// asked once, and cannot leave the sign-in out: `prompt=login` stays in the request.
+///
+/// The sign-in page is also where people choose an account, so `select_account` does not come back from it.
 fn sign_in(parameters: &Parameters, again: bool, now: i64, reply: &Reply<'_>) -> Response {
-    let asks_for_login = parameters.text("prompt").split(' ').any(|prompt| prompt == "login");
-    let next = match again || asks_for_login || !parameters.text("max_age").is_empty() {
-        true => parameters.with(SINCE, &now.to_string()).to_path(PATH),
-        false => parameters.to_path(PATH),
+    let others = parameters.text("prompt").split(' ').filter(|it| *it != SELECT_ACCOUNT);
+    let onward = match prompts(parameters, SELECT_ACCOUNT) {
+        true => &parameters.with("prompt", &Vec::from_iter(others).join(" ")),
+        false => parameters,
+    };
+    // The age of the session is known only when the person has chosen it.
+    let is_timed = !parameters.text("max_age").is_empty() && !prompts(parameters, SELECT_ACCOUNT);
+    let next = match again || is_timed || prompts(parameters, "login") {
+        true => onward.with(SINCE, &now.to_string()).to_path(PATH),
+        false => onward.to_path(PATH),
     };
     if next.len() > LONGEST_PATH {
         return reply.refuse("invalid_request", "The request is too long. Shorten state or nonce.");
@@ -198,4 +218,22 @@ fn sign_in(parameters: &Parameters, again: bool, now: i64, reply: &Reply<'_>) ->
 /// Returns true if the page `next` is a request for which the person must sign in once more.
 pub(crate) fn asks_again(next: &str) -> bool {
     Parameters::of_path(next, PATH).is_some_and(|request| !request.text(SINCE).is_empty())
+}
+
+/// Returns the address with which the sign-in page begins, if it leads to the page `next`.
+///
+/// It is the `login_hint` of the application. Otherwise, people who only have to confirm their password find their
+/// own address.
+pub(crate) fn suggested_address(next: &str) -> Option<String> {
+    let request = Parameters::of_path(next, PATH)?;
+    if EmailAddress::parse(request.text("login_hint")).is_ok() {
+        return Some(request.text("login_hint").to_owned());
+    }
+    let wants_password = prompts(&request, "login") || !request.text("max_age").is_empty();
+    user().filter(|_| wants_password && asks_again(next)).map(|user| user.email)
+}
+
+/// Returns true if the parameter `prompt` has this value.
+fn prompts(parameters: &Parameters, value: &str) -> bool {
+    parameters.text("prompt").split(' ').any(|it| it == value)
 }

@@ -25,7 +25,7 @@ pub(super) async fn show(State(gateway): State<Gateway>) -> impl IntoResponse {
         "claims_supported": [
             "iss", "sub", "aud", "exp", "iat", "auth_time", "nonce", "acr", "sid", "organisation_id",
             "name", "locale", "updated_at", "email", "email_verified", "phone_number",
-            "phone_number_verified", "organisations",
+            "phone_number_verified", "preferred_username", "roles", "organisations",
         ],
         "response_types_supported": ["code"],
         "response_modes_supported": ["query", "form_post"],
@@ -43,6 +43,7 @@ pub(super) async fn show(State(gateway): State<Gateway>) -> impl IntoResponse {
         "backchannel_logout_supported": true,
         "backchannel_logout_session_supported": true,
         "claims_parameter_supported": true,
+        "prompt_values_supported": ["none", "login", "consent", "select_account"],
         "request_parameter_supported": false,
         "request_uri_parameter_supported": false,
         "ui_locales_supported": locales,

@@ -5,7 +5,7 @@ use axum::{
 };
 use service::Auth;
 
-use super::{mistake::explain, parameters::Parameters};
+use super::{logout, mistake::explain, parameters::Parameters};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     web::{form::is_foreign, session::Session},
@@ -40,7 +40,9 @@ impl FromRequest<Gateway> for FrontChannelRequest {
         let mut parameters = parameters.map_err(|error| explain(error.description, ""))?;
         // Any site can link to this endpoint, so a link confirms nothing.
         let confirmed = parameters.take("confirmed") == "yes" && is_own_form;
-        if is_form && !confirmed {
+        // The server of an application has no cookie to send, and may follow no redirect.
+        let is_of_server = is_own_form && person.is_none() && path == logout::PATH;
+        if is_form && !confirmed && !is_of_server {
             return Err(Redirect::to(&parameters.to_path(&path)).into_response());
         }
         Ok(Self { person, parameters, confirmed })

@@ -28,6 +28,17 @@ struct Token {
     /// Only access tokens have a type.
     #[serde(skip_serializing_if = "Option::is_none")]
     token_type: Option<&'static str>,
+    #[serde(flatten)]
+    jwt: Option<JwtClaims>,
+}
+
+/// The members that only a JWT access token has.
+#[derive(Serialize)]
+struct JwtClaims {
+    aud: String,
+    roles: Vec<String>,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    organisation_id: String,
 }
 
 /// `POST /oauth2/introspect` → 200: says whether a token of the application is valid (RFC 7662).
@@ -48,12 +59,23 @@ pub(super) async fn introspect(
         return Err(OAuthError::invalid_request("The parameter token is missing."));
     }
     let answer = gateway.open_id(Auth::Anonymous).introspect_token(request).await?.into_inner();
-    let IntrospectTokenResponse { active, scope, sub, issued_at, expires_at, is_refresh_token } =
-        answer;
+    let IntrospectTokenResponse {
+        active,
+        scope,
+        sub,
+        issued_at,
+        expires_at,
+        is_refresh_token,
+        client_id,
+        roles,
+        organisation_id,
+    } = answer;
+    let is_jwt = !client_id.is_empty();
     let token = active.then(|| Token {
         iss: gateway.public_url.to_string(),
         sub,
-        client_id: client.id,
+        jwt: is_jwt.then(|| JwtClaims { aud: client.id.clone(), roles, organisation_id }),
+        client_id: if is_jwt { client_id } else { client.id },
         scope,
         iat: issued_at.map(|at| at.seconds),
         exp: expires_at.map(|at| at.seconds),

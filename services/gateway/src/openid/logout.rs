@@ -38,7 +38,8 @@ struct SignOut {
 /// `GET /oauth2/logout` and `POST`: signs a person out for an application (OpenID Connect RP-Initiated Logout).
 ///
 /// Afterwards, the person goes to the URL that the application has named (303), or sees a page. Without an ID
-/// token of the session, the page asks them first.
+/// token of the session, the page asks them first. Without a cookie, as from the server of the application, the
+/// session of the ID token ends.
 ///
 /// Errors: those of [`FrontChannelRequest`]; a page, and never a redirect, if the ID token or the URL is wrong.
 pub(super) async fn sign_out(
@@ -51,6 +52,7 @@ pub(super) async fn sign_out(
         id_token_hint: text("id_token_hint"),
         client_id: text("client_id"),
         post_logout_redirect_uri: text("post_logout_redirect_uri"),
+        end_session: person.is_none(),
     };
     let caller = person.clone().unwrap_or(Auth::Anonymous);
     let checked = match gateway.open_id(caller).check_logout(request).await {

@@ -3,7 +3,7 @@ use axum::{
     Json,
     extract::State,
     http::{
-        HeaderMap, StatusCode,
+        HeaderMap, Method, StatusCode,
         header::{AUTHORIZATION, WWW_AUTHENTICATE},
     },
     response::{IntoResponse as _, Response},
@@ -11,6 +11,7 @@ use axum::{
 use serde::Serialize;
 use service::Auth;
 
+use super::{error::OAuthError, parameters::Parameters};
 use crate::http::{bearer, clients::Gateway, problem::Problem};
 
 /// The claims about a person (OpenID Connect Core, section 5.1). Unknown ones are left out.
@@ -19,6 +20,8 @@ struct UserInfo {
     sub: String,
     #[serde(skip_serializing_if = "String::is_empty")]
     name: String,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    preferred_username: String,
     #[serde(skip_serializing_if = "String::is_empty")]
     locale: String,
     /// In seconds since 1970.
@@ -34,6 +37,9 @@ struct UserInfo {
     /// False if there is a number, because Usher does not verify it.
     #[serde(skip_serializing_if = "Option::is_none")]
     phone_number_verified: Option<bool>,
+    /// The person's roles in the application, for programs that cannot read `organisations`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    roles: Option<Vec<String>>,
     /// The organisations on whose behalf the person may use the application. Empty if there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     organisations: Option<Vec<Organisation>>,
@@ -52,15 +58,25 @@ struct Organisation {
 
 /// `GET /oauth2/userinfo` and `POST` → 200: returns what the scopes of an access token allow.
 ///
-/// Errors: 401 with the reason in `WWW-Authenticate` (RFC 6750, section 3). The token must be in the header.
+/// The token is in the header, or in the form of a POST request (RFC 6750, sections 2.1 and 2.2). A token in the
+/// query does not count, because URLs get into logs.
+///
+/// Errors: 401 with the reason in `WWW-Authenticate` (RFC 6750, section 3); 400 for a token in both places.
 pub(super) async fn show(
     State(gateway): State<Gateway>,
+    method: Method,
     headers: HeaderMap,
+    form: Result<Parameters, OAuthError>,
 ) -> Result<Response, Problem> {
-    let Some(token) = bearer::read(&headers) else {
+    let form = form.ok().filter(|_| method == Method::POST).unwrap_or_default();
+    let token = match (headers.contains_key(AUTHORIZATION), form.text("access_token")) {
         // A request without any token gets no error code.
-        let is_wrong = headers.contains_key(AUTHORIZATION);
-        return Ok(refuse(if is_wrong { INVALID } else { "Bearer" }));
+        (false, "") => return Ok(refuse("Bearer")),
+        (false, token) => token,
+        (true, "") => bearer::read(&headers).unwrap_or_default(),
+        (true, _) => {
+            return Ok((StatusCode::BAD_REQUEST, [(WWW_AUTHENTICATE, TWICE)]).into_response());
+        }
     };
     let request = GetUserInfoRequest { access_token: token.to_owned() };
     match gateway.open_id(Auth::Anonymous).get_user_info(request).await {
@@ -75,6 +91,9 @@ pub(super) async fn show(
 
 const INVALID: &str = "Bearer error=\"invalid_token\", \
                        error_description=\"The access token is malformed, expired or revoked.\"";
+
+const TWICE: &str = "Bearer error=\"invalid_request\", \
+                     error_description=\"Send the access token in the header or in the body, not in both.\"";
 
 fn refuse(challenge: &'static str) -> Response {
     (StatusCode::UNAUTHORIZED, [(WWW_AUTHENTICATE, challenge)]).into_response()
@@ -91,6 +110,9 @@ impl From<GetUserInfoResponse> for UserInfo {
             phone_number,
             organisations,
             has_organisations,
+            preferred_username,
+            roles,
+            has_roles,
         } = answer;
         let organisations = organisations.into_iter().map(Organisation::from).collect();
         Self {
@@ -102,6 +124,8 @@ impl From<GetUserInfoResponse> for UserInfo {
             email,
             phone_number_verified: (!phone_number.is_empty()).then_some(false),
             phone_number,
+            preferred_username,
+            roles: has_roles.then_some(roles),
             organisations: has_organisations.then_some(organisations),
         }
     }

@@ -10,7 +10,7 @@ use axum::{
 
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
-    openid::{application_of, asks_again},
+    openid::{application_of, asks_again, suggested_address},
     pages::refusals,
     say,
     web::{
@@ -35,6 +35,7 @@ async fn show(State(gateway): State<Gateway>, _: Session, mut query: Query) -> R
     let next = local_path(&next);
     let application = application_of(&gateway, next).await.map(|it| it.name).unwrap_or_default();
     SignInForm {
+        email: suggested_address(next).unwrap_or_default(),
         next: next.to_owned(),
         application,
         is_needed: asks_again(next),

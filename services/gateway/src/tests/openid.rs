@@ -335,10 +335,10 @@ async fn an_application_signs_a_person_out() {
     }
     assert_eq!(double.calls(), ["check_logout as dean", ended].repeat(2));
 
-    // The form of an application comes without the cookie.
-    let answer = submit(&double.gateway, "/oauth2/logout", query).await;
-    assert_eq!(parameters(answer.header("location")), parameters(&path));
-    assert!(double.calls().is_empty());
+    // The server of an application sends a form without a cookie.
+    submit(&double.gateway, "/oauth2/logout", query).await;
+    assert!(double.last_request::<api::identity::v1::CheckLogoutRequest>().end_session);
+    assert_eq!(double.calls().len(), 1);
 
     double.logout_is(CheckLogoutResponse::default());
     let page = browse_signed_in(&double.gateway, "/oauth2/logout").await;

@@ -16,7 +16,7 @@ use crate::{
 const QUEUE: Queue =
     Queue { name: "identity.logouts", bindings: &["identity.session.logout.v1"], concurrency: 16 };
 
-/// Returns the consumer that tells an application that a session has ended (OpenID Connect Back-Channel Logout,
+/// Returns the consumer that tells an application to sign a person out (OpenID Connect Back-Channel Logout,
 /// section 2.5).
 ///
 /// It sends a POST request with a logout token to the application's `backchannel_logout_url`. A 2xx status

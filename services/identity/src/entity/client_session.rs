@@ -24,8 +24,10 @@ pub(crate) struct Model {
     pub organisation_id: Option<Uuid>,
     /// Separated by spaces.
     pub scope: String,
-    /// The claims that the application has asked for by name, separated by spaces.
+    /// The claims that the application has asked for by name, for userinfo, separated by spaces.
     pub claims: String,
+    /// The claims that the application has asked for by name, for the ID token, separated by spaces.
+    pub id_token_claims: String,
     /// The text by which the application recognises its request. May be empty.
     pub nonce: String,
     /// The URL to which the code was sent.
@@ -41,6 +43,8 @@ pub(crate) struct Model {
     pub refreshed_at: Option<DateTimeUtc>,
     pub expires_at: DateTimeUtc,
     pub revoked_at: Option<DateTimeUtc>,
+    /// The time at which Usher found that the person had lost their access. The application is told once.
+    pub access_lost_at: Option<DateTimeUtc>,
     /// The time at which the application confirmed that it has signed the person out, too.
     pub logout_confirmed_at: Option<DateTimeUtc>,
 }
@@ -171,10 +175,15 @@ pub(crate) async fn revoke_all(
     revoke(&**tx, of_user, now).await
 }
 
-/// Returns the applications that may know these sessions, without duplicates: the `sid`, the user and the
-/// application.
+/// Returns the condition that the application may take the person for signed in.
 ///
 /// A code that is still valid may be in use at this moment.
+pub(crate) fn is_reached(now: Time) -> Expr {
+    Column::Generation.gt(0).or(Column::ExpiresAt.gt(now)).and(Column::AccessLostAt.is_null())
+}
+
+/// Returns the applications that may know these sessions, without duplicates: the `sid`, the user and the
+/// application.
 pub(crate) async fn reached(
     tx: &Transaction,
     sessions: &[Uuid],
@@ -185,8 +194,24 @@ pub(crate) async fn reached(
         .columns([Column::Sid, Column::UserId, Column::ApplicationId])
         .distinct()
         .filter(Column::SessionId.is_in(sessions.iter().copied()))
-        .filter(Column::Generation.gt(0).or(Column::ExpiresAt.gt(now)));
+        .filter(is_reached(now));
     reached.into_tuple().all(&**tx).await
+}
+
+/// Revokes the tokens of client sessions whose person has lost their access. Returns those that no other call has
+/// marked before.
+pub(crate) async fn lose_access(
+    tx: &Transaction,
+    ids: &[Uuid],
+    now: Time,
+) -> Result<Vec<Model>, DbErr> {
+    Entity::update_many()
+        .col_expr(Column::AccessLostAt, Expr::value(now))
+        .col_expr(Column::RevokedAt, Expr::value(now))
+        .filter(Column::Id.is_in(ids.iter().copied()))
+        .filter(Column::AccessLostAt.is_null())
+        .exec_with_returning(&**tx)
+        .await
 }
 
 /// Stores that an application has signed a person out. The application knows the session by this `sid`.

@@ -15,3 +15,8 @@ ALTER TABLE users ADD COLUMN time_zone varchar(64) NOT NULL DEFAULT '';
 ALTER TABLE challenges ADD COLUMN replacement varchar(254) NOT NULL DEFAULT '';
 -- Every second, Usher looks for addresses to replace.
 CREATE INDEX challenges_replacements ON challenges (expires_at) WHERE replacement <> '' AND used_at IS NULL;
+
+-- The claims that an application has asked for by name, for its ID tokens.
+ALTER TABLE client_sessions ADD COLUMN id_token_claims varchar(200) NOT NULL DEFAULT '';
+-- The time at which Usher found that the person had lost their access to the application.
+ALTER TABLE client_sessions ADD COLUMN access_lost_at timestamptz;

@@ -194,6 +194,7 @@ async fn admit(
         organisation_id,
         scope,
         claims: wanted.claims,
+        id_token_claims: wanted.id_token_claims,
         nonce: wanted.nonce,
         redirect_url: wanted.redirect_url,
         code_challenge: wanted.code_challenge,
@@ -203,6 +204,7 @@ async fn admit(
         refreshed_at: None,
         expires_at: now + CODE_LIFE,
         revoked_at: None,
+        access_lost_at: None,
         logout_confirmed_at: None,
     };
     let insert = client_session::Entity::insert(row.into_active_model());

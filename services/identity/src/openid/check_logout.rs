@@ -3,24 +3,40 @@ use api::{
     organisation::v1::GetClientRequest,
 };
 use kernel::{Fields, Malformed};
+use sea_orm::entity::prelude::*;
 use service::Caller;
 
-use super::{client, id_token};
-use crate::{Identity, domain::redirect, entity::client_session, error::Error};
+use super::{
+    client,
+    id_token::{self, Hint},
+};
+use crate::{
+    Identity,
+    domain::redirect,
+    entity::{
+        client_session::{self, Column},
+        session, user,
+    },
+    error::Error,
+};
 
 /// Checks the request of an application to sign a person out (OpenID Connect RP-Initiated Logout).
 ///
 /// An ID token of the current session proves that the application has signed the person in. Without one,
-/// somebody else may have sent them here, so they must confirm.
+/// another site may have sent them here, so they must confirm. The server of an application has no session: with
+/// `end_session`, the one of the ID token ends.
+///
+/// A request that names no application leads nowhere, because its URL cannot be checked.
 ///
 /// Errors: a forged ID token, or one of another application than `client_id`; an unknown application; a URL
-/// that is not among its logout URLs. The person must not be sent anywhere then.
+/// that is not among its logout URLs. The person must not be sent anywhere then, and no session ends.
 pub(crate) async fn check_logout(
     identity: &Identity,
     caller: Option<Caller>,
     request: CheckLogoutRequest,
 ) -> Result<CheckLogoutResponse, Error> {
-    let CheckLogoutRequest { id_token_hint, client_id, post_logout_redirect_uri } = request;
+    let CheckLogoutRequest { id_token_hint, client_id, post_logout_redirect_uri, end_session } =
+        request;
     let hint = match &*id_token_hint {
         "" => None,
         token => {
@@ -30,16 +46,9 @@ pub(crate) async fn check_logout(
             Some(hint.ok_or_else(|| Fields::rejected("id_token_hint", expected))?)
         }
     };
-    let database = identity.database.read();
-    let confirmation_needed = match (&hint, caller.and_then(|caller| caller.session)) {
-        (Some(hint), Some(session)) => {
-            !client_session::has_sid(database, session, hint.session).await?
-        }
-        (hint, _) => hint.is_none(),
-    };
-    let client_id = hint.map_or(client_id, |hint| hint.client_id);
-    if client_id.is_empty() && post_logout_redirect_uri.is_empty() {
-        return Ok(CheckLogoutResponse { confirmation_needed, ..Default::default() });
+    let client_id = hint.as_ref().map_or(client_id, |hint| hint.client_id.clone());
+    if client_id.is_empty() {
+        return Ok(CheckLogoutResponse { confirmation_needed: true, ..Default::default() });
     }
     let asked = GetClientRequest { client_id, ..Default::default() };
     let client = client::find(identity, asked).await?.ok_or(Error::ApplicationNotFound)?;
@@ -49,9 +58,36 @@ pub(crate) async fn check_logout(
     {
         return Err(Error::RedirectNotRegistered);
     }
+    let confirmation_needed = match (hint, caller.and_then(|caller| caller.session)) {
+        (Some(hint), Some(session)) => {
+            !client_session::has_sid(identity.database.read(), session, hint.session).await?
+        }
+        (Some(hint), None) if end_session => {
+            end_session_of(identity, &hint).await?;
+            false
+        }
+        (hint, _) => hint.is_none(),
+    };
     Ok(CheckLogoutResponse {
         confirmation_needed,
         redirect_url: post_logout_redirect_uri,
         application_display_name: client.application.display_name,
     })
+}
+
+/// Ends the session that the application knows by the `sid` of the hint. The person may have signed in again since.
+async fn end_session_of(identity: &Identity, hint: &Hint) -> Result<(), DbErr> {
+    let tx = identity.database.begin().await?;
+    // A new sign-in takes this lock, too, before it takes over from the session.
+    user::lock(&tx, hint.user).await?;
+    let known = client_session::Entity::find()
+        .filter(Column::Sid.eq(hint.session))
+        .filter(Column::UserId.eq(hint.user))
+        .inner_join(session::Entity)
+        .filter(session::Column::RevokedAt.is_null());
+    let Some(known) = known.one(&*tx).await? else { return Ok(()) };
+    identity.end_session(&tx, known.session_id).await?;
+    tx.commit().await?;
+    identity.mark_ended(&[known.session_id]).await;
+    Ok(())
 }

@@ -1,14 +1,17 @@
+use api::identity::v1::GetUserInfoResponse;
 use serde_json::Value;
 
-use crate::domain::client_scope::has;
+use crate::{domain::client_scope::has, entity::user};
 
-/// The claims of userinfo that an application can ask for by name, and the scope that each belongs to.
-const CLAIMS: [(&str, &str); 5] = [
-    ("name", "profile"),
-    ("locale", "profile"),
-    ("updated_at", "profile"),
-    ("email", "email"),
-    ("phone_number", "phone"),
+/// The claims that an application can ask for by name, and the scopes that each belongs to.
+const CLAIMS: [(&str, &[&str]); 6] = [
+    ("name", &["profile"]),
+    ("locale", &["profile"]),
+    ("updated_at", &["profile"]),
+    ("email", &["email"]),
+    ("phone_number", &["phone"]),
+    // Most ready-made programs ask for `profile`, and know nothing of `organisations`.
+    ("roles", &["profile", "organisations"]),
 ];
 
 /// The parameter `claims` of an authorisation request (OpenID Connect Core, section 5.5).
@@ -30,12 +33,14 @@ impl ClaimsRequest {
         is_valid.then_some(Self(claims))
     }
 
-    /// Returns the claims that userinfo must contain, separated by spaces. `allowed` are the scopes that the
-    /// application may ask for.
-    pub(super) fn of_user_info(&self, allowed: &[String]) -> String {
-        let is_named = |claim: &str| self.0["userinfo"].get(claim).is_some();
-        let is_allowed = |scope: &str| allowed.iter().any(|it| it == scope);
-        let names = CLAIMS.iter().filter(|(claim, scope)| is_named(claim) && is_allowed(scope));
+    /// Returns the claims that `userinfo` or the `id_token` must contain, separated by spaces. `allowed` are the
+    /// scopes that the application may ask for.
+    pub(super) fn named(&self, place: &str, allowed: &[String]) -> String {
+        // `email_verified` comes with `email`, and says nothing without it.
+        let is_named = |claim: &str| {
+            self.0[place].get(claim).or(self.0[place].get(format!("{claim}_verified"))).is_some()
+        };
+        let names = CLAIMS.iter().filter(|(claim, of)| is_named(claim) && is_allowed(of, allowed));
         names.map(|(claim, _)| *claim).collect::<Vec<_>>().join(" ")
     }
 
@@ -49,13 +54,37 @@ impl ClaimsRequest {
 /// Returns true if an application may still ask for all these claims.
 pub(super) fn are_allowed(claims: &str, allowed: &[String]) -> bool {
     let mut named = CLAIMS.iter().filter(|(claim, _)| has(claims, claim));
-    named.all(|(_, scope)| allowed.iter().any(|it| it == scope))
+    named.all(|(_, scopes)| is_allowed(scopes, allowed))
+}
+
+fn is_allowed(scopes: &[&str], allowed: &[String]) -> bool {
+    allowed.iter().any(|it| scopes.contains(&it.as_str()))
 }
 
 /// Returns true if the scopes or the single claims of a sign-in contain a claim.
 pub(super) fn contain(scope: &str, claims: &str, claim: &str) -> bool {
-    let by_scope = CLAIMS.iter().any(|(name, of)| *name == claim && has(scope, of));
+    let by_scope =
+        CLAIMS.iter().any(|(name, of)| *name == claim && of.iter().any(|it| has(scope, it)));
     by_scope || has(claims, claim)
+}
+
+/// Returns the claims about a person that these scopes and single claims contain, except the roles and the
+/// organisations.
+pub(super) fn of_person(user: user::Model, scope: &str, claims: &str) -> GetUserInfoResponse {
+    let may_know = |claim: &str| contain(scope, claims, claim);
+    let text = |claim: &str, value: String| if may_know(claim) { value } else { String::new() };
+    // The user name is the address, so `profile` alone must not reveal it.
+    let has_user_name = has(scope, "profile") && has(scope, "email");
+    GetUserInfoResponse {
+        sub: user.id.to_string(),
+        name: text("name", user.display_name),
+        locale: text("locale", user.locale),
+        updated_at: may_know("updated_at").then(|| api::timestamp(user.updated_at)),
+        preferred_username: if has_user_name { user.email.clone() } else { String::new() },
+        email: text("email", user.email),
+        phone_number: text("phone_number", user.phone),
+        ..Default::default()
+    }
 }
 
 #[cfg(test)]
@@ -71,14 +100,14 @@ mod tests {
         }"#;
         let claims = ClaimsRequest::parse(text).unwrap();
         let allowed = ["profile", "email"].map(str::to_owned);
-        assert_eq!(claims.of_user_info(&allowed), "name email");
+        assert_eq!(claims.named("userinfo", &allowed), "name email");
         assert_eq!(claims.subject(), Some("ada"));
         assert!(contain("openid", "name email", "name"));
         assert!(contain("openid profile", "", "name"));
         assert!(!contain("openid profile", "name", "email"));
 
         let none = ClaimsRequest::parse("").unwrap();
-        assert_eq!((none.of_user_info(&allowed).as_str(), none.subject()), ("", None));
+        assert_eq!((none.named("userinfo", &allowed).as_str(), none.subject()), ("", None));
         for wrong in ["name", "[]", r#"{"userinfo": ["name"]}"#, "1"] {
             assert!(ClaimsRequest::parse(wrong).is_none(), "{wrong}");
         }

@@ -1,3 +1,5 @@
+use std::collections::BTreeSet;
+
 use api::{
     identity::v1::SignInOrganisation,
     organisation::v1::{
@@ -84,9 +86,27 @@ impl Client {
         has_access
             && client_scope::are_allowed(&session.scope, allowed)
             && claims::are_allowed(&session.claims, allowed)
+            && claims::are_allowed(&session.id_token_claims, allowed)
     }
 
-    /// Returns the algorithm that signs the ID tokens for this application.
+    /// Returns the flat claim `roles` of a sign-in, sorted. A person without access has none.
+    ///
+    /// If people sign in for one organisation, these are the roles there. Otherwise the application does not look at
+    /// organisations, and a school's `admin` must not be an `admin` of the whole application. So only the roles at
+    /// its own organisation count, and the default role. The request cannot change that by naming an organisation.
+    pub(super) fn roles(&self, session: &client_session::Model) -> Vec<String> {
+        let application = &self.application;
+        let chosen = session.organisation_id.filter(|_| application.organisation_needed);
+        let at = chosen.map_or_else(|| application.organisation_id.clone(), |id| id.to_string());
+        let access = self.access.iter().filter(|it| it.organisation_id == at);
+        let mut roles: BTreeSet<_> = access.flat_map(|it| &it.roles).collect();
+        if chosen.is_none() && !self.access.is_empty() {
+            roles.insert(&application.default_role);
+        }
+        roles.into_iter().cloned().collect()
+    }
+
+    /// Returns the algorithm that signs the tokens for this application.
     pub(super) fn algorithm(&self) -> Algorithm {
         match &*self.application.id_token_algorithm {
             "ES256" => Algorithm::Es256,

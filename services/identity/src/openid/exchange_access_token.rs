@@ -1,7 +1,7 @@
 use api::identity::v1::{ExchangeAccessTokenRequest, ExchangeAccessTokenResponse};
 use service::{Caller, Claims};
 
-use super::{client, grant};
+use super::{access_token, client};
 use crate::{Identity, domain::client_scope::API, error::Error};
 
 /// The scope that only the gateway has.
@@ -24,7 +24,7 @@ pub(crate) async fn exchange_access_token(
         return Err(Error::ScopeMissing(NEEDED));
     }
     let ExchangeAccessTokenRequest { access_token } = request;
-    let (session, user) = grant::find_by_access_token(identity, &access_token).await?;
+    let (session, user) = access_token::find_valid(identity, &access_token).await?;
     let organisation = session.organisation_id.filter(|_| session.has_scope(API));
     let organisation = organisation.ok_or(Error::ScopeMissing(API))?;
     if !client::find_of(identity, &session).await?.admits(&session) {

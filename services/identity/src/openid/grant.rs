@@ -1,13 +1,11 @@
 use db::DbErr;
 use kernel::{Duration, Sealed, Time};
 use sea_orm::EntityTrait as _;
-use service::LIFETIME_SECONDS;
 
 use crate::{
     Identity,
     domain::client_scope::OFFLINE,
     entity::{client_session, session, user},
-    error::Error,
 };
 
 /// A code or token that Usher has issued, with the sign-in that it belongs to.
@@ -51,25 +49,4 @@ impl Grant {
     pub(super) fn access_expires_at(&self) -> Time {
         self.session.created_at + Duration::seconds(self.generation.into())
     }
-}
-
-/// Finds the sign-in and the person that a valid access token belongs to, with one query.
-///
-/// Errors: [`Error::TokenInvalid`] for all other texts.
-pub(super) async fn find_by_access_token(
-    identity: &Identity,
-    token: &str,
-) -> Result<(client_session::Model, user::Model), Error> {
-    let grant = Grant::find(identity, identity.openid.access_tokens.open(token)).await?;
-    match grant.filter(|grant| identity.clock.now() < grant.access_expires_at()) {
-        Some(Grant { session, user: Some(user), .. }) => Ok((session, user)),
-        _ => Err(Error::TokenInvalid),
-    }
-}
-
-/// Returns the generation of an access token that is issued now and valid for ten minutes.
-pub(super) fn access_generation(session: &client_session::Model, now: Time) -> i32 {
-    let seconds = (now - session.created_at).num_seconds() + LIFETIME_SECONDS;
-    // An i32 lasts for 68 years.
-    i32::try_from(seconds).unwrap_or(i32::MAX)
 }

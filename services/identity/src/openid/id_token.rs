@@ -1,57 +1,65 @@
-use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
+use api::identity::v1::GetUserInfoResponse;
 use kernel::{Uuid, parse_id};
-use sea_orm::ActiveEnum as _;
 use serde_json::{Value, json};
-use service::LIFETIME_SECONDS;
 
-use super::keys::{self, Key};
-use crate::{Identity, entity::client_session, error::Error};
+use super::{claims, client::Client, jwt, keys::Key};
+use crate::{
+    Identity,
+    entity::{client_session, user},
+    error::Error,
+};
 
-/// The type of ID tokens. The same keys sign logout tokens, which have another one.
 const TYPE: &str = "JWT";
 
-/// Writes the ID token of a sign-in: a JWT that is valid for ten minutes (OpenID Connect Core, section 2).
+/// Writes the ID token of a sign-in (OpenID Connect Core, section 2).
 ///
-/// The first one repeats the `nonce` of the request, and later ones do not (12.2). The name and the address
-/// of the person are not in it, because applications read them with the access token. `acr` is the same for
-/// all ways to sign in.
+/// The first one repeats the `nonce` of the request, and later ones do not (12.2).
+///
+/// It has the claims that the application has asked for by name. With the setting `id_token_claims`, it also has
+/// those of its scopes, and the roles. It never has the organisations, because it must fit into the URL of a
+/// sign-out.
 pub(super) fn write(
     identity: &Identity,
     key: &Key,
+    client: &Client,
     session: &client_session::Model,
+    user: user::Model,
 ) -> Result<String, Error> {
-    let now = identity.clock.now().timestamp();
-    let mut claims = json!({
-        "iss": identity.public_url,
-        "sub": session.user_id.to_string(),
-        "aud": session.application_id.to_string(),
-        "iat": now,
-        "exp": now + LIFETIME_SECONDS,
-        "auth_time": session.signed_in_at.timestamp(),
-        "acr": "1",
-        "sid": session.sid.to_string(),
-    });
+    let mut token = jwt::claims_of(identity, session);
+    token["aud"] = json!(client.id.to_string());
     if session.generation == 1 && !session.nonce.is_empty() {
-        claims["nonce"] = json!(session.nonce);
+        token["nonce"] = json!(session.nonce);
     }
-    if let Some(organisation) = session.organisation_id {
-        claims["organisation_id"] = json!(organisation.to_string());
+    let has_all = client.application.id_token_claims;
+    let scope = if has_all { &*session.scope } else { "" };
+    add_person(&mut token, claims::of_person(user, scope, &session.id_token_claims));
+    if has_all || claims::contain(scope, &session.id_token_claims, "roles") {
+        token["roles"] = json!(client.roles(session));
     }
-    sign(key, TYPE, claims)
+    jwt::sign(key, TYPE, token)
 }
 
-/// Writes and signs a JWT of this type.
-pub(super) fn sign(key: &Key, kind: &str, claims: Value) -> Result<String, Error> {
-    let header = json!({
-        "alg": key.algorithm.to_value(),
-        "kid": key.id.to_string(),
-        "typ": kind,
-    });
-    let signed = [header, claims].map(|part| URL_SAFE_NO_PAD.encode(part.to_string())).join(".");
-    let signature = key.pair.sign(signed.as_bytes());
-    let signature =
-        signature.map_err(|_| Error::Internal("a token could not be signed".to_owned()))?;
-    Ok(format!("{signed}.{}", URL_SAFE_NO_PAD.encode(signature)))
+/// Adds the claims that are known, as userinfo names them.
+fn add_person(token: &mut Value, person: GetUserInfoResponse) {
+    if !person.email.is_empty() {
+        token["email_verified"] = json!(true);
+    }
+    if !person.phone_number.is_empty() {
+        token["phone_number_verified"] = json!(false);
+    }
+    if let Some(at) = person.updated_at {
+        token["updated_at"] = json!(at.seconds);
+    }
+    let texts = [
+        ("name", person.name),
+        ("preferred_username", person.preferred_username),
+        ("locale", person.locale),
+        ("email", person.email),
+        ("phone_number", person.phone_number),
+    ];
+    for (claim, text) in texts.into_iter().filter(|(_, text)| !text.is_empty()) {
+        token[claim] = json!(text);
+    }
 }
 
 /// The contents of an ID token that an application has sent back.
@@ -64,25 +72,9 @@ pub(super) struct Hint {
 
 /// Reads an ID token that Usher has signed, even if it has expired. `None` for all other texts.
 pub(super) async fn read(identity: &Identity, token: &str) -> Result<Option<Hint>, Error> {
-    let header = token.split('.').next().and_then(parse).filter(|header| header["typ"] == TYPE);
-    let key_id = header.and_then(|header| parse_id(header["kid"].as_str()?).ok());
-    let Some(key_id) = key_id else { return Ok(None) };
-    let Some(key) = keys::find(identity, key_id).await? else { return Ok(None) };
-    let verified = || {
-        let (signed, signature) = token.rsplit_once('.')?;
-        let (_, claims) = signed.split_once('.')?;
-        let signature = URL_SAFE_NO_PAD.decode(signature).ok()?;
-        // The key decides the algorithm, whatever the header says.
-        let is_genuine = key.pair.has_signed(signed.as_bytes(), &signature);
-        is_genuine.then(|| parse(claims))?
-    };
-    Ok(verified().and_then(|claims| {
+    Ok(jwt::read(identity, TYPE, token).await?.and_then(|claims| {
         let id = |name: &str| parse_id(claims[name].as_str()?).ok();
         let client_id = claims["aud"].as_str()?.to_owned();
         Some(Hint { client_id, user: id("sub")?, session: id("sid")? })
     }))
-}
-
-fn parse(part: &str) -> Option<Value> {
-    serde_json::from_slice(&URL_SAFE_NO_PAD.decode(part).ok()?).ok()
 }

@@ -5,10 +5,13 @@ use api::{
 use kernel::Duration;
 use service::LIFETIME_SECONDS;
 
-use super::{client, grant::Grant};
+use super::{access_token, client, grant::Grant};
 use crate::{Identity, error::Error};
 
 /// Says whether a token of the application is valid (RFC 7662).
+///
+/// A JWT access token belongs to the application in its `aud`. The answer then has the roles of this moment, so
+/// that an API notices a withdrawal at once.
 ///
 /// About a token of another application, the answer is the same as about nonsense. A public
 /// application cannot prove who it is, so it gets no answer.
@@ -22,12 +25,12 @@ pub(crate) async fn introspect(
     if client.application.public {
         return Err(Error::ClientInvalid);
     }
-    let (openid, now) = (&identity.openid, identity.clock.now());
-    let access = openid.access_tokens.open(&token);
+    let access = access_token::read(identity, &token).await?;
     let is_refresh_token = access.is_none();
-    let sealed = access.or_else(|| openid.refresh_tokens.open(&token));
-    let grant = Grant::find(identity, sealed).await?;
-    let grant = grant.filter(|it| it.user.is_some() && it.session.application_id == client.id);
+    let audience = access.as_ref().and_then(|it| it.audience);
+    let sealed = access.map(|it| it.sealed).or_else(|| identity.openid.refresh_tokens.open(&token));
+    let is_own = |it: &Grant| audience.unwrap_or(it.session.application_id) == client.id;
+    let grant = Grant::find(identity, sealed).await?.filter(|it| it.user.is_some() && is_own(it));
     let Some(grant) = grant else { return Ok(IntrospectTokenResponse::default()) };
 
     let (issued_at, expires_at, is_current) = if is_refresh_token {
@@ -35,17 +38,31 @@ pub(crate) async fn introspect(
         (grant.session.refreshed_at, grant.session.expires_at, is_current)
     } else {
         let end = grant.access_expires_at();
-        (Some(end - Duration::seconds(LIFETIME_SECONDS)), end, now < end)
+        (Some(end - Duration::seconds(LIFETIME_SECONDS)), end, identity.clock.now() < end)
     };
     if !is_current {
         return Ok(IntrospectTokenResponse::default());
     }
-    Ok(IntrospectTokenResponse {
+    let session = grant.session;
+    let mut answer = IntrospectTokenResponse {
         active: true,
-        sub: grant.session.user_id.to_string(),
-        scope: grant.session.scope,
+        sub: session.user_id.to_string(),
+        scope: session.scope.clone(),
         issued_at: issued_at.map(api::timestamp),
         expires_at: Some(api::timestamp(expires_at)),
         is_refresh_token,
-    })
+        ..Default::default()
+    };
+    if audience.is_some() {
+        let holder = match client::find_of(identity, &session).await {
+            Ok(holder) if holder.admits(&session) => holder,
+            Ok(_) | Err(Error::TokenInvalid) => return Ok(IntrospectTokenResponse::default()),
+            Err(error) => return Err(error),
+        };
+        answer.client_id = holder.id.to_string();
+        answer.roles = holder.roles(&session);
+        answer.organisation_id =
+            session.organisation_id.map(|id| id.to_string()).unwrap_or_default();
+    }
+    Ok(answer)
 }

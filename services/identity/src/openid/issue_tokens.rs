@@ -7,12 +7,7 @@ use kernel::{Duration, Fields, Malformed, Sealed, parse_id, sha256};
 use sea_orm::{ColumnTrait as _, ExprTrait as _};
 use service::LIFETIME_SECONDS;
 
-use super::{
-    client,
-    grant::{Grant, access_generation},
-    id_token,
-    keys::{self, Key},
-};
+use super::{access_token, client, grant::Grant, id_token, keys};
 use crate::{
     Identity,
     domain::client_scope::OFFLINE,
@@ -73,7 +68,7 @@ pub(crate) async fn issue_tokens(
     let key = keys::signing(identity, client.algorithm()).await?;
     let (id, is_admitted) = (session.id, user.is_some() && client.admits(&session));
     let next = if is_admitted { replace(identity, generation, session).await? } else { None };
-    let Some(session) = next else {
+    let (Some(session), Some(user)) = (next, user) else {
         let used = Column::Id.eq(id).and(Column::Generation.gt(0));
         client_session::revoke(identity.database.write(), used, identity.clock.now()).await?;
         return Err(Error::GrantInvalid);
@@ -81,7 +76,14 @@ pub(crate) async fn issue_tokens(
     if let Some(signed_in) = signed_in {
         identity.prolong(&signed_in).await?;
     }
-    answer(identity, &key, session)
+    let refresh = Sealed { id, generation: session.generation };
+    Ok(IssueTokensResponse {
+        access_token: access_token::write(identity, &key, &client, &session)?,
+        expires_in: Some(prost_types::Duration { seconds: LIFETIME_SECONDS, nanos: 0 }),
+        refresh_token: identity.openid.refresh_tokens.seal(refresh),
+        id_token: id_token::write(identity, &key, &client, &session, user)?,
+        scope: session.scope,
+    })
 }
 
 /// Returns true if a code was issued for this redirect URL and this PKCE verifier.
@@ -121,17 +123,4 @@ async fn replace(
     Ok(current.filter(|it| {
         it.generation == generation && it.refreshed_at.is_some_and(|at| now < at + REPEATED_FOR)
     }))
-}
-
-fn answer(identity: &Identity, key: &Key, session: Model) -> Result<IssueTokensResponse, Error> {
-    let (id, openid) = (session.id, &identity.openid);
-    let access = access_generation(&session, identity.clock.now());
-    let refresh = session.generation;
-    Ok(IssueTokensResponse {
-        access_token: openid.access_tokens.seal(Sealed { id, generation: access }),
-        expires_in: Some(prost_types::Duration { seconds: LIFETIME_SECONDS, nanos: 0 }),
-        refresh_token: openid.refresh_tokens.seal(Sealed { id, generation: refresh }),
-        id_token: id_token::write(identity, key, &session)?,
-        scope: session.scope,
-    })
 }

@@ -1,14 +1,17 @@
 use api::identity::v1::ListIdTokenKeysResponse;
+use sea_orm::Iterable as _;
 
 use super::keys;
 use crate::{Identity, entity::id_token_key::Algorithm, error::Error};
 
 /// Returns the public keys that verify ID tokens.
 ///
-/// There is always one for RS256, because every client must understand that algorithm. The keys come from the
+/// There is always one for each algorithm, because clients keep this list for a long time. The keys come from the
 /// database, because another instance may have created one.
 pub(crate) async fn list_keys(identity: &Identity) -> Result<ListIdTokenKeysResponse, Error> {
-    keys::signing(identity, Algorithm::Rs256).await?;
+    for algorithm in Algorithm::iter() {
+        keys::signing(identity, algorithm).await?;
+    }
     let keys = keys::read(identity).await?;
     Ok(ListIdTokenKeysResponse { keys: keys.iter().map(|key| key.to_proto()).collect() })
 }

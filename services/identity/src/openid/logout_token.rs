@@ -2,7 +2,7 @@ use api::{identity::v1::ApplicationLogoutDue, organisation::v1::GetClientRequest
 use serde_json::json;
 use url::Url;
 
-use super::{client, id_token, keys};
+use super::{client, jwt, keys};
 use crate::{Identity, error::Error};
 
 /// How long a logout token is valid, in seconds. Each attempt to deliver it has a new one.
@@ -14,7 +14,7 @@ pub(crate) struct LogoutToken {
     pub token: String,
 }
 
-/// Writes the logout token that tells an application that a session has ended (OpenID Connect Back-Channel
+/// Writes the logout token that tells an application to sign a person out (OpenID Connect Back-Channel
 /// Logout, section 2.4).
 ///
 /// `None` if the application was removed, or has no URL for logout tokens.
@@ -38,5 +38,5 @@ pub(crate) async fn write(
         "sid": session_id,
         "events": { "http://schemas.openid.net/event/backchannel-logout": {} },
     });
-    Ok(Some(LogoutToken { url, token: id_token::sign(&key, "logout+jwt", claims)? }))
+    Ok(Some(LogoutToken { url, token: jwt::sign(&key, "logout+jwt", claims)? }))
 }

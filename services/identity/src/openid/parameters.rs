@@ -11,8 +11,10 @@ use crate::domain::client_scope::{has, select};
 pub(super) struct Parameters {
     pub redirect_url: String,
     pub scope: String,
-    /// The claims that the application asks for by name, separated by spaces.
+    /// The claims that the application asks for by name, for userinfo, separated by spaces.
     pub claims: String,
+    /// The claims that the application asks for by name, for the ID token, separated by spaces.
+    pub id_token_claims: String,
     /// The only person who may sign in. `None` if the application does not name one.
     pub subject: Option<String>,
     pub nonce: String,
@@ -73,7 +75,8 @@ impl Parameters {
         Ok(Self {
             redirect_url: redirect_uri,
             scope: select(&scope, allowed, allows_offline),
-            claims: claims.of_user_info(allowed),
+            claims: claims.named("userinfo", allowed),
+            id_token_claims: claims.named("id_token", allowed),
             subject: claims.subject().map(str::to_owned),
             nonce,
             code_challenge,

@@ -4,7 +4,7 @@ use api::{
 };
 use sea_orm::{ColumnTrait as _, ExprTrait as _};
 
-use super::client;
+use super::{access_token, client};
 use crate::{
     Identity,
     entity::client_session::{self, Column},
@@ -21,8 +21,8 @@ pub(crate) async fn revoke(
     let RevokeTokenRequest { client_id, client_secret, token } = request;
     let asked = GetClientRequest { client_id, client_secret, ..Default::default() };
     let client = client::authenticate(identity, asked).await?;
-    let openid = &identity.openid;
-    let sealed = openid.access_tokens.open(&token).or_else(|| openid.refresh_tokens.open(&token));
+    let access = access_token::read(identity, &token).await?.map(|it| it.sealed);
+    let sealed = access.or_else(|| identity.openid.refresh_tokens.open(&token));
     if let Some(sealed) = sealed {
         let own = Column::Id.eq(sealed.id).and(Column::ApplicationId.eq(client.id));
         client_session::revoke(identity.database.write(), own, identity.clock.now()).await?;

@@ -58,17 +58,27 @@ impl Identity {
     async fn tell_applications(&self, tx: &Transaction, ended: &[Uuid]) -> Result<(), DbErr> {
         for sessions in ended.chunks(session::PART) {
             let reached = client_session::reached(tx, sessions, self.clock.now()).await?;
-            let event = |&(session, user, application): &(Uuid, Uuid, Uuid)| {
-                let event = ApplicationLogoutDue {
-                    session_id: session.to_string(),
-                    user_id: user.to_string(),
-                    application_id: application.to_string(),
-                };
-                Event::required("identity.session.logout.v1", session, &event)
+            self.announce_logouts(tx, &reached).await?;
+        }
+        Ok(())
+    }
+
+    /// Publishes `identity.session.logout.v1` for each `sid`, user and application.
+    pub(crate) async fn announce_logouts(
+        &self,
+        tx: &Transaction,
+        logouts: &[(Uuid, Uuid, Uuid)],
+    ) -> Result<(), DbErr> {
+        let event = |&(session, user, application): &(Uuid, Uuid, Uuid)| {
+            let event = ApplicationLogoutDue {
+                session_id: session.to_string(),
+                user_id: user.to_string(),
+                application_id: application.to_string(),
             };
-            for part in reached.chunks(EVENTS) {
-                service::publish(tx, &self.clock, Vec::from_iter(part.iter().map(event))).await?;
-            }
+            Event::required("identity.session.logout.v1", session, &event)
+        };
+        for part in logouts.chunks(EVENTS) {
+            service::publish(tx, &self.clock, Vec::from_iter(part.iter().map(event))).await?;
         }
         Ok(())
     }

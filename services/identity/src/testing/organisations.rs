@@ -142,6 +142,19 @@ impl ApplicationService for FakeOrganisations {
             access: client.access.into_iter().filter(is_asked_for).collect(),
         }))
     }
+
+    async fn find_lost_access(
+        &self,
+        request: Request<FindLostAccessRequest>,
+    ) -> Answer<FindLostAccessResponse> {
+        assert!(service::Caller::of(&request)?.has_scope("clients.read"));
+        let state = self.state();
+        let sign_ins = request.into_inner().sign_ins;
+        assert!(sign_ins.len() <= 500);
+        let lost =
+            sign_ins.into_iter().filter(|it| state.clients[&it.application_id].access.is_empty());
+        Ok(Response::new(FindLostAccessResponse { ids: lost.map(|it| it.id).collect() }))
+    }
 }
 
 #[tonic::async_trait]

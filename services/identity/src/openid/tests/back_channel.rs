@@ -3,19 +3,26 @@ use std::sync::Arc;
 use db::outbox;
 use kernel::Duration;
 use prost::Message as _;
-use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::Expr};
+use sea_orm::{
+    ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, QueryFilter as _, sea_query::Expr,
+};
 use serde_json::json;
 use service::{Message, Webhooks};
 use testkit::{HttpSink, eventually};
 
 use super::*;
-use crate::{consumers::application_logout::handle, entity::user, testing::violations};
+use crate::{
+    consumers::{application_logout::handle, lost_access},
+    entity::{client_session, user},
+    testing::violations,
+};
 
 testkit::on_both_databases!(
     an_application_learns_every_end_of_a_session,
     a_logout_token_is_signed_and_is_no_id_token,
     an_application_that_fails_is_told_again_and_holds_up_no_other,
     a_repeated_event_causes_one_logout_token,
+    a_loss_of_access_is_found_on_a_later_page_and_told_once,
 );
 
 /// Signs a person in to Usher. The portal has a server, which gives these answers first.
@@ -210,28 +217,65 @@ async fn a_successor_that_has_just_ended_takes_over_no_application() {
 /// After a crash between the answer and the removal from the outbox, the event comes again.
 async fn a_repeated_event_causes_one_logout_token(bench: Bench) {
     let (scene, portal) = set(bench, &[]).await;
-    let session = scene.stage.new_id();
     let event = ApplicationLogoutDue {
-        session_id: session.to_string(),
+        session_id: scene.stage.new_id().to_string(),
         user_id: scene.stage.new_id().to_string(),
         application_id: PORTAL.to_owned(),
     };
-    let message = Message {
+    let message = message(&scene, "identity.session.logout.v1", event.encode_to_vec());
+    let webhooks = Webhooks::new(&scene.stage.bench.infra.settings);
+    for _ in 0..2 {
+        handle(&scene.identity, &webhooks, message.clone()).await.unwrap();
+    }
+    assert_eq!(portal.got().len(), 1);
+}
+
+fn message(scene: &Scene, routing_key: &str, payload: Vec<u8>) -> Message {
+    Message {
         id: scene.stage.new_id(),
-        routing_key: "identity.session.logout.v1".to_owned(),
-        source: "usher/identity".to_owned(),
-        subject: session,
+        routing_key: routing_key.to_owned(),
+        source: "usher".to_owned(),
+        subject: scene.stage.new_id(),
         time: scene.stage.bench.infra.clock.now(),
-        payload: event.encode_to_vec(),
+        payload,
         traceparent: None,
         attempt: 1,
         must_arrive: true,
         queue: None,
         redelivered: false,
-    };
-    let webhooks = Webhooks::new(&scene.stage.bench.infra.settings);
-    for _ in 0..2 {
-        handle(&scene.identity, &webhooks, message.clone()).await.unwrap();
     }
+}
+
+async fn a_loss_of_access_is_found_on_a_later_page_and_told_once(bench: Bench) {
+    let (scene, portal) = set(bench, &[]).await;
+    let shop = open_shop(&scene).await;
+    let tokens = scene.sign_in("openid").await;
+    let database = &scene.stage.database;
+    let row = client_session::Entity::find().one(database.read()).await.unwrap().unwrap();
+    let application_id = SHOP.parse().unwrap();
+    let earlier = (1..=500).map(|id| {
+        client_session::Model { id: Uuid::from_u128(id), application_id, ..row.clone() }
+            .into_active_model()
+    });
+    client_session::Entity::insert_many(earlier)
+        .exec_without_returning(database.write())
+        .await
+        .unwrap();
+    scene.change(|it| it.access.clear());
+    let event = message(&scene, "organisation.organisation.archived.v1", Vec::new());
+    let handle = || lost_access::handle(&scene.identity, event.clone());
+    tokio::try_join!(handle(), handle()).unwrap();
+    assert_eq!(reason(scene.user_info(&tokens.access_token).await), "TOKEN_INVALID");
+    claims(&scene, &portal, 1).await;
+
+    sign_out(&scene).await;
+    claims(&scene, &shop, 1).await;
+    let waiting = || {
+        outbox::Entity::find().filter(outbox::Column::RoutingKey.eq("identity.session.logout.v1"))
+    };
+    eventually("all are told", async || {
+        waiting().one(database.read()).await.unwrap().is_none().then_some(())
+    })
+    .await;
     assert_eq!(portal.got().len(), 1);
 }

@@ -16,8 +16,10 @@ testkit::on_both_databases!(
     nobody_notices_that_the_secret_key_changes,
 );
 
+/// Returns the identifiers of the published keys for RS256.
 async fn ids(scene: &Scene) -> Vec<String> {
-    scene.published_keys().await.into_iter().map(|key| key.key_id).collect()
+    let keys = scene.published_keys().await.into_iter();
+    keys.filter(|key| key.algorithm == "RS256").map(|key| key.key_id).collect()
 }
 
 /// Without a key, ten calls at once create one.

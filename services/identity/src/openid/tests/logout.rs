@@ -16,6 +16,7 @@ fn logout(id_token_hint: &str, client_id: &str, url: &str) -> CheckLogoutRequest
         id_token_hint: id_token_hint.to_owned(),
         client_id: client_id.to_owned(),
         post_logout_redirect_uri: url.to_owned(),
+        end_session: false,
     }
 }
 
@@ -28,6 +29,7 @@ async fn an_id_token_lets_an_application_sign_its_person_out(bench: Bench) {
         (logout(&token, PORTAL, ""), false, ""),
         (logout("", PORTAL, BYE), true, BYE),
         (logout("", "", ""), true, ""),
+        (logout("", "", BYE), true, ""),
     ];
     for (request, confirmation_needed, url) in cases {
         let answer = scene.person().await.open_id().check_logout(request.clone()).await;
@@ -68,7 +70,7 @@ async fn a_forged_id_token_or_an_unregistered_url_leads_nowhere(bench: Bench) {
             assert_eq!(reason(check(request).await), "REDIRECT_NOT_REGISTERED");
         }
     }
-    assert_eq!(reason(check(logout("", "", BYE)).await), "APPLICATION_NOT_FOUND");
+    assert_eq!(reason(check(logout("", "nobody", BYE)).await), "APPLICATION_NOT_FOUND");
 }
 
 /// Everybody can send ID tokens, and decrypting the keys takes longer than verifying a signature.

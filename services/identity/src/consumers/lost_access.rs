@@ -1,0 +1,124 @@
+use std::collections::BTreeSet;
+
+use api::organisation::v1::{
+    ApplicationAccessChanged, ApplicationChanged, ClientSignIn, FindLostAccessRequest,
+    MembershipChanged, application_service_client::ApplicationServiceClient,
+};
+use bus::Queue;
+use kernel::{Uuid, parse_id};
+use prost::Message as _;
+use sea_orm::{Condition, QueryOrder as _, QuerySelect as _, entity::prelude::*};
+use service::{Consumer, Message, Refusal};
+
+use crate::{
+    Identity,
+    entity::{
+        client_session::{self, Column},
+        session,
+    },
+    error::Error,
+};
+
+/// The events after which a person can have less access than before.
+const QUEUE: Queue = Queue {
+    name: "identity.access",
+    bindings: &[
+        "organisation.application_access.withdrawn.v1",
+        "organisation.membership.updated.v1",
+        "organisation.membership.suspended.v1",
+        "organisation.membership.ended.v1",
+        "organisation.membership.removed.v1",
+        "organisation.application.updated.v1",
+        "organisation.organisation.archived.v1",
+        "organisation.organisation.moved.v1",
+    ],
+    concurrency: 4,
+};
+
+/// The most sign-ins about which one call asks the organisation service.
+const PAGE: u64 = 500;
+
+/// Returns the consumer that signs people out of the applications to which they have lost their access.
+///
+/// An event only says whom to look at. The organisation service says how things are now, so late and repeated
+/// events do no harm. The session at Usher and the other applications stay.
+///
+/// Event: `identity.session.logout.v1`, for each of these sign-ins.
+pub(crate) fn consumer(identity: Identity) -> Consumer {
+    Consumer::new(QUEUE, move |message| {
+        let identity = identity.clone();
+        async move { handle(&identity, message).await }
+    })
+}
+
+pub(crate) async fn handle(identity: &Identity, message: Message) -> Result<(), Refusal> {
+    let affected = affected(&message).ok_or_else(Refusal::unreadable)?;
+    let checked = check(identity, affected).await;
+    checked.map_err(|error| Refusal::Retry(format!("access is not checked: {error:?}")))
+}
+
+/// Returns the condition for the sign-ins that an event can affect. `None` if it cannot be read.
+fn affected(message: &Message) -> Option<Condition> {
+    let payload = message.payload.as_slice();
+    let with = |column: Column, id: &str| Some(Condition::all().add(column.eq(parse_id(id).ok()?)));
+    match message.routing_key.split('.').nth(1)? {
+        "application_access" => {
+            with(Column::UserId, &ApplicationAccessChanged::decode(payload).ok()?.subject_id)
+        }
+        "membership" => with(Column::UserId, &MembershipChanged::decode(payload).ok()?.subject_id),
+        "application" => {
+            with(Column::ApplicationId, &ApplicationChanged::decode(payload).ok()?.application_id)
+        }
+        // This service does not know who is a member of an organisation, or of those below it.
+        _ => Some(Condition::all()),
+    }
+}
+
+/// Checks these sign-ins page by page. The applications of sessions that have ended were told already.
+async fn check(identity: &Identity, affected: Condition) -> Result<(), Error> {
+    let mut after = Uuid::nil();
+    loop {
+        let page = client_session::Entity::find()
+            .inner_join(session::Entity)
+            .filter(session::Column::RevokedAt.is_null())
+            .filter(client_session::is_reached(identity.clock.now()))
+            .filter(affected.clone())
+            .filter(Column::Id.gt(after))
+            .order_by_asc(Column::Id)
+            .limit(PAGE);
+        let page = page.all(identity.database.read()).await?;
+        let Some(last) = page.last() else { return Ok(()) };
+        after = last.id;
+        let lost = find_lost(identity, &page).await?;
+        if !lost.is_empty() {
+            sign_out(identity, &lost).await?;
+        }
+    }
+}
+
+async fn find_lost(
+    identity: &Identity,
+    page: &[client_session::Model],
+) -> Result<Vec<Uuid>, Error> {
+    let convert = |row: &client_session::Model| ClientSignIn {
+        id: row.id.to_string(),
+        application_id: row.application_id.to_string(),
+        user_id: row.user_id.to_string(),
+        organisation_id: row.organisation_id.map(|id| id.to_string()).unwrap_or_default(),
+    };
+    let request = FindLostAccessRequest { sign_ins: page.iter().map(convert).collect() };
+    let auth = identity.own_auth("clients.read")?;
+    let mut applications = ApplicationServiceClient::new(identity.peers.organisation(auth));
+    let answer = applications.find_lost_access(request).await;
+    let answer = answer.map_err(|status| Error::Peer(Box::new(status)))?.into_inner();
+    Ok(answer.ids.iter().filter_map(|id| parse_id(id).ok()).collect())
+}
+
+async fn sign_out(identity: &Identity, lost: &[Uuid]) -> Result<(), DbErr> {
+    let tx = identity.database.begin().await?;
+    let rows = client_session::lose_access(&tx, lost, identity.clock.now()).await?;
+    let logouts: BTreeSet<_> =
+        rows.iter().map(|it| (it.sid, it.user_id, it.application_id)).collect();
+    identity.announce_logouts(&tx, &Vec::from_iter(logouts)).await?;
+    tx.commit().await
+}

@@ -1,0 +1,83 @@
+//! The access tokens of applications: opaque ones, and JWTs that an API can check by itself (RFC 9068).
+
+use kernel::{Sealed, Time, Uuid, parse_id};
+use serde_json::json;
+use service::LIFETIME_SECONDS;
+
+use super::{client::Client, grant::Grant, jwt, keys::Key};
+use crate::{
+    Identity,
+    domain::client_scope::API,
+    entity::{client_session, user},
+    error::Error,
+};
+
+/// The type of access tokens that are JWTs (RFC 9068, 2.1).
+const TYPE: &str = "at+jwt";
+
+/// An access token that Usher has issued. It may have expired, or been revoked.
+pub(super) struct AccessToken {
+    /// The sign-in, and the number of seconds from its beginning to the end of the token.
+    pub sealed: Sealed,
+    /// The application that a JWT is for. `None` for an opaque token.
+    pub audience: Option<Uuid>,
+}
+
+/// Writes an access token that is valid for ten minutes.
+///
+/// A token with the scope `api` is always opaque: an application's API must not get the person's rights in Usher.
+pub(super) fn write(
+    identity: &Identity,
+    key: &Key,
+    client: &Client,
+    session: &client_session::Model,
+) -> Result<String, Error> {
+    let now = identity.clock.now();
+    let sealed = Sealed { id: session.id, generation: generation(session, now) };
+    if !client.application.jwt_access_tokens || session.has_scope(API) {
+        return Ok(identity.openid.access_tokens.seal(sealed));
+    }
+    let audience = parse_id(&client.application.api_application_id).unwrap_or(client.id);
+    let mut claims = jwt::claims_of(identity, session);
+    claims["aud"] = json!(audience.to_string());
+    claims["client_id"] = json!(client.id.to_string());
+    claims["jti"] = json!(identity.clock.new_id().to_string());
+    claims["scope"] = json!(session.scope);
+    claims["roles"] = json!(client.roles(session));
+    claims["grant"] = json!(format!("{}.{}", sealed.id, sealed.generation));
+    jwt::sign(key, TYPE, claims)
+}
+
+/// Reads an access token of either form. `None` for all other texts.
+pub(super) async fn read(identity: &Identity, token: &str) -> Result<Option<AccessToken>, Error> {
+    if let Some(sealed) = identity.openid.access_tokens.open(token) {
+        return Ok(Some(AccessToken { sealed, audience: None }));
+    }
+    Ok(jwt::read(identity, TYPE, token).await?.and_then(|claims| {
+        let (id, generation) = claims["grant"].as_str()?.split_once('.')?;
+        let sealed = Sealed { id: parse_id(id).ok()?, generation: generation.parse().ok()? };
+        Some(AccessToken { sealed, audience: Some(parse_id(claims["aud"].as_str()?).ok()?) })
+    }))
+}
+
+/// Finds the sign-in and the person that a valid access token belongs to, with one query.
+///
+/// Errors: [`Error::TokenInvalid`] for all other texts.
+pub(super) async fn find_valid(
+    identity: &Identity,
+    token: &str,
+) -> Result<(client_session::Model, user::Model), Error> {
+    let sealed = read(identity, token).await?.map(|token| token.sealed);
+    let grant = Grant::find(identity, sealed).await?;
+    match grant.filter(|grant| identity.clock.now() < grant.access_expires_at()) {
+        Some(Grant { session, user: Some(user), .. }) => Ok((session, user)),
+        _ => Err(Error::TokenInvalid),
+    }
+}
+
+/// Returns the generation of an access token that is issued now.
+fn generation(session: &client_session::Model, now: Time) -> i32 {
+    let seconds = (now - session.created_at).num_seconds() + LIFETIME_SECONDS;
+    // An i32 lasts for 68 years.
+    i32::try_from(seconds).unwrap_or(i32::MAX)
+}
