@@ -12,6 +12,7 @@ mod import;
 mod invitations;
 mod links;
 mod main_story;
+mod openid;
 mod operators;
 mod refusals;
 mod sessions;

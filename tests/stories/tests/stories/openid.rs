@@ -1,0 +1,9 @@
+//! Ready-made programs sign people in, and learn what they need. The tests stand where such a program stands.
+
+mod access_tokens;
+mod claims;
+mod lost_access;
+mod prompts;
+mod scene;
+mod setup;
+mod sign_out;
