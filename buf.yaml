@@ -4,6 +4,9 @@ modules:
 lint:
   use:
     - STANDARD
+  ignore:
+    # Google's file, unchanged.
+    - proto/google
 breaking:
   use:
     - FILE

@@ -267,8 +267,10 @@ fn checks(module: &Module, bus: &Bus) -> Vec<(&'static str, Check)> {
 static REFLECTION: LazyLock<axum::Router> = LazyLock::new(|| {
     let reflection = tonic_reflection::server::Builder::configure()
         .register_encoded_file_descriptor_set(api::DESCRIPTORS)
+        // No proto of ours imports the details of errors. Without their types, tools print them in base64.
+        .register_encoded_file_descriptor_set(tonic_types::pb::FILE_DESCRIPTOR_SET)
         .build_v1()
-        .unwrap_or_else(|error| unreachable!("the descriptors are our own: {error}"));
+        .unwrap_or_else(|error| unreachable!("the descriptors are compiled in: {error}"));
     Routes::new(reflection).into_axum_router().reset_fallback()
 });
 
@@ -340,9 +342,29 @@ mod tests {
     use tokio::time::Instant;
     use tonic::Request;
     use tonic_health::pb::{HealthCheckRequest, health_client::HealthClient};
+    use tonic_reflection::pb::v1::{
+        ServerReflectionRequest, server_reflection_client::ServerReflectionClient,
+        server_reflection_request::MessageRequest,
+    };
 
     use super::*;
     use crate::{Auth, peers};
+
+    /// A tool such as `grpcurl` asks for the type of each detail, and for the files that its file imports.
+    #[tokio::test]
+    async fn reflection_describes_the_details_of_errors() {
+        let mut client = ServerReflectionClient::new(REFLECTION.clone());
+        let details = ["google.rpc.ErrorInfo", "google.rpc.BadRequest", "google.rpc.RetryInfo"];
+        let symbols = details.map(|name| MessageRequest::FileContainingSymbol(name.to_owned()));
+        let import = MessageRequest::FileByFilename("google/protobuf/duration.proto".to_owned());
+        for question in symbols.into_iter().chain([import]) {
+            let message_request = Some(question.clone());
+            let request = ServerReflectionRequest { host: String::new(), message_request };
+            let answers = client.server_reflection_info(futures::stream::iter([request])).await;
+            let answer = answers.unwrap().into_inner().message().await;
+            assert!(matches!(answer, Ok(Some(_))), "{question:?}: {answer:?}");
+        }
+    }
 
     /// Every call of eight clients without a pause succeeds, while each connection is replaced 30 times.
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
