@@ -7,6 +7,7 @@ mod document;
 mod example;
 mod field;
 mod operation;
+mod operation_id;
 
 use std::sync::{Arc, LazyLock};
 

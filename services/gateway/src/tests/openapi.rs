@@ -85,6 +85,67 @@ async fn the_document_is_complete() {
     }
 }
 
+/// Without it, openapi-generator refuses the document.
+#[tokio::test]
+async fn the_licence_has_an_identifier() {
+    let (_, document) = document().await;
+    assert_eq!(document["info"]["license"]["identifier"], "Apache-2.0");
+}
+
+/// A generated client names its methods after `operationId`.
+#[tokio::test]
+async fn every_operation_has_an_identifier_of_its_own() {
+    let (_, document) = document().await;
+    let mut ids = BTreeSet::new();
+    for (method, path, operation) in operations(&document) {
+        let id = operation["operationId"].as_str().unwrap_or_default();
+        assert!(!id.is_empty(), "add {method} {path} to api/openapi/operation_id.rs");
+        assert!(id.starts_with(|it: char| it.is_ascii_lowercase()), "{id}");
+        assert!(id.chars().all(|it| it.is_ascii_alphabetic()), "{id}");
+        assert!(ids.insert(id.to_lowercase()), "{id} names two operations");
+    }
+}
+
+/// A generated Java client sends `[]` for a list that nobody has set, unless the list may be `null`. Then
+/// renaming a role would remove its permissions.
+#[tokio::test]
+async fn an_optional_list_in_a_request_may_be_null() {
+    let (_, document) = document().await;
+    let mut count = 0;
+    for (method, path, operation) in operations(&document) {
+        let mut objects = vec![&operation["requestBody"]["content"]["application/json"]["schema"]];
+        while let Some(object) = objects.pop() {
+            let required = object["required"].as_array().cloned().unwrap_or_default();
+            for (name, field) in object["properties"].as_object().into_iter().flatten() {
+                objects.push(field);
+                if field["items"].is_object() && !required.contains(&json!(name)) {
+                    assert_eq!(field["type"], json!(["array", "null"]), "{method} {path}: {name}");
+                    count += 1;
+                }
+            }
+        }
+    }
+    assert!(count > 10, "{count}");
+}
+
+/// Generated Java and Go clients refuse an answer with an unknown field, unless its schema allows one.
+#[tokio::test]
+async fn every_answer_may_get_more_fields_in_a_later_version() {
+    let (_, document) = document().await;
+    let schemas = document["components"]["schemas"].as_object().unwrap();
+    for (name, schema) in schemas.iter().filter(|(_, it)| it["properties"].is_object()) {
+        assert_eq!(schema["additionalProperties"], true, "{name}");
+    }
+}
+
+/// A generated client takes the first view that fits, and the basic view fits a full invitation too.
+#[tokio::test]
+async fn the_full_view_of_an_invitation_is_the_first_choice() {
+    let (_, document) = document().await;
+    let views = &document["components"]["schemas"]["InvitationView"]["anyOf"];
+    assert_eq!(views[0]["$ref"], "#/components/schemas/FullInvitation");
+}
+
 #[tokio::test]
 async fn the_example_of_an_invitation_is_that_of_the_source() {
     let (_, document) = document().await;

@@ -131,11 +131,12 @@ fn states() -> Object {
 }
 
 /// The schema says `anyOf`. A derived one would say `oneOf`, but a full invitation is a valid basic one too.
+/// The full view comes first, because generated clients take the first one that fits.
 impl PartialSchema for InvitationView {
     fn schema() -> RefOr<Schema> {
         let full = proto::descriptor::<Invitation>();
         let views =
-            [&*BasicInvitation::name(), names::of_message(&full)].map(Ref::from_schema_name);
+            [names::of_message(&full), &*BasicInvitation::name()].map(Ref::from_schema_name);
         views.into_iter().fold(AnyOfBuilder::new(), |choice, view| choice.item(view)).into()
     }
 }

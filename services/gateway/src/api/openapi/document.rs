@@ -8,7 +8,7 @@ use utoipa::{
     },
 };
 
-use super::{Endpoint, example};
+use super::{Endpoint, example, operation_id};
 use crate::http::problem::Document;
 
 /// Builds the OpenAPI 3.1 document as JSON.
@@ -24,14 +24,14 @@ pub(super) fn to_json(operations: Vec<Endpoint>) -> Bytes {
     let mut schemas = vec![(Document::name().into_owned(), Document::schema())];
     Document::schemas(&mut schemas);
     for Endpoint { method, tag, operation } in operations {
-        paths.add_path_operation(
-            operation.path,
-            vec![method],
-            operation.into_openapi(tag, &mut schemas),
-        );
+        let path = operation.path;
+        let mut operation = operation.into_openapi(tag, &mut schemas);
+        operation.operation_id = operation_id::of(&method, path).map(str::to_owned);
+        paths.add_path_operation(path, vec![method], operation);
     }
     let components =
         ComponentsBuilder::new().security_scheme("access_token", token).schemas_from_iter(schemas);
+    let licence = env!("CARGO_PKG_LICENSE");
     let info = InfoBuilder::new()
         .title("Usher")
         .version(env!("CARGO_PKG_VERSION"))
@@ -39,12 +39,13 @@ pub(super) fn to_json(operations: Vec<Endpoint>) -> Bytes {
             "Users, organisations, and what users may do there. Errors are RFC 9457 problems; the \
              meaning of a `reason` never changes.",
         ))
-        .license(Some(LicenseBuilder::new().name(env!("CARGO_PKG_LICENSE")).build()))
+        .license(Some(LicenseBuilder::new().name(licence).identifier(Some(licence)).build()))
         .build();
     let document =
         OpenApiBuilder::new().info(info).paths(paths).components(Some(components.build())).build();
     let mut document = serde_json::to_value(document).unwrap_or_default();
     require_nullable_fields(&mut document);
+    allow_further_fields(&mut document);
     example::complete(&mut document);
     document.to_string().into()
 }
@@ -63,5 +64,16 @@ fn require_nullable_fields(document: &mut Value) {
         let mut required = schema["required"].as_array().cloned().unwrap_or_default();
         required.retain(|name| !nullable.contains(name));
         schema["required"] = [required, nullable].concat().into();
+    }
+}
+
+/// Says that responses may get more fields. It is the default, but generated Java and Go clients assume the
+/// opposite, and would refuse the responses of a later version.
+fn allow_further_fields(document: &mut Value) {
+    let schemas = document["components"]["schemas"].as_object_mut();
+    for schema in schemas.into_iter().flat_map(serde_json::Map::values_mut) {
+        if schema["properties"].is_object() {
+            schema["additionalProperties"] = true.into();
+        }
     }
 }

@@ -43,8 +43,8 @@ fn example(name: &str, schema: &Value, schemas: &Value) -> Value {
         return words.first().cloned().unwrap_or_default();
     }
     if let Some(choices) = schema["oneOf"].as_array().or_else(|| schema["anyOf"].as_array()) {
-        // One choice may be `null`; the other one says more.
-        let something = choices.iter().find(|choice| choice["type"] != "null");
+        // One choice may be `null`; the other one says more. Of several views, the last is the default.
+        let something = choices.iter().rfind(|choice| choice["type"] != "null");
         return something.map(|choice| example(name, choice, schemas)).unwrap_or_default();
     }
     if let Some(parts) = schema["allOf"].as_array() {

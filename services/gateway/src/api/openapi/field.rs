@@ -172,15 +172,25 @@ impl Field {
                 simple(Type::String).enum_values(Some(words.chain(absent)))
             }
             Kind::Object(fields) => with(simple(Type::Object), fields),
-            Kind::Texts => {
-                return array(self.about(), ObjectBuilder::new().schema_type(Type::String));
-            }
+            Kind::Texts => return self.array(ObjectBuilder::new().schema_type(Type::String)),
             Kind::Objects(fields) => {
                 let item = ObjectBuilder::new().schema_type(Type::Object);
-                return array(self.about(), with(item, fields));
+                return self.array(with(item, fields));
             }
         };
         object.into()
+    }
+
+    /// Builds the schema of a list. An optional list may be `null`, which the gateway reads as empty.
+    ///
+    /// Without `null`, a generated Java client sends `[]` for a list that is not set. A `PATCH` then empties it.
+    fn array(&self, item: ObjectBuilder) -> RefOr<Schema> {
+        let kind = match self.is_required {
+            true => Type::Array.into(),
+            false => SchemaType::from_iter([Type::Array, Type::Null]),
+        };
+        let array = ArrayBuilder::new().schema_type(kind).description(self.about());
+        array.items(RefOr::<Schema>::from(item)).into()
     }
 }
 
@@ -199,8 +209,4 @@ fn with(object: ObjectBuilder, fields: &[Field]) -> ObjectBuilder {
         let object = object.property(&field.name, field.schema());
         if field.is_required { object.required(&field.name) } else { object }
     })
-}
-
-fn array(about: Option<String>, item: ObjectBuilder) -> RefOr<Schema> {
-    ArrayBuilder::new().items(RefOr::<Schema>::from(item)).description(about).into()
 }
