@@ -58,7 +58,7 @@ impl Browser {
 }
 
 /// Returns a file of a package from npm, and first installs the package if it is missing.
-fn from_npm(name: &str, version: &str, file: &str) -> Result<PathBuf> {
+pub(crate) fn from_npm(name: &str, version: &str, file: &str) -> Result<PathBuf> {
     let folder = folder(name, version);
     let file = folder.join("node_modules").join(name).join(file);
     if !file.is_file() {
@@ -73,7 +73,7 @@ fn from_npm(name: &str, version: &str, file: &str) -> Result<PathBuf> {
 }
 
 /// Returns the folder of a package from PyPI, and first installs the package if it is missing.
-fn from_pypi(name: &str, version: &str) -> Result<PathBuf> {
+pub(crate) fn from_pypi(name: &str, version: &str) -> Result<PathBuf> {
     let folder = folder(name, version);
     let package = folder.join(name);
     if !package.is_dir() {
@@ -86,7 +86,8 @@ fn from_pypi(name: &str, version: &str) -> Result<PathBuf> {
     Ok(fs::canonicalize(folder)?)
 }
 
-fn folder(name: &str, version: &str) -> PathBuf {
+/// Returns the folder into which a version of a package is installed.
+pub(crate) fn folder(name: &str, version: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("../../target/tools/{name}-{version}"))
 }
 

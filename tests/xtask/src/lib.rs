@@ -1,6 +1,7 @@
 //! The parts of `cargo xtask`. The fault tests also use them, to start their own servers.
 
 pub mod browser;
+pub mod clients;
 pub mod cluster;
 pub mod group;
 pub mod image;

@@ -3,15 +3,17 @@
 use std::{env, process::ExitCode};
 
 use xtask::{
-    cluster, image, interruption::Interruption, package, program, progress, release, servers, test,
+    clients, cluster, image, interruption::Interruption, package, program, progress, release,
+    servers, test,
 };
 
 const HELP: &str = "\
 Runs the tasks of this workspace that need more than one cargo command.
 
 Usage:
-  cargo xtask test [--] [ARGS...]   Run all tests, with real servers.
+  cargo xtask test [--] [ARGS...]   Run the tests, with real servers.
   cargo xtask servers               Only start the servers, and keep them running.
+  cargo xtask clients [NAME]        Run clients of other makers against Usher.
   cargo xtask bench [ARGS...]       Measure the speed of Usher, with a release build.
   cargo xtask faults [ARGS...]      Kill services and cut networks, and count lost mails.
   cargo xtask cluster               Install Usher on a real Kubernetes, and disturb it.
@@ -43,10 +45,19 @@ run tests again and again, without waiting for the servers to start:
 
   cargo test --workspace --test contract
 
+Add `-- --skip clients::` for the tests of pages: those tests need `cargo xtask clients`.
+
 `--rabbitmq PATH` directly after `test` or `servers` uses another RabbitMQ than the installed one.
 PATH is its script `rabbitmq-server`, as in the folder `sbin` of a downloaded RabbitMQ:
 
   cargo xtask test --rabbitmq rabbitmq_server-4.2.5/sbin/rabbitmq-server -p bus
+
+`clients` runs the tests that `test` only compiles, because their tools take long to install.
+oauth2-proxy, Authlib and oidc-client-ts sign people in, and generated clients for Go, Python,
+TypeScript and Java call Usher. The two clients of `test` run, too. It needs micromamba, Go, Java
+and Maven. With NAME, only the tests with that text in their name run:
+
+  cargo xtask clients oauth2_proxy
 
 `bench` starts the same servers, and prints its report on standard output. `cargo xtask bench
 --help` lists the measurements.
@@ -85,6 +96,10 @@ Environment variables of the tests:
   USHER_TEST_AXE                       the script of axe
   USHER_TEST_OPENID_CLIENT             the module of openid-client, a client for Node.js
   USHER_TEST_IDPYOIDC                  the folder of idpyoidc, a client for Python
+  USHER_TEST_OAUTH2_PROXY              oauth2-proxy; only `clients` sets this and the next three
+  USHER_TEST_AUTHLIB                   the folders of Authlib, Flask and Requests, for Python
+  USHER_TEST_OIDC_CLIENT_TS            the script of oidc-client-ts, a client for browsers
+  USHER_TEST_JOSE                      the module of jose, which checks tokens in Node.js
   USHER_TEST_PICTURES                  a folder; the tests of pages write a picture of each there
   USHER_TEST_ROUNDS                    how often tests repeat concurrent calls
 ";
@@ -93,7 +108,7 @@ fn main() -> ExitCode {
     let arguments: Vec<String> = env::args().skip(1).collect();
     let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
     let help = match arguments.as_slice() {
-        [] | ["help" | "-h" | "--help"] => Some(HELP),
+        [] | ["help" | "-h" | "--help"] | ["clients", "-h" | "--help"] => Some(HELP),
         ["bench", "-h" | "--help"] => Some(program::BENCH_HELP),
         ["faults", "-h" | "--help"] => Some(program::FAULTS_HELP),
         _ => None,
@@ -114,6 +129,8 @@ fn main() -> ExitCode {
         ["test", rest @ ..] => test::run(rest, None, &interruption),
         ["servers", "--rabbitmq", script] => servers::run(Some(script), &interruption),
         ["servers"] => servers::run(None, &interruption),
+        ["clients"] => clients::run(None, &interruption),
+        ["clients", name] => clients::run(Some(name), &interruption),
         ["bench", rest @ ..] => program::bench(rest, &interruption),
         ["faults", rest @ ..] => program::faults(rest, &interruption),
         ["cluster"] => cluster::run(None, &interruption),

@@ -19,6 +19,7 @@ use rustix::process::Signal;
 
 use crate::{
     browser::Browser,
+    clients::{self, Clients},
     group::Group,
     interruption::Interruption,
     programs::Programs,
@@ -44,10 +45,28 @@ pub fn run(
     interruption: &Interruption,
 ) -> Result<ExitCode> {
     let (for_cargo, for_tests) = split(arguments);
-    let chosen = packages(for_cargo);
+    let plan = Plan { targets: &["--tests"], for_cargo, for_tests, rabbitmq, clients: None };
+    run_plan(&plan, interruption)
+}
+
+/// The tests to build and run.
+pub(crate) struct Plan<'a> {
+    /// Cargo's options that choose the test binaries.
+    pub targets: &'a [&'a str],
+    pub for_cargo: &'a [&'a str],
+    pub for_tests: &'a [&'a str],
+    /// The start script of a RabbitMQ to use instead of the installed one.
+    pub rabbitmq: Option<&'a str>,
+    /// The clients of `cargo xtask clients`. Without them, their tests are left out.
+    pub clients: Option<Clients>,
+}
+
+/// Builds and runs the tests of a plan with private servers, and prints a report.
+pub(crate) fn run_plan(plan: &Plan, interruption: &Interruption) -> Result<ExitCode> {
+    let chosen = packages(plan.for_cargo);
     let needs_browser = chosen.is_empty() || chosen.contains(&"stories");
     let provide = || {
-        let programs = Programs::provide()?.with_rabbitmq(rabbitmq)?;
+        let programs = Programs::provide()?.with_rabbitmq(plan.rabbitmq)?;
         let browser = needs_browser.then(Browser::provide).transpose()?;
         anyhow::Ok((Servers::start(&programs, Storage::Memory, interruption)?, browser))
     };
@@ -55,7 +74,7 @@ pub fn run(
     // Installing and starting the programs is mostly waiting. So it happens during the build.
     let (provided, binaries) = thread::scope(|scope| {
         let provided = scope.spawn(|| provide().inspect_err(|_| interruption.request()));
-        let binaries = step("cargo build", || build(for_cargo, interruption));
+        let binaries = step("cargo build", || build(plan, interruption));
         let panicked = |_| Err(anyhow!("starting the servers panicked"));
         (provided.join().unwrap_or_else(panicked), binaries)
     });
@@ -67,7 +86,7 @@ pub fn run(
     };
     let rows = step("testing", || {
         migrate_template(&servers, interruption)?;
-        Suite { for_tests, servers: &servers, browser, interruption }.run(&binaries)
+        Suite { plan, servers: &servers, browser, interruption }.run(&binaries)
     });
     let stopped = step("stopping the servers", || servers.stop());
     let rows = rows?;
@@ -96,14 +115,15 @@ fn split<'a, 'b>(arguments: &'a [&'b str]) -> (&'a [&'b str], &'a [&'b str]) {
 ///
 /// One command builds everything, even if only one package is tested. Cargo chooses the features of
 /// dependencies for the packages in a command. With a second command, it would build the dependencies again.
-fn build(for_cargo: &[&str], interruption: &Interruption) -> Result<Option<Vec<Binary>>> {
-    let chosen = packages(for_cargo);
+fn build(plan: &Plan, interruption: &Interruption) -> Result<Option<Vec<Binary>>> {
+    let chosen = packages(plan.for_cargo);
     let mut building = cargo();
     building
         .args(["build", "--message-format", "json-render-diagnostics"])
-        .args(["--tests", "--bin", "usher"])
+        .args(plan.targets)
+        .args(["--bin", "usher"])
         .args(if chosen.is_empty() { ["--workspace"].as_slice() } else { &["--package", "usher"] })
-        .args(for_cargo);
+        .args(plan.for_cargo);
     let (status, _, messages) = output("cargo", &mut building, Vec::new(), interruption)?;
     let mut binaries = Binary::all_in(&String::from_utf8_lossy(&messages));
     binaries.retain(|binary| chosen.is_empty() || chosen.contains(&binary.package.as_str()));
@@ -131,7 +151,7 @@ fn migrate_template(servers: &Servers, interruption: &Interruption) -> Result<()
 
 /// The arguments and servers with which the tests run.
 struct Suite<'a> {
-    for_tests: &'a [&'a str],
+    plan: &'a Plan<'a>,
     servers: &'a Servers,
     /// Only the end-to-end tests need it.
     browser: Option<Browser>,
@@ -165,13 +185,18 @@ impl Suite<'_> {
         let mut command = Command::new(&binary.executable);
         command
             .current_dir(&binary.folder)
-            .args(self.for_tests)
+            .args(self.plan.for_tests)
             .envs(self.servers.environment())
             .envs(self.browser.iter().flat_map(Browser::environment))
             .env("USHER_TEST_REDIS_FIRST", (index * 64).to_string())
             // Tests kill processes, not machines. So their files need not be synced to a disk.
             .env("FAULT_OFF", "fsync")
             .env("TMPDIR", self.servers.folder()?);
+        if let Some(clients) = &self.plan.clients {
+            command.envs(clients.environment());
+        } else if binary.has_browser_tests() {
+            command.args(["--skip", clients::TESTS]);
+        }
         if binary.schedule() != Schedule::Usual {
             // Most of these tests crash a process and wait until its leases end. This makes leases shorter.
             command.env("FAULT_HASTE", "4");

@@ -13,13 +13,45 @@ use tokio::{
 
 use crate::browser::{Browser, variable};
 
-/// The library with which an application signs people in.
+/// The library with which an application signs people in, or checks their tokens.
 #[derive(Clone, Copy, Debug)]
-pub enum Library {
+pub enum Library<'a> {
     /// openid-client, for Node.js.
     OpenidClient,
     /// idpyoidc, for Python.
     Idpyoidc,
+    /// Authlib, for Python.
+    Authlib,
+    /// oidc-client-ts, for browsers. The page calls the API at this URL.
+    OidcClientTs { api_url: &'a str },
+    /// jose, for Node.js. The application is an API, and has no page.
+    Jose,
+}
+
+impl Library<'_> {
+    /// Returns the command that runs the application with this library.
+    fn command(self) -> Command {
+        let (program, script, path_name, path_source) = match self {
+            Self::OpenidClient => {
+                ("node", "openid-client.mjs", "OPENID_CLIENT", "USHER_TEST_OPENID_CLIENT")
+            }
+            Self::Idpyoidc => {
+                ("python3", "idpyoidc_client.py", "PYTHONPATH", "USHER_TEST_IDPYOIDC")
+            }
+            Self::Authlib => ("python3", "authlib_client.py", "PYTHONPATH", "USHER_TEST_AUTHLIB"),
+            Self::OidcClientTs { .. } => {
+                ("node", "oidc-client-ts.mjs", "OIDC_CLIENT_TS", "USHER_TEST_OIDC_CLIENT_TS")
+            }
+            Self::Jose => ("node", "jose-api.mjs", "JOSE", "USHER_TEST_JOSE"),
+        };
+        let mut command = Command::new(program);
+        command.arg(format!("{}/clients/{script}", env!("CARGO_MANIFEST_DIR")));
+        command.env(path_name, variable(path_source));
+        if let Self::OidcClientTs { api_url } = self {
+            command.env("API_URL", api_url);
+        }
+        command
+    }
 }
 
 /// An application with one page, which shows the claims of the person. It ends when this is dropped.
@@ -34,7 +66,7 @@ impl Application {
     /// Registers an application at an organisation, and starts it. `settings` are its name, and what else
     /// differs from the defaults.
     pub async fn start(
-        library: Library,
+        library: Library<'_>,
         administrator: &Client,
         organisation: &str,
         settings: Value,
@@ -45,7 +77,7 @@ impl Application {
         let url = format!("http://localhost:{port}/");
         let mut application = json!({
             "redirect_urls": [format!("{url}callback")],
-            "logout_urls": [url],
+            "logout_urls": [url, format!("{url}signed-out")],
             "initiate_login_url": format!("{url}sign-in"),
         });
         for (name, value) in settings.as_object().expect("settings") {
@@ -55,14 +87,8 @@ impl Application {
         let created = administrator.post(&path, &application).await.expect(201);
         let id = created["application"]["id"].as_str().expect("an id").to_owned();
 
-        let (program, script) = match library {
-            Library::OpenidClient => ("node", "openid-client.mjs"),
-            Library::Idpyoidc => ("python3", "idpyoidc_client.py"),
-        };
-        let mut process = Command::new(program)
-            .arg(format!("{}/clients/{script}", env!("CARGO_MANIFEST_DIR")))
-            .env("OPENID_CLIENT", variable("USHER_TEST_OPENID_CLIENT"))
-            .env("PYTHONPATH", variable("USHER_TEST_IDPYOIDC"))
+        let mut process = library
+            .command()
             .env("PORT", port)
             .env("ISSUER", administrator.url(""))
             .env("CLIENT_ID", &id)
@@ -71,11 +97,11 @@ impl Application {
             .stdout(Stdio::piped())
             .kill_on_drop(true)
             .spawn()
-            .expect(program);
+            .unwrap_or_else(|error| panic!("{library:?}: {error}"));
         let mut lines = BufReader::new(process.stdout.take().expect("its output")).lines();
         let line = timeout(Duration::from_secs(60), lines.next_line()).await;
         let line = line.expect("it starts within a minute").expect("a line");
-        assert_eq!(line.as_ref(), Some(&url), "{script} has ended");
+        assert_eq!(line.as_ref(), Some(&url), "the application with {library:?} has ended");
         Self { id, url, _process: process }
     }
 }

@@ -34,10 +34,11 @@ pub struct Browser {
     clicks: Cell<u32>,
 }
 
-/// Returns an environment variable that `cargo xtask test` sets.
+/// Returns an environment variable that `cargo xtask test` or `cargo xtask clients` sets.
 pub fn variable(name: &str) -> String {
-    std::env::var(name)
-        .unwrap_or_else(|_| panic!("{name} is not set: run the tests with `cargo xtask test`"))
+    std::env::var(name).unwrap_or_else(|_| {
+        panic!("{name} is not set: `cargo xtask help` says which command sets it")
+    })
 }
 
 /// A command of Chromium's developer tools.

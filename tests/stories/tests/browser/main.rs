@@ -4,6 +4,7 @@ mod accounts;
 mod administrator;
 mod application;
 mod browser;
+mod clients;
 mod example;
 mod frame;
 mod imports;

@@ -46,6 +46,11 @@ impl Binary {
         })
     }
 
+    /// Returns true if this binary has the tests that use a browser.
+    pub fn has_browser_tests(&self) -> bool {
+        self.package == "stories" && self.target == "browser"
+    }
+
     /// Returns when this binary runs.
     pub fn schedule(&self) -> Schedule {
         match (self.package.as_str(), self.target.as_str()) {

@@ -1,0 +1,52 @@
+//! Clients that are generated from the protos or from the OpenAPI document sign in, check a permission and list
+//! members.
+
+use std::process::Stdio;
+
+use stories::{OWNER, PASSWORD, Platform};
+use tokio::process::Command;
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_example_for_go_works() {
+    run_example("go").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_example_for_python_works() {
+    run_example("python").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_example_for_typescript_works() {
+    run_example("typescript").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_example_for_java_works() {
+    run_example("java").await;
+}
+
+/// Generates the client for a language, and runs its example against a fresh Usher.
+async fn run_example(language: &str) {
+    let platform = Platform::up(&[]).await;
+    let [identity, organisation] =
+        platform.identity_and_organisation_urls().map(|url| url.replace("http://", ""));
+    let output = Command::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../clients/generated/run"))
+        .arg(language)
+        .env("USHER_URL", &platform.http)
+        .env("USHER_IDENTITY_ADDRESS", identity)
+        .env("USHER_ORGANISATION_ADDRESS", organisation)
+        .env("USHER_OWNER_EMAIL", OWNER)
+        .env("USHER_OWNER_PASSWORD", PASSWORD)
+        .stdin(Stdio::null())
+        .output()
+        .await
+        .expect("tests/clients/generated/run");
+    assert!(
+        output.status.success(),
+        "{}\n{}{}",
+        output.status,
+        String::from_utf8_lossy(&output.stdout),
+        String::from_utf8_lossy(&output.stderr),
+    );
+}

@@ -1,0 +1,122 @@
+//! oauth2-proxy guards a site that knows nothing of Usher.
+
+use std::process::Stdio;
+
+use serde_json::json;
+use stories::free_address;
+use testkit::eventually;
+use tokio::process::{Child, Command};
+
+use super::Company;
+use crate::browser::{Browser, variable};
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn oauth2_proxy_admits_only_people_with_the_allowed_role() {
+    let company = Company::start().await;
+    let proxy = Proxy::start(&company).await;
+    let ada = company.add_member("ada@example.com").await;
+    company.give_new_role(&proxy.id, &ada, "editor").await;
+    let grace = company.add_member("grace@example.com").await;
+    company.give_new_role(&proxy.id, &grace, "guest").await;
+
+    let browser = proxy.sign_in("ada@example.com").await;
+    browser.sees(SITE).await;
+    browser.open(&format!("{}/oauth2/userinfo", proxy.url)).await;
+    let known = browser.value("JSON.parse(document.querySelector('pre').textContent)").await;
+    assert_eq!(known["user"], *ada);
+    assert_eq!(known["email"], "ada@example.com");
+    assert_eq!(known["groups"], json!(["editor", "user"]));
+
+    // Grace has access, so Usher lets her pass. The proxy refuses her.
+    let browser = proxy.sign_in("grace@example.com").await;
+    browser.arrives_at(&format!("{}/oauth2/callback?code=", proxy.url)).await;
+    browser.sees("Forbidden").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn signing_out_at_oauth2_proxy_ends_the_session_at_usher() {
+    let company = Company::start().await;
+    let proxy = Proxy::start(&company).await;
+    let ada = company.add_member("ada@example.com").await;
+    company.give_new_role(&proxy.id, &ada, "editor").await;
+    let laptop = proxy.sign_in("ada@example.com").await;
+    laptop.sees(SITE).await;
+    let telephone = proxy.sign_in("ada@example.com").await;
+    telephone.sees(SITE).await;
+
+    // The proxy calls Usher itself, without the browser's cookie. Then it starts a new sign-in.
+    laptop.open(&format!("{}/oauth2/sign_out", proxy.url)).await;
+    laptop.arrives_at(&company.platform.http).await;
+    laptop.sees("Password").await;
+
+    // Her other session goes on: a new sign-in needs no password there.
+    telephone.open(&format!("{}/oauth2/start", proxy.url)).await;
+    telephone.sees(SITE).await;
+}
+
+/// The text of the site behind the proxy.
+const SITE: &str = "Authenticated";
+
+/// An oauth2-proxy that admits people with the role `editor`. It ends when this is dropped.
+struct Proxy {
+    /// The identifier of its application, which has the default settings.
+    id: String,
+    url: String,
+    _process: Child,
+}
+
+impl Proxy {
+    async fn start(company: &Company) -> Self {
+        let address = free_address();
+        // Usher is at 127.0.0.1, so for browsers this is another site, as in production.
+        let url = format!("http://{}", address.replace("127.0.0.1", "localhost"));
+        let redirect_url = format!("{url}/oauth2/callback");
+        let application = json!({ "display_name": "Wiki", "redirect_urls": [redirect_url] });
+        let path = format!("/api/organisations/{}/applications", company.id);
+        let created = company.owner.post(&path, &application).await.expect(201);
+        let id = created["application"]["id"].as_str().expect("an id").to_owned();
+        let secret = created["client_secret"].as_str().expect("a secret");
+
+        let issuer = &company.platform.http;
+        let process = Command::new(variable("USHER_TEST_OAUTH2_PROXY"))
+            .args([
+                "--provider=oidc",
+                &format!("--oidc-issuer-url={issuer}"),
+                &format!("--client-id={id}"),
+                &format!("--client-secret={secret}"),
+                &format!("--redirect-url={redirect_url}"),
+                "--scope=openid profile email",
+                "--code-challenge-method=S256",
+                "--insecure-oidc-skip-nonce=false",
+                "--email-domain=*",
+                "--oidc-groups-claim=roles",
+                "--allowed-group=editor",
+                &format!("--backend-logout-url={issuer}/oauth2/logout?id_token_hint={{id_token}}"),
+            ])
+            // These settings have nothing to do with Usher.
+            .args([
+                &format!("--http-address={address}"),
+                "--upstream=static://200",
+                "--skip-provider-button",
+                "--cookie-secure=false",
+                "--cookie-secret=a secret with exactly 32 letters",
+            ])
+            .stdin(Stdio::null())
+            // Errors go to the other output.
+            .stdout(Stdio::null())
+            .kill_on_drop(true)
+            .spawn()
+            .expect("oauth2-proxy");
+        let ping = format!("http://{address}/ping");
+        eventually("oauth2-proxy answers", async || reqwest::get(&ping).await.ok()).await;
+        Self { id, url, _process: process }
+    }
+
+    /// Opens the site in a new browser, and signs in at Usher.
+    async fn sign_in(&self, email: &str) -> Browser {
+        let browser = Browser::start("en").await;
+        browser.open(&self.url).await;
+        browser.sign_in(email).await;
+        browser
+    }
+}
