@@ -361,3 +361,18 @@ async fn every_change_documents_its_request_headers() {
         }
     }
 }
+
+#[tokio::test]
+async fn each_field_of_a_request_is_declared_once() {
+    let (_, document) = document().await;
+    for (path, operations) in document["paths"].as_object().unwrap() {
+        for operation in operations.as_object().unwrap().values() {
+            let body =
+                &operation["requestBody"]["content"]["application/json"]["schema"]["properties"];
+            for parameter in operation["parameters"].as_array().into_iter().flatten() {
+                let name = parameter["name"].as_str().unwrap();
+                assert!(body[name].is_null(), "{path}: {name}");
+            }
+        }
+    }
+}

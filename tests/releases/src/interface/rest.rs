@@ -48,6 +48,9 @@ impl Facts<'_> {
 
     fn operation(&mut self, route: &str, operation: &Value) {
         self.add(route.to_owned());
+        if let Some(name) = operation["operationId"].as_str() {
+            self.add(format!("{route} is called {name}"));
+        }
         if members(&operation["security"][0]).next().is_some() {
             self.add(format!("{route} requires a token"));
         }

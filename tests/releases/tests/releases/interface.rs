@@ -9,6 +9,9 @@ use stories::binary;
 const ON_PURPOSE: &[&str] = &[
     // It told the inviter that an account is locked. Now the invitation is sent.
     "gone: POST /api/organisation-invitations 409 ACCOUNT_UNUSABLE",
+    // The document declares each field once, here in the body. The query still works, as the stories show.
+    "gone: POST /api/access-requests ?organisation_id uuid",
+    "gone: POST /api/organisation-invitations ?organisation_id uuid",
 ];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -187,7 +187,9 @@ impl Operation {
         for parameter in path_parameters(self.path) {
             builder = builder.parameter(parameter);
         }
-        for field in &self.query {
+        // Generators would make two arguments with one name. The query goes on working for callers who use it.
+        let is_in_body = |field: &&Field| self.body.iter().any(|it| it.name == field.name);
+        for field in self.query.iter().filter(|field| !is_in_body(field)) {
             builder = builder.parameter(field.parameter());
         }
         if self.is_repeatable {
