@@ -203,8 +203,10 @@ fn sign_in(parameters: &Parameters, again: bool, now: i64, reply: &Reply<'_>) ->
         true => &parameters.with("prompt", &Vec::from_iter(others).join(" ")),
         false => parameters,
     };
-    // The age of the session is known only when the person has chosen it.
-    let is_timed = !parameters.text("max_age").is_empty() && !prompts(parameters, SELECT_ACCOUNT);
+    // A person who can go on with their session needs no new one, unless it turns out to be too old.
+    let max_age = parameters.text("max_age");
+    let can_go_on = prompts(parameters, SELECT_ACCOUNT) && user().is_some() && max_age != "0";
+    let is_timed = !max_age.is_empty() && !can_go_on;
     let next = match again || is_timed || prompts(parameters, "login") {
         true => onward.with(SINCE, &now.to_string()).to_path(PATH),
         false => onward.to_path(PATH),

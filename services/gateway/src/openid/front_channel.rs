@@ -15,7 +15,7 @@ use crate::{
 ///
 /// A form leads to the same request as a link (303), because browsers send no session cookie with the form of
 /// another site. Only the form of our own page is handled at once: the person confirms the request with it
-/// (`confirmed=yes`).
+/// (`confirmed=yes`). So is the sign-out by the server of an application.
 ///
 /// Errors: a page, and never a redirect, if a parameter occurs twice.
 pub(super) struct FrontChannelRequest {

@@ -23,6 +23,9 @@ struct Tokens {
     #[serde(skip_serializing_if = "String::is_empty")]
     id_token: String,
     scope: String,
+    /// The `sid` of the ID token. Keycloak finds the session of a logout token only by this member.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    session_state: String,
 }
 
 /// `POST /oauth2/token` → 200: exchanges a code or a refresh token for tokens.
@@ -57,10 +60,19 @@ pub(super) async fn issue(
         return Err(OAuthError::invalid_request(missing));
     }
     let answer = gateway.open_id(Auth::Anonymous).issue_tokens(request).await?.into_inner();
-    let IssueTokensResponse { access_token, expires_in, refresh_token, id_token, scope } = answer;
+    let IssueTokensResponse { access_token, expires_in, refresh_token, id_token, scope, sid } =
+        answer;
     let expires_in = expires_in.map_or(0, |life| life.seconds);
     let token_type = "Bearer";
-    let tokens = Tokens { access_token, token_type, expires_in, refresh_token, id_token, scope };
+    let tokens = Tokens {
+        access_token,
+        token_type,
+        expires_in,
+        refresh_token,
+        id_token,
+        scope,
+        session_state: sid,
+    };
     // `Cache-Control` is the same for all responses.
     Ok(([(PRAGMA, "no-cache")], Json(tokens)))
 }

@@ -61,7 +61,7 @@ struct Organisation {
 /// The token is in the header, or in the form of a POST request (RFC 6750, sections 2.1 and 2.2). A token in the
 /// query does not count, because URLs get into logs.
 ///
-/// Errors: 401 with the reason in `WWW-Authenticate` (RFC 6750, section 3); 400 for a token in both places.
+/// Errors: 401 with the reason in `WWW-Authenticate` (RFC 6750, section 3); 400 for two different tokens.
 pub(super) async fn show(
     State(gateway): State<Gateway>,
     method: Method,
@@ -74,6 +74,7 @@ pub(super) async fn show(
         (false, "") => return Ok(refuse("Bearer")),
         (false, token) => token,
         (true, "") => bearer::read(&headers).unwrap_or_default(),
+        (true, token) if bearer::read(&headers) == Some(token) => token,
         (true, _) => {
             return Ok((StatusCode::BAD_REQUEST, [(WWW_AUTHENTICATE, TWICE)]).into_response());
         }

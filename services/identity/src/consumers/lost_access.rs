@@ -7,11 +7,12 @@ use api::organisation::v1::{
 use bus::Queue;
 use kernel::{Uuid, parse_id};
 use prost::Message as _;
-use sea_orm::{Condition, QueryOrder as _, QuerySelect as _, entity::prelude::*};
+use sea_orm::{Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 use service::{Consumer, Message, Refusal};
 
 use crate::{
     Identity,
+    domain::client_scope::OFFLINE,
     entity::{
         client_session::{self, Column},
         session,
@@ -19,7 +20,7 @@ use crate::{
     error::Error,
 };
 
-/// The events after which a person can have less access than before.
+/// The events after which a person can have less access than before. A move announces each access that it withdraws.
 const QUEUE: Queue = Queue {
     name: "identity.access",
     bindings: &[
@@ -30,7 +31,6 @@ const QUEUE: Queue = Queue {
         "organisation.membership.removed.v1",
         "organisation.application.updated.v1",
         "organisation.organisation.archived.v1",
-        "organisation.organisation.moved.v1",
     ],
     concurrency: 4,
 };
@@ -74,13 +74,16 @@ fn affected(message: &Message) -> Option<Condition> {
     }
 }
 
-/// Checks these sign-ins page by page. The applications of sessions that have ended were told already.
+/// Checks these sign-ins page by page. Those of sessions that have ended are over, unless they have `offline_access`.
 async fn check(identity: &Identity, affected: Condition) -> Result<(), Error> {
+    let has_session = session::Column::Id.is_not_null().and(session::Column::RevokedAt.is_null());
+    let is_offline = Column::Scope.contains(OFFLINE).and(Column::RevokedAt.is_null());
+    let is_live = has_session.or(is_offline);
     let mut after = Uuid::nil();
     loop {
         let page = client_session::Entity::find()
-            .inner_join(session::Entity)
-            .filter(session::Column::RevokedAt.is_null())
+            .left_join(session::Entity)
+            .filter(is_live.clone())
             .filter(client_session::is_reached(identity.clock.now()))
             .filter(affected.clone())
             .filter(Column::Id.gt(after))

@@ -20,3 +20,6 @@ CREATE INDEX challenges_replacements ON challenges (expires_at) WHERE replacemen
 ALTER TABLE client_sessions ADD COLUMN id_token_claims varchar(200) NOT NULL DEFAULT '';
 -- The time at which Usher found that the person had lost their access to the application.
 ALTER TABLE client_sessions ADD COLUMN access_lost_at timestamptz;
+-- When an application changes, Usher looks at its sign-ins. Building the index locks the table for writing: about a
+-- second for a million sign-ins.
+CREATE INDEX client_sessions_application ON client_sessions (application_id, id);

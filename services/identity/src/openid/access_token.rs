@@ -43,7 +43,7 @@ pub(super) fn write(
     claims["client_id"] = json!(client.id.to_string());
     claims["jti"] = json!(identity.clock.new_id().to_string());
     claims["scope"] = json!(session.scope);
-    claims["roles"] = json!(client.roles(session));
+    claims["roles"] = json!(client.roles);
     claims["grant"] = json!(format!("{}.{}", sealed.id, sealed.generation));
     jwt::sign(key, TYPE, claims)
 }

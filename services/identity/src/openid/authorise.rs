@@ -184,10 +184,11 @@ async fn admit(
         return Ok(wanted.ask(page, "consent_required", "the person must agree"));
     }
     let (id, now) = (identity.clock.new_id(), identity.clock.now());
+    let sid = client_session::find_sid(database, &session, client.id, organisation_id).await?;
     let row = client_session::Model {
         id,
         session_id: session.id,
-        sid: session.id,
+        sid: sid.unwrap_or(id),
         user_id: session.user_id,
         application_id: client.id,
         application_name: client.application.display_name.clone(),

@@ -76,6 +76,8 @@ pub(crate) async fn check_logout(
 }
 
 /// Ends the session that the application knows by the `sid` of the hint. The person may have signed in again since.
+///
+/// An application to which they have lost their access ends nothing. Some sign out here when they get a logout token.
 async fn end_session_of(identity: &Identity, hint: &Hint) -> Result<(), DbErr> {
     let tx = identity.database.begin().await?;
     // A new sign-in takes this lock, too, before it takes over from the session.
@@ -83,6 +85,7 @@ async fn end_session_of(identity: &Identity, hint: &Hint) -> Result<(), DbErr> {
     let known = client_session::Entity::find()
         .filter(Column::Sid.eq(hint.session))
         .filter(Column::UserId.eq(hint.user))
+        .filter(Column::AccessLostAt.is_null())
         .inner_join(session::Entity)
         .filter(session::Column::RevokedAt.is_null());
     let Some(known) = known.one(&*tx).await? else { return Ok(()) };

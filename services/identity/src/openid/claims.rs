@@ -1,10 +1,14 @@
 use api::identity::v1::GetUserInfoResponse;
 use serde_json::Value;
 
-use crate::{domain::client_scope::has, entity::user};
+use crate::{
+    domain::client_scope::has,
+    entity::{client_session, user},
+};
 
 /// The claims that an application can ask for by name, and the scopes that each belongs to.
-const CLAIMS: [(&str, &[&str]); 6] = [
+const CLAIMS: [(&str, &[&str]); 7] = [
+    ("preferred_username", &["profile"]),
     ("name", &["profile"]),
     ("locale", &["profile"]),
     ("updated_at", &["profile"]),
@@ -38,7 +42,8 @@ impl ClaimsRequest {
     pub(super) fn named(&self, place: &str, allowed: &[String]) -> String {
         // `email_verified` comes with `email`, and says nothing without it.
         let is_named = |claim: &str| {
-            self.0[place].get(claim).or(self.0[place].get(format!("{claim}_verified"))).is_some()
+            let is_there = |name: &str| self.0[place].get(name).is_some();
+            is_there(claim) || claim == "email" && is_there("email_verified")
         };
         let names = CLAIMS.iter().filter(|(claim, of)| is_named(claim) && is_allowed(of, allowed));
         names.map(|(claim, _)| *claim).collect::<Vec<_>>().join(" ")
@@ -70,11 +75,18 @@ pub(super) fn contain(scope: &str, claims: &str, claim: &str) -> bool {
 
 /// Returns the claims about a person that these scopes and single claims contain, except the roles and the
 /// organisations.
-pub(super) fn of_person(user: user::Model, scope: &str, claims: &str) -> GetUserInfoResponse {
+pub(super) fn of_person(
+    user: user::Model,
+    session: &client_session::Model,
+    scope: &str,
+    claims: &str,
+) -> GetUserInfoResponse {
     let may_know = |claim: &str| contain(scope, claims, claim);
     let text = |claim: &str, value: String| if may_know(claim) { value } else { String::new() };
     // The user name is the address, so `profile` alone must not reveal it.
-    let has_user_name = has(scope, "profile") && has(scope, "email");
+    let has_user_name = may_know("preferred_username")
+        && session.has_scope("profile")
+        && session.has_scope("email");
     GetUserInfoResponse {
         sub: user.id.to_string(),
         name: text("name", user.display_name),

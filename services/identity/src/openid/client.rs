@@ -1,5 +1,3 @@
-use std::collections::BTreeSet;
-
 use api::{
     identity::v1::SignInOrganisation,
     organisation::v1::{
@@ -23,6 +21,8 @@ pub(super) struct Client {
     pub id: Uuid,
     pub application: Application,
     pub access: Vec<ClientAccess>,
+    /// The flat claim `roles`.
+    pub roles: Vec<String>,
     is_authenticated: bool,
 }
 
@@ -40,11 +40,11 @@ pub(super) async fn find(
         Err(status) if status.code() == Code::NotFound => return Ok(None),
         Err(status) => return Err(Error::Peer(Box::new(status))),
     };
-    let GetClientResponse { application, authenticated, access } = answer;
+    let GetClientResponse { application, authenticated, access, roles } = answer;
     let application = application.unwrap_or_default();
     let id = parse_id(&application.id)
         .map_err(|_| Error::Internal("an application without an identifier".to_owned()))?;
-    Ok(Some(Client { id, application, access, is_authenticated: authenticated }))
+    Ok(Some(Client { id, application, access, roles, is_authenticated: authenticated }))
 }
 
 /// Reads the application of a sign-in, and the access that the person has to it now.
@@ -87,23 +87,6 @@ impl Client {
             && client_scope::are_allowed(&session.scope, allowed)
             && claims::are_allowed(&session.claims, allowed)
             && claims::are_allowed(&session.id_token_claims, allowed)
-    }
-
-    /// Returns the flat claim `roles` of a sign-in, sorted. A person without access has none.
-    ///
-    /// If people sign in for one organisation, these are the roles there. Otherwise the application does not look at
-    /// organisations, and a school's `admin` must not be an `admin` of the whole application. So only the roles at
-    /// its own organisation count, and the default role. The request cannot change that by naming an organisation.
-    pub(super) fn roles(&self, session: &client_session::Model) -> Vec<String> {
-        let application = &self.application;
-        let chosen = session.organisation_id.filter(|_| application.organisation_needed);
-        let at = chosen.map_or_else(|| application.organisation_id.clone(), |id| id.to_string());
-        let access = self.access.iter().filter(|it| it.organisation_id == at);
-        let mut roles: BTreeSet<_> = access.flat_map(|it| &it.roles).collect();
-        if chosen.is_none() && !self.access.is_empty() {
-            roles.insert(&application.default_role);
-        }
-        roles.into_iter().cloned().collect()
     }
 
     /// Returns the algorithm that signs the tokens for this application.

@@ -14,11 +14,11 @@ pub(crate) async fn get_user_info(
 ) -> Result<GetUserInfoResponse, Error> {
     let GetUserInfoRequest { access_token } = request;
     let (session, user) = access_token::find_valid(identity, &access_token).await?;
-    let mut known = claims::of_person(user, &session.scope, &session.claims);
+    let mut known = claims::of_person(user, &session, &session.scope, &session.claims);
     // The scope `organisations` includes the roles.
     if claims::contain(&session.scope, &session.claims, "roles") {
         let client = client::find_of(identity, &session).await?;
-        known.roles = client.roles(&session);
+        known.roles = client.roles.clone();
         known.has_roles = true;
         if session.has_scope("organisations") {
             known.organisations = client.organisations();

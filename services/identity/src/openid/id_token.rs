@@ -32,9 +32,9 @@ pub(super) fn write(
     }
     let has_all = client.application.id_token_claims;
     let scope = if has_all { &*session.scope } else { "" };
-    add_person(&mut token, claims::of_person(user, scope, &session.id_token_claims));
+    add_person(&mut token, claims::of_person(user, session, scope, &session.id_token_claims));
     if has_all || claims::contain(scope, &session.id_token_claims, "roles") {
-        token["roles"] = json!(client.roles(session));
+        token["roles"] = json!(client.roles);
     }
     jwt::sign(key, TYPE, token)
 }

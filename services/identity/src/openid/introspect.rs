@@ -60,7 +60,7 @@ pub(crate) async fn introspect(
             Err(error) => return Err(error),
         };
         answer.client_id = holder.id.to_string();
-        answer.roles = holder.roles(&session);
+        answer.roles = holder.roles;
         answer.organisation_id =
             session.organisation_id.map(|id| id.to_string()).unwrap_or_default();
     }

@@ -82,6 +82,7 @@ pub(crate) async fn issue_tokens(
         expires_in: Some(prost_types::Duration { seconds: LIFETIME_SECONDS, nanos: 0 }),
         refresh_token: identity.openid.refresh_tokens.seal(refresh),
         id_token: id_token::write(identity, &key, &client, &session, user)?,
+        sid: session.sid.to_string(),
         scope: session.scope,
     })
 }

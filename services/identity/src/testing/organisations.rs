@@ -139,6 +139,7 @@ impl ApplicationService for FakeOrganisations {
         Ok(Response::new(GetClientResponse {
             application: Some(client.application),
             authenticated: client_secret == client.secret,
+            roles: Vec::new(),
             access: client.access.into_iter().filter(is_asked_for).collect(),
         }))
     }

@@ -1,3 +1,5 @@
+use std::collections::BTreeSet;
+
 use api::organisation::v1::{ClientAccess, GetClientRequest, GetClientResponse};
 use kernel::{Fields, Time, Uuid, parse_id};
 use sea_orm::{
@@ -25,7 +27,7 @@ const MAX_ORGANISATIONS: u64 = 100;
 
 /// Returns an application as a client of OpenID Connect, and the access of one person to it.
 ///
-/// It makes only two queries, because every token of an application waits for them. Needs the scope
+/// It usually makes only two queries, because every token of an application waits for them. Needs the scope
 /// `clients.read`.
 pub(crate) async fn get_client(
     service: &Organisations,
@@ -54,16 +56,44 @@ pub(crate) async fn get_client(
     let (mut found, default, owner) = found;
     // Nobody signs in to an application whose organisation is archived.
     found.is_open &= owner.is_some_and(|owner| owner.archived_by.is_none());
-    let access = match user {
-        Some(user) => find_access(database, &found, user, only_at, now).await?,
-        None => Vec::new(),
-    };
+    let mut access = Vec::new();
+    let mut roles = Vec::new();
+    if let Some(user) = user {
+        access = find_access(database, &found, user, only_at, now).await?;
+        roles = match (access.first(), only_at) {
+            (None, _) => Vec::new(),
+            (Some(chosen), Some(_)) if found.is_organisation_needed => chosen.roles.clone(),
+            (_, None) => flat_roles(&found, &access, default.as_ref()),
+            // Anybody can name an organisation in a request, so that must not change the roles.
+            (_, Some(_)) => {
+                let own =
+                    find_access(database, &found, user, Some(found.organisation_id), now).await?;
+                flat_roles(&found, &own, default.as_ref())
+            }
+        };
+    }
     let default = default.map(|role| role.key).unwrap_or_default();
     Ok(GetClientResponse {
         authenticated: found.accepts_client_secret(&client_secret, now),
         application: Some(found.into_proto(default, now)),
         access,
+        roles,
     })
+}
+
+/// Returns the roles of a person with access, for an application that does not look at organisations.
+///
+/// A school's `admin` must not be an `admin` of the whole application. So only the roles at its own organisation
+/// count, and the default role if every organisation could give it.
+fn flat_roles(
+    application: &application::Model,
+    access: &[ClientAccess],
+    default: Option<&role::Model>,
+) -> Vec<String> {
+    let own = application.organisation_id.to_string();
+    let held = access.iter().filter(|it| it.organisation_id == own).flat_map(|it| &it.roles);
+    let default = default.filter(|role| role.given_below != Some(false)).map(|role| &role.key);
+    held.chain(default).cloned().collect::<BTreeSet<_>>().into_iter().collect()
 }
 
 /// Returns the access of a person to an application, in the order of the organisations' names.
@@ -152,246 +182,4 @@ fn group(rows: Vec<Row>) -> Vec<ClientAccess> {
 }
 
 #[cfg(test)]
-mod tests {
-    use api::organisation::v1::{
-        ArchiveOrganisationRequest, CreateApplicationRequest, CreateOrganisationRequest,
-        CreateRoleRequest, SuspendMembershipRequest,
-    };
-    use kernel::Duration;
-    use testkit::Bench;
-
-    use super::*;
-    use crate::{
-        applications::tests::{add_role, create, get_client, grant, is_authenticated, new},
-        entity::{audit_record, person},
-        testing::{Account, Stage, reason},
-    };
-
-    testkit::on_both_databases!(
-        only_the_identity_service_reads_clients,
-        a_client_proves_itself_with_its_secret,
-        t12_only_an_active_member_has_access,
-        an_open_application_closes_while_its_organisation_is_archived,
-        access_is_listed_in_the_order_of_the_organisations_names,
-        the_own_organisation_is_among_the_first_hundred,
-        access_has_the_external_identifier_and_the_permissions_of_all_roles,
-    );
-
-    /// Returns the organisations for which a person has access, each with the roles.
-    async fn access(stage: &Stage, application: &str, who: &Account, only_at: &str) -> Vec<String> {
-        let request = GetClientRequest {
-            client_id: application.to_owned(),
-            user_id: who.id.to_string(),
-            organisation_id: only_at.to_owned(),
-            ..Default::default()
-        };
-        let access = get_client(stage, request).await.unwrap().access;
-        let one =
-            |it: ClientAccess| format!("{}: {}", it.organisation_display_name, it.roles.join(" "));
-        access.into_iter().map(one).collect()
-    }
-
-    async fn only_the_identity_service_reads_clients(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let created = create(&owner, &root).await;
-        let request =
-            |id: &str| GetClientRequest { client_id: id.to_owned(), ..Default::default() };
-        let other = stage.account("mailer", "users.read users.dispose permissions.check");
-        let platform = stage.platform_owner().await;
-        for caller in [&owner, &platform, &other] {
-            let refused = caller.applications().get_client(request(&created.id)).await;
-            assert_eq!(reason(refused), "SCOPE_MISSING");
-        }
-        let read = get_client(&stage, request(&created.id)).await.unwrap();
-        assert_eq!((read.application, read.access), (Some(created), Vec::new()));
-        // Anybody can send an unknown client to the sign-in page, so the history does not mention them.
-        for unknown in ["", "nonsense", &root] {
-            let refused = get_client(&stage, request(unknown)).await;
-            assert_eq!(reason(refused), "APPLICATION_NOT_FOUND", "{unknown:?}");
-        }
-        let refusals = audit_record::Entity::find()
-            .filter(audit_record::Column::Action.eq("applications.get_client"))
-            .all(stage.service.database.read());
-        let refusals = refusals.await.unwrap().into_iter().map(|row| row.refusal);
-        assert_eq!(refusals.collect::<Vec<_>>(), ["SCOPE_MISSING"; 3]);
-    }
-
-    async fn a_client_proves_itself_with_its_secret(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let mut created = Vec::new();
-        for public in [false, false, true] {
-            let request = CreateApplicationRequest { public, ..new(&root) };
-            let answer = owner.applications().create_application(request).await.unwrap();
-            let answer = answer.into_inner();
-            created.push((answer.application.unwrap().id, answer.client_secret));
-        }
-        let [(first, secret), (second, others), (public, none)] = &created[..] else { panic!() };
-        assert_eq!((secret.len(), none.as_str()), (43, ""));
-        for (id, secret, expected) in [
-            (first, &**secret, true),
-            (first, &**others, false),
-            (first, "", false),
-            (second, &**others, true),
-            (public, "", true),
-            (public, &**secret, false),
-        ] {
-            assert_eq!(is_authenticated(&stage, id, secret).await, expected, "{id} {secret}");
-        }
-    }
-
-    async fn t12_only_an_active_member_has_access(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let application = create(&owner, &root).await.id;
-        let school = stage.organisation(&owner, "School", &root).await;
-        let (hour, now) = (Duration::hours(1), stage.now());
-        let database = stage.service.database.write();
-        let member = async |name: &str| {
-            let who = stage.member(&format!("{name}@example.com"), &school, &["user"]).await;
-            let request = grant(&application, &school, &who, &[]);
-            owner.applications().grant_application_access(request).await.unwrap();
-            assert_eq!(access(&stage, &application, &who, "").await, ["School: user"], "{name}");
-            who
-        };
-        for (name, from, until, expected) in [
-            ("begins-later", Some(now + hour), None, 0),
-            ("ended", None, Some(now), 0),
-            ("goes-on", Some(now), Some(now + hour), 1),
-        ] {
-            let who = member(name).await;
-            let span = membership::Entity::update_many()
-                .col_expr(Membership::ValidFrom, Expr::value(from))
-                .col_expr(Membership::ExpiresAt, Expr::value(until))
-                .filter(Membership::SubjectId.eq(who.id));
-            span.exec(database).await.unwrap();
-            assert_eq!(access(&stage, &application, &who, "").await.len(), expected, "{name}");
-        }
-        let suspended = member("suspended").await;
-        let request = SuspendMembershipRequest {
-            organisation_id: school.clone(),
-            user_id: suspended.id.to_string(),
-            ..Default::default()
-        };
-        owner.memberships().suspend_membership(request).await.unwrap();
-        let locked_out = member("locked-out").await;
-        person::suspend(database, locked_out.id, true, now).await.unwrap();
-        for who in [suspended, locked_out] {
-            let left = access(&stage, &application, &who, "").await;
-            assert!(left.is_empty(), "{}: {left:?}", who.email);
-        }
-        let active = member("active").await;
-        let request = ArchiveOrganisationRequest { id: school.clone(), ..Default::default() };
-        owner.organisations().archive_organisation(request).await.unwrap();
-        assert!(access(&stage, &application, &active, "").await.is_empty());
-    }
-
-    async fn an_open_application_closes_while_its_organisation_is_archived(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let school = stage.organisation(&owner, "School", &root).await;
-        let request = CreateApplicationRequest { open: true, ..new(&school) };
-        let created = owner.applications().create_application(request).await.unwrap();
-        let client_id = created.into_inner().application.unwrap().id;
-        let request = GetClientRequest { client_id, ..Default::default() };
-        let read = get_client(&stage, request.clone()).await.unwrap();
-        assert!(read.application.unwrap().open);
-        let archive = ArchiveOrganisationRequest { id: school, ..Default::default() };
-        owner.organisations().archive_organisation(archive).await.unwrap();
-        let read = get_client(&stage, request).await.unwrap();
-        assert!(!read.application.unwrap().open);
-    }
-
-    async fn access_is_listed_in_the_order_of_the_organisations_names(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let (application, other) = (create(&owner, &root).await.id, create(&owner, &root).await.id);
-        add_role(&stage, &application, "clerk", false).await;
-        let ada = stage.person("ada@example.com");
-        let mut schools = Vec::new();
-        for name in ["West", "east", "North"] {
-            let school = stage.organisation(&owner, name, &root).await;
-            stage.grant(&ada, school.parse().unwrap(), &["user"]).await;
-            schools.push(school);
-        }
-        for (application, school, roles) in [
-            (&application, &schools[0], &["user", "clerk"][..]),
-            (&application, &schools[1], &["clerk"]),
-            (&other, &schools[2], &["user"]),
-        ] {
-            let request = grant(application, school, &ada, roles);
-            owner.applications().grant_application_access(request).await.unwrap();
-        }
-        for (only_at, expected) in [
-            ("", &["east: clerk", "West: clerk user"][..]),
-            (&*schools[0], &["West: clerk user"]),
-            (&*schools[2], &[]),
-            ("nonsense", &[]),
-        ] {
-            assert_eq!(access(&stage, &application, &ada, only_at).await, expected, "{only_at}");
-        }
-    }
-
-    async fn the_own_organisation_is_among_the_first_hundred(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("Zeta Holdings").await;
-        let application = create(&owner, &root).await.id;
-        let ada = stage.person("ada@example.com");
-        let mut organisations = vec![root.clone()];
-        for number in 0..MAX_ORGANISATIONS {
-            organisations
-                .push(stage.organisation(&owner, &format!("School {number}"), &root).await);
-        }
-        for at in &organisations {
-            stage.grant(&ada, at.parse().unwrap(), &["user"]).await;
-            owner
-                .applications()
-                .grant_application_access(grant(&application, at, &ada, &[]))
-                .await
-                .unwrap();
-        }
-        let access = access(&stage, &application, &ada, "").await;
-        assert_eq!(access.len(), 100);
-        assert_eq!(access[99], "Zeta Holdings: user");
-    }
-
-    async fn access_has_the_external_identifier_and_the_permissions_of_all_roles(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let application = create(&owner, &root).await.id;
-        for (key, permissions) in
-            [("clerk", &["people.read", "people.add"][..]), ("boss", &["people.read", "pay.read"])]
-        {
-            let request = CreateRoleRequest {
-                application_id: application.clone(),
-                key: key.to_owned(),
-                permissions: permissions.iter().map(|it| (*it).to_owned()).collect(),
-                ..Default::default()
-            };
-            owner.roles().create_role(request).await.unwrap();
-        }
-        let request = CreateOrganisationRequest {
-            display_name: "School".to_owned(),
-            parent_id: root.clone(),
-            external_id: "136742".to_owned(),
-            ..Default::default()
-        };
-        let school = owner.organisations().create_organisation(request).await.unwrap();
-        let school = school.into_inner().organisation.unwrap().id;
-        let ada = stage.member("ada@example.com", &school, &["user"]).await;
-        let roles = &["user", "clerk", "boss"];
-        let request = grant(&application, &school, &ada, roles);
-        owner.applications().grant_application_access(request).await.unwrap();
-        let request = GetClientRequest {
-            client_id: application,
-            user_id: ada.id.to_string(),
-            ..Default::default()
-        };
-        let access = get_client(&stage, request).await.unwrap().access;
-        assert_eq!(access.len(), 1);
-        assert_eq!(access[0].organisation_external_id, "136742");
-        assert_eq!(access[0].roles, ["boss", "clerk", "user"]);
-        assert_eq!(access[0].permissions, ["pay.read", "people.add", "people.read"]);
-    }
-}
+mod tests;

@@ -178,9 +178,15 @@ fn parse_return_url(text: &str) -> Result<String, Malformed> {
     }
 }
 
-/// Refuses a URL with `*` before its query. Other products read it as a pattern, but here it would never match.
+/// Refuses a URL with `*` in its host, or as the beginning or end of a part of its path.
+///
+/// Other products read that as a pattern, but here it would never match.
 fn refuse_pattern(text: &str) -> Result<(), Malformed> {
-    match text.split('?').next().is_some_and(|start| start.contains('*')) {
+    let mut parts = text.split('?').next().unwrap_or_default().split('/').enumerate();
+    // The host comes after the two slashes.
+    match parts.any(|(index, part)| {
+        part.starts_with('*') || part.ends_with('*') || index == 2 && part.contains('*')
+    }) {
         true => Err(Malformed("an exact URL without *: name each address by itself")),
         false => Ok(()),
     }

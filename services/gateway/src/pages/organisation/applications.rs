@@ -228,6 +228,15 @@ impl Typed {
     }
 }
 
+/// Returns the client ID in the `aud` of an application's JWT access tokens.
+fn audience(application: &Application) -> &str {
+    if application.api_application_id.is_empty() {
+        &application.id
+    } else {
+        &application.api_application_id
+    }
+}
+
 /// Says why a URL is refused.
 fn explain_url(url: &str) -> String {
     say_with(
@@ -263,7 +272,9 @@ async fn list_own(
 
 /// Returns true if a field under "More" is wrong, so that the page must open it.
 fn has_rare_error(errors: &Errors) -> bool {
-    errors.all().any(|(field, _)| !["display_name", "redirect_urls"].contains(&field))
+    errors
+        .all()
+        .any(|(field, _)| !["display_name", "redirect_urls", "initiate_login_url"].contains(&field))
 }
 
 /// Reads a choice between `yes` and `no`. `None` for everything else, as in a form of an earlier version.

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::scene::{ADA, Scene, Tokens, claims_of, header_of, send};
+use super::scene::{ADA, Scene, Tokens, claims_of, header_of, send, text};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_admin_of_a_school_is_no_admin_of_the_whole_application() {
@@ -24,6 +24,12 @@ async fn the_admin_of_a_school_is_no_admin_of_the_whole_application() {
     assert_eq!(roles(&at_school).await, json!(["user"]), "anybody can add this parameter");
     scene.grant(&wiki, &scene.trust, "editor").await;
     assert_eq!(roles("").await, json!(["editor", "user"]));
+    assert_eq!(roles(&at_school).await, json!(["editor", "user"]));
+    let listed = scene.owner.get(&format!("{settings}/roles")).await.expect(200);
+    let default = listed["roles"].as_array().expect("roles").iter().find(|it| it["key"] == "user");
+    let default = format!("/api/roles/{}", text(&default.expect("the default role")["id"]));
+    scene.owner.patch(&default, &json!({ "given_below": false })).await.expect(200);
+    assert_eq!(roles("").await, json!(["editor"]), "no school may give the default role");
 
     scene.owner.patch(&settings, &json!({ "organisation_needed": true })).await.expect(200);
     assert_eq!(roles(&at_school).await, json!(["admin"]));
@@ -33,7 +39,7 @@ async fn the_admin_of_a_school_is_no_admin_of_the_whole_application() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_user_name_is_the_address_and_needs_two_scopes() {
     let scene = Scene::set().await;
-    let wiki = scene.register_for_ada(json!({ "id_token_claims": true })).await;
+    let wiki = scene.register_for_ada(json!({})).await;
     let by_name =
         r#"claims={"userinfo":{"preferred_username":null},"id_token":{"preferred_username":null}}"#;
     for (scopes, expected) in
@@ -116,7 +122,8 @@ async fn userinfo_takes_the_token_from_the_body_of_a_post() {
     let form = [("access_token", &token)];
     assert_eq!(send(scene.http.post(&url).form(&form)).await.json()["sub"], scene.ada);
     assert_eq!(send(scene.http.post(&url).bearer_auth(&token)).await.json()["sub"], scene.ada);
-    assert_eq!(send(scene.http.post(&url).form(&form).bearer_auth(&token)).await.status, 400);
+    assert_eq!(send(scene.http.post(&url).form(&form).bearer_auth(&token)).await.status, 200);
+    assert_eq!(send(scene.http.post(&url).form(&form).bearer_auth("x")).await.status, 400);
     assert_eq!(send(scene.http.post(&url).form(&[("access_token", "x")])).await.status, 401);
     assert_eq!(send(scene.http.get(format!("{url}?access_token={token}"))).await.status, 401);
 }

@@ -5,7 +5,7 @@ use service::RawSettings;
 use stories::Platform;
 use testkit::{HttpSink, eventually};
 
-use super::scene::{Application, Scene, Tokens, claims_of};
+use super::scene::{Application, Scene, Tokens, claims_of, send};
 
 /// An application to which Ada has signed in, and its server.
 struct SignIn {
@@ -139,4 +139,41 @@ async fn only_the_access_of_the_sign_in_counts() {
     let settings = format!("/api/applications/{}", open.application.id);
     scene.owner.patch(&settings, &json!({ "open": false })).await.expect(200);
     open.expect_logout(&scene, "no longer open").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_logout_token_ends_no_other_sign_in() {
+    let scene = Scene::set().await;
+    let at = |organisation: &str| format!("scope=openid&organisation={organisation}");
+    let sid = |tokens: &Tokens| claims_of(&tokens.id)["sid"].clone();
+    let at_school = format!("organisation={}", scene.school);
+    let wiki = SignIn::begin(&scene, json!({}), &[&scene.trust, &scene.school], &at_school).await;
+    let at_trust = scene.sign_in(&wiki.application, &at(&scene.trust)).await;
+    assert_ne!(sid(&at_trust), sid(&wiki.tokens));
+    assert_eq!(sid(&at_trust), sid(&scene.sign_in(&wiki.application, &at(&scene.trust)).await));
+    scene.withdraw(&wiki.application, &scene.school).await;
+    wiki.expect_logout(&scene, "the school").await;
+
+    // Some applications answer a logout token by signing out at Usher.
+    send(
+        scene
+            .http
+            .get(scene.owner.url(&format!("/oauth2/logout?id_token_hint={}", wiki.tokens.id))),
+    )
+    .await;
+    assert!(scene.has_session().await);
+    scene.grant(&wiki.application, &scene.school, "user").await;
+    assert_ne!(sid(&scene.sign_in(&wiki.application, &at(&scene.school)).await), sid(&wiki.tokens));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn offline_tokens_end_with_the_access_after_a_sign_out() {
+    let scene = Scene::set().await;
+    let wiki = scene.register_for_ada(json!({})).await;
+    let tokens = scene.sign_in(&wiki, "scope=openid+offline_access").await;
+    scene.open(&format!("/oauth2/logout?id_token_hint={}", tokens.id)).await;
+    let is_active = async || scene.introspect(&wiki, &tokens.refresh).await["active"] == true;
+    assert!(!scene.has_session().await && is_active().await);
+    scene.withdraw(&wiki, &scene.trust).await;
+    eventually("the tokens end", async || (!is_active().await).then_some(())).await;
 }

@@ -47,8 +47,10 @@ async fn select_account_offers_to_continue_or_to_be_somebody_else() {
         assert_eq!(page.address(), "");
         assert!(scene.open(&page.next).await.code().is_some(), "{query}");
     }
-    let page = SignInPage::open(&scene, &wiki, "prompt=login+select_account").await;
-    assert!(!page.html.contains("Continue as"), "{}", page.html);
+    for query in ["prompt=login+select_account", "prompt=select_account&max_age=0"] {
+        let page = SignInPage::open(&scene, &wiki, query).await;
+        assert!(!page.html.contains("Continue as"), "{}", page.html);
+    }
     let silent = scene.open(&request(&wiki, "scope=openid&prompt=none+select_account")).await;
     assert!(silent.location.contains("error=invalid_request"), "{silent:?}");
 

@@ -168,6 +168,7 @@ impl Reply {
 impl Tokens {
     pub fn of(reply: &Reply) -> Self {
         let tokens = reply.json();
+        assert_eq!(tokens["session_state"], claims_of(&text(&tokens["id_token"]))["sid"]);
         Self {
             access: text(&tokens["access_token"]),
             refresh: text(&tokens["refresh_token"]),

@@ -38,7 +38,7 @@ async fn a_pattern_is_refused_as_an_address() {
     }
     scene
         .owner
-        .patch(&path, &json!({ "redirect_urls": ["https://wiki.example/cb?q=*"] }))
+        .patch(&path, &json!({ "redirect_urls": ["https://wiki.example/a*b?q=*"] }))
         .await
         .expect(200);
 }

@@ -6,7 +6,7 @@ use axum::{
     response::Response,
 };
 
-use super::{Typed, has_rare_error, lines, list_own};
+use super::{Typed, audience, has_rare_error, lines, list_own};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{head::Head, refusals},

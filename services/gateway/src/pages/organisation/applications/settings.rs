@@ -13,7 +13,7 @@ use axum::{
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{ApplicationHead, Typed, create::Secrets, has_rare_error, lines, list_own};
+use super::{ApplicationHead, Typed, audience, create::Secrets, has_rare_error, lines, list_own};
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
     pages::{
