@@ -21,6 +21,11 @@ impl Mask {
     pub fn has(&self, path: &str) -> bool {
         self.0.iter().any(|it| it == path)
     }
+
+    /// Returns true if the request changes this field, and no other.
+    pub fn has_only(&self, path: &str) -> bool {
+        self.0 == [path]
+    }
 }
 
 /// Writes the paths with spaces between them, for the history.

@@ -48,6 +48,12 @@ pub(crate) fn name(text: &str) -> Result<String, String> {
     Ok(name.map(String::from).unwrap_or_default())
 }
 
+/// Reads the keys of roles, with spaces, commas or semicolons between them.
+pub(crate) fn keys(text: &str) -> Result<Vec<String>, String> {
+    let text = at_most(text, 2_000)?;
+    Ok(text.split([',', ';']).flat_map(str::split_whitespace).map(str::to_owned).collect())
+}
+
 pub(crate) fn id(text: &str) -> Result<String, String> {
     parse_id(text).map(|_| text.to_owned()).map_err(|it| it.to_string())
 }

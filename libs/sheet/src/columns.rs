@@ -27,7 +27,7 @@ impl Column {
     }
 }
 
-pub(crate) static COLUMNS: [Column; 15] = [
+pub(crate) static COLUMNS: [Column; 16] = [
     Column {
         name: "email",
         other_names: "emailaddress mail mailaddress adresseemail emailadresse mailadresse \
@@ -83,6 +83,11 @@ pub(crate) static COLUMNS: [Column; 15] = [
         name: "application_id",
         other_names: "application",
         read: |row, text, _| cells::id(text).map(|it| row.invitation.application_id = it),
+    },
+    Column {
+        name: "application_roles",
+        other_names: "applicationrole",
+        read: |row, text, _| cells::keys(text).map(|it| row.invitation.application_roles = it),
     },
     Column {
         name: "personal_message",

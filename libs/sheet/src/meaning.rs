@@ -59,7 +59,7 @@ fn by_words(text: &str) -> Option<&'static str> {
     let is_for_invitees = main.iter().any(|it| it == "invitation");
     let mut harmless = COLUMNS
         .iter()
-        .filter(|it| !is_in("role organisation application_id", it.name))
+        .filter(|it| !is_in("role organisation application_id application_roles", it.name))
         .filter(|it| it.name != "personal_message" || is_for_invitees);
     match (harmless.find(|it| it.is_called(&core)), mentions("first_name"), mentions("last_name")) {
         (Some(column), _, _) => Some(column.name),

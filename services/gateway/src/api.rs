@@ -29,6 +29,7 @@ mod roles;
 mod service_accounts;
 mod sessions;
 mod users;
+mod verifications;
 
 use crate::http::clients::Gateway;
 use openapi::Routes;
@@ -38,6 +39,7 @@ pub(crate) fn routes() -> Routes<Gateway> {
         .merge(sessions::routes())
         .merge(me::routes())
         .merge(users::routes())
+        .merge(verifications::routes())
         .merge(service_accounts::routes())
         .merge(organisations::routes())
         .merge(members::routes())

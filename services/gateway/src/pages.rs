@@ -22,6 +22,7 @@ mod requests;
 mod rights;
 mod search;
 mod sign_in;
+mod sign_up;
 mod unsubscribe;
 
 use axum::Router;
@@ -38,6 +39,7 @@ pub(crate) fn routes() -> Router<Gateway> {
         .merge(language_switch::routes())
         .merge(search::routes())
         .merge(sign_in::routes())
+        .merge(sign_up::routes())
         .merge(password::routes())
         .merge(account::routes())
         .merge(registration::routes())

@@ -1,6 +1,7 @@
 //! Challenges: links that prove that a person reads the mails to an address.
 
 pub(crate) mod cancel_email_change;
+pub(crate) mod complete_sign_up;
 pub(crate) mod confirm_email;
 pub(crate) mod inspect_link;
 pub(crate) mod list_email_changes;
@@ -9,6 +10,7 @@ pub(crate) mod replace_due;
 pub(crate) mod replace_email;
 pub(crate) mod request_email_change;
 pub(crate) mod request_password_reset;
+pub(crate) mod request_sign_up;
 pub(crate) mod resend_email_change;
 pub(crate) mod reset_password;
 pub(crate) mod undo_email_change;
@@ -53,6 +55,12 @@ pub(crate) fn parse_token(text: String) -> Result<String, Malformed> {
         1..=200 => Ok(text),
         _ => Err(Malformed("the token at the end of the mailed link")),
     }
+}
+
+/// Parses the path of a page of the gateway, or the empty text.
+fn parse_return_path(text: String) -> Result<String, Malformed> {
+    let is_path = text.starts_with('/') && text.len() <= 8_000 && !text.contains(char::is_control);
+    if text.is_empty() || is_path { Ok(text) } else { Err(Malformed("a path such as /invite")) }
 }
 
 /// Returns the challenge that a link belongs to. A link for another purpose is invalid.
@@ -119,7 +127,7 @@ pub(crate) async fn send_password_link(
 /// After three messages in a day, there is a pause before each further one. It is at most an hour, and never
 /// longer than the message works. So there is always one that works, however many somebody else asks for.
 ///
-/// `by` is the network that asks for a new password, or else the person or the service. More than thirty
+/// `by` is the network that asks for a new password or an account, or else the person or the service. More than thirty
 /// requests an hour by one network or person are refused, and more than 1,000 from one of the `unlimited_networks`.
 /// A service has no such limit. If the cache is down, nothing is counted.
 pub(crate) async fn admit(
@@ -129,7 +137,7 @@ pub(crate) async fn admit(
     by: &str,
 ) -> Result<Duration, Error> {
     let of = match purpose {
-        Purpose::Password => format!("{purpose:?} to {address}"),
+        Purpose::Password | Purpose::SignUp => format!("{purpose:?} to {address}"),
         // Nobody can use up what others may ask for.
         _ => format!("{purpose:?} to {address} by {by}"),
     };

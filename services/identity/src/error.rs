@@ -42,6 +42,7 @@ pub(crate) enum Error {
     ApplicationNotFound,
     RedirectNotRegistered,
     RegistrationNotFound,
+    RegistrationClosed,
     ServiceAccountBuiltIn,
     PhonesUnsupported,
     ClientInvalid,
@@ -192,6 +193,11 @@ impl From<Error> for Status {
                 FailedPrecondition,
                 "REDIRECT_NOT_REGISTERED",
                 "the application has not registered this redirect URL",
+            ),
+            Error::RegistrationClosed => refuse(
+                FailedPrecondition,
+                "REGISTRATION_CLOSED",
+                "this application does not let people create an account",
             ),
             Error::RegistrationNotFound => {
                 refuse(NotFound, "REGISTRATION_NOT_FOUND", "there is no such registration")

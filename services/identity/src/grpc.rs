@@ -74,6 +74,15 @@ impl UserService for Identity {
         Ok(Response::new(answer.await?))
     }
 
+    async fn rename_invited_user(
+        &self,
+        request: Request<RenameInvitedUserRequest>,
+    ) -> Result<Response<RenameInvitedUserResponse>, Status> {
+        let caller = Caller::of(&request)?;
+        let answer = users::rename_invited::rename_invited(self, &caller, request.into_inner());
+        Ok(Response::new(answer.await?))
+    }
+
     async fn batch_create_invited_users(
         &self,
         request: Request<BatchCreateInvitedUsersRequest>,

@@ -75,6 +75,8 @@ const PUBLIC: &[&str] = &[
     "/usher.identity.v1.ChallengeService/InspectChallengeLink",
     "/usher.identity.v1.ChallengeService/ResetPassword",
     "/usher.identity.v1.ChallengeService/UndoEmailChange",
+    "/usher.identity.v1.ChallengeService/RequestSignUp",
+    "/usher.identity.v1.ChallengeService/CompleteSignUp",
     "/usher.identity.v1.VerificationService/ConfirmRegistration",
     "/usher.identity.v1.UserService/EnrolUser",
     "/usher.identity.v1.ServiceAccountService/IssueServiceToken",

@@ -20,7 +20,7 @@ mod access_token;
 pub(crate) mod authorise;
 pub(crate) mod check_logout;
 mod claims;
-mod client;
+pub(crate) mod client;
 pub(crate) mod exchange_access_token;
 pub(crate) mod get_user_info;
 mod grant;

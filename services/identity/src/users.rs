@@ -10,6 +10,7 @@ pub(crate) mod get;
 pub(crate) mod get_current;
 pub(crate) mod get_mail;
 pub(crate) mod list;
+pub(crate) mod rename_invited;
 pub(crate) mod resume;
 pub(crate) mod suspend;
 pub(crate) mod update;

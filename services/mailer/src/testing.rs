@@ -117,6 +117,8 @@ impl Default for World {
                 organisation_path: Vec::new(),
             },
             membership: GetMembershipMailResponse {
+                application_id: String::new(),
+                application_display_name: String::new(),
                 superseded: false,
                 membership: Some(Membership {
                     organisation_id: Uuid::from_u128(2).to_string(),
@@ -300,6 +302,7 @@ impl Stage {
     /// An event that asks for the mail to a new member.
     pub(crate) fn added(&self) -> Message {
         let payload = MembershipMailDue {
+            invitation_id: String::new(),
             organisation_id: Uuid::from_u128(2).to_string(),
             user_id: Uuid::from_u128(3).to_string(),
             added_by_id: Uuid::from_u128(6).to_string(),

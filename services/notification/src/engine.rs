@@ -63,6 +63,8 @@ const SOURCES: &[(&str, &str, &str)] = sources![
     "address-reclaimed",
     "address-disputed",
     "anonymous-registration",
+    "account-creation",
+    "account-exists",
     "access-request-received",
     "access-request-asked",
     "access-request-reminded",

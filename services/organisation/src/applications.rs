@@ -6,8 +6,10 @@ pub(crate) mod find_lost_access;
 pub(crate) mod get;
 pub(crate) mod get_client;
 pub(crate) mod grant_access;
+mod invited;
 pub(crate) mod list;
 pub(crate) mod list_access;
+pub(crate) mod list_own;
 pub(crate) mod remove;
 pub(crate) mod rotate_callback_secret;
 pub(crate) mod rotate_client_secret;
@@ -18,8 +20,8 @@ pub(crate) mod update;
 pub(crate) mod withdraw_access;
 
 use api::organisation::v1::ApplicationAccessChanged;
-use kernel::{Malformed, Time, Uuid};
-use sea_orm::{ConnectionTrait, DbErr, EntityTrait as _};
+use kernel::{Fields, Malformed, Time, Uuid};
+use sea_orm::{ActiveValue::Set, ConnectionTrait, DbErr, EntityTrait as _};
 use service::{Event, Webhooks};
 use url::{Position, Url};
 
@@ -111,6 +113,41 @@ async fn require_api(
     }
     let rights = service.rights(call, &**change, PLATFORM).await?;
     if rights.allow(Permission::ApplicationsManage) { Ok(()) } else { Err(Error::ApiReserved) }
+}
+
+/// Checks that the caller may let everybody create an account, if a change does that. Ends the registration of an
+/// application that stops being open.
+///
+/// Every open application takes such accounts. So this needs `applications.manage` at the platform. `field` is the
+/// name of the setting in the request.
+async fn settle_registration(
+    service: &Organisations,
+    call: &Call,
+    change: &Change<'_>,
+    row: &mut application::ActiveModel,
+    stored: Option<&application::Model>,
+    field: &str,
+) -> Result<(), Error> {
+    let was_open = stored.is_some_and(|it| it.is_open);
+    let is_open = row.is_open.try_as_ref().copied().unwrap_or(was_open);
+    let had_it = was_open && stored.is_some_and(|it| it.has_registration);
+    if row.has_registration.try_as_ref() != Some(&true) || had_it {
+        if !is_open || !had_it {
+            row.has_registration = Set(false);
+        }
+        return Ok(());
+    }
+    if !is_open {
+        return Err(
+            Fields::rejected(field, Malformed("nobody, unless the application is open")).into()
+        );
+    }
+    let rights = service.rights(call, &**change, PLATFORM).await?;
+    if rights.allow(Permission::ApplicationsManage) {
+        Ok(())
+    } else {
+        Err(Error::RegistrationReserved)
+    }
 }
 
 /// Returns true if the API that `row` names, if any, is an application of this organisation.

@@ -58,6 +58,9 @@ pub(crate) enum Error {
     InviterLostRight,
     InviteeRequired,
     LinkInvalid,
+    LinkReplaced {
+        help_text: String,
+    },
     AccountUnusable,
     AccountExists,
     DomainNotAllowed {
@@ -79,6 +82,7 @@ pub(crate) enum Error {
     ApplicationWithoutRedirect,
     ApplicationPublic,
     ApiReserved,
+    RegistrationReserved,
     CallbackNotRegistered,
     AddressForbidden {
         host: String,
@@ -140,7 +144,13 @@ impl Error {
     /// What callers may not see answers as if it did not exist, so "not found" counts too. A membership and a
     /// user are missing only for callers who may see them, and a link only if it was copied wrongly.
     pub(crate) fn missing_right(&self) -> Option<&'static str> {
-        if matches!(self, Self::MembershipNotFound | Self::UserNotFound | Self::LinkInvalid) {
+        if matches!(
+            self,
+            Self::MembershipNotFound
+                | Self::UserNotFound
+                | Self::LinkInvalid
+                | Self::LinkReplaced { .. }
+        ) {
             return None;
         }
         let refusal = self.refusal().filter(|it| matches!(it.code, PermissionDenied | NotFound))?;
@@ -193,6 +203,7 @@ impl Error {
             Self::InviterLostRight => plain(FailedPrecondition, "INVITER_LOST_RIGHT", "the inviter may no longer offer these roles; ask for a new invitation"),
             Self::InviteeRequired => plain(PermissionDenied, "INVITEE_REQUIRED", "only the invitee can do this"),
             Self::LinkInvalid => plain(NotFound, "LINK_INVALID", "this link is not valid"),
+            Self::LinkReplaced { help_text } => with(NotFound, "LINK_INVALID", "this link is not valid", "help_text", help_text),
             Self::AccountUnusable => plain(FailedPrecondition, "ACCOUNT_UNUSABLE", "this account cannot sign in"),
             Self::AccountExists => plain(AlreadyExists, "ACCOUNT_EXISTS", "this address already has an account"),
             Self::DomainNotAllowed { domain } => with(FailedPrecondition, "DOMAIN_NOT_ALLOWED", "this organisation does not allow addresses of this mail domain", "domain", domain),
@@ -208,6 +219,7 @@ impl Error {
             Self::ApplicationWithoutRedirect => plain(FailedPrecondition, "APPLICATION_WITHOUT_REDIRECT", "the application has no redirect URL"),
             Self::ApplicationPublic => plain(FailedPrecondition, "APPLICATION_PUBLIC", "a public application has no client secret"),
             Self::ApiReserved => plain(PermissionDenied, "API_RESERVED", "only somebody who manages the applications of the whole platform can allow the scope api"),
+            Self::RegistrationReserved => plain(PermissionDenied, "REGISTRATION_RESERVED", "letting everybody create an account needs the permission applications.manage at the platform"),
             Self::CallbackNotRegistered => plain(PermissionDenied, "CALLBACK_NOT_REGISTERED", "the application has not registered the callback's host"),
             Self::AddressForbidden { host, why } => with(FailedPrecondition, "ADDRESS_FORBIDDEN", why, "host", host),
             Self::AccessRequestNotFound => plain(NotFound, "ACCESS_REQUEST_NOT_FOUND", "there is no such access request"),

@@ -39,6 +39,7 @@ use sea_orm::{
 };
 
 use crate::{
+    audit::write::Record,
     call::Call,
     domain::{permission::Permission, rights::Rights},
     entity::invitation,
@@ -76,4 +77,13 @@ async fn visible(
     let Some(found) = query.one(connection).await? else { return Ok(None) };
     let rights = call.rights(connection, found.organisation_id, now).await?;
     Ok(rights.allow(Permission::InvitationsRead).then_some((found, rights)))
+}
+
+/// Adds the roles that an invitation offers to its record in the history.
+fn with_offer(record: Record, offer: &invitation::Model) -> Record {
+    let record = record.detail(format!("roles={}", offer.roles));
+    match offer.application_roles.as_str() {
+        "" => record,
+        keys => record.detail(format!("application_roles={keys}")),
+    }
 }

@@ -37,6 +37,8 @@ const NAME: &str = "Usher";
 /// Inserts the platform, the built-in roles and the head of the history's chain, unless they exist.
 pub(crate) async fn insert_initial_rows(database: &Database, now: Time) -> Result<(), DbErr> {
     let platform = organisation::Model {
+        required_fields: String::new(),
+        help_text: String::new(),
         id: PLATFORM,
         parent_id: None,
         depth: 0,

@@ -3,9 +3,9 @@
 use api::organisation::v1::{
     Application, ApplicationAccess, CreateApplicationRequest, CreateApplicationResponse,
     GrantApplicationAccessRequest, ListApplicationAccessRequest, ListApplicationAccessResponse,
-    ListApplicationsRequest, ListApplicationsResponse, RotateCallbackSecretResponse,
-    RotateClientSecretRequest, RotateClientSecretResponse,
-    application_service_client::ApplicationServiceClient,
+    ListApplicationsRequest, ListApplicationsResponse, ListOwnApplicationsRequest,
+    ListOwnApplicationsResponse, RotateCallbackSecretResponse, RotateClientSecretRequest,
+    RotateClientSecretResponse, application_service_client::ApplicationServiceClient,
 };
 use service::Peer;
 
@@ -47,6 +47,7 @@ pub(super) fn routes() -> Routes<Gateway> {
             withdraw_access,
             about_withdraw_access(),
         )
+        .get("/api/me/applications", list_own, about_list_own())
         .tagged("applications")
 }
 
@@ -66,7 +67,7 @@ fn about_create() -> Operation {
         .answers::<CreateApplicationResponse>()
         .with_etag()
         .with_location("/api/applications/{id}")
-        .refuses(403, &["PERMISSION_MISSING", "API_RESERVED"])
+        .refuses(403, &["PERMISSION_MISSING", "API_RESERVED", "REGISTRATION_RESERVED"])
         .refuses(404, &["ORGANISATION_NOT_FOUND"])
         .refuses(409, &["ORGANISATION_ARCHIVED", "ADDRESS_FORBIDDEN"])
 }
@@ -84,6 +85,18 @@ fn about_list() -> Operation {
         .query(Field::all::<ListApplicationsRequest>(&["organisation_id"]))
         .answers::<ListApplicationsResponse>()
         .refuses(404, &["ORGANISATION_NOT_FOUND"])
+}
+
+/// `GET /api/me/applications`: lists the applications to which the caller has access.
+async fn list_own(mut call: Call) -> Reply {
+    let response = service(&call).list_own_applications(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_list_own() -> Operation {
+    Operation::new("List the applications to which the caller has access", 200)
+        .query(Field::all::<ListOwnApplicationsRequest>(&[]))
+        .answers::<ListOwnApplicationsResponse>()
 }
 
 /// `GET /api/applications/{id}`: returns one application.
@@ -113,7 +126,7 @@ fn about_update() -> Operation {
         .body([Field::etag()])
         .answers::<Application>()
         .with_etag()
-        .refuses(403, &["PERMISSION_MISSING", "API_RESERVED"])
+        .refuses(403, &["PERMISSION_MISSING", "API_RESERVED", "REGISTRATION_RESERVED"])
         .refuses(404, &["APPLICATION_NOT_FOUND"])
         .refuses(409, &["ORGANISATION_ARCHIVED", "ADDRESS_FORBIDDEN"])
 }
@@ -201,6 +214,7 @@ fn about_grant_access() -> Operation {
         .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
         .refuses(404, &["MEMBERSHIP_NOT_FOUND"])
         .refuses(409, &["MEMBER_REQUIRED", "APPROVAL_REQUIRED", "ORGANISATION_ARCHIVED"])
+        .refuses(409, &["APPLICATION_WITHOUT_REDIRECT"])
 }
 
 /// `DELETE /api/organisations/{id}/applications/{application_id}/access/{user_id}`: takes away a member's access to
@@ -215,9 +229,10 @@ async fn withdraw_access(mut call: Call) -> Reply {
 fn about_withdraw_access() -> Operation {
     Operation::new("Take away a member's access to an application", 204)
         .repeatable()
-        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
         .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
         .refuses(409, &["ORGANISATION_ARCHIVED"])
+        .refuses(409, &["ALREADY_MEMBER"])
 }
 
 fn service(call: &Call) -> ApplicationServiceClient<Peer> {

@@ -145,7 +145,8 @@ fn service(call: &Call) -> InvitationImportServiceClient<Peer> {
 
 /// Returns the fields for rows that do not name their own value.
 fn defaults() -> impl Iterator<Item = Field> {
-    let fields = Field::some::<Invitation>(&["roles", "application_id", "locale"]);
+    let fields =
+        Field::some::<Invitation>(&["roles", "application_id", "application_roles", "locale"]);
     fields.into_iter().map(|mut field| {
         field.is_nullable = false;
         field

@@ -244,6 +244,7 @@ fn offer() -> Vec<Field> {
         "last_name",
         "institution",
         "application_id",
+        "application_roles",
         "locale",
         "personal_message",
         "membership_valid_from",

@@ -110,7 +110,7 @@ fn about_update() -> Operation {
         .repeatable()
         .conditional()
         .body(Field::all::<CreateOrganisationRequest>(&["parent_id"]))
-        .body(Field::some::<Organisation>(&["appearance"]))
+        .body(Field::some::<Organisation>(&["appearance", "help_text"]))
         .body([
             Field::etag(),
             Field::flag(

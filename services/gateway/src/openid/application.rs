@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     http::clients::{Gateway, OPTIONAL_CALL_TIME},
-    web::top::set_appearance,
+    web::top::{set_appearance, set_help},
 };
 
 /// The application that has sent a person to sign in.
@@ -18,6 +18,8 @@ pub(crate) struct Application {
     pub name: String,
     /// The page at which people enter it. `None` for an application on people's devices.
     pub url: Option<String>,
+    /// True if people can create an account for it.
+    pub has_registration: bool,
 }
 
 /// Returns the application whose request is the page `next`, and gives the present page its look.
@@ -31,10 +33,18 @@ pub(crate) async fn application_of(gateway: &Gateway, next: &str) -> Option<Appl
         .ok()?;
     let id = parameters.text("client_id").to_owned();
     let url = follow_appearance(gateway, &id).await;
-    Some(Application { id, name: answer.into_inner().application_display_name, url })
+    let answer = answer.into_inner();
+    Some(Application {
+        id,
+        name: answer.application_display_name,
+        url,
+        has_registration: answer.has_registration,
+    })
 }
 
-/// Gives the page the look of an application. Returns the page at which people enter it.
+/// Gives the page the look and the help text of an application. Returns the page at which people enter it.
+///
+/// Without an application, the page gets the help text of the platform.
 pub(crate) async fn follow_appearance(gateway: &Gateway, application: &str) -> Option<String> {
     let request =
         GetAppearanceRequest { application_id: application.to_owned(), ..Default::default() };
@@ -44,5 +54,6 @@ pub(crate) async fn follow_appearance(gateway: &Gateway, application: &str) -> O
         .ok()?
         .into_inner();
     set_appearance(answer.appearance);
+    set_help(answer.help_text);
     Some(answer.application_url).filter(|url| !url.is_empty())
 }

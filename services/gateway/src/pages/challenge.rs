@@ -9,6 +9,7 @@ use service::Auth;
 
 use crate::{
     http::{clients::Gateway, problem::Problem},
+    openid::follow_appearance,
     say,
     web::{language, layout::page},
 };
@@ -30,10 +31,15 @@ pub(super) async fn inspect(gateway: &Gateway, token: &str) -> Result<Challenge,
         Ok(answer) => {
             let challenge = answer.into_inner().challenge.ok_or_else(Problem::internal)?;
             language::follow_mail(&challenge.locale);
+            if challenge.state() != ChallengeState::Pending || !challenge.application_id.is_empty()
+            {
+                follow_appearance(gateway, &challenge.application_id).await;
+            }
             Ok(challenge)
         }
         Err(status) => match Problem::from(status) {
             problem if ["LINK_INVALID", "INVALID_ARGUMENT"].contains(&&*problem.reason) => {
+                follow_appearance(gateway, "").await;
                 Ok(Challenge::default())
             }
             problem => Err(problem),

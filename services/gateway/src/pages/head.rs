@@ -14,10 +14,11 @@ use crate::{
 };
 
 /// The tabs of an organisation. People see a tab if they have one of its permissions.
-static TABS: [Tab; 6] = [
+static TABS: [Tab; 7] = [
     Tab { name: "members", path: "", permissions: &["members.read"] },
     Tab { name: "invitations", path: "/invitations", permissions: &["invitations.read"] },
     Tab { name: "requests", path: "/requests", permissions: &["organisations.read"] },
+    Tab { name: "organisations", path: "/organisations", permissions: &["organisations.read"] },
     Tab {
         name: "applications",
         path: "/applications",
@@ -42,7 +43,7 @@ static TABS: [Tab; 6] = [
 pub(super) const OWNER_ALONE: &str = "service_accounts.manage";
 
 /// The tabs of the platform. The first one that a person may use is where they begin.
-static PLATFORM_TABS: [Tab; 8] = [
+static PLATFORM_TABS: [Tab; 9] = [
     Tab { name: "users", path: "/platform/users", permissions: &["users.manage"] },
     Tab {
         name: "requests",
@@ -66,6 +67,11 @@ static PLATFORM_TABS: [Tab; 8] = [
         permissions: &[OWNER_ALONE],
     },
     Tab { name: "deliveries", path: "/platform/deliveries", permissions: &["operations.manage"] },
+    Tab {
+        name: "settings",
+        path: "/organisations/00000000-0000-0000-0000-000000000000/settings/help",
+        permissions: &["organisations.update"],
+    },
     Tab {
         name: "history",
         path: "/organisations/00000000-0000-0000-0000-000000000000/history",
@@ -180,7 +186,12 @@ impl Head {
     /// Returns the tabs that the person may use.
     pub fn tabs(&self) -> impl Iterator<Item = &'static Tab> {
         let tabs: &'static [Tab] = if self.is_platform { &PLATFORM_TABS } else { &TABS };
-        tabs.iter().filter(|tab| tab.permissions.iter().any(|it| self.may(it)))
+        let organisation = &self.organisation;
+        let has_below = organisation.has_sub_organisations
+            || organisation.can_have_sub_organisations && self.may("organisations.create");
+        let is_useful =
+            move |tab: &&Tab| self.is_platform || has_below || tab.name != "organisations";
+        tabs.iter().filter(is_useful).filter(|tab| tab.permissions.iter().any(|it| self.may(it)))
     }
 }
 

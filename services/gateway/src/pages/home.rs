@@ -1,6 +1,7 @@
 use api::organisation::v1::{
     AccessRequest, AccessRequestState, ListOrganisationsRequest, ListOwnAccessRequestsRequest,
-    ListSubjectMembershipsRequest, Membership, MembershipState, Organisation,
+    ListOwnApplicationsRequest, ListSubjectMembershipsRequest, Membership, MembershipState,
+    Organisation, OwnApplication,
 };
 use askama::Template;
 use axum::{Router, extract::State, http::StatusCode, response::Response, routing::get};
@@ -34,6 +35,8 @@ struct Home {
     has_mailbox: bool,
     /// The invitations that the person can accept.
     invitations: Vec<Offer>,
+    /// The first applications to which the person has access.
+    applications: Vec<OwnApplication>,
     /// The oldest access requests that the person can decide.
     requests: Vec<AccessRequest>,
     deciding: Deciding,
@@ -69,15 +72,17 @@ async fn home(
         ..Default::default()
     };
     let mut organisations = gateway.organisations(person.clone());
-    let (invitations, (mut requests, _), own, invite, is_staff, approvals, inactive) = tokio::try_join!(
-        own_invitations::waiting(&gateway, &person),
-        requests::waiting(&gateway, &person, String::new()),
-        organisations.list_organisations(own),
-        invite(&gateway, &person),
-        gateway.allows_at_platform(person.clone(), "organisations.read"),
-        approvals(&gateway, &person),
-        inactive(&gateway, &person),
-    )?;
+    let (invitations, (mut requests, _), own, invite, is_staff, approvals, inactive, applications) =
+        tokio::try_join!(
+            own_invitations::waiting(&gateway, &person),
+            requests::waiting(&gateway, &person, String::new()),
+            organisations.list_organisations(own),
+            invite(&gateway, &person),
+            gateway.allows_at_platform(person.clone(), "organisations.read"),
+            approvals(&gateway, &person),
+            inactive(&gateway, &person),
+            applications(&gateway, &person),
+        )?;
     requests.truncate(5);
     let own = own.into_inner();
     let has_none = own.organisations.is_empty();
@@ -87,6 +92,7 @@ async fn home(
     let home = Home {
         has_mailbox,
         invitations,
+        applications,
         requests,
         deciding,
         approvals,
@@ -116,6 +122,14 @@ async fn invite(gateway: &Gateway, person: &Auth) -> Result<Option<String>, Stat
         [only] => Some(format!("/invite/{}", only.id)),
         _ => Some("/invite".to_owned()),
     })
+}
+
+async fn applications(gateway: &Gateway, person: &Auth) -> Result<Vec<OwnApplication>, Status> {
+    let request = ListOwnApplicationsRequest { page_size: 100, ..Default::default() };
+    let listed = gateway.applications(person.clone()).list_own_applications(request).await?;
+    let mut applications = listed.into_inner().applications;
+    applications.sort_by_cached_key(|it| kernel::fold(&it.display_name));
+    Ok(applications)
 }
 
 async fn approvals(gateway: &Gateway, person: &Auth) -> Result<Vec<AccessRequest>, Status> {

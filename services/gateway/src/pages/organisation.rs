@@ -1,6 +1,7 @@
 //! The pages of one organisation, or of the platform. People see only the tabs and buttons that they may use.
 
 mod applications;
+mod below;
 mod history;
 mod import;
 mod invitation;
@@ -22,6 +23,9 @@ pub(super) fn routes() -> Router<Gateway> {
         .route("/organisations/{id}", get(members::list).post(members::change::change))
         .route("/organisations/{id}/members.csv", get(members::export::export))
         .route("/organisations/{id}/members/{user_id}", get(member::show).post(member::change))
+        .route("/organisations/{id}/organisations", get(below::list).post(below::create))
+        // The path of the same page in earlier releases.
+        .route("/organisations/{id}/settings/organisations", get(below::list).post(below::create))
         .route("/invite/{organisation_id}", get(invite::show).post(invite::create))
         .route("/organisations/{id}/invitations", get(invitations::list).post(invitations::change))
         .route(

@@ -28,13 +28,17 @@ use crate::{
 pub(super) fn routes() -> Router<Gateway> {
     // Browsers ask for the path of a form when people reload the page or go back.
     let back = get(|| async { Redirect::to("/") });
-    Router::new().route("/own-invitations/{id}", back.post(decide))
+    Router::new()
+        .route("/own-invitations", back.clone().post(accept_all))
+        .route("/own-invitations/{id}", back.post(decide))
 }
 
 /// An invitation that waits for the person's answer.
 pub(super) struct Offer {
     pub id: String,
     organisation: String,
+    /// The root of the organisation.
+    root: String,
     /// The display names of the offered roles.
     roles: Vec<String>,
     /// The approval, the beginning and the end of the offered membership, each as a sentence.
@@ -44,9 +48,16 @@ pub(super) struct Offer {
 impl Offer {
     fn of(invitation: OwnInvitation, now: Time) -> Option<Self> {
         let organisation = invitation.organisation_display_name;
+        let root = invitation.root_id;
         let invitation = invitation.invitation.filter(|invitation| invitation.acceptable)?;
         let terms = terms(&invitation, now);
-        Some(Self { id: invitation.id, organisation, roles: invitation.role_display_names, terms })
+        Some(Self {
+            id: invitation.id,
+            organisation,
+            root,
+            roles: invitation.role_display_names,
+            terms,
+        })
     }
 
     /// Says what the invitation offers.
@@ -58,14 +69,22 @@ impl Offer {
     }
 }
 
-/// Returns the invitations that the person can accept.
+/// Returns the invitations of each root, which one press accepts. They must be in the order of [`waiting`].
+pub(super) fn by_root(offers: &[Offer]) -> impl Iterator<Item = &[Offer]> {
+    offers.chunk_by(|one, other| one.root == other.root && !one.root.is_empty())
+}
+
+/// Returns the invitations that the person can accept. Those of one root stand together.
 pub(super) async fn waiting(gateway: &Gateway, person: &Auth) -> Result<Vec<Offer>, Status> {
     let state = InvitationState::Pending.into();
     let request = ListOwnInvitationsRequest { state, page_size: 100, ..Default::default() };
     let mut invitations = gateway.invitations(person.clone());
     let answer = invitations.list_own_invitations(request).await?.into_inner();
     let now = gateway.clock.now();
-    Ok(answer.invitations.into_iter().filter_map(|it| Offer::of(it, now)).collect())
+    let mut offers: Vec<_> =
+        answer.invitations.into_iter().filter_map(|it| Offer::of(it, now)).collect();
+    offers.sort_by(|one, other| one.root.cmp(&other.root));
+    Ok(offers)
 }
 
 /// `POST /own-invitations/{id}`: accepts or declines an invitation of the signed-in person (303).
@@ -99,6 +118,26 @@ async fn decide(
     // A person who has just signed in again sees the invitation on the start page.
     form.submit(decide).await.or_else(Refusal::fail_unless_kept).map_err(refused)?;
     Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response())
+}
+
+/// `POST /own-invitations`: accepts the invitations that the form names, and leads to the start page (303).
+///
+/// Errors: a page that says why one of them cannot be accepted any more. The others are accepted.
+async fn accept_all(
+    State(gateway): State<Gateway>,
+    Submitted { person, form }: Submitted,
+) -> Result<Response, Response> {
+    let mut invitations = gateway.invitations(person);
+    let accept = async {
+        let mut outcome = Ok(());
+        for id in form.texts("id").take(100) {
+            let request = AcceptInvitationRequest { id: id.to_owned(), ..Default::default() };
+            outcome = outcome.and(invitations.accept_invitation(request).await.map(drop));
+        }
+        outcome
+    };
+    form.submit(accept).await.or_else(Refusal::fail_unless_kept).map_err(refused)?;
+    Ok(Redirect::to("/").into_response())
 }
 
 /// Says why an invitation cannot be answered any more, as the page behind its link does.

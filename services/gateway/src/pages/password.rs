@@ -6,12 +6,12 @@
 mod forgotten;
 mod new;
 
-use axum::{Router, routing::get};
+use axum::{Router, http::HeaderMap, response::Response, routing::get};
 use base64::{Engine as _, prelude::BASE64_URL_SAFE_NO_PAD};
 use kernel::normalise_password;
 
 use crate::{
-    http::{clients::Gateway, problem::Problem},
+    http::{clients::Gateway, cookies, problem::Problem},
     say,
     web::{errors::Errors, form::Form},
 };
@@ -52,10 +52,21 @@ pub(super) fn check(form: &Form, errors: &mut Errors) {
     }
 }
 
-/// The cookie that shows that this browser has asked for the link. An application knows its request only there.
-const RESET_COOKIE: &str = "usher_reset";
+/// The cookie that shows that this browser has asked for a link. An application knows its request only there.
+const LINK_COOKIE: &str = "usher_reset";
 
-/// Returns the value of [`RESET_COOKIE`] for the page to which the person goes afterwards.
-fn reset_mark(next: &str) -> String {
+/// Notes that this browser has asked for a link, after which the person goes to the page `next`.
+pub(super) fn mark_browser(gateway: &Gateway, answer: &mut Response, next: &str) {
+    let attributes = cookies::attributes(gateway);
+    cookies::add(answer, &format!("{LINK_COOKIE}={}; Max-Age=3600{attributes}", mark(next)));
+}
+
+/// Returns true if this browser has asked for the link that leads to the page `next`.
+pub(super) fn is_same_browser(headers: &HeaderMap, next: &str) -> bool {
+    cookies::read(headers, LINK_COOKIE) == Some(&mark(next))
+}
+
+/// Returns the value of [`LINK_COOKIE`] for the page to which the person goes afterwards.
+fn mark(next: &str) -> String {
     BASE64_URL_SAFE_NO_PAD.encode(kernel::sha256(next.as_bytes()))
 }

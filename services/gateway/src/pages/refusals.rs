@@ -98,6 +98,16 @@ pub(super) const ORGANISATION: &[Row] = &[
 /// The logo of an organisation.
 pub(super) const LOOK: &[Row] = &[("png", "logo", "look-logo-wrong")];
 
+/// The text for links that do not work.
+pub(super) const HELP: &[Row] = &[("organisation.help_text", "help_text", "reason-long")];
+
+/// The rights of all people of a root.
+pub(super) const COLLEAGUES: &[Row] = &[
+    ("GRANT_CEILING_EXCEEDED", "permissions", "role-above-ceiling"),
+    ("ETAG_MISMATCH", "permissions", "colleagues-changed"),
+    ("ROLE_EXISTS", "permissions", "colleagues-changed"),
+];
+
 /// Moving an organisation.
 pub(super) const MOVE: &[Row] = &[
     ("DEPTH_EXCEEDED", "query", "move-too-deep"),
@@ -147,6 +157,7 @@ pub(super) const OFFER: &[Row] = &[
     ("institution", "institution", "name-wrong"),
     ("roles", "role", "invite-wrong-role"),
     ("application_id", "application", "invite-wrong-application"),
+    ("application_roles", "application", "invite-wrong-role"),
     ("personal_message", "message", "reason-long"),
     ("membership_valid_from", "begins", "invitation-wrong-begin"),
     ("membership_expires_at", "ends", "invitation-wrong-end"),
@@ -251,6 +262,7 @@ pub(super) const DECISION: &[Row] = &[
 pub(super) const APPLICATION: &[Row] = &[
     ("display_name", "display_name", "application-wrong-name"),
     ("ETAG_MISMATCH", "changed", "application-changed"),
+    ("REGISTRATION_RESERVED", "registration", "problem-forbidden"),
 ];
 
 /// A role of an application.
@@ -274,6 +286,15 @@ pub(super) const APPLICATION_ACCESS: &[Row] = &[
     ("MEMBER_REQUIRED", "access", "access-no-member"),
     ("USER_NOT_FOUND", "access", "access-no-member"),
     ("INVALID_ARGUMENT", "access", "access-no-role"),
+    ("PERMISSION_MISSING", "access", "problem-forbidden"),
+    ("APPLICATION_WITHOUT_REDIRECT", "access", "invite-no-redirect"),
+    ("INVITATION_ACCEPTED", "access", "invitation-settled"),
+    ("INVITATION_DECLINED", "access", "invitation-settled"),
+    ("INVITATION_REVOKED", "access", "invitation-settled"),
+    ("INVITATION_PENDING", "access", "invite-pending"),
+    ("DOMAIN_NOT_ALLOWED", "access", "invite-domain"),
+    ("MEMBERSHIP_SUSPENDED", "access", "invite-suspended"),
+    ("TOO_MANY_INVITATIONS", "access", "invite-too-many"),
 ];
 
 /// Giving access to oneself, before the rows of [`APPLICATION_ACCESS`].

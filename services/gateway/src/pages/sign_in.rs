@@ -33,11 +33,12 @@ pub(super) fn routes() -> Router<Gateway> {
 async fn show(State(gateway): State<Gateway>, _: Session, mut query: Query) -> Response {
     let next = query.text("next");
     let next = local_path(&next);
-    let application = application_of(&gateway, next).await.map(|it| it.name).unwrap_or_default();
+    let application = application_of(&gateway, next).await;
     SignInForm {
         email: suggested_address(next).unwrap_or_default(),
         next: next.to_owned(),
-        application,
+        has_registration: application.as_ref().is_some_and(|it| it.has_registration),
+        application: application.map(|it| it.name).unwrap_or_default(),
         is_needed: asks_again(next),
         ..Default::default()
     }
@@ -117,6 +118,7 @@ fn form_again(status: StatusCode, typed: &Form, errors: Errors) -> Response {
         email: email.to_owned(),
         next: next.to_owned(),
         application: application.to_owned(),
+        has_registration: !typed.text("registration").is_empty(),
         is_needed: asks_again(next),
         kept: typed.kept(),
         errors,

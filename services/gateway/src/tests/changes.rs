@@ -44,6 +44,7 @@ async fn an_organisation_is_created_changed_archived_and_moved() {
     assert_eq!(answer.header("location"), "/api/organisations/o1");
     assert_eq!(answer.json()["invitation_policy"]["existing_account"], "inherit");
     let policy = InvitationPolicy {
+        required_fields: Vec::new(),
         life_hours: 0,
         allowed_domains: vec!["example.com".to_owned()],
         approval_required: true,
@@ -288,6 +289,7 @@ async fn an_application_is_created_and_changed_and_members_get_access() {
     assert_eq!(answer.json()["callback_secret"], "whsec_x");
     assert_eq!(answer.json()["client_secret"], "secret x");
     let expected = CreateApplicationRequest {
+        registration: 0,
         organisation_id: "o1".to_owned(),
         display_name: "Timetable".to_owned(),
         redirect_urls: vec!["https://t.example/x".to_owned()],

@@ -342,6 +342,8 @@ async fn every_change_documents_its_request_headers() {
             "/api/service-accounts",
             "/api/forgotten-password",
             "/api/organisations/{id}/mail-",
+            "/api/registrations",
+            "/api/verification-codes",
         ];
         if method == "GET" || unchanging.iter().any(|start| path.starts_with(start)) {
             continue;

@@ -141,6 +141,7 @@ async fn enrolling_makes_the_person_a_member() {
             "EnrolUser t1 Ada L as own",
             "AcceptInvitation i1 as invitee",
             "get_membership as invitee",
+            "ListOwnInvitations as invitee",
         ]
     );
 }
@@ -292,7 +293,8 @@ async fn only_the_invited_address_can_sign_in_to_accept() {
         [
             "CreateSession ada@example.com as own",
             "AcceptInvitation i1 as invitee",
-            "get_membership as invitee"
+            "get_membership as invitee",
+            "ListOwnInvitations as invitee",
         ]
     );
 }

@@ -29,7 +29,7 @@ async fn the_settings_show_only_what_the_person_may_change() {
     double.permissions_are(&["organisations.read", "organisations.create"]);
     let page = browse_signed_in(&double.gateway, SETTINGS).await;
     page.is_page(StatusCode::OK);
-    page.says("settings/organisations\"");
+    page.says("/organisations/o1/organisations\"");
     for hidden in ["settings/invitations", "settings/move", "name=\"display_name\"", "archive"] {
         page.does_not_say(hidden);
     }
@@ -99,6 +99,7 @@ async fn rules_for_invitations_are_read_as_people_write_them() {
     let asked = double.last_request::<UpdateOrganisationRequest>();
     assert_eq!(asked.update_mask.unwrap().paths, ["invitation_policy"]);
     let expected = InvitationPolicy {
+        required_fields: Vec::new(),
         life_hours: 0,
         allowed_domains: vec!["a.example".to_owned(), "b.example".to_owned()],
         approval_required: false,

@@ -1,8 +1,9 @@
 //! The calls that take a password or a link from a visitor.
 
 use api::identity::v1::{
-    CreateSessionRequest, CreateSessionResponse, Device, EnrolUserRequest, EnrolUserResponse,
-    RequestPasswordResetRequest, ResetPasswordRequest, ResetPasswordResponse,
+    CompleteSignUpRequest, CompleteSignUpResponse, CreateSessionRequest, CreateSessionResponse,
+    Device, EnrolUserRequest, EnrolUserResponse, RequestPasswordResetRequest, RequestSignUpRequest,
+    ResetPasswordRequest, ResetPasswordResponse,
 };
 use tonic::Status;
 
@@ -94,5 +95,44 @@ impl Gateway {
         };
         let own = self.peers.own().await?;
         Ok(self.challenges(own).reset_password(request).await?.into_inner())
+    }
+
+    /// Asks for a mail with a link that creates an account for an application. `return_path` is the page to which the
+    /// person goes afterwards.
+    pub async fn request_sign_up(
+        &self,
+        visitor: &Visitor,
+        email: &str,
+        application: &str,
+        return_path: &str,
+    ) -> Result<(), Status> {
+        let request = RequestSignUpRequest {
+            email: email.to_owned(),
+            application_id: application.to_owned(),
+            locale: language::tag().to_owned(),
+            return_path: return_path.to_owned(),
+            device: visitor.browser(),
+        };
+        let own = self.peers.own().await?;
+        self.challenges(own).request_sign_up(request).await.map(|_| ())
+    }
+
+    /// Creates the account of the person who has the link, and signs them in.
+    pub async fn complete_sign_up(
+        &self,
+        visitor: &Visitor,
+        link_token: &str,
+        display_name: &str,
+        password: &str,
+    ) -> Result<CompleteSignUpResponse, Status> {
+        let request = CompleteSignUpRequest {
+            link_token: link_token.to_owned(),
+            display_name: display_name.to_owned(),
+            password: password.to_owned(),
+            locale: language::tag().to_owned(),
+            device: visitor.browser(),
+        };
+        let own = self.peers.own().await?;
+        Ok(self.challenges(own).complete_sign_up(request).await?.into_inner())
     }
 }

@@ -13,6 +13,8 @@ pub(crate) struct SignInForm {
     pub next: String,
     /// The name of the application that has sent the person. Empty if they go to a page of this site.
     pub application: String,
+    /// True if people can create an account for that application.
+    pub has_registration: bool,
     /// True if the person must sign in although they may be signed in already.
     pub is_needed: bool,
     /// The typed text of a form whose session had ended.

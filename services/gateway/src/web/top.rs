@@ -24,6 +24,8 @@ struct Reader {
     user: RefCell<Option<User>>,
     now: Time,
     appearance: RefCell<Appearance>,
+    /// The text for links that do not work.
+    help: RefCell<String>,
     /// The calls for the bar. `None` without a session.
     bar: RefCell<Option<Calls>>,
 }
@@ -76,6 +78,15 @@ pub(crate) fn person() -> Option<String> {
 /// Gives the page the colour, the logo and the time zone of an organisation.
 pub(crate) fn set_appearance(appearance: Option<Appearance>) {
     let _ = READER.try_with(|reader| reader.appearance.replace(appearance.unwrap_or_default()));
+}
+
+/// Sets the text that the page of a link shows if the link does not work.
+pub(crate) fn set_help(text: String) {
+    let _ = READER.try_with(|reader| reader.help.replace(text));
+}
+
+pub(crate) fn help() -> String {
+    READER.try_with(|reader| reader.help.borrow().clone()).unwrap_or_default()
 }
 
 pub(super) fn appearance() -> Appearance {

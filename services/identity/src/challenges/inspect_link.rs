@@ -12,12 +12,13 @@ use crate::{
 };
 
 /// The purposes that have links.
-const WITH_LINKS: [Purpose; 5] = [
+const WITH_LINKS: [Purpose; 6] = [
     Purpose::Password,
     Purpose::Email,
     Purpose::RecoveryEmail,
     Purpose::UndoEmail,
     Purpose::Registration,
+    Purpose::SignUp,
 ];
 
 /// Returns the challenge that a mailed link belongs to, with its state. This changes nothing.

@@ -1,7 +1,7 @@
 use api::identity::v1::{AccountMail, RequestPasswordResetRequest, RequestPasswordResetResponse};
-use kernel::{EmailAddress, Fields, Locale, Malformed};
+use kernel::{EmailAddress, Fields, Locale};
 
-use super::{admit, send};
+use super::{admit, parse_return_path, send};
 use crate::{
     Identity,
     device::Device,
@@ -58,10 +58,4 @@ pub(crate) async fn request_password_reset(
     send(identity, &tx, link, AccountMail::PasswordReset).await?;
     tx.commit().await?;
     Ok(RequestPasswordResetResponse {})
-}
-
-/// Parses the path of a page of the gateway, or the empty text.
-fn parse_return_path(text: String) -> Result<String, Malformed> {
-    let is_path = text.starts_with('/') && text.len() <= 8_000 && !text.contains(char::is_control);
-    if text.is_empty() || is_path { Ok(text) } else { Err(Malformed("a path such as /invite")) }
 }

@@ -56,6 +56,8 @@ pub(crate) enum Purpose {
     Code,
     /// A link that confirms the registration with an application.
     Registration,
+    /// A link with which a person creates their own account.
+    SignUp,
 }
 
 impl Purpose {
@@ -66,7 +68,7 @@ impl Purpose {
             Self::Email | Self::RecoveryEmail => Duration::days(1),
             Self::UndoEmail => Duration::days(7),
             Self::Code => Duration::minutes(10),
-            Self::Registration => Duration::hours(48),
+            Self::Registration | Self::SignUp => Duration::hours(48),
         }
     }
 }
@@ -119,6 +121,7 @@ impl Model {
             }
             Purpose::UndoEmail => proto::ChallengePurpose::UndoEmail,
             Purpose::Registration => proto::ChallengePurpose::Registration,
+            Purpose::SignUp => proto::ChallengePurpose::SignUp,
             // Codes have no link.
             Purpose::Code => proto::ChallengePurpose::Unspecified,
         }
@@ -138,6 +141,7 @@ impl Model {
             application_display_name: self.application_name,
             email_dispute: None,
             new_email: self.replacement,
+            application_id: self.application_id.map(|id| id.to_string()).unwrap_or_default(),
         }
     }
 }

@@ -45,6 +45,9 @@ pub(crate) struct Model {
     pub former_email: String,
     /// The time at which that address gets the account. `None` if an administrator must decide.
     pub dispute_ends_at: Option<DateTimeUtc>,
+    /// The application for which the person has created their own account. `None` if they were invited.
+    pub signed_up_with: Option<Uuid>,
+    pub signed_up_at: Option<DateTimeUtc>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
@@ -150,6 +153,10 @@ impl From<Model> for proto::User {
         };
         Self {
             email_dispute: user.dispute(),
+            sign_up: user.signed_up_with.map(|id| proto::SignUp {
+                application_id: id.to_string(),
+                created_at: user.signed_up_at.map(api::timestamp),
+            }),
             id: user.id.to_string(),
             email: user.email,
             display_name: user.display_name,

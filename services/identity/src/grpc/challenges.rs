@@ -35,6 +35,27 @@ impl ChallengeService for Identity {
         let answer = challenges::reset_password::reset_password(self, device, request.into_inner());
         Ok(Response::new(answer.await?))
     }
+
+    async fn request_sign_up(
+        &self,
+        request: Request<RequestSignUpRequest>,
+    ) -> Result<Response<RequestSignUpResponse>, Status> {
+        let device = Device::of(&request, request.get_ref().device.as_ref())?;
+        let answer =
+            challenges::request_sign_up::request_sign_up(self, device, request.into_inner());
+        Ok(Response::new(answer.await?))
+    }
+
+    async fn complete_sign_up(
+        &self,
+        request: Request<CompleteSignUpRequest>,
+    ) -> Result<Response<CompleteSignUpResponse>, Status> {
+        let device = Device::of(&request, request.get_ref().device.as_ref())?;
+        let answer =
+            challenges::complete_sign_up::complete_sign_up(self, device, request.into_inner());
+        Ok(Response::new(answer.await?))
+    }
+
     async fn list_email_changes(
         &self,
         request: Request<ListEmailChangesRequest>,

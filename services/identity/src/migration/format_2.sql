@@ -23,3 +23,7 @@ ALTER TABLE client_sessions ADD COLUMN access_lost_at timestamptz;
 -- When an application changes, Usher looks at its sign-ins. Building the index locks the table for writing: about a
 -- second for a million sign-ins.
 CREATE INDEX client_sessions_application ON client_sessions (application_id, id);
+
+-- The application for which a person has created their own account, and when. Null for invited people.
+ALTER TABLE users ADD COLUMN signed_up_with uuid;
+ALTER TABLE users ADD COLUMN signed_up_at timestamptz;

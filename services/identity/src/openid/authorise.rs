@@ -55,8 +55,9 @@ pub(crate) async fn authorise(
         Ok(wanted) => next_step(identity, person.as_ref(), &client, asked, wanted).await?,
         Err(error) => Next::Error(error),
     };
+    let has_registration = client.has_registration();
     let application_display_name = client.application.display_name;
-    Ok(AuthoriseResponse { application_display_name, next: Some(next) })
+    Ok(AuthoriseResponse { application_display_name, has_registration, next: Some(next) })
 }
 
 async fn next_step(

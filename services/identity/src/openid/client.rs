@@ -1,7 +1,7 @@
 use api::{
     identity::v1::SignInOrganisation,
     organisation::v1::{
-        Application, ClientAccess, GetClientRequest, GetClientResponse,
+        Application, ApplicationRegistration, ClientAccess, GetClientRequest, GetClientResponse,
         application_service_client::ApplicationServiceClient,
     },
 };
@@ -66,6 +66,19 @@ pub(super) async fn find_of(
     find(identity, asked).await?.ok_or(Error::TokenInvalid)
 }
 
+/// Returns an application that lets everybody create an account.
+///
+/// Errors: [`Error::RegistrationClosed`] for all others, also unknown ones.
+pub(crate) async fn find_registering(identity: &Identity, id: Uuid) -> Result<Application, Error> {
+    let client =
+        find(identity, GetClientRequest { client_id: id.to_string(), ..Default::default() })
+            .await?;
+    client
+        .filter(Client::has_registration)
+        .map(|it| it.application)
+        .ok_or(Error::RegistrationClosed)
+}
+
 /// Returns the application that has this secret. An unknown application and a wrong secret get the same error.
 pub(super) async fn authenticate(
     identity: &Identity,
@@ -87,6 +100,11 @@ impl Client {
             && client_scope::are_allowed(&session.scope, allowed)
             && claims::are_allowed(&session.claims, allowed)
             && claims::are_allowed(&session.id_token_claims, allowed)
+    }
+
+    /// Returns true if everybody can create an account for the application.
+    pub(super) fn has_registration(&self) -> bool {
+        self.application.registration() == ApplicationRegistration::Everybody
     }
 
     /// Returns the algorithm that signs the tokens for this application.

@@ -165,15 +165,22 @@ async fn row(identity: &Identity, wanted: &AccountRequest) -> Result<user::Activ
         true => Some(identity.hashing.hash(Source::PLATFORM, new_password()?).await?),
         false => None,
     };
-    let now = identity.clock.now();
+    Ok(user::ActiveModel {
+        display_name: Set(wanted.display_name.clone()),
+        password_hash: Set(password_hash),
+        ..new_row(wanted.email.as_str(), identity.clock.now())?
+    })
+}
+
+/// Returns the row of a new user with the status `invited`, without a name and a password.
+pub(crate) fn new_row(email: &str, now: Time) -> Result<user::ActiveModel, Error> {
     Ok(user::ActiveModel {
         // The inviter sees the identifier. A creation time in it would reveal whether the account is new.
         id: Set(random_id()
             .ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))?),
-        email: Set(wanted.email.as_str().to_owned()),
-        display_name: Set(wanted.display_name.clone()),
+        email: Set(email.to_owned()),
+        display_name: Set(String::new()),
         status: Set(user::Status::Invited),
-        password_hash: Set(password_hash),
         created_at: Set(now),
         updated_at: Set(now),
         invited_at: Set(now),

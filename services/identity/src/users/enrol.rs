@@ -5,6 +5,7 @@ use api::{
         invitation_service_client::InvitationServiceClient,
     },
 };
+use db::Transaction;
 use kernel::{DisplayName, Fields, Locale, Uuid, parse_id};
 use sea_orm::{EntityTrait as _, QueryFilter as _, entity::prelude::*, sea_query::Expr};
 use service::Auth;
@@ -42,8 +43,27 @@ pub(crate) async fn enrol(
     let about = [email.as_str(), &display_name];
     let hash = identity.hashing.hash_new(device.from, password, &about, "password").await?;
 
-    let now = identity.clock.now();
     let tx = identity.database.begin().await?;
+    let user = activate(identity, &tx, id, &name, hash, &locale).await?;
+    let session = identity.begin_session(&tx, user.id, &device).await?;
+    tx.commit().await?;
+    let tokens = identity.tokens(&user, &session)?;
+    let device_token = identity.new_device(user.id, device.is_browser);
+    Ok(EnrolUserResponse { user: Some(user.into()), tokens: Some(tokens), device_token })
+}
+
+/// Changes the status of a user from `invited` to `active`, with one compare-and-set.
+///
+/// Errors: [`Error::AlreadyEnrolled`] for any other status.
+pub(crate) async fn activate(
+    identity: &Identity,
+    tx: &Transaction,
+    id: Uuid,
+    name: &DisplayName,
+    hash: String,
+    locale: &Locale,
+) -> Result<user::Model, Error> {
+    let now = identity.clock.now();
     let changed = user::Entity::update_many()
         .col_expr(user::Column::Status, Expr::value(user::Status::Active))
         .col_expr(user::Column::PasswordHash, Expr::value(hash))
@@ -54,18 +74,14 @@ pub(crate) async fn enrol(
         .col_expr(user::Column::UpdatedAt, Expr::value(now))
         .filter(user::Column::Id.eq(id))
         .filter(user::Column::Status.eq(user::Status::Invited))
-        .exec(&*tx)
+        .exec(&**tx)
         .await?;
-    let user = user::Entity::find_by_id(id).one(&*tx).await?.ok_or(Error::LinkInvalid)?;
+    let user = user::Entity::find_by_id(id).one(&**tx).await?.ok_or(Error::LinkInvalid)?;
     if changed.rows_affected == 0 {
         return Err(Error::AlreadyEnrolled);
     }
-    user::WORDS.replace(&*tx, id, name.as_str()).await?;
-    let session = identity.begin_session(&tx, user.id, &device).await?;
-    tx.commit().await?;
-    let tokens = identity.tokens(&user, &session)?;
-    let device_token = identity.new_device(user.id, device.is_browser);
-    Ok(EnrolUserResponse { user: Some(user.into()), tokens: Some(tokens), device_token })
+    user::WORDS.replace(&**tx, id, name.as_str()).await?;
+    Ok(user)
 }
 
 /// Returns the invitee and the invited address of a link whose invitation is still pending.

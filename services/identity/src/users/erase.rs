@@ -5,7 +5,7 @@ use api::{
     },
 };
 use kernel::{Fields, Uuid, parse_id};
-use sea_orm::EntityTrait as _;
+use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::Caller;
 use tonic::Status;
 use tonic_types::StatusExt as _;
@@ -13,7 +13,7 @@ use tonic_types::StatusExt as _;
 use super::{publish_change, require_manager};
 use crate::{
     Identity,
-    entity::{former_user, session, user},
+    entity::{challenge, former_user, session, user},
     error::Error,
     sessions::password::{lock_own, parse_current},
     source::Source,
@@ -62,6 +62,12 @@ pub(crate) async fn erase(
     };
     let ended = identity.end_sessions(&tx, id, None).await?;
     session::forget_devices(&tx, id).await?;
+    // A link to create an account can have the address without belonging to the user.
+    challenge::Entity::delete_many()
+        .filter(challenge::Column::Purpose.eq(challenge::Purpose::SignUp))
+        .filter(challenge::Column::Address.eq(&user.email))
+        .exec(&*tx)
+        .await?;
     user::remove(&tx, &user, now).await?;
     publish_change(identity, &tx, id, UserChange::Erased, Some(caller), None).await?;
     tx.commit().await?;

@@ -43,6 +43,7 @@ pub(crate) async fn get_mail(
         AccountMail::EmailDisputed => email_disputed(identity, subject).await?,
         AccountMail::VerificationCode => verification_code(identity, subject).await?,
         AccountMail::Registration => registration(identity, subject).await?,
+        AccountMail::SignUp => sign_up(identity, subject).await?,
         AccountMail::RegistrationExpired => registration_expired(identity, subject).await?,
         AccountMail::Unspecified => {
             return Err(Fields::rejected("mail", Malformed("a kind of mail")).into());
@@ -159,6 +160,17 @@ async fn registration(identity: &Identity, id: Uuid) -> Contents {
     of_application(identity, link, "anonymous-registration", variables).await
 }
 
+/// A person who has an account gets no link that creates one.
+async fn sign_up(identity: &Identity, id: Uuid) -> Contents {
+    let Some(link) = pending(identity, id).await? else { return Ok(None) };
+    if link.user_id.is_none() {
+        let variables = link_variables(identity, &link, "new-account");
+        return of_application(identity, link, "account-creation", variables).await;
+    }
+    let page = in_language(format!("{}/forgotten-password", identity.public_url), &link.locale);
+    of_application(identity, link, "account-exists", vec![("link", page)]).await
+}
+
 /// The organisation service says again that the account is unused, because the person may have been invited
 /// since.
 async fn registration_expired(identity: &Identity, id: Uuid) -> Contents {
@@ -255,7 +267,10 @@ async fn of_application(
     template: &str,
     mut variables: Variables,
 ) -> Contents {
-    debug_assert!(matches!(challenge.purpose, Purpose::Code | Purpose::Registration));
+    debug_assert!(matches!(
+        challenge.purpose,
+        Purpose::Code | Purpose::Registration | Purpose::SignUp
+    ));
     let organisation_path = match challenge.organisation_id {
         Some(organisation) => organisation_path(identity, organisation).await?,
         None => Vec::new(),

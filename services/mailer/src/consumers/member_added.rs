@@ -1,5 +1,5 @@
-//! Sends a mail to each new member who was added without being asked. Event:
-//! `organisation.membership.mail.v1`.
+//! Sends a mail to each new member who was added without being asked, or whose accepted invitation was sent
+//! again. Event: `organisation.membership.mail.v1`.
 
 use api::{
     notification::v1::WithdrawalReason,
@@ -51,25 +51,37 @@ pub(super) async fn member_added(
     };
     let begins_later = member.state() == MembershipState::NotYetValid;
     let begins_at = rfc3339(member.valid_from.filter(|_| begins_later));
+    let mut variables = vec![
+        ("recipient_name", user.display_name.clone()),
+        ("organisation_name", mail.organisation_display_name),
+        ("roles", role_names(&member.role_display_names, &mail.locale)),
+        ("link", mail.link),
+    ];
+    let template = if mail.application_id.is_empty() {
+        variables.extend([
+            ("added_by", mail.added_by_display_name),
+            ("begins_at", begins_at.unwrap_or_default()),
+            ("expires_at", rfc3339(member.expires_at).unwrap_or_default()),
+        ]);
+        "member-added"
+    } else {
+        variables.extend([
+            ("inviter_name", mail.added_by_display_name),
+            ("application_name", mail.application_display_name),
+        ]);
+        "invitation-existing-user"
+    };
     let request = MailRequest {
         cause: message,
         link_end: None,
         organisation_id: member.organisation_id,
         organisation_path: mail.organisation_path,
-        application_id: String::new(),
+        application_id: mail.application_id,
         about: MailTopic::User(member.user_id),
         recipient,
-        name: user.display_name.clone(),
-        template: "member-added",
-        variables: vec![
-            ("recipient_name", user.display_name),
-            ("organisation_name", mail.organisation_display_name),
-            ("roles", role_names(&member.role_display_names, &mail.locale)),
-            ("link", mail.link),
-            ("added_by", mail.added_by_display_name),
-            ("begins_at", begins_at.unwrap_or_default()),
-            ("expires_at", rfc3339(member.expires_at).unwrap_or_default()),
-        ],
+        name: user.display_name,
+        template,
+        variables,
         locale: mail.locale,
         group: None,
     };
@@ -79,11 +91,11 @@ pub(super) async fn member_added(
 fn decode(message: &Message) -> Result<GetMembershipMailRequest, Refusal> {
     let event =
         MembershipMailDue::decode(message.payload.as_slice()).map_err(|_| Refusal::unreadable())?;
-    let MembershipMailDue { organisation_id, user_id, added_by_id } = event;
+    let MembershipMailDue { organisation_id, user_id, added_by_id, invitation_id } = event;
     for id in [&organisation_id, &user_id, &added_by_id] {
         parse_id(id).map_err(|_| Refusal::unreadable())?;
     }
-    Ok(GetMembershipMailRequest { organisation_id, user_id, added_by_id })
+    Ok(GetMembershipMailRequest { organisation_id, user_id, added_by_id, invitation_id })
 }
 
 #[cfg(test)]

@@ -37,6 +37,10 @@ pub(crate) enum Template {
     AddressDisputed,
     /// To a person who needs no password: a link that completes the registration.
     AnonymousRegistration,
+    /// A link with which a person creates their own account.
+    AccountCreation,
+    /// To a person who wants to create an account, but has one.
+    AccountExists,
     /// To the requester: the request was received.
     AccessRequestReceived,
     /// To the people who can decide: a request waits for them.
@@ -53,7 +57,7 @@ pub(crate) enum Template {
 
 impl Template {
     /// Every template.
-    pub(crate) const ALL: [Self; 22] = [
+    pub(crate) const ALL: [Self; 24] = [
         Self::InvitationNewUser,
         Self::InvitationExistingUser,
         Self::InvitationReminder,
@@ -70,6 +74,8 @@ impl Template {
         Self::AddressReclaimed,
         Self::AddressDisputed,
         Self::AnonymousRegistration,
+        Self::AccountCreation,
+        Self::AccountExists,
         Self::AccessRequestReceived,
         Self::AccessRequestAsked,
         Self::AccessRequestReminded,
@@ -97,6 +103,8 @@ impl Template {
             Self::AddressReclaimed => "address-reclaimed",
             Self::AddressDisputed => "address-disputed",
             Self::AnonymousRegistration => "anonymous-registration",
+            Self::AccountCreation => "account-creation",
+            Self::AccountExists => "account-exists",
             Self::AccessRequestReceived => "access-request-received",
             Self::AccessRequestAsked => "access-request-asked",
             Self::AccessRequestReminded => "access-request-reminded",

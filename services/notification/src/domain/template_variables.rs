@@ -24,6 +24,18 @@ const INVITATION: &[Variable] = &[
     optional("personal_message", Kind::Quotation),
 ];
 
+/// A member who has accepted already gets this mail, too. Its link then leads to the application, and has no end.
+const EXISTING: &[Variable] = &[
+    needed("organisation_name", Kind::Line),
+    needed("roles", Kind::Line),
+    needed("link", Kind::Link),
+    optional("expires_at", Kind::Moment),
+    optional("recipient_name", Kind::Line),
+    optional("inviter_name", Kind::Line),
+    optional("application_name", Kind::Line),
+    optional("personal_message", Kind::Quotation),
+];
+
 const RECEIVED: &[Variable] = &[
     needed("organisation_name", Kind::Line),
     needed("wanted", Kind::Line),
@@ -160,6 +172,14 @@ const DEVICE: &[Variable] = &[
     optional("device", Kind::Line),
 ];
 
+const KNOWN: &[Variable] = &[needed("link", Kind::Link), needed("application_name", Kind::Line)];
+
+const CREATION: &[Variable] = &[
+    needed("link", Kind::Link),
+    needed("expires_at", Kind::Moment),
+    needed("application_name", Kind::Line),
+];
+
 const ANONYMOUS: &[Variable] = &[
     needed("organisation_name", Kind::Line),
     needed("link", Kind::Link),
@@ -172,9 +192,8 @@ impl Template {
     /// Returns the variables of the template, as documented in `notification/v1/template_service.proto`.
     pub(crate) const fn variables(self) -> &'static [Variable] {
         match self {
-            Self::InvitationNewUser | Self::InvitationExistingUser | Self::InvitationReminder => {
-                INVITATION
-            }
+            Self::InvitationNewUser | Self::InvitationReminder => INVITATION,
+            Self::InvitationExistingUser => EXISTING,
             Self::InvitationExpired => EXPIRED,
             Self::MemberAdded => ADDED,
             Self::RegistrationExpired => UNFINISHED,
@@ -186,6 +205,8 @@ impl Template {
             Self::AddressDisputed => DISPUTED,
             Self::PasswordChanged => CHANGED,
             Self::NewDevice => DEVICE,
+            Self::AccountCreation => CREATION,
+            Self::AccountExists => KNOWN,
             Self::AnonymousRegistration => ANONYMOUS,
             Self::AccessRequestReceived => RECEIVED,
             Self::AccessRequestAsked | Self::AccessRequestReminded => ASKED,

@@ -34,10 +34,12 @@ pub(super) struct RequestFacts {
     applications: HashMap<(Uuid, Uuid), UsableApplication>,
     /// The default roles of the applications that come with an invitation.
     defaults: Roles,
+    /// The roles in applications that the invitations name.
+    named: role::ByPlace,
 }
 
 impl RequestFacts {
-    /// Reads the facts about these requests. Makes at most six queries, however many requests there are.
+    /// Reads the facts about these requests. Makes at most seven queries, however many requests there are.
     pub(super) async fn read(
         connection: &impl ConnectionTrait,
         rows: &[Model],
@@ -76,6 +78,7 @@ impl RequestFacts {
         Ok(Self {
             now,
             members,
+            named: invitation::find_application_roles(connection, &invitations).await?,
             invitations: invitations.into_iter().map(|it| (it.id, it)).collect(),
             roles: find_roles(connection, rows).await?,
             applications,
@@ -131,10 +134,17 @@ impl RequestFacts {
         }
     }
 
-    /// Returns the application of a request's invitation, and the role that an approval gives there.
+    /// Returns the application of a request's invitation, and the roles that an approval gives there.
     fn offered(&self, found: &Model) -> Option<(&UsableApplication, Roles)> {
-        let application = self.invitation_of(found)?.application_id?;
+        let invitation = self.invitation_of(found)?;
+        let application = invitation.application_id?;
         let offered = self.applications.get(&(found.organisation_id, application))?;
+        if !invitation.application_roles.is_empty() {
+            return Some((
+                offered,
+                self.named.find(application, invitation.application_roles.split_whitespace())?,
+            ));
+        }
         let default = Some(offered.application.default_role_id)
             .filter(|_| offered.application.assign_on_invite);
         let access = self.defaults.iter().filter(|role| Some(role.id) == default).cloned();

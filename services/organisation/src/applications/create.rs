@@ -8,6 +8,7 @@ use service::Event;
 use super::{
     OWN_API, lock_api, new_client_secret, require_api, require_callable,
     settings::{FIELDS, Settings},
+    settle_registration,
 };
 use crate::{
     Organisations,
@@ -30,8 +31,8 @@ use crate::{
 /// It gets a callback secret, and a client secret unless it is public. Only the first answer contains them:
 /// they are not stored, and a repeated request returns none.
 ///
-/// Needs `applications.manage` at the organisation, and at the platform for the scope `api`. Event:
-/// `organisation.application.created.v1`.
+/// Needs `applications.manage` at the organisation, and at the platform for the scope `api` and for registration.
+/// Event: `organisation.application.created.v1`.
 pub(crate) async fn create(
     service: &Organisations,
     call: &Call,
@@ -40,7 +41,7 @@ pub(crate) async fn create(
     let mut fields = Fields::default();
     let organisation = fields.read("organisation_id", parse_id(&request.organisation_id));
     let public = request.public;
-    let settings = Settings::read(&mut fields, "", &Mask::of(FIELDS), &with_defaults(request));
+    let mut settings = Settings::read(&mut fields, "", &Mask::of(FIELDS), &with_defaults(request));
     let (Some(organisation), Some(key), []) =
         (organisation, settings.default_role, fields.violations())
     else {
@@ -54,6 +55,7 @@ pub(crate) async fn create(
     rights.require(Permission::ApplicationsManage)?;
     organisation::require_not_platform(organisation)?;
     require_api(service, call, &change, "", settings.row.scopes.as_ref()).await?;
+    settle_registration(service, call, &change, &mut settings.row, None, "registration").await?;
     if !lock_api(&change, &settings.row, organisation).await? {
         return Err(Fields::rejected("api_application_id", OWN_API).into());
     }
@@ -119,6 +121,7 @@ fn with_defaults(request: CreateApplicationRequest) -> Application {
         id_token_claims,
         jwt_access_tokens,
         api_application_id,
+        registration,
     } = request;
     if default_role.is_empty() {
         BuiltIn::User.key().clone_into(&mut default_role);
@@ -143,6 +146,7 @@ fn with_defaults(request: CreateApplicationRequest) -> Application {
         id_token_claims,
         jwt_access_tokens,
         api_application_id,
+        registration,
 
         ..Default::default()
     }

@@ -3,8 +3,7 @@ use std::collections::HashSet;
 use api::organisation::v1::{FindLostAccessRequest, FindLostAccessResponse};
 use kernel::{Fields, Malformed, Time, Uuid, parse_id};
 use sea_orm::{
-    ConnectionTrait, ExprTrait as _, JoinType, QuerySelect as _, RelationTrait as _,
-    entity::prelude::*,
+    ConnectionTrait, JoinType, QuerySelect as _, RelationTrait as _, entity::prelude::*,
 };
 
 use super::get_client::SCOPE;
@@ -12,10 +11,9 @@ use crate::{
     Organisations,
     call::Call,
     entity::{
-        ancestor, application,
+        application,
         application_access::{self, AccessKey, Column as Access},
-        membership::{self, Column as Membership},
-        organisation::{self, Column as Organisation},
+        organisation::Column as Organisation,
     },
     error::Error,
 };
@@ -79,33 +77,16 @@ fn parse(request: FindLostAccessRequest) -> Result<Vec<SignIn>, Fields> {
 }
 
 /// Returns the access that these people have to these applications.
-///
-/// Only active memberships count, at organisations that are not archived and can still use the application.
 async fn find_access(
     connection: &impl ConnectionTrait,
     sign_ins: &[SignIn],
     now: Time,
 ) -> Result<HashSet<AccessKey>, DbErr> {
-    let to_access = application::Entity::belongs_to(application_access::Entity)
-        .from(application::Column::Id)
-        .to(Access::ApplicationId);
-    let to_membership = application_access::Entity::belongs_to(membership::Entity)
-        .from((Access::SubjectId, Access::OrganisationId))
-        .to((Membership::SubjectId, Membership::OrganisationId));
-    let to_organisation = application_access::Entity::belongs_to(organisation::Entity)
-        .from(Access::OrganisationId)
-        .to(Organisation::Id);
-    let rows = application::usable()
+    let rows = application_access::active(now)
         .select_only()
         .columns([Access::SubjectId, Access::OrganisationId, Access::ApplicationId])
-        .join(JoinType::InnerJoin, to_access.into())
-        .join(JoinType::InnerJoin, to_membership.into())
-        .join(JoinType::InnerJoin, to_organisation.into())
-        .filter(Access::OrganisationId.into_expr().eq(ancestor::Column::OrganisationId.into_expr()))
         .filter(Access::SubjectId.is_in(sign_ins.iter().map(|it| it.user)))
-        .filter(Access::ApplicationId.is_in(sign_ins.iter().map(|it| it.application)))
-        .filter(membership::is_active(now))
-        .filter(Organisation::ArchivedBy.is_null());
+        .filter(Access::ApplicationId.is_in(sign_ins.iter().map(|it| it.application)));
     Ok(rows.into_tuple().all(connection).await?.into_iter().collect())
 }
 

@@ -2,7 +2,7 @@ use api::organisation::v1::{GrantApplicationAccessRequest, GrantApplicationAcces
 use kernel::{Fields, Uuid, parse_id};
 use sea_orm::EntityTrait as _;
 
-use super::{Grantor, announce_access};
+use super::{Grantor, announce_access, invited};
 use crate::{
     Organisations,
     audit::write::Record,
@@ -14,6 +14,7 @@ use crate::{
     },
     entity::{application, application_access, membership, organisation, person, role},
     error::Error,
+    invitations::update,
 };
 
 /// Gives a member access to an application, or replaces their roles in it. Without roles they get the default
@@ -22,6 +23,9 @@ use crate::{
 /// Needs `applications.grant` at the organisation of the membership, which must be able to use the application.
 /// [`Grantor::grant_access`] has the rules for the roles that are added. Roles that the member has can stay,
 /// whoever gave them. If the organisation requires approvals, a person must request further roles instead.
+///
+/// For a person who is only invited, it changes the invitation ([`update::apply`]), unless that is for another
+/// application.
 ///
 /// The membership need not be active now: the access is active when the membership is. Event:
 /// `organisation.application_access.granted.v1`.
@@ -54,8 +58,17 @@ pub(crate) async fn grant_access(
     let found = application::find_usable(&*change, application, organisation).await?;
     let found = found.ok_or(Error::ApplicationNotFound)?;
     let roles = find_roles(&change, &found.application, &keys).await?;
+    let offer = invited::lock_invitation(&change, subject, organisation).await?;
     // Nobody changes the access of this member before the transaction ends.
     let is_member = membership::lock_membership(&change, subject, organisation).await?;
+    if let Some(offer) =
+        offer.filter(|it| !is_member && it.application_id.is_none_or(|id| id == application))
+    {
+        let edit = invited::offering(application, roles.keys());
+        let changed = update::apply(service, &change, call, &rights, &offer, edit).await?;
+        let access = Some(invited::to_access(changed, "", change.now));
+        return change.commit(GrantApplicationAccessResponse { access }).await;
+    }
     let held = application_access::of(subject, organisation, application).all(&*change).await?;
     let is_held = |role: &Role| held.iter().any(|row| row.role_id == role.id);
     let added = roles.iter().filter(|role| !is_held(role)).cloned().collect();

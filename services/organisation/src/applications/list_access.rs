@@ -1,17 +1,26 @@
 use std::collections::HashMap;
 
-use api::organisation::v1::{ListApplicationAccessRequest, ListApplicationAccessResponse};
+use api::organisation::v1::{
+    ApplicationAccess, ListApplicationAccessRequest, ListApplicationAccessResponse,
+};
 use db::PageRequest;
-use kernel::{Fields, Malformed, Time, Uuid, parse_id};
-use sea_orm::{ConnectionTrait, QuerySelect as _, QueryTrait as _, entity::prelude::*};
+use kernel::{Fields, Malformed, Time, Uuid, fold, parse_id, words};
+use sea_orm::{
+    ConnectionTrait, ExprTrait as _, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*,
+    sea_query::{Expr, Query, SelectStatement},
+};
 
+use super::invited;
 use crate::{
     Organisations,
     call::Call,
     domain::permission::Permission,
     entity::{
-        application,
-        application_access::{self, Column as Access},
+        ancestor, application,
+        application_access::{self, AccessKey, Column as Access},
+        invitation::{self, Column as Invitation},
+        invitation_word,
         membership::{self, Column as Membership},
         organisation, person, role,
     },
@@ -19,7 +28,8 @@ use crate::{
 };
 
 /// Lists the members of an organisation who have access to an application, in the order in which they joined.
-/// Filters: one user, and words of a name or the beginning of an address.
+/// Filters: one user, and words of a name or the beginning of an address. The list can include invited people, and
+/// those of the organisations below.
 ///
 /// Without an application, it lists the access of one user to all applications that the organisation can use.
 ///
@@ -36,6 +46,8 @@ pub(crate) async fn list_access(
         page_token,
         user_id,
         query,
+        include_invited,
+        recursive,
     } = request;
     let mut fields = Fields::default();
     let application = fields.read_optional("application_id", &application_id, parse_id);
@@ -44,89 +56,201 @@ pub(crate) async fn list_access(
     let user = fields.read_optional("user_id", &user_id, parse_id);
     if application_id.is_empty() && user_id.is_empty() {
         fields.reject("application_id", Malformed("an application, unless there is a user_id"));
+    } else if application_id.is_empty() && (include_invited || recursive) {
+        fields.reject(
+            "application_id",
+            Malformed("an application, for include_invited and recursive"),
+        );
     }
     let (Some(application), Some(organisation), Some(page), Some(user), true) =
         (application, organisation, page, user, fields.violations().is_empty())
     else {
         return Err(Error::Invalid(fields));
     };
-    let rights = service.rights(call, service.database.read(), organisation).await?;
+
+    let database = service.database.read();
+    let rights = service.rights(call, database, organisation).await?;
     rights.require(match user == Some(call.subject) {
         true => Permission::OrganisationsRead,
         false => Permission::MembersRead,
     })?;
     organisation::require_not_platform(organisation)?;
-    let (places, next_page_token) = match (application, user) {
-        (Some(application), user) => {
-            let members = Members { organisation, application, user, query };
-            members.page(service, page).await?
-        }
-        (None, user) => {
-            let user = user.unwrap_or(call.subject);
-            applications_of(service, user, organisation, page).await?
-        }
+    let Some(application) = application else {
+        return applications_of(database, user.unwrap_or(call.subject), organisation, page).await;
     };
-    let database = service.database.read();
-    let mut held = find_roles(database, organisation, &places).await?;
-    let subjects: Vec<_> = places.iter().map(|(subject, _)| *subject).collect();
-    let people = person::of(database, &subjects).await?;
-    let access = places.into_iter().filter_map(|place| {
-        let (roles, since) = held.remove(&place)?;
-        let (subject, application) = place;
-        let key = (subject, organisation, application);
-        Some(application_access::to_proto(key, people.get(&subject).cloned(), roles, since))
-    });
-    Ok(ListApplicationAccessResponse { access: access.collect(), next_page_token })
+    let application = find_application(database, application, organisation, recursive).await?;
+    let people = People { application, organisation, recursive, user, query };
+    let mut answer = people.page(database, page, include_invited, service.clock.now()).await?;
+    if recursive {
+        let ids: Vec<_> =
+            answer.access.iter().filter_map(|it| parse_id(&it.organisation_id).ok()).collect();
+        let names = organisation::names(database, &ids).await?;
+        for (access, id) in answer.access.iter_mut().zip(ids) {
+            access.organisation_display_name = names.get(&id).cloned().unwrap_or_default();
+        }
+    }
+    Ok(answer)
 }
 
-/// The members with access to one application.
-struct Members {
+/// Finds an application that the organisation can use. With `recursive`, it can also be one of an organisation below.
+async fn find_application(
+    connection: &impl ConnectionTrait,
+    id: Uuid,
     organisation: Uuid,
-    application: Uuid,
+    recursive: bool,
+) -> Result<application::Model, Error> {
+    if let Some(usable) = application::find_usable(connection, id, organisation).await? {
+        return Ok(usable.application);
+    }
+    let below = application::Entity::find_by_id(id)
+        .filter(application::Column::OrganisationId.in_subquery(ancestor::subtree(organisation)));
+    let found = if recursive { below.one(connection).await? } else { None };
+    found.ok_or(Error::ApplicationNotFound)
+}
+
+/// The people of one application.
+struct People {
+    application: application::Model,
+    organisation: Uuid,
+    recursive: bool,
     user: Option<Uuid>,
     query: String,
 }
 
-impl Members {
-    /// Returns a page of members, each with the application, and the token of the next page.
+/// An entry of the list.
+enum Row {
+    Member(AccessKey),
+    Invited(Box<invitation::Model>),
+}
+
+impl People {
     async fn page(
-        self,
-        service: &Organisations,
+        &self,
+        connection: &impl ConnectionTrait,
         page: PageRequest,
-    ) -> Result<(Vec<(Uuid, Uuid)>, String), Error> {
-        let Self { organisation, application, user, query } = self;
-        let database = service.database.read();
-        let usable = application::find_usable(database, application, organisation).await?;
-        usable.ok_or(Error::ApplicationNotFound)?;
+        include_invited: bool,
+        now: Time,
+    ) -> Result<ListApplicationAccessResponse, DbErr> {
+        let members =
+            page.apply(self.members(), None::<Membership>, Membership::Id).all(connection).await?;
+        let key = |it: &membership::Model| (it.subject_id, it.organisation_id, self.application.id);
+        let mut rows: Vec<_> = members.iter().map(|it| (it.id, Row::Member(key(it)))).collect();
+        let mut assigned = String::new();
+        if include_invited {
+            let offers = page
+                .apply(self.invited(), None::<Invitation>, Invitation::Id)
+                .all(connection)
+                .await?;
+            if self.application.assign_on_invite && !offers.is_empty() {
+                assigned =
+                    role::by_id(connection, [self.application.default_role_id]).await?.to_string();
+            }
+            rows.extend(offers.into_iter().map(|it| (it.id, Row::Invited(Box::new(it)))));
+            rows.sort_by_key(|(id, _)| *id);
+        }
+        let page = page.cut(rows, |(id, _)| *id);
+        let places = page.rows.iter().filter_map(|(_, row)| match row {
+            Row::Member(place) => Some(*place),
+            Row::Invited(_) => None,
+        });
+        let mut held = build_protos(connection, &Vec::from_iter(places)).await?;
+        let access = page.rows.into_iter().filter_map(|(_, row)| match row {
+            Row::Member(place) => held.remove(&place),
+            Row::Invited(offer) => Some(invited::to_access(*offer, &assigned, now)),
+        });
+        Ok(ListApplicationAccessResponse {
+            access: access.collect(),
+            next_page_token: page.next_page_token,
+        })
+    }
+
+    /// Returns the condition that a column names an organisation whose people are listed.
+    fn is_listed(&self, column: impl ColumnTrait) -> Expr {
+        if !self.recursive {
+            return column.eq(self.organisation);
+        }
+        let owner = self.application.organisation_id;
+        let can_use = match self.application.for_organisations_below {
+            true => column.in_subquery(ancestor::subtree(owner)),
+            false => column.eq(owner),
+        };
+        column.in_subquery(organisation::open_subtree(self.organisation)).and(can_use)
+    }
+
+    /// Selects the access of the person and at the organisation that two columns name.
+    fn access_of(
+        &self,
+        subject: impl ColumnTrait,
+        organisation: impl ColumnTrait,
+    ) -> SelectStatement {
+        application_access::Entity::find()
+            .filter(Access::ApplicationId.eq(self.application.id))
+            .filter(Access::SubjectId.into_expr().eq(subject.into_expr()))
+            .filter(Access::OrganisationId.into_expr().eq(organisation.into_expr()))
+            .into_query()
+    }
+
+    fn members(&self) -> Select<membership::Entity> {
         let with_access = application_access::Entity::find()
             .select_only()
-            .column(Access::SubjectId)
-            .filter(Access::ApplicationId.eq(application))
-            .filter(Access::OrganisationId.eq(organisation))
-            .into_query();
-        let mut rows = membership::Entity::find()
-            .filter(Membership::OrganisationId.eq(organisation))
-            .filter(Membership::SubjectId.in_subquery(with_access));
-        if let Some(user) = user {
-            rows = rows.filter(Membership::SubjectId.eq(user));
-        }
-        if !query.trim().is_empty() {
-            rows = rows.filter(Membership::SubjectId.in_subquery(person::named(&query)));
-        }
-        let rows = page.apply(rows, None::<Membership>, Membership::Id).all(database).await?;
-        let page = page.cut(rows, |row| row.id);
-        let places = page.rows.into_iter().map(|row| (row.subject_id, application));
-        Ok((places.collect(), page.next_page_token))
+            .columns([Access::SubjectId, Access::OrganisationId])
+            .filter(Access::ApplicationId.eq(self.application.id))
+            .filter(self.is_listed(Access::OrganisationId));
+        let key = [Membership::SubjectId, Membership::OrganisationId].map(Membership::into_expr);
+        let query = Some(&self.query).filter(|it| !it.trim().is_empty());
+        membership::Entity::find()
+            .filter(self.is_listed(Membership::OrganisationId))
+            .filter(Expr::tuple(key).in_subquery(with_access.into_query()))
+            .apply_if(self.user, |rows, user| rows.filter(Membership::SubjectId.eq(user)))
+            .apply_if(query, |rows, query| {
+                rows.filter(Membership::SubjectId.in_subquery(person::named(query)))
+            })
+    }
+
+    /// Selects the pending and expired invitations of people without access. An expired one counts only until the
+    /// person gets another invitation there.
+    fn invited(&self) -> Select<invitation::Entity> {
+        let of_later = |column: Invitation| Expr::col(("later", column));
+        let later = Query::select()
+            .expr(Expr::value(1))
+            .from_as(invitation::Entity, "later")
+            .and_where(of_later(Invitation::InviteeId).eq(Invitation::InviteeId.into_expr()))
+            .and_where(
+                of_later(Invitation::OrganisationId).eq(Invitation::OrganisationId.into_expr()),
+            )
+            .and_where(of_later(Invitation::Id).gt(Invitation::Id.into_expr()))
+            .to_owned();
+        let is_expired =
+            Invitation::State.eq(invitation::State::Expired).and(Expr::exists(later).not());
+        let rows = invitation::Entity::find()
+            .filter(Invitation::ApplicationId.eq(self.application.id))
+            .filter(self.is_listed(Invitation::OrganisationId))
+            .filter(Invitation::State.eq(invitation::State::Pending).or(is_expired))
+            // The person's account was erased.
+            .filter(Invitation::Email.ne(""))
+            .filter(
+                Expr::exists(self.access_of(Invitation::InviteeId, Invitation::OrganisationId))
+                    .not(),
+            )
+            .apply_if(self.user, |rows, user| rows.filter(Invitation::InviteeId.eq(user)));
+        let beginnings =
+            if self.query.contains('@') { vec![fold(&self.query)] } else { words(&self.query) };
+        beginnings.iter().fold(rows, |rows, beginning| {
+            let here = self.is_listed(invitation_word::Column::OrganisationId);
+            rows.filter(
+                Invitation::Id.in_subquery(invitation_word::invitations_with(beginning, here)),
+            )
+        })
     }
 }
 
-/// Returns a page of the applications to which a member has access, and the token of the next page.
+/// Returns a page of the applications to which a member has access.
 async fn applications_of(
-    service: &Organisations,
+    connection: &impl ConnectionTrait,
     user: Uuid,
     organisation: Uuid,
     page: PageRequest,
-) -> Result<(Vec<(Uuid, Uuid)>, String), Error> {
+) -> Result<ListApplicationAccessResponse, Error> {
     let held = application_access::Entity::find()
         .select_only()
         .column(Access::ApplicationId)
@@ -136,32 +260,37 @@ async fn applications_of(
     let rows =
         application::usable_at(organisation).filter(application::Column::Id.in_subquery(held));
     let rows = page.apply(rows, None::<application::Column>, application::Column::Id);
-    let page = page.cut(rows.all(service.database.read()).await?, |row| row.id);
-    let places = page.rows.into_iter().map(|row| (user, row.id));
-    Ok((places.collect(), page.next_page_token))
+    let page = page.cut(rows.all(connection).await?, |row| row.id);
+    let places: Vec<_> = page.rows.iter().map(|row| (user, organisation, row.id)).collect();
+    let mut held = build_protos(connection, &places).await?;
+    let access = places.iter().filter_map(|place| held.remove(place)).collect();
+    Ok(ListApplicationAccessResponse { access, next_page_token: page.next_page_token })
 }
 
-/// Returns for each user and application the sorted keys of the roles, and the time since when they have
-/// access.
-async fn find_roles(
+/// Returns the access at these places, with two queries.
+async fn build_protos(
     connection: &impl ConnectionTrait,
-    organisation: Uuid,
-    places: &[(Uuid, Uuid)],
-) -> Result<HashMap<(Uuid, Uuid), (Vec<String>, Time)>, DbErr> {
+    places: &[AccessKey],
+) -> Result<HashMap<AccessKey, ApplicationAccess>, DbErr> {
+    let subjects: Vec<_> = places.iter().map(|(subject, ..)| *subject).collect();
     let rows = application_access::Entity::find()
         .find_also_related(role::Entity)
-        .filter(Access::OrganisationId.eq(organisation))
-        .filter(Access::SubjectId.is_in(places.iter().map(|(subject, _)| *subject)))
-        .filter(Access::ApplicationId.is_in(places.iter().map(|(_, application)| *application)))
+        .filter(Access::SubjectId.is_in(subjects.iter().copied()))
+        .filter(Access::OrganisationId.is_in(places.iter().map(|(_, at, _)| *at)))
+        .filter(Access::ApplicationId.is_in(places.iter().map(|(.., application)| *application)))
         .all(connection)
         .await?;
     let mut held = HashMap::<_, (Vec<String>, Time)>::new();
     for (row, role) in rows {
-        let place = (row.subject_id, row.application_id);
+        let place = (row.subject_id, row.organisation_id, row.application_id);
         let (roles, since) = held.entry(place).or_insert((Vec::new(), row.created_at));
         roles.extend(role.map(|role| role.key));
-        *since = row.created_at.min(*since);
+        *since = Ord::min(row.created_at, *since);
     }
-    held.values_mut().for_each(|(roles, _)| roles.sort());
-    Ok(held)
+    let people = person::of(connection, &subjects).await?;
+    let convert = |(place, (mut roles, since)): (AccessKey, (Vec<String>, Time))| {
+        roles.sort();
+        (place, application_access::to_proto(place, people.get(&place.0).cloned(), roles, since))
+    };
+    Ok(held.into_iter().map(convert).collect())
 }

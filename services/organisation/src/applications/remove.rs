@@ -83,6 +83,7 @@ async fn withdraw_requests(change: &Change<'_>, id: Uuid) -> Result<(), Error> {
 async fn remove_from_invitations(change: &Change<'_>, id: Uuid) -> Result<(), Error> {
     invitation::Entity::update_many()
         .col_expr(Invitation::ApplicationId, Expr::value(None::<Uuid>))
+        .col_expr(Invitation::ApplicationRoles, Expr::value(""))
         .col_expr(Invitation::CallbackUrl, Expr::value(""))
         .col_expr(Invitation::UpdatedAt, Expr::value(change.now))
         .col_expr(Invitation::Version, Expr::col(Invitation::Version).add(1))

@@ -2,7 +2,7 @@
 
 use std::cell::Cell;
 
-use api::organisation::v1::Application;
+use api::organisation::v1::{Application, ApplicationRegistration};
 use kernel::{DisplayName, Fields, Malformed, Mask, parse_id};
 use sea_orm::ActiveValue::Set;
 use url::{Host, Url};
@@ -30,6 +30,7 @@ pub(super) const FIELDS: &[&str] = &[
     "id_token_claims",
     "jwt_access_tokens",
     "api_application_id",
+    "registration",
 ];
 
 /// The maximum of entries in a list, such as the redirect URLs.
@@ -102,6 +103,12 @@ impl Settings {
             "organisation_needed" => row.is_organisation_needed = Set(from.organisation_needed),
             "for_organisations_below" => {
                 row.for_organisations_below = Set(from.for_organisations_below.unwrap_or(true));
+            }
+            "registration" => {
+                let known = ApplicationRegistration::try_from(from.registration);
+                let known =
+                    fields.read(path, known.map_err(|_| Malformed("nobody or everybody")))?;
+                row.has_registration = Set(known == ApplicationRegistration::Everybody);
             }
             "id_token_claims" => row.has_id_token_claims = Set(from.id_token_claims),
             "jwt_access_tokens" => row.has_jwt_access_tokens = Set(from.jwt_access_tokens),

@@ -10,6 +10,7 @@ use service::Event;
 use super::{
     OWN_API, find_managed, lock_api, require_api, require_callable,
     settings::{FIELDS, Settings},
+    settle_registration,
 };
 use crate::{
     Organisations,
@@ -26,8 +27,8 @@ use crate::{
 ///
 /// A non-empty etag must be the current one (AIP-154). The default role must be a role of the application.
 ///
-/// Needs `applications.manage` at its organisation, and at the platform to add the scope `api`. Event:
-/// `organisation.application.updated.v1`.
+/// Needs `applications.manage` at its organisation, and at the platform to add the scope `api` or registration.
+/// Event: `organisation.application.updated.v1`.
 pub(crate) async fn update(
     service: &Organisations,
     call: &Call,
@@ -65,9 +66,15 @@ pub(crate) async fn update(
     if let Some(scopes) = settings.row.scopes.try_as_ref() {
         require_api(service, call, &change, &found.scopes, scopes).await?;
     }
+    let decides_registration = mask.has("registration") || mask.has("open");
+    if decides_registration {
+        let field = "application.registration";
+        settle_registration(service, call, &change, &mut settings.row, Some(&found), field).await?;
+    }
     require_callable(&service.webhooks, &settings.row, Some(&found))?;
-    // Whether the caller may add the scope `api` depends on the scopes that were read.
-    let version = (!application.etag.is_empty() || mask.has("scopes")).then_some(found.version);
+    // The rights that these changes need depend on the settings that were read.
+    let is_guarded = mask.has("scopes") || decides_registration;
+    let version = (!application.etag.is_empty() || is_guarded).then_some(found.version);
     let update = application::Entity::update_many()
         .set(settings.row)
         .col_expr(Column::UpdatedAt, Expr::value(change.now))

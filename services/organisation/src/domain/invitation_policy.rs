@@ -1,11 +1,16 @@
 use kernel::{Duration, EmailAddress};
 
+/// The fields of an invitation that an organisation can require.
+pub(crate) const REQUIRABLE_FIELDS: [&str; 3] = ["first_name", "last_name", "institution"];
+
 /// The settings of one organisation for invitations to it and below it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct NodePolicy {
     /// The allowed mail domains. An empty list allows all.
     pub allowed_domains: Vec<String>,
     pub approval_required: bool,
+    /// Some of [`REQUIRABLE_FIELDS`].
+    pub required_fields: Vec<String>,
     /// True if an address that has an account is refused. `None` inherits the setting.
     pub refuses_accounts: Option<bool>,
     /// The time for which links work. `None` inherits it.
@@ -44,6 +49,12 @@ impl InvitationPolicy {
     /// Returns true if an acceptance needs an approval. One organisation that requires it is enough.
     pub(crate) fn approval_required(&self) -> bool {
         self.0.iter().any(|node| node.approval_required)
+    }
+
+    /// Returns the fields that an invitation must have. One organisation that requires a field is enough.
+    pub(crate) fn required_fields(&self) -> impl Iterator<Item = &'static str> {
+        let required = || self.0.iter().flat_map(|node| &node.required_fields);
+        REQUIRABLE_FIELDS.into_iter().filter(move |field| required().any(|it| it == field))
     }
 
     /// Returns true if an address that has an account is refused. The nearest setting decides.

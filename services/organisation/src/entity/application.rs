@@ -55,6 +55,8 @@ pub(crate) struct Model {
     pub has_jwt_access_tokens: bool,
     /// The application that JWT access tokens are for. `None` means this one.
     pub api_application_id: Option<Uuid>,
+    /// True if everybody can create an account on its sign-in page. Only an open application allows that.
+    pub has_registration: bool,
     pub version: i32,
     pub created_at: DateTimeUtc,
     pub updated_at: DateTimeUtc,
@@ -174,6 +176,11 @@ impl Model {
     /// Converts the application to its protobuf form.
     pub(crate) fn into_proto(self, default_role: String, now: Time) -> proto::Application {
         let earlier_ends_at = self.earlier_client_secret_expires_at.filter(|end| *end > now);
+        // An organisation service before 0.2.0 closes an application without ending its registration.
+        let registration = match self.has_registration && self.is_open {
+            true => proto::ApplicationRegistration::Everybody,
+            false => proto::ApplicationRegistration::Nobody,
+        };
         proto::Application {
             id: self.id.to_string(),
             organisation_id: self.organisation_id.to_string(),
@@ -196,6 +203,7 @@ impl Model {
             earlier_client_secret_expires_at: earlier_ends_at.map(api::timestamp),
             for_organisations_below: Some(self.for_organisations_below),
             id_token_claims: self.has_id_token_claims,
+            registration: registration.into(),
             jwt_access_tokens: self.has_jwt_access_tokens,
             api_application_id: self
                 .api_application_id

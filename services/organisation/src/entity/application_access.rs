@@ -1,12 +1,13 @@
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 
 use api::organisation::v1 as proto;
 use kernel::{Time, Uuid};
 use sea_orm::{
-    ActiveValue::Set, ConnectionTrait, QuerySelect as _, entity::prelude::*, sea_query::OnConflict,
+    ActiveValue::Set, ConnectionTrait, ExprTrait as _, JoinType, QuerySelect as _,
+    entity::prelude::*, sea_query::OnConflict,
 };
 
-use super::person;
+use super::{ancestor, application, membership, organisation, person};
 use crate::domain::{rights::Grant, role::Roles};
 
 /// A role in an application that a member holds on behalf of an organisation.
@@ -59,6 +60,8 @@ pub(crate) fn to_proto(
         display_name,
         roles,
         created_at: Some(api::timestamp(since)),
+        state: proto::ApplicationAccessState::Granted.into(),
+        ..Default::default()
     }
 }
 
@@ -96,23 +99,57 @@ pub(crate) async fn grant(
 /// The identifiers of a subject, an organisation and an application.
 pub(crate) type AccessKey = (Uuid, Uuid, Uuid);
 
-/// Returns the given places where the subject has access to the application.
+/// The identifiers of the roles that people have in applications.
+pub(crate) type HeldAccess = HashMap<AccessKey, HashSet<Uuid>>;
+
+/// Returns the roles at the given places where the subject has access to the application.
 ///
 /// The result can also contain other combinations of the given identifiers.
 pub(crate) async fn held(
     connection: &impl ConnectionTrait,
     places: &[AccessKey],
-) -> Result<HashSet<AccessKey>, DbErr> {
+) -> Result<HeldAccess, DbErr> {
+    let mut held = HeldAccess::new();
     if places.is_empty() {
-        return Ok(HashSet::new());
+        return Ok(held);
     }
     let rows = Entity::find()
-        .select_only()
-        .columns([Column::SubjectId, Column::OrganisationId, Column::ApplicationId])
         .filter(Column::SubjectId.is_in(places.iter().map(|(subject, ..)| *subject)))
         .filter(Column::OrganisationId.is_in(places.iter().map(|(_, at, _)| *at)))
         .filter(Column::ApplicationId.is_in(places.iter().map(|(.., application)| *application)));
-    Ok(rows.into_tuple().all(connection).await?.into_iter().collect())
+    for row in rows.all(connection).await? {
+        held.entry((row.subject_id, row.organisation_id, row.application_id))
+            .or_default()
+            .insert(row.role_id);
+    }
+    Ok(held)
+}
+
+/// Returns true if a subject has access at this place, with all these roles.
+pub(crate) fn includes(held: &HeldAccess, place: AccessKey, roles: &Roles) -> bool {
+    held.get(&place).is_some_and(|ids| roles.are_among(Some(ids)))
+}
+
+/// Selects the applications once for each role that gives somebody access now.
+///
+/// Only active memberships count, at organisations that are not archived and can still use the application.
+pub(crate) fn active(now: Time) -> Select<application::Entity> {
+    let to_access = application::Entity::belongs_to(Entity)
+        .from(application::Column::Id)
+        .to(Column::ApplicationId);
+    let to_membership = Entity::belongs_to(membership::Entity)
+        .from((Column::SubjectId, Column::OrganisationId))
+        .to((membership::Column::SubjectId, membership::Column::OrganisationId));
+    let to_organisation = Entity::belongs_to(organisation::Entity)
+        .from(Column::OrganisationId)
+        .to(organisation::Column::Id);
+    application::usable()
+        .join(JoinType::InnerJoin, to_access.into())
+        .join(JoinType::InnerJoin, to_membership.into())
+        .join(JoinType::InnerJoin, to_organisation.into())
+        .filter(Column::OrganisationId.into_expr().eq(ancestor::Column::OrganisationId.into_expr()))
+        .filter(membership::is_active(now))
+        .filter(organisation::Column::ArchivedBy.is_null())
 }
 
 /// Returns true if a subject has access to an application as a member of an organisation.

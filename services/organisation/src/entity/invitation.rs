@@ -35,6 +35,8 @@ pub(crate) struct Model {
     /// The keys of the offered roles, separated by spaces.
     pub roles: String,
     pub application_id: Option<Uuid>,
+    /// The keys of the offered roles in that application, separated by spaces.
+    pub application_roles: String,
     pub personal_message: String,
     pub membership_valid_from: Option<DateTimeUtc>,
     pub membership_expires_at: Option<DateTimeUtc>,
@@ -168,6 +170,12 @@ impl Model {
             application_display_name: String::new(),
             approval_required: false,
             role_display_names: Vec::new(),
+            application_roles: self
+                .application_roles
+                .split_whitespace()
+                .map(str::to_owned)
+                .collect(),
+            application_role_display_names: Vec::new(),
         }
     }
 }
@@ -179,6 +187,17 @@ pub(crate) async fn find_roles(
 ) -> Result<role::ByPlace, DbErr> {
     let places = rows.iter().map(|row| role::RoleSource::Organisation(row.organisation_id));
     let keys = rows.iter().flat_map(|row| row.roles.split_whitespace());
+    role::find_at_each(connection, places, keys).await
+}
+
+/// Finds the roles in applications that many invitations name, with one query if there are any.
+pub(crate) async fn find_application_roles(
+    connection: &impl ConnectionTrait,
+    rows: &[Model],
+) -> Result<role::ByPlace, DbErr> {
+    let naming = rows.iter().filter(|row| !row.application_roles.is_empty());
+    let places = naming.filter_map(|row| row.application_id).map(role::RoleSource::Application);
+    let keys = rows.iter().flat_map(|row| row.application_roles.split_whitespace());
     role::find_at_each(connection, places, keys).await
 }
 

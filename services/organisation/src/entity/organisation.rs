@@ -5,7 +5,9 @@ use db::Words;
 use kernel::{Duration, Uuid};
 use sea_orm::{
     Condition, ConnectionTrait, DatabaseTransaction, JoinType, QueryOrder as _, QuerySelect as _,
-    QueryTrait as _, entity::prelude::*, sea_query::LockType,
+    QueryTrait as _,
+    entity::prelude::*,
+    sea_query::{LockType, SelectStatement},
 };
 
 use super::ancestor;
@@ -16,8 +18,8 @@ use crate::domain::{
 
 /// The platform: the node above all roots. Rights held there apply everywhere.
 ///
-/// Its members are the staff. They can read it like an organisation, but nobody can change, archive or move
-/// it.
+/// Its members are the staff. They can read it like an organisation, but nobody can archive or move it. Only its
+/// help text can be changed.
 pub(crate) const PLATFORM: Uuid = Uuid::nil();
 
 /// An organisation: a node in the tree.
@@ -48,6 +50,10 @@ pub(crate) struct Model {
     pub existing_account: ExistingAccount,
     /// The hours for which the links of invitations work. 0 inherits them.
     pub life_hours: i32,
+    /// The fields that invitations must have, separated by spaces.
+    pub required_fields: String,
+    /// The text for links that do not work. Empty inherits it.
+    pub help_text: String,
     /// The colour, such as `#1f4f8f`. Empty inherits it.
     pub colour: String,
     /// The name of the time zone. Empty inherits it.
@@ -113,6 +119,11 @@ impl Model {
                 default_role: self.default_role,
                 existing_account: existing_account.into(),
                 life_hours: self.life_hours,
+                required_fields: self
+                    .required_fields
+                    .split_whitespace()
+                    .map(str::to_owned)
+                    .collect(),
             }),
             path,
             effective_invitation_policy: None,
@@ -120,6 +131,8 @@ impl Model {
             root: false,
             may_move: false,
             may_set_external_id: false,
+            help_text: self.help_text,
+            has_sub_organisations: false,
             external_id: self.external_id,
         }
     }
@@ -130,6 +143,7 @@ impl From<Model> for NodePolicy {
         Self {
             allowed_domains: node.allowed_domains.split_whitespace().map(str::to_owned).collect(),
             approval_required: node.approval_required,
+            required_fields: node.required_fields.split_whitespace().map(str::to_owned).collect(),
             life: (node.life_hours > 0).then(|| Duration::hours(node.life_hours.into())),
             refuses_accounts: match node.existing_account {
                 ExistingAccount::Inherit => None,
@@ -151,6 +165,42 @@ pub(crate) fn appearance(chain: &[Model]) -> proto::Appearance {
         time_zone: nearest(|it| &it.time_zone),
         logo_id: logo.map(|id| id.to_string()).unwrap_or_default(),
     }
+}
+
+/// Returns the nearest text for links that do not work: that of an organisation, of one above it, or of the platform.
+pub(crate) async fn help_text(
+    connection: &impl ConnectionTrait,
+    id: Uuid,
+) -> Result<String, DbErr> {
+    let to_ancestor =
+        Entity::belongs_to(ancestor::Entity).from(Column::Id).to(ancestor::Column::AncestorId);
+    let nearest = Entity::find()
+        .select_only()
+        .column(Column::HelpText)
+        .join(JoinType::InnerJoin, to_ancestor.into())
+        .filter(ancestor::Column::OrganisationId.eq(id))
+        .filter(Column::HelpText.ne(""))
+        .order_by_asc(ancestor::Column::Distance);
+    Ok(nearest.into_tuple().one(connection).await?.unwrap_or_default())
+}
+
+/// Returns the platform in its protobuf form.
+pub(crate) async fn platform(
+    connection: &impl ConnectionTrait,
+) -> Result<proto::Organisation, DbErr> {
+    let platform = Entity::find_by_id(PLATFORM).one(connection).await?;
+    Ok(platform.map(|it| it.into_proto(Vec::new())).unwrap_or_default())
+}
+
+/// Selects the identifiers of an organisation, and of those below it that are not archived.
+pub(crate) fn open_subtree(id: Uuid) -> SelectStatement {
+    let is_shown = Condition::any().add(Column::ArchivedBy.is_null()).add(Column::Id.eq(id));
+    Entity::find()
+        .select_only()
+        .column(Column::Id)
+        .filter(Column::Id.in_subquery(ancestor::subtree(id)))
+        .filter(is_shown)
+        .into_query()
 }
 
 /// The relation from a row of [`ancestor`] to the organisation that is below the ancestor.

@@ -88,6 +88,14 @@ impl ApplicationService for Organisations {
         self.answer(&call, slices::find_lost_access::find_lost_access(self, &call, request)).await
     }
 
+    async fn list_own_applications(
+        &self,
+        request: Request<ListOwnApplicationsRequest>,
+    ) -> Answer<ListOwnApplicationsResponse> {
+        let (call, request) = Call::read(request, "applications.list_own")?;
+        self.answer(&call, slices::list_own::list_own(self, &call, request)).await
+    }
+
     async fn grant_application_access(
         &self,
         request: Request<GrantApplicationAccessRequest>,

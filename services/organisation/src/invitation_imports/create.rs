@@ -26,8 +26,8 @@ const MAX_IMPORTS: u64 = 50;
 /// The maximum of chosen columns.
 const MAX_COLUMNS: usize = 32;
 /// The fields of the defaults.
-const DEFAULTS: [&str; 5] =
-    ["roles", "institution", "locale", "application_id", "personal_message"];
+const DEFAULTS: [&str; 6] =
+    ["roles", "institution", "locale", "application_id", "application_roles", "personal_message"];
 /// The number of rows in one statement.
 const ROWS_PER_INSERT: usize = 1_000;
 

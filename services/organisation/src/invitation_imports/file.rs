@@ -108,6 +108,9 @@ fn invitable(row: Row, defaults: &Invitation) -> Model {
     if invitation.roles.is_empty() {
         invitation.roles.clone_from(&defaults.roles);
     }
+    if invitation.application_id.is_empty() && invitation.application_roles.is_empty() {
+        invitation.application_roles.clone_from(&defaults.application_roles);
+    }
     for (text, default) in [
         (&mut invitation.institution, &defaults.institution),
         (&mut invitation.locale, &defaults.locale),

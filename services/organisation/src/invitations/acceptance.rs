@@ -22,7 +22,7 @@ use crate::{
     },
     entity::{
         application::{self, UsableApplication},
-        invitation::{Model, State, find_roles},
+        invitation::{self, Model, State, find_roles},
         membership,
         organisation::{self, PLATFORM},
         role,
@@ -52,9 +52,11 @@ struct Facts {
     /// The memberships of invitees, by invitee and organisation.
     members: HashMap<(Uuid, Uuid), membership::Model>,
     roles: Vec<role::Model>,
-    /// The applications that are assigned on invitation, by organisation and application.
+    /// The applications that are offered, by organisation and application.
     applications: HashMap<(Uuid, Uuid), UsableApplication>,
     default_roles: HashMap<Uuid, role::Model>,
+    /// The roles in applications that the offers name.
+    application_roles: role::ByPlace,
 }
 
 /// Returns for each offer the rights that accepting it would give now, or the error that prevents it.
@@ -96,7 +98,12 @@ pub(crate) async fn build_protos(
     };
     let open: Vec<_> = rows.iter().filter(is_open).cloned().collect();
     let roles = find_roles(connection, &rows).await?;
+    let application_roles = invitation::find_application_roles(connection, &rows).await?;
     let to_proto = |row: Model| proto::Invitation {
+        application_role_display_names: application_roles.names(
+            row.application_id.unwrap_or_default(),
+            row.application_roles.split_whitespace(),
+        ),
         role_display_names: roles.names(row.organisation_id, row.roles.split_whitespace()),
         ..row.into_proto(now)
     };
@@ -178,23 +185,23 @@ impl Facts {
             roles,
             applications: HashMap::new(),
             default_roles: HashMap::new(),
+            application_roles: invitation::find_application_roles(connection, offers).await?,
         };
         facts.read_applications(connection, offers).await?;
         Ok(facts)
     }
 
-    /// Loads the applications that are assigned on invitation, with their default roles.
+    /// Loads the applications, and the default roles of those that are assigned on invitation.
     async fn read_applications(
         &mut self,
         connection: &impl ConnectionTrait,
         offers: &[Model],
     ) -> Result<(), DbErr> {
         let places = offers.iter().filter_map(|it| Some((it.organisation_id, it.application_id?)));
-        let mut found =
-            application::find_usable_at_each(connection, &Vec::from_iter(places)).await?;
-        found.retain(|_, it| it.application.assign_on_invite);
-        if !found.is_empty() {
-            let defaults = found.values().map(|it| it.application.default_role_id);
+        let found = application::find_usable_at_each(connection, &Vec::from_iter(places)).await?;
+        let assigned = found.values().filter(|it| it.application.assign_on_invite);
+        let defaults: Vec<_> = assigned.map(|it| it.application.default_role_id).collect();
+        if !defaults.is_empty() {
             let defaults = role::Entity::find().filter(role::Column::Id.is_in(defaults));
             let defaults = defaults.all(connection).await?;
             self.default_roles = defaults.into_iter().map(|role| (role.id, role)).collect();
@@ -257,7 +264,7 @@ impl Facts {
     }
 
     /// Returns the roles and the application of an offer as they are now. `None` if one of the roles no
-    /// longer exists.
+    /// longer exists, or if the organisation can no longer use the application of named roles.
     fn resolve(&self, offer: &Model, chain: &[organisation::Model]) -> Option<ResolvedOffer> {
         let root = chain.last()?.id;
         let role = |key: &str| {
@@ -275,7 +282,14 @@ impl Facts {
         let application = self.applications.get(&place).cloned();
         let default = application.as_ref().map(|it| it.application.default_role_id);
         let default = default.and_then(|id| self.default_roles.get(&id));
-        let access = default.into_iter().map(|it| it.role()).collect();
+        let access = match offer.application_roles.as_str() {
+            "" => default.into_iter().map(|it| it.role()).collect(),
+            // An earlier version has removed the application, and left its roles.
+            _ if offer.application_id.is_none() => Roles::default(),
+            keys => self
+                .application_roles
+                .find(application.as_ref()?.application.id, keys.split_whitespace())?,
+        };
         Some(ResolvedOffer { roles: roles?, application, access })
     }
 }

@@ -2,13 +2,14 @@ use std::collections::{HashMap, hash_map::Entry};
 
 use api::{
     identity::v1::{
-        BatchCreateInvitedUsersRequest, CreateInvitedUserRequest, GetUserRequest, User, UserStatus,
-        user_service_client::UserServiceClient,
+        BatchCreateInvitedUsersRequest, CreateInvitedUserRequest, GetUserRequest,
+        RenameInvitedUserRequest, User, UserStatus, user_service_client::UserServiceClient,
     },
     organisation::v1::Invitation,
 };
 use db::DbErr;
 use kernel::{DisplayName, Duration, EmailAddress, Fields, Malformed, Time, Uuid, parse_id};
+use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::{CallerKind, Peer};
 use tonic::{Code, Status};
 
@@ -25,7 +26,7 @@ use crate::{
         role::{RoleKey, Roles},
     },
     entity::{
-        application_access,
+        application_access::{self, HeldAccess},
         invitation::{self, DeliveryState, PendingInvitation, State},
         membership, organisation, person,
     },
@@ -42,6 +43,8 @@ pub(crate) struct Draft {
     display_name: String,
     offer: Offer,
     pub roles: Roles,
+    /// The roles in the application that the offer names.
+    application_roles: Roles,
     /// True if the organisation refuses invitees who already have an account.
     pub refuses_accounts: bool,
     life: Duration,
@@ -59,12 +62,15 @@ struct ParsedInvitation {
     life: Option<Duration>,
 }
 
+/// The keys of the roles in an offer, its application, and the keys of the roles in that.
+type OfferKey = (Vec<RoleKey>, Option<Uuid>, Vec<RoleKey>);
+
 /// The caller's rights at an organisation, and its invitation policy.
 struct Destination {
     rights: Rights,
     policy: InvitationPolicy,
     /// The roles and applications that were offered here without a mistake, by their names in the offer.
-    offers: HashMap<(Vec<RoleKey>, Option<Uuid>), ResolvedOffer>,
+    offers: HashMap<OfferKey, ResolvedOffer>,
 }
 
 /// The organisations that one caller, or one batch of an import, invites people into. Each is loaded once.
@@ -117,7 +123,8 @@ impl Draft {
         let Destination { rights, policy, offers } =
             destinations.of(service, call, organisation).await?;
         rights.require(Permission::InvitationsCreate)?;
-        let offered = (offer.roles.clone(), offer.application);
+        offer.require(policy.required_fields(), &mut fields, place);
+        let offered = (offer.roles.clone(), offer.application, offer.application_roles.clone());
         let resolved = match offers.get(&offered) {
             Some(known) => known.clone(),
             None => {
@@ -139,6 +146,7 @@ impl Draft {
         let refuses_accounts = policy.refuses_accounts();
         let roles = grant.roles.roles().clone();
         Ok(Self {
+            application_roles: offer.named_access(&resolved),
             organisation,
             email,
             display_name,
@@ -176,8 +184,7 @@ impl Draft {
                 return Err(Error::InvitationPending(pending.clone()));
             }
             let Some(known) = who(it) else { return Ok(()) };
-            let has_access = it.access_of(known.0).is_none_or(|place| access.contains(&place));
-            if has_access && it.roles.are_among(held.get(&known)) {
+            if it.is_access_held(known.0, &access) && it.roles.are_among(held.get(&known)) {
                 return Err(Error::AlreadyMember);
             }
             if it.refuses_accounts { Err(Error::AccountExists) } else { Ok(()) }
@@ -190,6 +197,12 @@ impl Draft {
         self.offer.application.map(|application| (invitee, self.organisation, application))
     }
 
+    /// Returns true if the invitee already has all that the draft offers in an application.
+    pub(crate) fn is_access_held(&self, invitee: Uuid, held: &HeldAccess) -> bool {
+        self.access_of(invitee)
+            .is_none_or(|place| application_access::includes(held, place, &self.application_roles))
+    }
+
     /// Returns organisation and address. Only one invitation with this pair can be pending.
     pub(crate) fn unique_key(&self) -> (Uuid, String) {
         (self.organisation, self.email.to_string())
@@ -199,7 +212,8 @@ impl Draft {
     pub(crate) fn pending(&self) -> PendingInvitation {
         let roles = self.roles.to_string();
         let application = self.offer.application;
-        PendingInvitation { id: Uuid::nil(), roles, application }
+        let application_roles = self.application_roles.to_string();
+        PendingInvitation { id: Uuid::nil(), roles, application, application_roles }
     }
 
     /// Counts the invitation against the limits on inviting.
@@ -261,6 +275,7 @@ impl Draft {
             // address.
             display_name: self.display_name,
             roles: self.roles.to_string(),
+            application_roles: self.application_roles.to_string(),
             state: State::Pending,
             inviter_id: self.inviter.0,
             inviter_kind: self.inviter.1.into(),
@@ -304,6 +319,33 @@ pub(crate) async fn find_or_create_invitee(
     let answer = users.create_invited_user(request).await;
     let user = answer.map_err(peer_error)?.into_inner().user.unwrap_or_default();
     parse_id(&user.id).map_err(|_| Error::Internal("a user without an identifier".to_owned()))
+}
+
+/// Gives the corrected name of an invitation to the account, if nobody has enrolled with it.
+///
+/// The account keeps its name if another organisation has invited the person, too. A failure is only logged: the
+/// enrolment form proposes the name of the invitation anyway.
+pub(crate) async fn rename_account(service: &Organisations, changed: &invitation::Model) {
+    let rename = async {
+        let elsewhere = invitation::Entity::find()
+            .filter(invitation::Column::InviteeId.eq(changed.invitee_id))
+            .filter(invitation::Column::OrganisationId.ne(changed.organisation_id));
+        if elsewhere.one(service.database.read()).await?.is_none() {
+            let request = RenameInvitedUserRequest {
+                id: changed.invitee_id.to_string(),
+                display_name: changed.display_name.clone(),
+            };
+            identity_client(service)
+                .await?
+                .rename_invited_user(request)
+                .await
+                .map_err(peer_error)?;
+        }
+        Ok::<_, Error>(())
+    };
+    if rename.await.is_err() {
+        tracing::warn!(invitation = %changed.id, "the corrected name has not reached the account");
+    }
 }
 
 /// Returns true if the caller invites their own address.

@@ -30,7 +30,6 @@ pub(crate) async fn inspect_link(
     let InspectInvitationLinkRequest { link_token } = request;
     let sealed = service.link_key.open(&link_token).ok_or(Error::LinkInvalid)?;
     let found = InvitationDetails::find(service.database.read(), sealed.id).await?;
-    let found = found.filter(|found| found.invitation.issue == sealed.generation);
     let InvitationDetails { invitation, organisation_name, inviter_name, application } =
         found.ok_or(Error::LinkInvalid)?;
     let landing_url = application.as_ref().and_then(|it| it.landing_url(&service.public_url));
@@ -38,7 +37,13 @@ pub(crate) async fn inspect_link(
     let database = service.database.read();
     let now = service.clock.now();
     let state = invitation.state_at(now);
-    let mut answer = InspectInvitationLinkResponse { redirect_url, ..Default::default() };
+    let help_text = organisation::help_text(database, invitation.organisation_id).await?;
+    if invitation.issue != sealed.generation {
+        let has_help = !help_text.is_empty();
+        return Err(if has_help { Error::LinkReplaced { help_text } } else { Error::LinkInvalid });
+    }
+    let mut answer =
+        InspectInvitationLinkResponse { redirect_url, help_text, ..Default::default() };
     if let State::Pending | State::Expired = state {
         let chain = organisation::chain(database, invitation.organisation_id).await?;
         answer.appearance = Some(organisation::appearance(&chain));

@@ -39,8 +39,9 @@ pub(crate) async fn require_invitee(
 /// Gives an invitee what an invitation offers.
 ///
 /// A new member gets the roles for the time that the invitation states. An existing membership keeps its
-/// validity period. The invitee gets the application with its default role only if it is assigned on
-/// invitation and they have no access yet. An invitation never reduces anybody's rights.
+/// validity period. The invitee gets the roles in the application that the invitation names. Without any, they get
+/// its default role if it is assigned on invitation and they have no access yet. An invitation never reduces
+/// anybody's rights.
 ///
 /// Other pending invitations of the invitee in the organisation are accepted if they offer nothing more.
 /// Events: see [`Recipient`].
@@ -54,7 +55,8 @@ pub(crate) async fn fulfil(
     let invitee = Recipient { subject, organisation, origin: Origin::Invitation(found.id) };
     invitee.give_roles(service, change, &grant.roles, found.span()).await?;
     if let Some((application, roles)) = &grant.access
-        && !application_access::exists(&**change, subject, organisation, *application).await?
+        && (!found.application_roles.is_empty()
+            || !application_access::exists(&**change, subject, organisation, *application).await?)
     {
         invitee.give_access(change, *application, roles).await?;
     }

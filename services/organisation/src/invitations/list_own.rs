@@ -76,6 +76,7 @@ fn build_own(
     (invitation, organisation): (Invitation, Option<organisation::Model>),
     names: &HashMap<Uuid, String>,
 ) -> OwnInvitation {
+    let root_id = organisation.as_ref().map(|it| it.root_id.to_string()).unwrap_or_default();
     let organisation = organisation.map(|it| it.display_name).unwrap_or_default();
     let name = |id: &str| parse_id(id).ok().and_then(|id| names.get(&id)).cloned();
     // If a service account invited, show the name of the organisation.
@@ -85,6 +86,7 @@ fn build_own(
         invitation: Some(for_invitee(invitation)),
         organisation_display_name: organisation,
         inviter_display_name: inviter,
+        root_id,
         application_display_name: application.unwrap_or_default(),
     }
 }

@@ -29,6 +29,8 @@ pub(crate) struct Offer {
     pub last_name: String,
     pub institution: String,
     pub application: Option<Uuid>,
+    /// The roles offered in the application. If empty, the application decides.
+    pub application_roles: Vec<RoleKey>,
     pub locale: String,
     pub personal_message: String,
     /// The time of the membership that is offered.
@@ -42,8 +44,8 @@ pub(crate) struct Offer {
 pub(crate) struct ResolvedOffer {
     pub roles: Roles,
     pub application: Option<UsableApplication>,
-    /// The role in the application that the invitee gets on acceptance. Empty if the application is not
-    /// assigned on invitation.
+    /// The roles in the application that the invitee gets on acceptance: those that the offer names, or else the
+    /// default role if it is assigned on invitation.
     pub access: Roles,
 }
 
@@ -57,19 +59,22 @@ pub(crate) struct OfferGrant {
 
 impl ResolvedOffer {
     /// Loads the application of an existing invitation. The caller has already loaded its roles.
+    ///
+    /// Errors: a role in the application no longer exists.
     pub(crate) async fn of(
         connection: &impl ConnectionTrait,
         invitation: &invitation::Model,
         roles: Roles,
-    ) -> Result<Self, DbErr> {
+    ) -> Result<Self, Error> {
         let application = match invitation.application_id {
             Some(id) => {
                 application::find_usable(connection, id, invitation.organisation_id).await?
             }
             None => None,
         };
-        let access = default_access(connection, application.as_ref()).await?;
-        Ok(Self { roles, application, access })
+        let keys = Offer::of(invitation).application_roles;
+        let access = find_access(connection, application.as_ref(), "", &keys).await?;
+        Ok(Self { roles, application, access: access.map_err(|_| Error::RoleNotFound)? })
     }
 
     /// Checks the grant ceiling for the whole offer: its roles, and access to its application.
@@ -91,25 +96,33 @@ impl ResolvedOffer {
     }
 }
 
-/// Returns the role that invitees get in an application, if it is assigned on invitation.
-async fn default_access(
+/// Returns the roles that an invitee gets in an application. Each unknown key is a violation of `field`.
+async fn find_access(
     connection: &impl ConnectionTrait,
     found: Option<&UsableApplication>,
-) -> Result<Roles, DbErr> {
-    match found.map(|found| &found.application).filter(|it| it.assign_on_invite) {
-        Some(application) => role::by_id(connection, [application.default_role_id]).await,
-        None => Ok(Roles::default()),
+    field: &str,
+    keys: &[RoleKey],
+) -> Result<Result<Roles, Fields>, DbErr> {
+    match found.map(|found| &found.application) {
+        Some(application) if !keys.is_empty() => {
+            role::find(connection, role::of_application(application.id), field, keys).await
+        }
+        Some(application) if application.assign_on_invite => {
+            Ok(Ok(role::by_id(connection, [application.default_role_id]).await?))
+        }
+        _ => Ok(Ok(Roles::default())),
     }
 }
 
 impl Offer {
     /// The fields of an offer, as a field mask names them.
-    pub(crate) const FIELDS: [&str; 11] = [
+    pub(crate) const FIELDS: [&str; 12] = [
         "roles",
         "first_name",
         "last_name",
         "institution",
         "application_id",
+        "application_roles",
         "locale",
         "personal_message",
         "membership_valid_from",
@@ -120,8 +133,11 @@ impl Offer {
 
     /// Returns the offer of an existing invitation.
     pub(crate) fn of(row: &invitation::Model) -> Self {
+        let keys =
+            |text: &str| text.split_whitespace().filter_map(|it| RoleKey::parse(it).ok()).collect();
         Self {
-            roles: row.roles.split_whitespace().filter_map(|it| RoleKey::parse(it).ok()).collect(),
+            roles: keys(&row.roles),
+            application_roles: keys(&row.application_roles),
             first_name: row.first_name.clone(),
             last_name: row.last_name.clone(),
             institution: row.institution.clone(),
@@ -162,6 +178,10 @@ impl Offer {
                 let id = fields.read_optional(at, &from.application_id, parse_id);
                 self.application = id.flatten();
             }
+            "application_roles" => {
+                self.application_roles =
+                    RoleKey::read_all(fields, &at, &from.application_roles).unwrap_or_default();
+            }
             "locale" => {
                 let locale = fields.read(at, Locale::parse(&from.locale));
                 self.locale = locale.map(String::from).unwrap_or_default();
@@ -191,16 +211,47 @@ impl Offer {
         true
     }
 
-    /// Checks rules between fields: a membership ends after it begins, and a callback URL needs an
-    /// application.
+    /// Checks rules between fields: a membership ends after it begins, and a callback URL and roles in
+    /// an application need an application.
     pub(crate) fn check(&self, fields: &mut Fields, prefix: &str) {
         if !self.span.ends_after_beginning() {
             fields.reject(format!("{prefix}membership_expires_at"), AFTER_BEGINNING);
+        }
+        if !self.application_roles.is_empty() && self.application.is_none() {
+            fields.reject(
+                format!("{prefix}application_id"),
+                Malformed("the application of application_roles"),
+            );
         }
         if self.callback.is_some() && self.application.is_none() {
             let expected = Malformed("an application that has registered the callback's host");
             fields.reject(format!("{prefix}application_id"), expected);
         }
+    }
+
+    /// Adds a violation for each of these fields that is empty.
+    pub(crate) fn require<'a>(
+        &self,
+        required: impl IntoIterator<Item = &'a str>,
+        fields: &mut Fields,
+        prefix: &str,
+    ) {
+        for field in required {
+            let text = match field {
+                "first_name" => &self.first_name,
+                "last_name" => &self.last_name,
+                _ => &self.institution,
+            };
+            let path = format!("{prefix}{field}");
+            if text.is_empty() && !fields.violations().iter().any(|it| it.field == path) {
+                fields.reject(path, Malformed("a value: the organisation requires this field"));
+            }
+        }
+    }
+
+    /// Returns the roles in the application that the offer names itself.
+    pub(crate) fn named_access(&self, resolved: &ResolvedOffer) -> Roles {
+        if self.application_roles.is_empty() { Roles::default() } else { resolved.access.clone() }
     }
 
     /// Returns the invitation with the fields of this offer. Its roles stay as they are.
@@ -258,7 +309,10 @@ impl Offer {
             let expected = Malformed("an application that the organisation can use");
             fields.reject(format!("{prefix}application_id"), expected);
         }
-        let access = default_access(connection, application.as_ref()).await?;
+        let field = format!("{prefix}application_roles");
+        let access =
+            find_access(connection, application.as_ref(), &field, &self.application_roles).await?;
+        let access = access.map_err(|unknown| fields.append(unknown)).unwrap_or_default();
         Ok(ResolvedOffer { roles, application, access })
     }
 

@@ -1,6 +1,9 @@
-use api::organisation::v1::{ReissueInvitationRequest, ReissueInvitationResponse};
-use kernel::{Fields, parse_id};
-use sea_orm::entity::prelude::*;
+use api::organisation::v1::{
+    MembershipMailDue, ReissueInvitationRequest, ReissueInvitationResponse,
+};
+use kernel::{Fields, Time, parse_id};
+use sea_orm::{ConnectionTrait, DbErr, EntityTrait as _, QueryFilter as _, entity::prelude::*};
+use service::Event;
 
 use super::{
     draft,
@@ -10,11 +13,13 @@ use super::{
 use crate::{
     Organisations,
     applications::Grantor,
+    audit::write::Record,
     call::Call,
     domain::permission::Permission,
     entity::{
+        application, application_access,
         invitation::{self, State},
-        person, role,
+        membership, person, role,
     },
     error::Error,
     invitations,
@@ -25,6 +30,8 @@ use crate::{
 /// The caller needs `invitations.reissue` at the organisation. The caller also becomes the inviter, and
 /// therefore needs every permission of the roles offered.
 /// Event: `organisation.invitation.reissued.v1`. The mailer receives it and sends the mail.
+///
+/// After an acceptance, the member gets a mail that leads to the invitation's application, if it has one.
 pub(crate) async fn reissue(
     service: &Organisations,
     call: &Call,
@@ -34,6 +41,9 @@ pub(crate) async fn reissue(
     let id = Fields::only("id", parse_id(&id))?;
 
     let earlier = authorise_and_count(service, call, id).await?;
+    if earlier.state == State::Accepted {
+        return remind_member(service, call, earlier).await;
+    }
     let invitee = draft::find_or_create_invitee(service, &earlier).await?;
 
     let change = service.begin(call).await?;
@@ -53,6 +63,48 @@ pub(crate) async fn reissue(
     change.commit(ReissueInvitationResponse { invitation: Some(found.into_proto(now)) }).await
 }
 
+/// Asks for the mail to a member who has accepted already. The invitation stays as it is.
+///
+/// Event: `organisation.membership.mail.v1`.
+async fn remind_member(
+    service: &Organisations,
+    call: &Call,
+    accepted: invitation::Model,
+) -> Result<ReissueInvitationResponse, Error> {
+    let change = service.begin(call).await?;
+    person::remember_caller(&*change, call).await?;
+    let mail = MembershipMailDue {
+        organisation_id: accepted.organisation_id.to_string(),
+        user_id: accepted.invitee_id.to_string(),
+        added_by_id: call.subject.to_string(),
+        invitation_id: accepted.id.to_string(),
+    };
+    change
+        .publish([Event::required("organisation.membership.mail.v1", accepted.invitee_id, &mail)])
+        .await?;
+    let record = Record::of("invitation", accepted.id, accepted.organisation_id);
+    change.record(record.invitation(accepted.id)).await?;
+    let invitation = Some(accepted.into_proto(change.now));
+    change.commit(ReissueInvitationResponse { invitation }).await
+}
+
+/// Returns the application of an accepted invitation, if the person is an active member and can enter it.
+pub(crate) async fn find_entered(
+    connection: &impl ConnectionTrait,
+    accepted: &invitation::Model,
+    now: Time,
+) -> Result<Option<application::Model>, DbErr> {
+    let Some(id) = accepted.application_id else { return Ok(None) };
+    let member = membership::Entity::find_by_id((accepted.invitee_id, accepted.organisation_id));
+    if member.filter(membership::is_active(now)).one(connection).await?.is_none() {
+        return Ok(None);
+    }
+    let usable = application::find_usable(connection, id, accepted.organisation_id).await?;
+    let held = application_access::of(accepted.invitee_id, accepted.organisation_id, id);
+    let has_access = held.one(connection).await?.is_some();
+    Ok(usable.map(|it| it.application).filter(|it| it.is_open || has_access))
+}
+
 /// Checks the state and the caller's right to reissue, and counts the reissue against the limits. Returns the
 /// invitation.
 ///
@@ -69,7 +121,12 @@ async fn authorise_and_count(
     let (found, rights) = visible.ok_or(Error::InvitationNotFound)?;
     rights.require(Permission::InvitationsReissue)?;
     let state = found.state_at(now);
-    if ![State::Pending, State::Expired].contains(&state) {
+    let has_mail = match state {
+        State::Pending | State::Expired => true,
+        State::Accepted => find_entered(database, &found, now).await?.is_some(),
+        State::Declined | State::Revoked => false,
+    };
+    if !has_mail {
         return Err(Error::NotPending(state));
     }
     if found.email.is_empty() {

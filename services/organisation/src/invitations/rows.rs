@@ -201,7 +201,12 @@ impl Row {
                 result.invitation_id = invitation_id;
                 ImportOutcome::Created
             }
-            Err(Error::InvitationPending(PendingInvitation { id, roles, application })) => {
+            Err(Error::InvitationPending(PendingInvitation {
+                id,
+                roles,
+                application,
+                application_roles,
+            })) => {
                 result.invitation_id = if id.is_nil() { String::new() } else { id.to_string() };
                 if roles != self.offer.roles {
                     result.message = format!("already invited with other roles: {roles}");
@@ -211,6 +216,10 @@ impl Row {
                         Some(other) => format!("already invited for another application: {other}"),
                         None => "already invited without an application".to_owned(),
                     };
+                    ImportOutcome::Differs
+                } else if application_roles != self.offer.application_roles {
+                    result.message =
+                        "already invited with other roles in the application".to_owned();
                     ImportOutcome::Differs
                 } else {
                     ImportOutcome::Exists

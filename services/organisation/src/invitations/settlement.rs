@@ -339,7 +339,7 @@ pub(crate) async fn settle_offered(
     Ok(())
 }
 
-/// Returns true if the invitee lacks a role or the application that is offered.
+/// Returns true if the invitee lacks a role, the application or a role in it that is offered.
 async fn offers_more(change: &Change<'_>, offered: &Model) -> Result<bool, DbErr> {
     let subject = offered.invitee_id;
     let organisation = offered.organisation_id;
@@ -352,7 +352,13 @@ async fn offers_more(change: &Change<'_>, offered: &Model) -> Result<bool, DbErr
         return Ok(true);
     }
     let Some(application) = offered.application_id else { return Ok(false) };
-    Ok(!application_access::exists(&**change, subject, organisation, application).await?)
+    let among = role::of_application(application);
+    let Some(named) = role::find_stored(&**change, among, &offered.application_roles).await? else {
+        return Ok(true);
+    };
+    let place = (subject, organisation, application);
+    let held = application_access::held(&**change, &[place]).await?;
+    Ok(!application_access::includes(&held, place, &named))
 }
 
 /// Marks a pending invitation as accepted. Returns false if it is no longer pending.

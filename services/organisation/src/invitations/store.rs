@@ -22,7 +22,6 @@ use crate::{
     },
     call::Call,
     change::Change,
-    domain::role::Roles,
     entity::{
         application_access,
         invitation::{self, Column, Entity, Model},
@@ -35,7 +34,6 @@ use crate::{
 struct NewInvitation<'a> {
     call: &'a Call,
     row: invitation::Model,
-    roles: Roles,
     /// True if the invitee has an account, and the organisation refuses such people.
     is_refused: bool,
 }
@@ -116,14 +114,12 @@ async fn build<'a>(
                 ));
             }
         };
-        let has_access = draft.access_of(pair.0).is_none_or(|place| access.contains(&place));
-        if has_access && draft.roles.are_among(held.get(&pair)) {
+        if draft.is_access_held(pair.0, &access) && draft.roles.are_among(held.get(&pair)) {
             return Err(Error::AlreadyMember);
         }
         let is_refused = has_account && draft.refuses_accounts;
-        let roles = draft.roles.clone();
         let row = draft.row(service, pair.0, change.now);
-        Ok(NewInvitation { call, row, roles, is_refused })
+        Ok(NewInvitation { call, row, is_refused })
     };
     Ok(wanted.into_iter().zip(pairs).map(build).collect())
 }
@@ -158,7 +154,7 @@ async fn record_created(
     person::remember_callers(&**change, created.iter().map(|it| &**it.call).collect()).await?;
     let mut events = Vec::with_capacity(created.len());
     let mut records = Vec::with_capacity(created.len());
-    for NewInvitation { call, row, roles, .. } in created {
+    for NewInvitation { call, row, .. } in created {
         let event = InvitationCreated {
             invitation_id: row.id.to_string(),
             organisation_id: row.organisation_id.to_string(),
@@ -167,7 +163,7 @@ async fn record_created(
         let key = "organisation.invitation.created.v1";
         events.push(call.span.in_scope(|| Event::required(key, row.id, &event)));
         let record = Record::of("invitation", row.id, row.organisation_id);
-        let record = record.invitation(row.id).detail(format!("roles={roles}"));
+        let record = super::with_offer(record.invitation(row.id), row);
         records.push(caller_row(service, call, record, change.now));
     }
     change.publish(events).await?;

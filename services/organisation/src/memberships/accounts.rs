@@ -1,7 +1,7 @@
 //! The accounts of people and programs that become members without an invitation.
 
 use api::identity::v1::{
-    GetServiceAccountRequest, GetUserRequest, UserStatus,
+    GetServiceAccountRequest, GetUserRequest, SignUp, UserStatus,
     service_account_service_client::ServiceAccountServiceClient,
     user_service_client::UserServiceClient,
 };
@@ -19,6 +19,8 @@ pub(super) struct Account {
     made_for: String,
     /// The time of the newest change of a person's account. A later suspension must still count.
     pub as_of: Option<Time>,
+    /// Set if the person has created the account themselves.
+    pub sign_up: Option<SignUp>,
 }
 
 /// Refuses a service account that was made for another organisation. It can be a member there and below.
@@ -58,7 +60,7 @@ pub(super) async fn account_of(
             let as_of = user.updated_at.as_ref().and_then(api::time);
             let email = user.email;
             let display_name = user.display_name;
-            Ok(Account { email, display_name, as_of, ..Account::default() })
+            Ok(Account { email, display_name, as_of, sign_up: user.sign_up, ..Account::default() })
         }
         UserStatus::Invited | UserStatus::Suspended | UserStatus::Disposed => {
             Err(Error::AccountUnusable)

@@ -1,5 +1,8 @@
-use api::organisation::v1::{CreateMembershipRequest, CreateMembershipResponse, MembershipMailDue};
-use kernel::{Fields, Uuid, parse_id};
+use api::{
+    identity::v1::SignUp,
+    organisation::v1::{CreateMembershipRequest, CreateMembershipResponse, MembershipMailDue},
+};
+use kernel::{Duration, Fields, Uuid, parse_id};
 use sea_orm::ConnectionTrait;
 use service::Event;
 
@@ -17,11 +20,11 @@ use crate::{
     domain::{
         invitation_policy::InvitationPolicy,
         permission::Permission,
-        rights::Denied,
+        rights::{Denied, Rights},
         role::{RoleKey, Roles},
     },
     entity::{
-        membership,
+        application, membership,
         organisation::{self, PLATFORM},
         person, role,
     },
@@ -29,6 +32,9 @@ use crate::{
     invitations::{acceptance, settlement},
     roles,
 };
+
+/// How long after creating their account a person expects to become a member, and needs no mail about it.
+const REGISTRATION_TIME: Duration = Duration::days(2);
 
 /// Adds an existing user or service account to an organisation.
 ///
@@ -83,8 +89,13 @@ pub(crate) async fn create(
         account
     } else {
         let database = service.database.read();
-        let policy = require_no_consent(service, database, subject, organisation).await?;
-        let account = account_of(service, subject, false).await?;
+        let account = account_of(service, subject, false).await;
+        // Callers who may not add the person must not learn anything about the account.
+        let sign_up = account.as_ref().ok().and_then(|it| it.sign_up.as_ref());
+        let policy =
+            require_no_consent(service, call, database, &rights, (subject, organisation), sign_up)
+                .await?;
+        let account = account?;
         acceptance::require_domain(&policy, &account.email)?;
         service.count_invitation(call, organisation, &account.email).await?;
         account
@@ -100,9 +111,16 @@ pub(crate) async fn create(
     rights.require(Permission::MembersCreate)?;
     let grant = rights.grant(roles, call.giver(), span.expires_at)?;
     if !is_service_account {
-        let policy = require_no_consent(service, &*change, subject, organisation).await?;
+        let sign_up = account.sign_up.as_ref();
+        let policy =
+            require_no_consent(service, call, &*change, &rights, (subject, organisation), sign_up)
+                .await?;
         acceptance::require_domain(&policy, &account.email)?;
     }
+    let signed_up_at = account.sign_up.as_ref().and_then(|it| api::time(it.created_at.as_ref()?));
+    let is_registering = signed_up_at.is_some_and(|at| change.now < at + REGISTRATION_TIME)
+        && !membership::belongs_to_tree_of(&*change, subject, organisation, change.now).await?
+        && organisation != PLATFORM;
     let email = &account.email;
     let name = &account.display_name;
     person::remember(&*change, subject, email, name, account.as_of.unwrap_or(change.now)).await?;
@@ -112,11 +130,12 @@ pub(crate) async fn create(
     settlement::settle_offered(&change, subject, organisation).await?;
     let key = "organisation.membership.created.v1";
     changes::announce(&change, key, subject, organisation).await?;
-    if !is_service_account {
+    if !is_service_account && !is_registering {
         let mail = MembershipMailDue {
             organisation_id: organisation.to_string(),
             user_id: subject.to_string(),
             added_by_id: call.subject.to_string(),
+            invitation_id: String::new(),
         };
         change
             .publish([Event::required("organisation.membership.mail.v1", subject, &mail)])
@@ -163,12 +182,16 @@ async fn find_roles(
 /// Requires that a person can become a member without their consent and without an approval. Returns the
 /// organisation's invitation policy.
 ///
-/// This is always allowed at the platform, because everybody belongs to it.
+/// This is always allowed at the platform, because everybody belongs to it. For a service account, it is enough that
+/// the person has created their account for an application that the organisation can use. The service account must be
+/// allowed to add members where that application runs.
 async fn require_no_consent(
     service: &Organisations,
+    call: &Call,
     connection: &impl ConnectionTrait,
-    subject: Uuid,
-    organisation: Uuid,
+    rights: &Rights,
+    (subject, organisation): (Uuid, Uuid),
+    sign_up: Option<&SignUp>,
 ) -> Result<InvitationPolicy, Error> {
     let policy = organisation::invitation_policy(connection, organisation).await?;
     if organisation == PLATFORM {
@@ -176,6 +199,15 @@ async fn require_no_consent(
     }
     if policy.approval_required() {
         return Err(Error::ApprovalRequired);
+    }
+    let registered_with = sign_up
+        .filter(|_| !call.is_person() && call.acts_only_in.is_none())
+        .and_then(|it| parse_id(&it.application_id).ok());
+    if let Some(id) = registered_with
+        && let Some(usable) = application::find_usable(connection, id, organisation).await?
+        && rights.allow_from(usable.distance, Permission::MembersCreate)
+    {
+        return Ok(policy);
     }
     let now = service.clock.now();
     if !membership::belongs_to_tree_of(connection, subject, organisation, now).await? {

@@ -8,9 +8,11 @@ use crate::{
     call::Call,
     entity::{invitation, organisation, person},
     error::Error,
+    invitations::reissue,
 };
 
-/// Returns the content of the mail to a person who was added to an organisation.
+/// Returns the content of the mail to a person who was added to an organisation, or whose accepted invitation was
+/// sent again.
 ///
 /// If the membership has ended or is suspended, the answer is `superseded`, and the mailer sends no mail. The
 /// language is the one of the newest accepted invitation that names a language.
@@ -21,12 +23,14 @@ pub(crate) async fn get_mail(
     call: &Call,
     request: GetMembershipMailRequest,
 ) -> Result<GetMembershipMailResponse, Error> {
-    let GetMembershipMailRequest { organisation_id, user_id, added_by_id } = request;
+    let GetMembershipMailRequest { organisation_id, user_id, added_by_id, invitation_id } = request;
     let mut fields = Fields::default();
     let at = fields.read("organisation_id", parse_id(&organisation_id));
     let member = fields.read("user_id", parse_id(&user_id));
     let added_by = fields.read("added_by_id", parse_id(&added_by_id));
-    let (Some(at), Some(member), Some(added_by)) = (at, member, added_by) else {
+    let reissued = fields.read_optional("invitation_id", &invitation_id, parse_id);
+    let (Some(at), Some(member), Some(added_by), Some(reissued)) = (at, member, added_by, reissued)
+    else {
         return Err(Error::Invalid(fields));
     };
     if !call.has_scope("members.mail") {
@@ -42,7 +46,7 @@ pub(crate) async fn get_mail(
     };
     let giver = person::Entity::find_by_id(added_by).one(database).await?;
     let locale = invitation::language_of(database, member).await?.unwrap_or_default();
-    Ok(GetMembershipMailResponse {
+    let mail = GetMembershipMailResponse {
         superseded: false,
         membership: Some(membership),
         organisation_display_name: organisation.display_name,
@@ -50,5 +54,20 @@ pub(crate) async fn get_mail(
         link: in_language(format!("{}/", service.public_url), &locale),
         locale,
         organisation_path: organisation::path(database, at).await?,
+        ..Default::default()
+    };
+    let Some(id) = reissued else { return Ok(mail) };
+    let application = match invitation::Entity::find_by_id(id).one(database).await? {
+        Some(accepted) => reissue::find_entered(database, &accepted, now).await?,
+        None => None,
+    };
+    let Some(application) = application else {
+        return Ok(GetMembershipMailResponse { superseded: true, ..Default::default() });
+    };
+    Ok(GetMembershipMailResponse {
+        link: application.entrance_url(&service.public_url).unwrap_or(mail.link),
+        application_id: application.id.to_string(),
+        application_display_name: application.display_name,
+        ..mail
     })
 }

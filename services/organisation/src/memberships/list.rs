@@ -26,6 +26,7 @@ use crate::{
 };
 
 /// Lists the members of an organisation together with the people who have a pending invitation.
+/// With `recursive`, the list has those of the organisations below, too.
 ///
 /// Needs `members.read` at the organisation. A search without an organisation finds people wherever the caller
 /// has that permission.
@@ -54,6 +55,7 @@ pub(crate) async fn list(
         query,
         order_by,
         show_total,
+        recursive,
     } = request;
     let mut fields = Fields::default();
     let query = Query::of(&query);
@@ -76,7 +78,10 @@ pub(crate) async fn list(
     let place = match organisation {
         Some(id) => {
             service.rights(call, database, id).await?.require(Permission::MembersRead)?;
-            OrganisationFilter::One(id)
+            match recursive && call.acts_only_in.is_none() {
+                true => OrganisationFilter::Below(id),
+                false => OrganisationFilter::One(id),
+            }
         }
         None => {
             let having = |permission| reach::of(database, call.subject, permission, now);
@@ -104,7 +109,7 @@ pub(crate) async fn list(
         Row::Invited(invitation) => Some(as_membership(*invitation)),
     });
     let mut memberships: Vec<_> = shown.collect();
-    if is_everywhere {
+    if is_everywhere || recursive {
         let names = organisation::names(database, &places).await?;
         for (membership, place) in memberships.iter_mut().zip(places) {
             membership.organisation_display_name = names.get(&place).cloned().unwrap_or_default();
@@ -140,6 +145,8 @@ struct Filter {
 /// The organisations whose people are listed.
 enum OrganisationFilter {
     One(Uuid),
+    /// An organisation, and those below it that are not archived.
+    Below(Uuid),
     /// The organisations that both queries select.
     All(Box<[SelectStatement; 2]>),
 }
@@ -148,6 +155,7 @@ impl OrganisationFilter {
     fn contains(&self, organisation: impl ColumnTrait) -> Expr {
         match self {
             Self::One(id) => organisation.eq(*id),
+            Self::Below(id) => organisation.in_subquery(organisation::open_subtree(*id)),
             Self::All(both) => organisation
                 .in_subquery(both[0].clone())
                 .and(organisation.in_subquery(both[1].clone())),

@@ -8,6 +8,16 @@ ALTER TABLE applications ADD COLUMN has_id_token_claims boolean NOT NULL DEFAULT
 ALTER TABLE applications ADD COLUMN has_jwt_access_tokens boolean NOT NULL DEFAULT false;
 ALTER TABLE applications ADD COLUMN api_application_id uuid;
 
+-- True if everybody can create an account on the sign-in page of the application.
+ALTER TABLE applications ADD COLUMN has_registration boolean NOT NULL DEFAULT false;
+
+-- The keys of the roles in its application that an invitation offers.
+ALTER TABLE invitations ADD COLUMN application_roles text NOT NULL DEFAULT '';
+
+-- The fields that invitations must have, and the text for links that do not work.
+ALTER TABLE organisations ADD COLUMN required_fields varchar(64) NOT NULL DEFAULT '';
+ALTER TABLE organisations ADD COLUMN help_text text NOT NULL DEFAULT '';
+
 -- True if the organisations below can give this role of an application. Null means: only while it is the default
 -- role.
 ALTER TABLE roles ADD COLUMN given_below boolean;

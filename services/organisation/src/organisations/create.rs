@@ -102,6 +102,8 @@ pub(crate) async fn create(
         default_role,
         existing_account: policy.existing_account.unwrap_or(ExistingAccount::Inherit),
         life_hours: policy.life_hours.unwrap_or_default(),
+        required_fields: policy.required_fields.unwrap_or_default(),
+        help_text: String::new(),
         colour: String::new(),
         time_zone: String::new(),
         logo_id: None,

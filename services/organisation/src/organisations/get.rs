@@ -2,7 +2,7 @@ use api::organisation::v1::{
     ExistingAccountPolicy, GetOrganisationRequest, GetOrganisationResponse, InvitationPolicy,
 };
 use kernel::{Duration, Fields, parse_id};
-use sea_orm::{ConnectionTrait, DbErr, EntityTrait as _};
+use sea_orm::{ColumnTrait as _, ConnectionTrait, DbErr, EntityTrait as _, QueryFilter as _};
 
 use super::view::build_proto;
 use crate::{
@@ -32,15 +32,19 @@ pub(crate) async fn get(
     let rights = service.rights(call, database, id).await?;
     rights.require(Permission::OrganisationsRead)?;
     if id == PLATFORM {
-        let platform = organisation::Entity::find_by_id(id).one(database).await?;
-        let organisation = platform.map(|platform| platform.into_proto(Vec::new()));
-        return Ok(GetOrganisationResponse { organisation });
+        return Ok(GetOrganisationResponse {
+            organisation: Some(organisation::platform(database).await?),
+        });
     }
     let chain = organisation::chain(database, id).await?;
     let mut organisation = build_proto(&chain, &rights)?;
     let depth = chain.first().map_or(0, |it| it.depth);
     organisation.root = depth == 1;
     organisation.can_have_sub_organisations = depth < service.max_depth;
+    if organisation.can_have_sub_organisations {
+        let below = organisation::Entity::find().filter(organisation::Column::ParentId.eq(id));
+        organisation.has_sub_organisations = below.one(database).await?.is_some();
+    }
     organisation.may_move = !rights.archived && rights.require_to_move().is_ok();
     organisation.may_set_external_id =
         !rights.archived && rights.require_to_set_external_id(depth).is_ok();
@@ -74,6 +78,7 @@ async fn effective_policy(
     Ok(InvitationPolicy {
         allowed_domains,
         approval_required: policy.approval_required(),
+        required_fields: policy.required_fields().map(str::to_owned).collect(),
         default_role,
         existing_account: existing_account.into(),
         life_hours: i32::try_from(policy.life().unwrap_or(usual_life).num_hours())

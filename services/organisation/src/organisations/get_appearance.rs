@@ -33,9 +33,11 @@ pub(crate) async fn get_appearance(
         Some(id) => organisation::chain(database, id).await?,
         None => Vec::new(),
     };
+    let nearest = chain.first().map_or(organisation::PLATFORM, |it| it.id);
     let url = application.and_then(|it| it.entrance_url(&service.public_url));
     Ok(GetAppearanceResponse {
         appearance: Some(organisation::appearance(&chain)),
         application_url: url.unwrap_or_default(),
+        help_text: organisation::help_text(database, nearest).await?,
     })
 }

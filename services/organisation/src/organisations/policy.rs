@@ -5,7 +5,10 @@ use sea_orm::{ConnectionTrait, DbErr};
 use crate::{
     Organisations,
     call::Call,
-    domain::{invitation::parse_life, permission::Permission, role::RoleKey},
+    domain::{
+        invitation::parse_life, invitation_policy::REQUIRABLE_FIELDS, permission::Permission,
+        role::RoleKey,
+    },
     entity::{organisation::ExistingAccount, role},
 };
 
@@ -24,6 +27,8 @@ pub(crate) struct PolicyChange {
     pub existing_account: Option<ExistingAccount>,
     /// `Some(0)` inherits the time.
     pub life_hours: Option<i32>,
+    /// The names of the fields, separated by spaces.
+    pub required_fields: Option<String>,
 }
 
 impl PolicyChange {
@@ -41,6 +46,7 @@ impl PolicyChange {
             default_role,
             existing_account,
             life_hours,
+            required_fields,
         } = policy;
         let mut change = Self::default();
         if named("allowed_domains") {
@@ -66,6 +72,17 @@ impl PolicyChange {
                 hours => parse_life(Duration::hours(hours.into())).map(|_| hours),
             };
             change.life_hours = fields.read(format!("{path}.life_hours"), life);
+        }
+        if named("required_fields") {
+            let is_known =
+                required_fields.iter().all(|it| REQUIRABLE_FIELDS.contains(&it.as_str()));
+            let named = REQUIRABLE_FIELDS
+                .into_iter()
+                .filter(|field| required_fields.iter().any(|it| it == field));
+            let text = is_known.then(|| Vec::from_iter(named).join(" "));
+            let expected = Malformed("any of first_name, last_name and institution");
+            change.required_fields =
+                fields.read(format!("{path}.required_fields"), text.ok_or(expected));
         }
         change
     }

@@ -38,6 +38,7 @@ fn as_listed(organisation: Organisation) -> Organisation {
         can_have_sub_organisations: false,
         root: false,
         may_move: false,
+        has_sub_organisations: false,
         may_set_external_id: false,
         ..organisation
     }

@@ -17,8 +17,8 @@ use crate::{
     audit::write::Record,
     call::Call,
     change::Change,
-    domain::permission::Permission,
-    entity::organisation::{self, Column},
+    domain::{note::Note, permission::Permission},
+    entity::organisation::{self, Column, PLATFORM},
     error::Error,
 };
 
@@ -34,13 +34,16 @@ const PATHS: &[&str] = &[
     "invitation_policy.default_role",
     "invitation_policy.existing_account",
     "invitation_policy.life_hours",
+    "invitation_policy.required_fields",
+    "help_text",
     "appearance",
     "appearance.colour",
     "appearance.time_zone",
 ];
 
 /// Changes the fields of an organisation that the mask names: its name, its external identifier, its
-/// invitation policy, its appearance, or a field of these (AIP-134).
+/// invitation policy, its appearance, a field of these, or its help text (AIP-134). Of the platform, only the help text
+/// can be changed.
 /// A non-empty etag must be the current one (AIP-154).
 ///
 /// Needs `organisations.update` at the organisation. The default role must be one that can be given there. It
@@ -63,6 +66,7 @@ pub(crate) async fn update(
         etag: expected,
         invitation_policy,
         appearance,
+        help_text,
         ..
     } = organisation.unwrap_or_default();
     let mut fields = Fields::default();
@@ -80,9 +84,15 @@ pub(crate) async fn update(
         PolicyChange::read(&mut fields, POLICY, invitation_policy.unwrap_or_default(), |field| {
             mask.has("invitation_policy") || mask.has(&format!("invitation_policy.{field}"))
         });
-    let look = read_appearance(&mut fields, &mask, appearance.unwrap_or_default());
+    let mut texts = read_appearance(&mut fields, &mask, appearance.unwrap_or_default());
+    if mask.has("help_text") {
+        let text = fields.read("organisation.help_text", Note::parse(&help_text));
+        texts.push((Column::HelpText, text.unwrap_or_default().into()));
+    }
     let Some(id) = id else { return Err(Error::Invalid(fields)) };
-    organisation::require_not_platform(id)?;
+    if !mask.has_only("help_text") {
+        organisation::require_not_platform(id)?;
+    }
     if !fields.violations().is_empty() {
         add_unknown_role(service, call, &mut fields, id, &policy, POLICY).await?;
         return Err(Error::Invalid(fields));
@@ -104,11 +114,14 @@ pub(crate) async fn update(
         return Err(Error::EtagMismatch);
     }
     let only_this = (!expected.is_empty()).then_some(found.version);
-    write(&change, id, only_this, name, external_id, policy, look).await?;
+    write(&change, id, only_this, name, external_id, policy, texts).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.updated.v1", id, &event)]).await?;
     change.record(Record::of("organisation", id, id).detail(mask.to_string())).await?;
-    let answer = find_proto(&*change, id, &rights).await?;
+    let answer = match id {
+        PLATFORM => organisation::platform(&*change).await?,
+        _ => find_proto(&*change, id, &rights).await?,
+    };
     change.commit(UpdateOrganisationResponse { organisation: Some(answer) }).await
 }
 
@@ -139,7 +152,7 @@ async fn write(
     name: Option<DisplayName>,
     external_id: Option<String>,
     policy: PolicyChange,
-    look: Vec<(Column, String)>,
+    texts: Vec<(Column, String)>,
 ) -> Result<(), Error> {
     let mut update = organisation::Entity::update_many()
         .col_expr(Column::UpdatedAt, Expr::value(change.now))
@@ -167,6 +180,7 @@ async fn write(
         default_role: _,
         existing_account,
         life_hours,
+        required_fields,
     } = policy;
     if let Some(domains) = allowed_domains {
         update = update.col_expr(Column::AllowedDomains, Expr::value(domains));
@@ -180,7 +194,10 @@ async fn write(
     if let Some(hours) = life_hours {
         update = update.col_expr(Column::LifeHours, Expr::value(hours));
     }
-    for (column, text) in look {
+    if let Some(names) = required_fields {
+        update = update.col_expr(Column::RequiredFields, Expr::value(names));
+    }
+    for (column, text) in texts {
         update = update.col_expr(column, Expr::value(text));
     }
     let written = update.exec(&**change).await;

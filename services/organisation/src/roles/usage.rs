@@ -56,7 +56,9 @@ pub(crate) async fn application_role_in_use(
         .one(connection)
         .await?;
     let pending = requested_of_application(role.owner_id, organisation);
-    let texts = distinct(connection, pending, access_request::Column::Roles).await?;
+    let mut texts = distinct(connection, pending, access_request::Column::Roles).await?;
+    let offers = offered_of_application(role.owner_id);
+    texts.extend(distinct(connection, offers, invitation::Column::ApplicationRoles).await?);
     Ok(held.is_some() || default.is_some() || texts.iter().any(|text| names(text, &role.key)))
 }
 
@@ -150,7 +152,8 @@ pub(crate) async fn replace(
     Ok(duplicates)
 }
 
-/// Replaces a role of an application for its users, in pending access requests, and as the default role.
+/// Replaces a role of an application for its users, in open invitations and access requests, and as the default
+/// role.
 pub(crate) async fn replace_in_application(
     tx: &impl ConnectionTrait,
     old: &role::Model,
@@ -190,6 +193,19 @@ pub(crate) async fn replace_in_application(
         .filter(application::Column::DefaultRoleId.eq(old.id))
         .exec(tx)
         .await?;
+    let offers = offered_of_application(old.owner_id);
+    for text in distinct(tx, offers.clone(), invitation::Column::ApplicationRoles).await? {
+        let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
+        let these = offers.clone().select_only().column(invitation::Column::Id);
+        let these = these.filter(invitation::Column::ApplicationRoles.eq(text));
+        invitation::Entity::update_many()
+            .col_expr(invitation::Column::ApplicationRoles, Expr::value(instead))
+            .col_expr(invitation::Column::UpdatedAt, Expr::value(now))
+            .col_expr(invitation::Column::Version, Expr::col(invitation::Column::Version).add(1))
+            .filter(invitation::Column::Id.in_subquery(these.into_query()))
+            .exec(tx)
+            .await?;
+    }
     rename_requested(tx, requested_of_application(old.owner_id, organisation), old, new).await
 }
 
@@ -241,6 +257,20 @@ fn offered(top: Uuid) -> Select<invitation::Entity> {
     invitation::Entity::find()
         .filter(invitation::Column::OrganisationId.in_subquery(ancestor::subtree(top)))
         .filter(invitation::Column::State.eq(invitation::State::Pending))
+}
+
+/// Selects the invitations for an application that can still give their roles: those that are pending, expired, or
+/// wait for an approval.
+fn offered_of_application(application: Uuid) -> Select<invitation::Entity> {
+    use invitation::{Column, State};
+    let undecided = access_request::Entity::find()
+        .select_only()
+        .column(access_request::Column::Id)
+        .filter(access_request::Column::State.eq(access_request::State::Pending));
+    let is_open = Column::State
+        .is_in([State::Pending, State::Expired])
+        .or(Column::AccessRequestId.in_subquery(undecided.into_query()));
+    invitation::Entity::find().filter(Column::ApplicationId.eq(application)).filter(is_open)
 }
 
 fn requested(top: Uuid) -> Select<access_request::Entity> {

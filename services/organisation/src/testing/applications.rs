@@ -35,6 +35,7 @@ pub(crate) fn application_row(
         has_id_token_claims: false,
         has_jwt_access_tokens: false,
         api_application_id: None,
+        has_registration: false,
         version: 1,
         created_at: now,
         updated_at: now,

@@ -20,10 +20,11 @@ pub enum InvitationsCommand {
     /// The file can come from a spreadsheet or from another system. Titles, footers and empty rows are skipped.
     ///
     /// One row names the columns. Only `email` is required. The others are `first_name`, `last_name`,
-    /// `display_name`, `role`, `institution`, `locale`, `application_id`, `personal_message`, `source_id`,
-    /// `callback_url`, `membership_valid_from`, `membership_expires_at` and `life_hours`. Common names for
-    /// them in other languages work too, such as `Vorname`. With `--column organisation=HEADER`, each row can
-    /// name an organisation below yours, by its identifier, `external_id` or name.
+    /// `display_name`, `role`, `institution`, `locale`, `application_id`, `application_roles`,
+    /// `personal_message`, `source_id`, `callback_url`, `membership_valid_from`, `membership_expires_at` and
+    /// `life_hours`. Common names for them in other languages work too, such as `Vorname`. With
+    /// `--column organisation=HEADER`, each row can name an organisation below yours, by its identifier,
+    /// `external_id` or name.
     ///
     /// Write several roles with commas between them. Without a role, the organisation's default role applies.
     /// Times look like 2026-01-31 or 2026-01-31T12:00:00Z. `life_hours` is how long the link works,
@@ -125,6 +126,9 @@ pub struct Invitee {
     /// Application for which the person is invited.
     #[arg(long, value_name = "ID", default_value = "")]
     application: String,
+    /// Role in that application, which the person gets on acceptance. You can use this option several times.
+    #[arg(long, value_name = "KEY")]
+    application_role: Vec<String>,
     /// Personal message in the mail.
     #[arg(long, default_value = "")]
     message: String,

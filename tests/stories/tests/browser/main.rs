@@ -16,6 +16,7 @@ mod openid;
 mod pages;
 mod registered;
 mod requests;
+mod service_manager;
 mod settings;
 mod staff;
 mod ways;

@@ -20,8 +20,7 @@ async fn source_002_users_of_a_root_invite_and_see_people_below() {
     let browser = Browser::start("en").await;
     sign_in(&browser, &platform, stories::OWNER).await;
     browser.open(&page(&root)).await;
-    browser.press("Settings").await;
-    browser.press("Organisations below").await;
+    browser.open(&page(&format!("{root}/organisations"))).await;
     browser.check("settings-below-empty").await;
     browser.fill("display_name", "ABC Holdings - Child 1").await;
     browser.press("Create").await;

@@ -18,8 +18,10 @@ use tonic_types::StatusExt as _;
 
 /// RPCs that need no token: the credential is in the request.
 const PUBLIC: &[&str] = &[
+    "usher.identity.v1.ChallengeService/CompleteSignUp",
     "usher.identity.v1.ChallengeService/InspectChallengeLink",
     "usher.identity.v1.ChallengeService/RequestPasswordReset",
+    "usher.identity.v1.ChallengeService/RequestSignUp",
     "usher.identity.v1.ChallengeService/ResetPassword",
     "usher.identity.v1.ChallengeService/UndoEmailChange",
     "usher.identity.v1.DeviceLoginService/FinishDeviceLogin",
@@ -61,6 +63,7 @@ const ANY_TOKEN: &[&str] = &[
     "usher.identity.v1.UserService/ChangePassword",
     "usher.identity.v1.UserService/GetCurrentUser",
     "usher.organisation.v1.AccessRequestService/ListOwnAccessRequests",
+    "usher.organisation.v1.ApplicationService/ListOwnApplications",
     "usher.organisation.v1.InvitationService/ListOwnInvitations",
     "usher.organisation.v1.OrganisationService/ListOrganisations",
     "usher.organisation.v1.PermissionService/CheckPermission",

@@ -16,12 +16,14 @@ use service::RawSettings;
 use stories::{Client, PASSWORD, Platform, stopped_clock};
 use testkit::{SmtpSink, eventually, with_token};
 
-/// The templates without a link, and the one whose link `source_001` opens.
-const WITHOUT_LINKS: [&str; 5] = [
+/// The templates without a link, and those whose links `source_001` and `sign_up` open.
+const WITHOUT_LINKS: [&str; 7] = [
     "invitation-expired",
     "registration-expired",
     "verification-code",
     "anonymous-registration",
+    "account-creation",
+    "account-exists",
     "address-disputed",
 ];
 

@@ -1,5 +1,6 @@
 //! End-to-end tests. Each tells a story that Usher promises, as its users experience it.
 
+mod application_people;
 mod backup;
 mod certificates;
 mod command;
@@ -16,6 +17,7 @@ mod openid;
 mod operators;
 mod refusals;
 mod sessions;
+mod sign_up;
 mod source_000;
 mod source_001;
 mod source_002;
@@ -25,3 +27,4 @@ mod t09_mails;
 mod telemetry;
 mod templates;
 mod three_tiers;
+mod ways_on;

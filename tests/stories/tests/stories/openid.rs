@@ -4,6 +4,6 @@ mod access_tokens;
 mod claims;
 mod lost_access;
 mod prompts;
-mod scene;
+pub mod scene;
 mod setup;
 mod sign_out;

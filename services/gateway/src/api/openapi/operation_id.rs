@@ -28,6 +28,12 @@ pub(super) fn of(method: &HttpMethod, path: &str) -> Option<&'static str> {
         (Get, "/api/me/memberships") => "listOwnMemberships",
         (Get, "/api/me/invitations") => "listOwnInvitations",
         (Get, "/api/me/access-requests") => "listOwnAccessRequests",
+        (Get, "/api/me/applications") => "listOwnApplications",
+
+        (Post, "/api/verification-codes") => "sendVerificationCode",
+        (Post, "/api/verification-codes/check") => "checkVerificationCode",
+        (Post, "/api/registrations") => "createRegistration",
+        (Get, "/api/registrations/{id}") => "getRegistration",
 
         (Get, "/api/users") => "listUsers",
         (Get, "/api/users/{id}") => "getUser",

@@ -44,6 +44,7 @@ pub(crate) fn of_message(message: &MessageDescriptor) -> &str {
         "RotateCallbackSecretResponse" => "CallbackSecret",
         "RotateClientSecretResponse" => "ClientSecret",
         "TakeOverInvitationsResponse" => "TakeOverResult",
+        "SendVerificationCodeResponse" => "VerificationCode",
         "Template" => "MailTemplate",
         "TemplateVersion" => "MailTemplateVersion",
         name => name.trim_start_matches("List").trim_end_matches("Response"),
@@ -126,6 +127,7 @@ pub(crate) fn is_nullable(field: &FieldDescriptor) -> bool {
             "delivery_reason",
             "obstacle",
         ],
+        "ApplicationAccess" => &["invitation_id"],
         "InvitationImport" => &["stop_reason"],
         "InvitationImportRow" => {
             &["organisation_id", "invitation_id", "reason", "column", "message"]
@@ -165,8 +167,9 @@ pub(crate) fn form(field: &FieldDescriptor) -> Form {
         | ("Invitation", "may_reissue" | "may_update")
         | ("InvitationImport", "inviter_display_name")
         | ("InvitationImportRow", "roles" | "organisation_display_name")
-        | ("Membership", "organisation_display_name" | "suspended_at")
-        | ("Organisation", "can_have_sub_organisations" | "root")
+        | ("Membership", "suspended_at")
+        | ("User", "sign_up")
+        | ("Organisation", "can_have_sub_organisations" | "has_sub_organisations" | "root")
         | ("Organisation", "may_move" | "may_set_external_id") => Form::Hidden,
         (
             "CreateServiceAccountResponse" | "RotateServiceAccountSecretResponse",

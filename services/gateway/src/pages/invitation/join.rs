@@ -12,10 +12,14 @@ use super::{error::LinkError, link::Link, terms::terms};
 use crate::{
     http::{
         clients::Gateway,
+        headers::allow_redirects,
         timestamp::{moment, stamp},
     },
     markup_with,
-    pages::rights::role_list,
+    pages::{
+        own_invitations::{self, Offer},
+        rights::role_list,
+    },
     say_with,
     web::{
         language,
@@ -34,6 +38,8 @@ struct Welcome {
     membership: Membership,
     /// The date on which the membership begins, for people and for programs, if it is in the future.
     begins: Option<(String, String)>,
+    /// The other invitations that wait for the person.
+    invitations: Vec<Offer>,
 }
 
 impl Welcome {
@@ -131,7 +137,11 @@ pub(super) async fn join(
         (_, begins) => {
             let begins = begins.map(|from| (language::date(&from), stamp(&from)));
             let invitation = accepted;
-            page(StatusCode::OK, Welcome { organisation, invitation, membership, begins })
+            let invitations = own_invitations::waiting(gateway, invitee).await.unwrap_or_default();
+            allow_redirects(page(
+                StatusCode::OK,
+                Welcome { organisation, invitation, membership, begins, invitations },
+            ))
         }
     })
 }

@@ -8,6 +8,7 @@ use axum::{
 };
 use service::Auth;
 use tonic::{Code, Status};
+use tonic_types::StatusExt as _;
 
 use super::{
     error::{DeadEnd, LinkError},
@@ -17,10 +18,11 @@ use super::{
 use crate::{
     http::{clients::Gateway, problem::Problem},
     markup_with,
+    openid::follow_appearance,
     pages::rights::role_list,
     web::{
         language,
-        top::{person, set_appearance, user},
+        top::{person, set_appearance, set_help, user},
     },
 };
 
@@ -83,7 +85,12 @@ impl Link {
         let mut invitations = gateway.invitations(Auth::Anonymous);
         let answer = match invitations.inspect_invitation_link(request).await {
             Ok(answer) => answer.into_inner(),
-            Err(status) if status.code() == Code::InvalidArgument => {
+            Err(status) if [Code::InvalidArgument, Code::NotFound].contains(&status.code()) => {
+                let details = status.get_details_error_info();
+                match details.and_then(|mut it| it.metadata.remove("help_text")) {
+                    Some(text) => set_help(text),
+                    None => drop(follow_appearance(gateway, "").await),
+                }
                 return Err(DeadEnd::Invalid.into());
             }
             Err(status) => return Err(status.into()),
@@ -91,6 +98,7 @@ impl Link {
         let invitation = answer.invitation.ok_or_else(Problem::internal)?;
         language::follow_mail(&invitation.locale);
         set_appearance(answer.appearance);
+        set_help(answer.help_text);
         match invitation.state() {
             InvitationState::Pending | InvitationState::Accepted => {}
             InvitationState::Declined => return Err(DeadEnd::Declined.into()),

@@ -5,7 +5,9 @@ mod role;
 mod roles;
 mod settings;
 
-use api::organisation::v1::{Application, GetApplicationRequest, ListApplicationsRequest};
+use api::organisation::v1::{
+    Application, ApplicationRegistration, GetApplicationRequest, ListApplicationsRequest,
+};
 use askama::Template;
 use axum::{
     Router,
@@ -34,7 +36,7 @@ pub(super) fn routes() -> Router<Gateway> {
     Router::new()
         .route("/organisations/{id}/applications", get(list))
         .route("/organisations/{id}/applications/new", get(create::show).post(create::create))
-        .route(one, get(people::list).post(people::give))
+        .route(one, get(people::list).post(people::change::change))
         .route(&below("/members/{user_id}"), get(member::show).post(member::change))
         .route(&below("/roles"), get(roles::list).post(roles::create))
         .route(&below("/roles/{role_id}"), get(role::show).post(role::change))
@@ -136,6 +138,8 @@ struct Typed {
     logout_urls: String,
     initiate_login_url: String,
     backchannel_logout_url: String,
+    /// True if everybody can create an account. `None` if the form does not say it.
+    has_registration: Option<bool>,
     id_token_claims: bool,
     jwt_access_tokens: bool,
     /// The application that JWT access tokens are for; empty for this one. `None` if the form does not say it.
@@ -158,6 +162,7 @@ impl Typed {
             logout_urls: form.text("logout_urls").to_owned(),
             initiate_login_url: form.text("initiate_login_url").trim().to_owned(),
             backchannel_logout_url: form.text("backchannel_logout_url").trim().to_owned(),
+            has_registration: read_yes_or_no(form, "registration"),
             id_token_claims: is_ticked("id_token_claims"),
             jwt_access_tokens: is_ticked("jwt_access_tokens"),
             api_application_id: form.texts("api_application_id").next().map(str::to_owned),
@@ -178,10 +183,22 @@ impl Typed {
             logout_urls: application.logout_urls.join("\n"),
             initiate_login_url: application.initiate_login_url.clone(),
             backchannel_logout_url: application.backchannel_logout_url.clone(),
+            has_registration: Some(
+                application.registration() == ApplicationRegistration::Everybody,
+            ),
             id_token_claims: application.id_token_claims,
             jwt_access_tokens: application.jwt_access_tokens,
             api_application_id: Some(application.api_application_id.clone()),
             scopes: application.scopes.clone(),
+        }
+    }
+
+    /// Switching *open* off ends the registration, so the form then asks for none.
+    fn registration(&self) -> ApplicationRegistration {
+        match self.has_registration {
+            None => ApplicationRegistration::Unspecified,
+            Some(true) if self.open => ApplicationRegistration::Everybody,
+            Some(_) => ApplicationRegistration::Nobody,
         }
     }
 

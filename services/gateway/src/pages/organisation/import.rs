@@ -65,6 +65,7 @@ fn row_in_words(row: &InvitationImportRow) -> String {
         ("INVALID", "membership_valid_from" | "membership_expires_at") => say("import-wrong-date"),
         ("INVALID", "personal_message") => say("import-wrong-message"),
         ("INVALID", "life_hours" | "life") => say("import-wrong-hours"),
+        ("INVALID", "application_roles") => say("import-wrong-application-role"),
         ("INVALID", "application_id") => say("import-wrong-application"),
         ("INVALID", "email") if row.email.is_empty() => say("import-wrong-no-email"),
         ("INVALID", "email") => say("import-wrong-email"),

@@ -92,6 +92,13 @@ impl OneInvitation {
         has_ended && self.head.may("invitations.create")
     }
 
+    /// Returns true if the member can get a mail that leads to the application of their invitation.
+    fn may_remind(&self) -> bool {
+        self.invitation.state() == InvitationState::Accepted
+            && !self.invitation.application_id.is_empty()
+            && self.head.may("invitations.reissue")
+    }
+
     fn roles(&self) -> String {
         role_list(&self.invitation.role_display_names)
     }

@@ -7,12 +7,14 @@ pub(super) mod offers;
 mod recipients;
 pub(super) mod results;
 
+use api::organisation::v1::{Application, ListRolesRequest, Role};
 use askama::Template;
 use axum::{
     extract::{Path, State},
     http::{StatusCode, header::LOCATION},
     response::{IntoResponse as _, Response},
 };
+use kernel::parse_id;
 use service::Auth;
 
 use self::{
@@ -31,7 +33,7 @@ use crate::{
     markup_with,
     pages::{
         head::{Head, name_or_address},
-        rights::role_names,
+        rights::{list_roles, role_names},
     },
     say, say_count, say_with,
     web::{
@@ -52,6 +54,8 @@ pub(super) const MAX_PEOPLE: usize = 100;
 struct Invite {
     head: Head,
     offers: Offers,
+    /// The roles that the person may give in the application of the form.
+    application_roles: Vec<Role>,
     typed: TypedInvitation,
     results: Results,
     has_mailbox: bool,
@@ -70,6 +74,12 @@ struct TypedInvitation {
     role: String,
     /// The id of the offered application. Empty if the offer has no application.
     application: String,
+    /// True if the form is for this application alone. Then it offers its roles.
+    is_for_application: bool,
+    /// True if the form has shown roles in the application.
+    offers_roles: bool,
+    /// The keys of the ticked roles in the application.
+    application_roles: Vec<String>,
     /// The language of the mail (BCP 47).
     language: String,
     message: String,
@@ -87,6 +97,10 @@ impl TypedInvitation {
             institution: text("institution"),
             role: text("role"),
             application: text("application"),
+            is_for_application: !text("application").is_empty()
+                && !text("for_application").is_empty(),
+            offers_roles: text("for_application") == "roles",
+            application_roles: form.texts("application_roles").map(str::to_owned).collect(),
             language: text("language"),
             // Browsers end the lines of a form with CR and LF.
             message: text("message").replace("\r\n", "\n"),
@@ -111,6 +125,9 @@ impl TypedInvitation {
         if self.role.is_empty() {
             errors.add("role", say("invite-choose-role"));
         }
+        if self.offers_roles && self.application_roles.is_empty() {
+            errors.add("application", say("invite-choose-application-role"));
+        }
         errors
     }
 }
@@ -127,7 +144,64 @@ impl Invite {
             Offers::read(gateway, person, organisation),
         )?;
         let (results, errors) = Default::default();
-        Ok(Self { head, offers, typed, results, has_mailbox: gateway.has_mailbox, errors })
+        let request = ListRolesRequest {
+            organisation_id: organisation.to_owned(),
+            application_id: typed.application.clone(),
+            grantable: true,
+            ..Default::default()
+        };
+        let is_offered = typed.is_for_application
+            && head.may("applications.grant")
+            && offers.applications.iter().any(|it| it.id == typed.application);
+        let application_roles =
+            if is_offered { list_roles(gateway, person, request).await? } else { Vec::new() };
+        Ok(Self {
+            head,
+            offers,
+            application_roles,
+            typed,
+            results,
+            has_mailbox: gateway.has_mailbox,
+            errors,
+        })
+    }
+
+    /// Returns the application for which the form is, if it is for one alone.
+    fn application(&self) -> Option<&Application> {
+        let chosen = self.offers.applications.iter().find(|it| it.id == self.typed.application);
+        chosen.filter(|_| self.typed.is_for_application)
+    }
+
+    /// Ticks the default role of the application, unless a role is ticked.
+    fn tick_default(mut self) -> Self {
+        let default = self.application().map(|it| it.default_role.clone());
+        if self.typed.application_roles.is_empty() {
+            self.typed.application_roles.extend(default);
+        }
+        self
+    }
+
+    fn is_required(&self, field: &str) -> bool {
+        let policy = self.head.organisation.effective_invitation_policy.as_ref();
+        policy.is_some_and(|it| it.required_fields.iter().any(|required| required == field))
+    }
+
+    /// Says that a required field is empty, where the service has refused it.
+    fn name_missing(mut self) -> Self {
+        let typed = &self.typed;
+        let mut errors = Errors::default();
+        for (field, sentence) in self.errors.all() {
+            let is_empty = match field {
+                "first_name" => typed.first_name.is_empty(),
+                "last_name" => typed.last_name.is_empty(),
+                _ => typed.institution.is_empty(),
+            };
+            let is_missing = is_empty && self.is_required(field);
+            errors
+                .add(field, if is_missing { say("invite-required") } else { sentence.to_owned() });
+        }
+        self.errors = errors;
+        self
     }
 
     /// Returns true if the form is shown: at first, and as long as something must be corrected.
@@ -142,14 +216,14 @@ impl Invite {
         Some(sentences.join("\n")).filter(|it| !it.is_empty())
     }
 
-    /// Returns true if one of the rare fields has a text or an error.
+    /// Returns true if one of the rare fields has a text or an error, or is required.
     fn has_rare_fields(&self) -> bool {
         let Self { typed, errors, .. } = self;
         let fields = ["first_name", "last_name", "institution", "language", "message"];
         typed.has_name()
             || !typed.institution.is_empty()
             || !typed.message.is_empty()
-            || fields.iter().any(|field| errors.of(field).is_some())
+            || fields.iter().any(|field| errors.of(field).is_some() || self.is_required(field))
     }
 
     /// Returns the mail domains that can be invited. Empty means all.
@@ -182,9 +256,10 @@ impl Invite {
     }
 }
 
-/// `GET /invite/{organisation_id}?again=`: shows the form. The default role of the organisation is chosen.
+/// `GET /invite/{organisation_id}?again=&application=`: shows the form. The default role of the organisation is chosen.
 ///
-/// `again` is the id of an earlier invitation into the organisation. Then the form has its text.
+/// `again` is the id of an earlier invitation into the organisation. Then the form has its text. With
+/// `application`, the form is for this application, and offers its roles.
 ///
 /// Errors: 303 to the sign-in page without a session; 403 without the permission `invitations.create`; 404
 /// for an organisation or an invitation that the person may not see.
@@ -195,9 +270,14 @@ pub(super) async fn show(
     mut parameters: Query,
 ) -> Result<Response, Problem> {
     let again = parameters.text("again");
+    let application = parameters.text("application");
     ensure_valid([parameters.fields])?;
     let mut typed = match again.is_empty() {
-        true => TypedInvitation::default(),
+        true => TypedInvitation {
+            is_for_application: !application.is_empty(),
+            application,
+            ..Default::default()
+        },
         false => read_earlier(&gateway, &person, &organisation, again).await?,
     };
     typed.request_id = gateway.clock.new_id().to_string();
@@ -209,13 +289,15 @@ pub(super) async fn show(
     if !content.offers.roles.iter().any(|role| role.key == content.typed.role) {
         content.typed.role = content.offers.first_choice(&content.head.organisation).to_owned();
     }
-    Ok(page(StatusCode::OK, content))
+    Ok(page(StatusCode::OK, content.tick_default()))
 }
 
 /// `POST /invite/{organisation_id}`: invites up to 100 people, and leads to the list of invitations (303).
 ///
 /// If some had an invitation or all that is offered, a page says what became of each person (201). People who
 /// may not see the list always get this page.
+///
+/// The button `for_application=choose` only shows the form again, with the roles of the chosen application.
 ///
 /// Errors: 422 if something must be corrected. Then the form has the people who were not invited, and the
 /// page also says who was. Other errors have their own page.
@@ -225,6 +307,10 @@ pub(super) async fn create(
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let mut typed = TypedInvitation::read(&form);
+    if form.text("for_application") == "choose" {
+        let content = Invite::read(&gateway, &person, &organisation, typed).await?;
+        return Ok(page(StatusCode::OK, content.tick_default()));
+    }
     let send = async {
         let recipients = read_recipients(&typed.email);
         typed.errors(&recipients).require_none()?;
@@ -245,19 +331,28 @@ pub(super) async fn create(
     let status =
         if errors.is_empty() { StatusCode::CREATED } else { StatusCode::UNPROCESSABLE_ENTITY };
     let head = Head::read(&gateway, &person, &organisation, "invitations").await?;
-    if let Some(next) = next_page(&head, &results) {
+    if let Some(next) = next_page(&head, &typed, &results) {
         return Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response());
     }
-    let offers = Offers::read(&gateway, &person, &organisation).await?;
-    let has_mailbox = gateway.has_mailbox;
-    Ok(page(status, Invite { head, offers, typed, results, has_mailbox, errors }))
+    let content = Invite::read(&gateway, &person, &organisation, typed).await?;
+    Ok(page(status, Invite { results, errors, ..content }.name_missing()))
 }
 
-/// Returns the page to go on with if everybody was invited: the list of invitations, which says so.
+/// Returns the page to go on with if everybody was invited: the list of invitations, or the people of the
+/// application.
 ///
 /// `None` if the results have more to say, or if the person may not see the list.
-fn next_page(head: &Head, results: &Results) -> Option<String> {
+fn next_page(head: &Head, typed: &TypedInvitation, results: &Results) -> Option<String> {
     let Results { invited, pending, members, changed, left, .. } = results;
+    if typed.is_for_application && left.is_empty() && pending.is_empty() && head.may("members.read")
+    {
+        let people = format!(
+            "/organisations/{}/applications/{}",
+            head.organisation.id,
+            parse_id(&typed.application).ok()?
+        );
+        return Some(format!("{people}?done=invite"));
+    }
     let is_all = left.is_empty() && pending.is_empty() && members.is_empty() && changed.is_empty();
     let first = invited.first().filter(|_| is_all && head.may("invitations.read"))?;
     let list = format!("/organisations/{}/invitations", head.organisation.id);

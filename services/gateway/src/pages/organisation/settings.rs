@@ -1,12 +1,13 @@
 //! The settings of an organisation. Each subject has its own page, and people see only those that they may
 //! use.
 
+mod colleagues;
+mod help;
 mod invitations;
 mod look;
 mod mail;
 mod mails;
 mod move_to;
-mod organisations;
 mod role;
 mod roles;
 mod sender;
@@ -45,14 +46,15 @@ pub(super) fn routes() -> Router<Gateway> {
     Router::new()
         .route("/organisations/{id}/settings", get(show).post(change))
         .route(
-            "/organisations/{id}/settings/organisations",
-            get(organisations::list).post(organisations::create),
-        )
-        .route(
             "/organisations/{id}/settings/invitations",
             get(invitations::show).post(invitations::change),
         )
         .route("/organisations/{id}/settings/look", get(look::show).post(look::change))
+        .route("/organisations/{id}/settings/help", get(help::show).post(help::change))
+        .route(
+            "/organisations/{id}/settings/colleagues",
+            get(colleagues::show).post(colleagues::change),
+        )
         .route("/organisations/{id}/settings/roles", get(roles::list))
         .route("/organisations/{id}/settings/roles/{role}", get(role::show).post(role::change))
         .route("/organisations/{id}/settings/mails", get(mails::list))
@@ -101,9 +103,10 @@ impl Settings {
         // Only roots have roles of their own.
         let manages_roles = self.head.organisation.root && self.head.may("roles.manage");
         let subjects = [
-            ("organisations", "settings-below", self.head.may("organisations.read")),
             ("invitations", "settings-rules", self.head.may("organisations.update")),
             ("look", "settings-look", self.head.may("organisations.update")),
+            ("help", "settings-help", self.head.may("organisations.update")),
+            ("colleagues", "settings-colleagues", manages_roles),
             ("roles", "settings-roles", manages_roles),
             ("mails", "settings-mails", self.head.may("templates.read")),
             ("move", "settings-move", self.head.organisation.may_move),

@@ -1,9 +1,9 @@
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
 
-use super::{RESET_COOKIE, reset_mark};
+use super::mark_browser;
 use crate::{
-    http::{clients::Gateway, cookies, input::Query, problem::Problem, visitor::Visitor},
+    http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
     openid::application_of,
     pages::{
         invitation::{Link, LinkError, LinkToken},
@@ -60,11 +60,7 @@ pub(super) async fn send(
     let Err(status) = gateway.request_password_reset(&visitor, &email, &next).await else {
         let mut sent = page(StatusCode::OK, Sent { email, has_mailbox: gateway.has_mailbox });
         if application.is_some() {
-            let attributes = cookies::attributes(&gateway);
-            cookies::add(
-                &mut sent,
-                &format!("{RESET_COOKIE}={}; Max-Age=3600{attributes}", reset_mark(&next)),
-            );
+            mark_browser(&gateway, &mut sent, &next);
         }
         return Ok(sent);
     };

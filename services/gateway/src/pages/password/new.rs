@@ -6,11 +6,9 @@ use axum::{
     response::{IntoResponse as _, Response},
 };
 
-use super::{RESET_COOKIE, check, refuse, reset_mark};
+use super::{check, is_same_browser, refuse};
 use crate::{
-    http::{
-        clients::Gateway, cookies, headers::allow_redirects, problem::Problem, visitor::Visitor,
-    },
+    http::{clients::Gateway, headers::allow_redirects, problem::Problem, visitor::Visitor},
     openid::{Application, application_of},
     pages::challenge::{dead_end, dead_end_for, dead_end_of, inspect},
     web::{
@@ -117,9 +115,10 @@ pub(super) async fn save(
         },
     };
     let next = local_path(&link.challenge.return_path).to_owned();
-    let is_same_browser = cookies::read(&headers, RESET_COOKIE) == Some(&reset_mark(&next));
     let onward = match application_of(&gateway, &next).await {
-        Some(application) if !is_same_browser => page(StatusCode::OK, Saved { application }),
+        Some(application) if !is_same_browser(&headers, &next) => {
+            page(StatusCode::OK, Saved { application })
+        }
         _ => (StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response(),
     };
     Ok(session.keep(&gateway, earlier, onward).await)

@@ -368,6 +368,48 @@ fn service_account() -> Option<identity::ServiceAccount> {
 
 #[tonic::async_trait]
 impl VerificationService for FakeServices {
+    async fn send_verification_code(
+        &self,
+        request: Request<identity::SendVerificationCodeRequest>,
+    ) -> Answer<identity::SendVerificationCodeResponse> {
+        self.keep("SendVerificationCode", request)?;
+        Ok(Response::new(identity::SendVerificationCodeResponse::default()))
+    }
+
+    async fn check_verification_code(
+        &self,
+        request: Request<identity::CheckVerificationCodeRequest>,
+    ) -> Answer<identity::CheckVerificationCodeResponse> {
+        self.keep("CheckVerificationCode", request)?;
+        Ok(Response::new(identity::CheckVerificationCodeResponse {}))
+    }
+
+    async fn create_registration(
+        &self,
+        request: Request<identity::CreateRegistrationRequest>,
+    ) -> Answer<identity::CreateRegistrationResponse> {
+        self.keep("CreateRegistration", request)?;
+        Ok(Response::new(identity::CreateRegistrationResponse {
+            registration: Some(identity::Registration {
+                id: "r1".to_owned(),
+                ..Default::default()
+            }),
+        }))
+    }
+
+    async fn get_registration(
+        &self,
+        request: Request<identity::GetRegistrationRequest>,
+    ) -> Answer<identity::GetRegistrationResponse> {
+        self.keep("GetRegistration", request)?;
+        Ok(Response::new(identity::GetRegistrationResponse {
+            registration: Some(identity::Registration {
+                id: "r1".to_owned(),
+                ..Default::default()
+            }),
+        }))
+    }
+
     async fn confirm_registration(
         &self,
         request: Request<identity::ConfirmRegistrationRequest>,

@@ -145,6 +145,7 @@ impl InvitationService for FakeServices {
             }));
         }
         Ok(Response::new(organisation::InspectInvitationLinkResponse {
+            help_text: String::new(),
             appearance: None,
             invitation: Some(found),
             organisation_display_name: self.0.lock().unwrap().organisation.clone(),

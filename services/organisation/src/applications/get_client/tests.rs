@@ -1,4 +1,3 @@
-
 use api::organisation::v1::{
     ArchiveOrganisationRequest, CreateApplicationRequest, CreateOrganisationRequest,
     CreateRoleRequest, SuspendMembershipRequest,

@@ -13,11 +13,18 @@ pub(crate) struct PendingInvitation {
     /// The keys of the roles, separated by spaces.
     pub roles: String,
     pub application: Option<Uuid>,
+    /// The keys of the roles in the application, separated by spaces.
+    pub application_roles: String,
 }
 
 impl From<Model> for PendingInvitation {
     fn from(row: Model) -> Self {
-        Self { id: row.id, roles: row.roles, application: row.application_id }
+        Self {
+            id: row.id,
+            roles: row.roles,
+            application: row.application_id,
+            application_roles: row.application_roles,
+        }
     }
 }
 

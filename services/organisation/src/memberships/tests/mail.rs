@@ -34,6 +34,7 @@ async fn an_added_person_gets_a_mail_and_a_service_account_does_not(bench: Bench
     create(&owner, &root, &eve, &["user"]).await.unwrap();
     assert_eq!(reason(create(&owner, &root, &eve, &["user"]).await), "ALREADY_MEMBER");
     let expected = MembershipMailDue {
+        invitation_id: String::new(),
         organisation_id: root,
         user_id: eve.id.to_string(),
         added_by_id: owner.id.to_string(),
@@ -46,8 +47,9 @@ async fn the_mail_is_superseded_unless_the_membership_is_active(bench: Bench) {
     let (owner, root) = stage.root("ABC").await;
     let eve = stage.neighbour("eve@example.com", &owner, &root).await;
     create(&owner, &root, &eve, &["user"]).await.unwrap();
-    let MembershipMailDue { organisation_id, user_id, added_by_id } = due(&stage).await.remove(0);
-    let request = GetMembershipMailRequest { organisation_id, user_id, added_by_id };
+    let MembershipMailDue { organisation_id, user_id, added_by_id, invitation_id } =
+        due(&stage).await.remove(0);
+    let request = GetMembershipMailRequest { organisation_id, user_id, added_by_id, invitation_id };
     let mailer = stage.account("mailer", "members.mail");
     let ask = async || {
         mailer.memberships().get_membership_mail(request.clone()).await.unwrap().into_inner()

@@ -102,6 +102,7 @@ async fn a_policy_is_stored_normalised_and_changed_field_by_field(bench: Bench) 
 
     let mut wanted = child.clone();
     wanted.invitation_policy = Some(InvitationPolicy {
+        required_fields: Vec::new(),
         life_hours: 0,
         approval_required: true,
         existing_account: ExistingAccountPolicy::Refuse.into(),

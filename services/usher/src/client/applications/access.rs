@@ -1,6 +1,7 @@
 use api::organisation::v1::{
-    ApplicationAccess, GrantApplicationAccessRequest, ListApplicationAccessRequest,
-    WithdrawApplicationAccessRequest, application_service_client::ApplicationServiceClient,
+    ApplicationAccess, ApplicationAccessState, GrantApplicationAccessRequest,
+    ListApplicationAccessRequest, WithdrawApplicationAccessRequest,
+    application_service_client::ApplicationServiceClient,
 };
 use clap::{Args, Subcommand};
 
@@ -20,6 +21,12 @@ pub enum AccessCommand {
         /// Organisation whose members are listed.
         #[arg(long, value_name = "ID")]
         organisation: String,
+        /// Also list the people of all organisations below.
+        #[arg(long)]
+        recursive: bool,
+        /// Also list people with a pending or expired invitation.
+        #[arg(long)]
+        include_invited: bool,
         /// Largest number of members to show.
         #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..))]
         limit: u32,
@@ -63,8 +70,15 @@ impl AccessCommand {
     ) -> anyhow::Result<()> {
         let mut client = ApplicationServiceClient::new(session.organisation().await?);
         match self {
-            Self::Access { id, organisation, limit } => {
-                let found = list(session, &id, &organisation, limit).await?;
+            Self::Access { id, organisation, recursive, include_invited, limit } => {
+                let filter = ListApplicationAccessRequest {
+                    application_id: id,
+                    organisation_id: organisation,
+                    recursive,
+                    include_invited,
+                    ..Default::default()
+                };
+                let found = list(session, &filter, limit).await?;
                 print(found, output, out)
             }
             Self::Grant { member: Member { application, organisation, user }, role } => {
@@ -95,18 +109,11 @@ impl AccessCommand {
 
 async fn list(
     session: &mut Session,
-    application: &str,
-    organisation: &str,
+    filter: &ListApplicationAccessRequest,
     limit: u32,
 ) -> anyhow::Result<Vec<ApplicationAccess>> {
     read_pages(limit, async |page_size, page_token| {
-        let request = ListApplicationAccessRequest {
-            application_id: application.to_owned(),
-            organisation_id: organisation.to_owned(),
-            page_size,
-            page_token,
-            ..Default::default()
-        };
+        let request = ListApplicationAccessRequest { page_size, page_token, ..filter.clone() };
         let mut client = ApplicationServiceClient::new(session.organisation().await?);
         let page = client.list_application_access(request).await;
         let page = page.map_err(|it| to_error(&it))?.into_inner();
@@ -119,9 +126,23 @@ fn print(access: Vec<ApplicationAccess>, output: Output, out: Out<'_>) -> anyhow
     if output == Output::Json {
         return Ok(json_list(out, &access)?);
     }
-    let mut table = Table::new(["USER", "EMAIL", "NAME", "ROLES", "SINCE"]);
-    for ApplicationAccess { user_id, email, display_name, roles, created_at, .. } in &access {
-        table.row([user_id, email, display_name, &roles.join(" "), &moment(*created_at)]);
+    let mut table =
+        Table::new(["USER", "EMAIL", "NAME", "ROLES", "SINCE", "STATE", "ORGANISATION"]);
+    for it in &access {
+        let state = match it.state() {
+            ApplicationAccessState::Invited => "invited",
+            ApplicationAccessState::Expired => "expired",
+            ApplicationAccessState::Granted | ApplicationAccessState::Unspecified => "granted",
+        };
+        table.row([
+            &it.user_id,
+            &it.email,
+            &it.display_name,
+            &it.roles.join(" "),
+            &moment(it.created_at),
+            state,
+            &it.organisation_id,
+        ]);
     }
     Ok(table.print(out)?)
 }

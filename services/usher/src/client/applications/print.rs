@@ -1,6 +1,6 @@
 use std::io;
 
-use api::organisation::v1::Application;
+use api::organisation::v1::{Application, ApplicationRegistration};
 use serde::Serialize;
 
 use crate::client::output::{Out, Output, Table, json, json_list, moment, plain};
@@ -48,6 +48,7 @@ pub(super) fn one(
             &WithSecrets { application: gateway::command_json(&application), secrets },
         )?);
     }
+    let has_registration = application.registration() == ApplicationRegistration::Everybody;
     let values = [
         ("client ID", application.id),
         ("name", application.display_name),
@@ -71,6 +72,7 @@ pub(super) fn one(
         ("ID token claims", yes_or_no(application.id_token_claims).to_owned()),
         ("JWT access tokens", yes_or_no(application.jwt_access_tokens).to_owned()),
         ("API application", application.api_application_id),
+        ("registration", if has_registration { "everybody" } else { "nobody" }.to_owned()),
         ("old secret ends", moment(application.earlier_client_secret_expires_at)),
         ("created", moment(application.created_at)),
         ("changed", moment(application.updated_at)),
@@ -155,6 +157,7 @@ assign on invite     no
 organisations below  yes
 ID token claims      no
 JWT access tokens    no
+registration         nobody
 client secret        first
 callback secret      whsec_second
 

@@ -1,4 +1,6 @@
-use api::organisation::v1::{Application, CreateApplicationRequest, UpdateApplicationRequest};
+use api::organisation::v1::{
+    Application, ApplicationRegistration, CreateApplicationRequest, UpdateApplicationRequest,
+};
 use clap::Args;
 use prost_types::FieldMask;
 
@@ -47,6 +49,9 @@ pub struct Settings {
     /// Application of the same organisation that JWT access tokens are for. Empty means the application itself.
     #[arg(long, value_name = "ID")]
     api_application: Option<String>,
+    /// Who can create an account on the sign-in page. everybody needs an open application.
+    #[arg(long, value_parser = ["nobody", "everybody"])]
+    registration: Option<String>,
 }
 
 /// An application to register.
@@ -116,6 +121,7 @@ impl NewApplication {
             id_token_claims: settings.id_token_claims.unwrap_or_default(),
             jwt_access_tokens: settings.jwt_access_tokens.unwrap_or_default(),
             api_application_id: settings.api_application.unwrap_or_default(),
+            registration: registration(settings.registration.as_deref()).into(),
             public: self.public,
             open: self.open,
             organisation_needed: self.organisation_needed,
@@ -147,6 +153,7 @@ impl Changes {
             ("id_token_claims", settings.id_token_claims.is_some()),
             ("jwt_access_tokens", settings.jwt_access_tokens.is_some()),
             ("api_application_id", settings.api_application.is_some()),
+            ("registration", settings.registration.is_some()),
             ("open", self.open.is_some()),
             ("organisation_needed", self.organisation_needed.is_some()),
             ("assign_on_invite", self.assign_on_invite.is_some()),
@@ -173,6 +180,7 @@ impl Changes {
             id_token_claims: settings.id_token_claims.unwrap_or_default(),
             jwt_access_tokens: settings.jwt_access_tokens.unwrap_or_default(),
             api_application_id: settings.api_application.unwrap_or_default(),
+            registration: registration(settings.registration.as_deref()).into(),
             open: self.open.unwrap_or_default(),
             organisation_needed: self.organisation_needed.unwrap_or_default(),
             assign_on_invite: self.assign_on_invite.unwrap_or_default(),
@@ -184,6 +192,14 @@ impl Changes {
             update_mask: Some(FieldMask { paths }),
             ..Default::default()
         })
+    }
+}
+
+fn registration(word: Option<&str>) -> ApplicationRegistration {
+    match word {
+        None => ApplicationRegistration::Unspecified,
+        Some("everybody") => ApplicationRegistration::Everybody,
+        Some(_) => ApplicationRegistration::Nobody,
     }
 }
 

@@ -22,6 +22,7 @@ pub(super) async fn create(
             institution: invitee.institution,
             locale: invitee.locale,
             application_id: invitee.application,
+            application_roles: invitee.application_role,
             personal_message: invitee.message,
             ..Default::default()
         }),

@@ -47,6 +47,7 @@ fn value(it: &Invitation) -> Value {
         "state": state(it),
         "locale": it.locale,
         "application_id": it.application_id,
+        "application_roles": it.application_roles,
         "source_id": it.source_id,
         "inviter_id": it.inviter_id,
         "invitee_id": it.invitee_id,

@@ -1,7 +1,8 @@
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
+use kernel::Duration;
 use reqwest::{RequestBuilder, redirect::Policy};
 use serde_json::{Value, json};
-use stories::{Client, PASSWORD, Platform};
+use stories::{Answer, Client, PASSWORD, Platform};
 use url::Url;
 
 pub const ADA: &str = "ada@example.com";
@@ -94,6 +95,44 @@ impl Scene {
 
     pub async fn withdraw(&self, application: &Application, organisation: &str) {
         self.owner.delete(&self.access_path(application, organisation)).await.expect(204);
+    }
+
+    /// Invites a person into the school, for an application and with these roles in it.
+    pub async fn invite(
+        &self,
+        by: &Client,
+        email: &str,
+        application: &Application,
+        roles: &[&str],
+    ) -> Answer {
+        let offer = json!({ "organisation_id": self.school, "email": email, "application_id": application.id, "application_roles": roles });
+        by.post("/api/organisation-invitations?view=full", &offer).await
+    }
+
+    /// Returns the people of an application: the address, the state and the roles of each.
+    pub async fn people(
+        &self,
+        application: &Application,
+        organisation: &str,
+        query: &str,
+    ) -> Vec<String> {
+        let path = format!(
+            "/api/organisations/{organisation}/applications/{}/access?{query}",
+            application.id
+        );
+        let listed = self.owner.get(&path).await.expect(200);
+        let line = |it: &Value| {
+            let roles = it["roles"].as_array().expect("roles").iter().map(text);
+            Vec::from_iter([text(&it["email"]), text(&it["status"])].into_iter().chain(roles))
+                .join(" ")
+        };
+        listed["access"].as_array().expect("a list").iter().map(line).collect()
+    }
+
+    /// Lets time pass. The access token of the owner would expire, so they sign in again.
+    pub async fn pass(&mut self, time: Duration) {
+        self.platform.clock.as_ref().expect("a clock").advance(time);
+        self.owner = self.platform.owner().await;
     }
 
     fn access_path(&self, application: &Application, organisation: &str) -> String {

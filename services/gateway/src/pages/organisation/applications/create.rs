@@ -1,4 +1,6 @@
-use api::organisation::v1::{Application, CreateApplicationRequest, CreateApplicationResponse};
+use api::organisation::v1::{
+    Application, ApplicationRegistration, CreateApplicationRequest, CreateApplicationResponse,
+};
 use askama::Template;
 use axum::{
     extract::{Path, State},
@@ -88,8 +90,9 @@ pub(super) async fn create(
         // The default is what every application understands.
         id_token_algorithm: String::new(),
         backchannel_logout_url: typed.backchannel_logout_url.clone(),
-        // The settings can change the default.
+        // The settings can change these defaults.
         scopes: Vec::new(),
+        registration: ApplicationRegistration::Unspecified.into(),
         for_organisations_below: typed.for_organisations_below,
         id_token_claims: typed.id_token_claims,
         jwt_access_tokens: typed.jwt_access_tokens,

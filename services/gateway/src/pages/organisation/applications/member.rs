@@ -10,7 +10,7 @@ use axum::{
 };
 use service::Auth;
 
-use super::{ApplicationHead, people::correctable};
+use super::{ApplicationHead, people::change::correctable};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{

@@ -1,14 +1,16 @@
+pub(super) mod change;
+
 use std::collections::HashSet;
 
 use api::organisation::v1::{
-    ApplicationAccess, GrantApplicationAccessRequest, ListApplicationAccessRequest,
+    ApplicationAccess, ApplicationAccessState, ListApplicationAccessRequest,
     ListMembershipsRequest, ListRolesRequest, Membership, MembershipState, Role,
 };
 use askama::Template;
 use axum::{
     extract::{Path, State},
     http::StatusCode,
-    response::{IntoResponse as _, Redirect, Response},
+    response::Response,
 };
 use service::Auth;
 
@@ -21,26 +23,32 @@ use crate::{
     },
     pages::{
         head::name_or_address,
-        refusals,
         rights::{list_roles, role_names},
     },
-    web::{
-        errors::Errors, form::Submitted, layout::page, refusal::Refusal, session::SignedIn,
-        top::user,
-    },
+    web::{errors::Errors, layout::page, session::SignedIn, top::user},
 };
+
+/// The most roles that a row shows as buttons. With more, people use the page of the person.
+const MAX_SWITCHES: usize = 12;
 
 #[derive(Template)]
 #[template(path = "organisation/application/people.html")]
 struct People {
     place: ApplicationHead,
     query: String,
+    page_token: String,
     access: Vec<ApplicationAccess>,
     /// The roles of the application.
     roles: Vec<Role>,
+    /// The keys of the roles that the reader may give here.
+    grantable: Vec<String>,
     next_page_token: String,
     /// The members without access that the query finds.
     others: Vec<Membership>,
+    /// The message about the last change. Empty if there was none.
+    done: &'static str,
+    /// Sent with the form, so that a second click sends no second mail.
+    request_id: String,
     errors: Errors,
 }
 
@@ -58,10 +66,14 @@ impl People {
         let mut content = Self {
             place,
             query,
+            page_token: page_token.clone(),
             access: Vec::new(),
             roles: Vec::new(),
             next_page_token: String::new(),
             others: Vec::new(),
+            grantable: Vec::new(),
+            done: "",
+            request_id: gateway.clock.new_id().to_string(),
             errors: Errors::default(),
         };
         if !content.place.head.may("members.read") {
@@ -73,19 +85,28 @@ impl People {
             organisation_id: organisation.clone(),
             query: content.query.clone(),
             page_size: 100,
+            include_invited: true,
+            recursive: true,
             page_token,
             ..Default::default()
         };
         let of_application =
             ListRolesRequest { application_id: application.clone(), ..Default::default() };
         let mut applications = gateway.applications(person.clone());
-        let (listed, roles) = tokio::try_join!(
+        let grantable = ListRolesRequest {
+            organisation_id: organisation.clone(),
+            grantable: true,
+            ..of_application.clone()
+        };
+        let (listed, roles, grantable) = tokio::try_join!(
             applications.list_application_access(request),
             list_roles(gateway, person, of_application),
+            list_roles(gateway, person, grantable),
         )?;
         let listed = listed.into_inner();
         (content.access, content.next_page_token) = (listed.access, listed.next_page_token);
         content.roles = roles;
+        content.grantable = grantable.into_iter().map(|role| role.key).collect();
         // After a full page, others could have access, too. Giving it again would replace their roles.
         let is_complete = is_first_page && content.access.len() < 100;
         if is_complete && !content.query.is_empty() && content.place.head.may("applications.grant")
@@ -110,7 +131,8 @@ impl People {
         };
         let listed = gateway.memberships(person.clone()).list_memberships(request).await?;
         let mut members = listed.into_inner().memberships;
-        let with_access: HashSet<_> = self.access.iter().map(|it| &it.user_id).collect();
+        let here = self.access.iter().filter(|it| self.is_here(it));
+        let with_access: HashSet<_> = here.map(|it| &it.user_id).collect();
         // Only those who manage an application can give it to themselves.
         let oneself = user().filter(|_| !self.place.may_manage()).map(|user| user.id);
         members.retain(|member| {
@@ -127,6 +149,45 @@ impl People {
         }
     }
 
+    fn is_here(&self, one: &ApplicationAccess) -> bool {
+        one.organisation_id == self.place.head.organisation.id
+    }
+
+    /// Returns the page of a person's access, or of their invitation. `None` if the reader may not see it.
+    fn page_of(&self, one: &ApplicationAccess) -> Option<String> {
+        let at = format!("/organisations/{}", one.organisation_id);
+        if one.invitation_id.is_empty() {
+            return Some(format!(
+                "{at}/applications/{}/members/{}",
+                one.application_id, one.user_id
+            ));
+        }
+        self.place
+            .head
+            .may("invitations.read")
+            .then(|| format!("{at}/invitations/{}", one.invitation_id))
+    }
+
+    /// Returns the roles that one press gives to a person, or takes away. It is empty if the row only names them.
+    fn switches(&self, one: &ApplicationAccess) -> Vec<&Role> {
+        let head = &self.place.head;
+        let is_changeable = match one.state() {
+            ApplicationAccessState::Invited => head.may("invitations.update"),
+            ApplicationAccessState::Expired => false,
+            ApplicationAccessState::Granted | ApplicationAccessState::Unspecified => true,
+        };
+        let is_offered =
+            |role: &&Role| self.grantable.contains(&role.key) || one.roles.contains(&role.key);
+        let roles: Vec<_> = self.roles.iter().filter(is_offered).collect();
+        let has_choice =
+            (2..=MAX_SWITCHES).contains(&roles.len()) || roles.len() == 1 && one.roles.is_empty();
+        if is_changeable && has_choice && head.may("applications.grant") {
+            roles
+        } else {
+            Vec::new()
+        }
+    }
+
     fn path(&self) -> String {
         let at = &self.place.head.organisation.id;
         let id = &self.place.application.id;
@@ -134,8 +195,8 @@ impl People {
     }
 }
 
-/// `GET /organisations/{id}/applications/{application_id}?query=&page_token=`: lists the members who have
-/// access on behalf of the organisation. With a query, it also finds members to whom access can be given.
+/// `GET /organisations/{id}/applications/{application_id}?query=&page_token=`: lists the people who have
+/// access or are invited, here and below. With a query, it also finds members to whom access can be given.
 ///
 /// Errors: 303 to the sign-in page without a session; 404 if the person may not see the application.
 pub(super) async fn list(
@@ -146,43 +207,12 @@ pub(super) async fn list(
 ) -> Result<Response, Problem> {
     let query = parameters.text("query").trim().to_owned();
     let page_token = parameters.text("page_token");
+    let done = match &*parameters.text("done") {
+        "invite" => "access-invited",
+        "reissue" => "access-sent-again",
+        _ => "",
+    };
     ensure_valid([parameters.fields])?;
-    Ok(page(StatusCode::OK, People::read(&gateway, &person, &ids, query, page_token).await?))
-}
-
-/// `POST /organisations/{id}/applications/{application_id}`: gives a member access with the default role, and
-/// leads to the page of this access (303).
-///
-/// Errors: 422 with the page and the reason.
-pub(super) async fn give(
-    State(gateway): State<Gateway>,
-    Path(ids): Path<(String, String)>,
-    Submitted { person, form }: Submitted,
-) -> Result<Response, Problem> {
-    let (organisation, application) = &ids;
-    let query = form.text("query").to_owned();
-    let request = GrantApplicationAccessRequest {
-        application_id: application.clone(),
-        organisation_id: organisation.clone(),
-        user_id: form.text("give").to_owned(),
-        roles: Vec::new(),
-        request_id: String::new(),
-    };
-    let mut service = gateway.applications(person.clone());
-    let Err(refusal) = form.submit(service.grant_application_access(request)).await else {
-        let member = form.text("give");
-        let location =
-            format!("/organisations/{organisation}/applications/{application}/members/{member}");
-        return Ok(Redirect::to(&location).into_response());
-    };
-    let errors = correctable(refusal, form.text("give"))?;
-    let content = People::read(&gateway, &person, &ids, query, String::new()).await?;
-    Ok(page(errors.status(), People { errors, ..content }))
-}
-
-/// Returns the reason why this member cannot get access. Other problems have their own page.
-pub(super) fn correctable(refusal: Refusal, member: &str) -> Result<Errors, Problem> {
-    let is_oneself = user().is_some_and(|user| user.id == member);
-    let own = if is_oneself { refusals::OWN_APPLICATION_ACCESS } else { &[] };
-    refusal.explain(&[own, refusals::APPLICATION_ACCESS].concat())
+    let content = People::read(&gateway, &person, &ids, query, page_token).await?;
+    Ok(page(StatusCode::OK, People { done, ..content }))
 }

@@ -39,8 +39,8 @@ const API: &str = "api";
 struct Settings {
     place: ApplicationHead,
     typed: Typed,
-    /// True if the person may let the application use Usher's API.
-    may_give_api: bool,
+    /// True if the person may let the application use Usher's API, and let everybody create an account.
+    manages_all: bool,
     roles: Vec<Role>,
     /// The applications that can be its API.
     others: Vec<Application>,
@@ -64,7 +64,7 @@ impl Settings {
     ) -> Result<Self, Problem> {
         let of_application =
             ListRolesRequest { application_id: application.clone(), ..Default::default() };
-        let (place, roles, mut others, may_give_api) = tokio::try_join!(
+        let (place, roles, mut others, manages_all) = tokio::try_join!(
             ApplicationHead::read(
                 gateway,
                 person,
@@ -80,7 +80,7 @@ impl Settings {
         Ok(Self {
             others,
             typed: Typed::of(&place.application),
-            may_give_api,
+            manages_all,
             default_role: place.application.default_role.clone(),
             issuer: gateway.public_url.to_string(),
             place,
@@ -94,7 +94,7 @@ impl Settings {
     fn scopes(&self) -> Vec<(&'static str, String, String, bool)> {
         let offer = |scope: &'static str| {
             let is_ticked = self.typed.scopes.iter().any(|it| it == scope);
-            let is_offered = is_ticked || scope != API || self.may_give_api;
+            let is_offered = is_ticked || scope != API || self.manages_all;
             let id = message(scope);
             let about = say(&format!("{id}.about"));
             is_offered.then(|| (scope, say(&id), about, is_ticked))
@@ -155,6 +155,13 @@ impl Settings {
             BTreeSet::from_iter(&typed.scopes) != BTreeSet::from_iter(&stored.scopes);
         let scopes: Vec<_> = stored.scopes.iter().map(|it| say(&message(it))).collect();
         let role = &self.place.application.default_role;
+        let is_registration_changed =
+            typed.has_registration.is_some() && typed.has_registration != stored.has_registration;
+        let registration = if stored.has_registration == Some(true) {
+            "application-registration-yes"
+        } else {
+            "application-registration-no"
+        };
         let is_api_changed = typed.api_application_id.is_some()
             && typed.api_application_id != stored.api_application_id;
         let api = self.others.iter().find(|other| stored.has_api(other));
@@ -192,6 +199,7 @@ impl Settings {
                 tick("application-jwt", typed.jwt_access_tokens, stored.jwt_access_tokens),
             ),
             ("api_application_id", is_api_changed.then(|| now(&api))),
+            ("registration", is_registration_changed.then(|| now(&say(registration)))),
             ("scopes", are_scopes_changed.then(|| now(&scopes.join(", ")))),
             (
                 "default_role",
@@ -313,6 +321,9 @@ fn update(id: String, typed: &Typed, form: &Form) -> UpdateApplicationRequest {
     if typed.api_application_id.is_some() {
         fields.extend(["id_token_claims", "jwt_access_tokens", "api_application_id"]);
     }
+    if typed.has_registration.is_some() {
+        fields.push("registration");
+    }
     let paths = fields.into_iter().map(str::to_owned).collect();
     UpdateApplicationRequest {
         application: Some(Application {
@@ -331,6 +342,7 @@ fn update(id: String, typed: &Typed, form: &Form) -> UpdateApplicationRequest {
             id_token_claims: typed.id_token_claims,
             jwt_access_tokens: typed.jwt_access_tokens,
             api_application_id: typed.api_application_id.clone().unwrap_or_default(),
+            registration: typed.registration().into(),
             scopes: typed.scopes.clone(),
             etag: form.text("etag").to_owned(),
             ..Default::default()

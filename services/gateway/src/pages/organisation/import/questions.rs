@@ -18,7 +18,7 @@ use crate::{
 };
 
 /// Our name and the words of each column besides the address, the usual ones first.
-const MEANINGS: [(&str, &str); 14] = [
+const MEANINGS: [(&str, &str); 15] = [
     ("first_name", "import-meaning-first-name"),
     ("last_name", "import-meaning-last-name"),
     ("display_name", "import-meaning-display-name"),
@@ -32,6 +32,7 @@ const MEANINGS: [(&str, &str); 14] = [
     ("life_hours", "import-meaning-life-hours"),
     ("source_id", "import-meaning-source-id"),
     ("application_id", "import-meaning-application-id"),
+    ("application_roles", "import-meaning-application-roles"),
     ("callback_url", "import-meaning-callback-url"),
 ];
 

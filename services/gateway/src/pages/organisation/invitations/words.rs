@@ -79,6 +79,7 @@ pub(in crate::pages::organisation) fn done_in_words(
     let message = match (done, invitation.state()) {
         ("invite", InvitationState::Pending) => "invited-notice",
         ("reissue", InvitationState::Pending) => "invitation-sent-again",
+        ("reissue", InvitationState::Accepted) => "invitation-member-reminded",
         ("revoke", InvitationState::Revoked) => "invitation-taken-back",
         _ => return String::new(),
     };

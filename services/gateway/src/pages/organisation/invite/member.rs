@@ -1,3 +1,5 @@
+use std::collections::BTreeSet;
+
 use api::organisation::v1::{
     GetApplicationRequest, GrantApplicationAccessRequest, ListApplicationAccessRequest,
     ListMembershipsRequest, Membership, MembershipState, UpdateMembershipRequest,
@@ -30,58 +32,55 @@ pub(super) async fn give_at_once(
     };
     let mut memberships = gateway.memberships(person.clone());
     let found = memberships.list_memberships(request).await.ok()?.into_inner().memberships;
-    let mut member = found
-        .into_iter()
-        .find(|it| it.email == email.as_str() && !it.roles.contains(&typed.role))?;
-
-    member.roles.push(typed.role.clone());
-    let update_mask = Some(FieldMask { paths: vec!["roles".to_owned()] });
-    let request = UpdateMembershipRequest {
-        membership: Some(member),
-        update_mask,
-        request_id: String::new(),
-    };
-    let member = memberships.update_membership(request).await.ok()?.into_inner().membership?;
+    let mut member = found.into_iter().find(|it| it.email == email.as_str())?;
+    if !member.roles.contains(&typed.role) {
+        member.roles.push(typed.role.clone());
+        let update_mask = Some(FieldMask { paths: vec!["roles".to_owned()] });
+        let request = UpdateMembershipRequest {
+            membership: Some(member),
+            update_mask,
+            request_id: String::new(),
+        };
+        member = memberships.update_membership(request).await.ok()?.into_inner().membership?;
+    } else if typed.application_roles.is_empty() {
+        return None;
+    }
     if !typed.application.is_empty() {
-        give_access(gateway, person, &member, &typed.application).await?;
+        give_access(gateway, person, &member, typed).await?;
     }
     Some(member)
 }
 
-/// Gives access to an application with its default role, if an invitation would. Access that the member has stays
-/// as it is.
+/// Gives the access that an invitation would give: the ticked roles, or else perhaps the default role. Roles that the
+/// member has stay.
 async fn give_access(
     gateway: &Gateway,
     person: &Auth,
     member: &Membership,
-    application: &str,
+    typed: &TypedInvitation,
 ) -> Option<()> {
     let mut applications = gateway.applications(person.clone());
-    let request = GetApplicationRequest { id: application.to_owned() };
-    if !applications.get_application(request).await.ok()?.into_inner().application?.assign_on_invite
-    {
+    let request = GetApplicationRequest { id: typed.application.clone() };
+    let application = applications.get_application(request).await.ok()?.into_inner().application?;
+    if !application.assign_on_invite && typed.application_roles.is_empty() {
         return Some(());
     }
     let request = ListApplicationAccessRequest {
-        application_id: application.to_owned(),
+        application_id: application.id.clone(),
         organisation_id: member.organisation_id.clone(),
         user_id: member.user_id.clone(),
         ..Default::default()
     };
-    if applications
-        .list_application_access(request.clone())
-        .await
-        .ok()?
-        .into_inner()
-        .access
-        .is_empty()
-    {
-        let ListApplicationAccessRequest { application_id, organisation_id, user_id, .. } = request;
+    let held = applications.list_application_access(request).await.ok()?.into_inner().access.pop();
+    let mut roles: BTreeSet<_> = held.into_iter().flat_map(|it| it.roles).collect();
+    if roles.is_empty() || !typed.application_roles.is_empty() {
+        roles.extend(typed.application_roles.iter().cloned());
         let request = GrantApplicationAccessRequest {
-            application_id,
-            organisation_id,
-            user_id,
-            ..Default::default()
+            application_id: application.id,
+            organisation_id: member.organisation_id.clone(),
+            user_id: member.user_id.clone(),
+            roles: roles.into_iter().collect(),
+            request_id: String::new(),
         };
         applications.grant_application_access(request).await.ok()?;
     }

@@ -142,6 +142,7 @@ async fn create(
             institution: typed.institution.clone(),
             roles: given(&typed.role).into_iter().collect(),
             application_id: typed.application.clone(),
+            application_roles: typed.application_roles.clone(),
             locale: typed.language.clone(),
             personal_message: typed.message.clone(),
             ..Default::default()

@@ -31,6 +31,13 @@ use crate::{
     },
 };
 
+/// The fields of an invitation that can be required, each with its message.
+const FIELDS: [(&str, &str); 3] = [
+    ("first_name", "first-name"),
+    ("last_name", "last-name"),
+    ("institution", "invitation-institution"),
+];
+
 #[derive(Template)]
 #[template(path = "organisation/settings/invitations.html")]
 struct Rules {
@@ -172,6 +179,11 @@ impl Rules {
                 now.default_role == self.typed.default_role,
                 if role.is_empty() { say("rules-inherited") } else { role },
             ),
+            (
+                "required_fields",
+                now.required_fields == self.typed.required_fields,
+                required_in_words(&now),
+            ),
             ("life_hours", now.life_hours == self.typed.life_hours, life_in_words(&now.life_hours)),
             (
                 "existing_account",
@@ -194,6 +206,17 @@ fn domains_in_words(policy: &InvitationPolicy) -> String {
         [none] if none == "invalid" => say("rules-no-domain"),
         domains => domains.join(", "),
     }
+}
+
+/// Says which fields invitations must have.
+fn required_in_words(policy: &InvitationPolicy) -> String {
+    let required = FIELDS.iter().filter(|(field, _)| is_required(policy, field));
+    let names: Vec<_> = required.map(|(_, message)| say(message)).collect();
+    if names.is_empty() { say("none") } else { names.join(", ") }
+}
+
+fn is_required(policy: &InvitationPolicy, field: &str) -> bool {
+    policy.required_fields.iter().any(|it| it == field)
 }
 
 fn life_in_words(hours: &i32) -> String {
@@ -307,5 +330,6 @@ fn read_rules(form: &Form) -> InvitationPolicy {
         default_role: form.text("default_role").to_owned(),
         existing_account: existing.into(),
         life_hours: form.text("life_hours").parse().unwrap_or_default(),
+        required_fields: form.texts("required_fields").map(str::to_owned).collect(),
     }
 }

@@ -7,19 +7,18 @@ use axum::{
 };
 use service::Auth;
 
-use super::Head;
 use crate::{
     http::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    pages::refusals,
+    pages::{head::Head, refusals},
     web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
 };
 
 #[derive(Template)]
-#[template(path = "organisation/settings/organisations.html")]
+#[template(path = "organisation/below.html")]
 struct Below {
     head: Head,
     query: String,
@@ -53,7 +52,7 @@ impl Below {
         };
         let mut organisations = gateway.organisations(person.clone());
         let (head, listed) = tokio::try_join!(
-            Head::read(gateway, person, id, "settings"),
+            Head::read(gateway, person, id, "organisations"),
             organisations.list_organisations(request),
         )?;
         let listed = listed.into_inner();
@@ -74,7 +73,7 @@ impl Below {
     }
 }
 
-/// `GET /organisations/{id}/settings/organisations?query=&page_token=`: lists the organisations below one, by
+/// `GET /organisations/{id}/organisations?query=&page_token=`: lists the organisations below one, by
 /// name.
 ///
 /// Errors: 303 to the sign-in page without a session; 404 for an organisation that the person may not see.
@@ -91,7 +90,7 @@ pub(super) async fn list(
     Ok(page(StatusCode::OK, below))
 }
 
-/// `POST /organisations/{id}/settings/organisations`: creates an organisation below this one, and leads to it
+/// `POST /organisations/{id}/organisations`: creates an organisation below this one, and leads to it
 /// (303).
 ///
 /// Errors: 422 with the page and the typed name if the name is wrong.

@@ -1,0 +1,85 @@
+use api::identity::v1::{CompleteSignUpRequest, CompleteSignUpResponse};
+use db::Transaction;
+use kernel::{DisplayName, Fields, Locale, Time, Uuid};
+use sea_orm::{
+    QuerySelect as _,
+    entity::prelude::*,
+    sea_query::{Expr, LockType, OnConflict},
+};
+
+use super::{find_by_token, parse_token, require_pending};
+use crate::{
+    Identity,
+    device::Device,
+    domain::password::NewPassword,
+    entity::{
+        challenge::{self, Purpose},
+        user,
+    },
+    error::Error,
+    openid::client,
+    users::{create_invited, enrol},
+};
+
+/// Creates an account with a mailed link, and signs the person in.
+///
+/// The link works once: the challenge is used up in the same transaction. A person who was only invited becomes
+/// active in the row of their invitations, which stay pending.
+///
+/// Errors: the application no longer lets people register; the address has got an account since.
+pub(crate) async fn complete_sign_up(
+    identity: &Identity,
+    device: Device,
+    request: CompleteSignUpRequest,
+) -> Result<CompleteSignUpResponse, Error> {
+    let CompleteSignUpRequest { link_token, display_name, password, locale, device: _ } = request;
+    let mut fields = Fields::default();
+    let token = fields.read("link_token", parse_token(link_token));
+    let name = fields.read("display_name", DisplayName::parse(&display_name));
+    let password = fields.read("password", NewPassword::parse(&password));
+    let locale = fields.read("locale", Locale::parse(&locale));
+    let (Some(token), Some(name), Some(password), Some(locale)) = (token, name, password, locale)
+    else {
+        return Err(Error::Invalid(fields));
+    };
+    let link = find_by_token(identity, &token, &[Purpose::SignUp]).await?;
+    require_pending(&link, identity.clock.now())?;
+    client::find_registering(identity, link.application_id.unwrap_or_default()).await?;
+    let about = [link.address.as_str(), &display_name];
+    let hash = identity.hashing.hash_new(device.from, password, &about, "password").await?;
+
+    let now = identity.clock.now();
+    let tx = identity.database.begin().await?;
+    if !challenge::use_one(&tx, link.id, now).await? {
+        return Err(Error::LinkUsed);
+    }
+    let id = lock_or_create_user(&tx, &link.address, now).await?;
+    user::Entity::update_many()
+        .col_expr(user::Column::SignedUpWith, Expr::value(link.application_id))
+        .col_expr(user::Column::SignedUpAt, Expr::value(now))
+        .filter(user::Column::Id.eq(id))
+        .exec(&*tx)
+        .await?;
+    let user = enrol::activate(identity, &tx, id, &name, hash, &locale).await?;
+    // The challenge has the address, so it must be erased with the account.
+    challenge::Entity::update_many()
+        .col_expr(challenge::Column::UserId, Expr::value(id))
+        .filter(challenge::Column::Id.eq(link.id))
+        .exec(&*tx)
+        .await?;
+    let session = identity.begin_session(&tx, id, &device).await?;
+    tx.commit().await?;
+    let tokens = identity.tokens(&user, &session)?;
+    let device_token = identity.new_device(id, device.is_browser);
+    Ok(CompleteSignUpResponse { user: Some(user.into()), tokens: Some(tokens), device_token })
+}
+
+/// Locks the user who has an address. An address without one gets a user with the status `invited`.
+async fn lock_or_create_user(tx: &Transaction, email: &str, now: Time) -> Result<Uuid, Error> {
+    let taken = OnConflict::column(user::Column::Email).do_nothing().to_owned();
+    let insert = user::Entity::insert(create_invited::new_row(email, now)?).on_conflict(taken);
+    insert.exec_without_returning(&**tx).await?;
+    let holder =
+        user::Entity::find().filter(user::Column::Email.eq(email)).lock(LockType::NoKeyUpdate);
+    Ok(holder.one(&**tx).await?.ok_or(Error::UserNotFound)?.id)
+}

@@ -1,0 +1,62 @@
+//! The access of people who are only invited. It is what their invitation offers.
+
+use api::organisation::v1::{ApplicationAccess, ApplicationAccessState, Invitation};
+use kernel::{Time, Uuid};
+use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
+
+use crate::{
+    change::Change,
+    entity::invitation::{self, Column, Model, State},
+    invitations::update::Edit,
+};
+
+/// Locks the pending invitation of a person at an organisation, if there is one.
+///
+/// Call it before you lock the membership. An acceptance locks in the same order.
+pub(super) async fn lock_invitation(
+    change: &Change<'_>,
+    invitee: Uuid,
+    organisation: Uuid,
+) -> Result<Option<Model>, DbErr> {
+    invitation::Entity::find()
+        .filter(Column::InviteeId.eq(invitee))
+        .filter(Column::OrganisationId.eq(organisation))
+        .filter(Column::State.eq(State::Pending))
+        .filter(Column::ExpiresAt.gt(change.now))
+        .lock(LockType::NoKeyUpdate)
+        .one(&**change)
+        .await
+}
+
+/// Returns the change that makes an invitation offer this application with these roles.
+pub(super) fn offering(application: Uuid, application_roles: Vec<String>) -> Edit {
+    let application_id = application.to_string();
+    Edit {
+        wanted: Invitation { application_id, application_roles, ..Default::default() },
+        mask: ["application_id", "application_roles"].map(str::to_owned).into(),
+        ..Default::default()
+    }
+}
+
+/// Converts an invitation to the access that it offers. `assigned` is the key of the role that an invitation gives if
+/// it names none, or empty.
+pub(super) fn to_access(offer: Model, assigned: &str, now: Time) -> ApplicationAccess {
+    let state = match offer.state_at(now) {
+        State::Pending => ApplicationAccessState::Invited,
+        _ => ApplicationAccessState::Expired,
+    };
+    let roles =
+        if offer.application_roles.is_empty() { assigned } else { &offer.application_roles };
+    ApplicationAccess {
+        application_id: offer.application_id.unwrap_or_default().to_string(),
+        organisation_id: offer.organisation_id.to_string(),
+        user_id: offer.invitee_id.to_string(),
+        roles: roles.split_whitespace().map(str::to_owned).collect(),
+        email: offer.email,
+        display_name: offer.display_name,
+        created_at: Some(api::timestamp(offer.created_at)),
+        state: state.into(),
+        invitation_id: offer.id.to_string(),
+        organisation_display_name: String::new(),
+    }
+}

@@ -1,0 +1,44 @@
+use api::organisation::v1::{
+    ListOwnApplicationsRequest, ListOwnApplicationsResponse, OwnApplication,
+};
+use db::PageRequest;
+use kernel::Fields;
+use sea_orm::{QuerySelect as _, QueryTrait as _, entity::prelude::*};
+
+use crate::{
+    Organisations,
+    call::Call,
+    entity::{
+        application::{self, Column},
+        application_access,
+    },
+    error::Error,
+};
+
+/// Lists the applications to which the caller has access now, on behalf of any organisation.
+pub(crate) async fn list_own(
+    service: &Organisations,
+    call: &Call,
+    request: ListOwnApplicationsRequest,
+) -> Result<ListOwnApplicationsResponse, Error> {
+    let ListOwnApplicationsRequest { page_size, page_token } = request;
+    let mut fields = Fields::default();
+    let page =
+        PageRequest::parse(&mut fields, page_size, &page_token).ok_or(Error::Invalid(fields))?;
+    let own = application_access::active(service.clock.now())
+        .select_only()
+        .column(Column::Id)
+        .filter(application_access::Column::SubjectId.eq(call.subject));
+    let rows = application::Entity::find().filter(Column::Id.in_subquery(own.into_query()));
+    let rows = page.apply(rows, None::<Column>, Column::Id).all(service.database.read()).await?;
+    let page = page.cut(rows, |row| row.id);
+    let applications = page.rows.into_iter().map(|row| OwnApplication {
+        id: row.id.to_string(),
+        url: row.entrance_url(&service.public_url).unwrap_or_default(),
+        display_name: row.display_name,
+    });
+    Ok(ListOwnApplicationsResponse {
+        applications: applications.collect(),
+        next_page_token: page.next_page_token,
+    })
+}

@@ -1,0 +1,244 @@
+//! Source 001, "Service Manager": a service with portals and subscribers is a tree of organisations.
+
+use kernel::Duration;
+use serde_json::json;
+use service::RawSettings;
+use stories::{Client, OWNER, PASSWORD, Platform};
+
+use crate::{
+    application::{Application, Library, claims},
+    browser::Browser,
+};
+
+const VET: &str = "vet@example.com";
+const ADMINISTRATOR: &str = "administrator@example.com";
+
+/// The tree of `deploy/services.md`, with the applications of a portal and of the public.
+struct Service {
+    platform: Platform,
+    root: String,
+    portal: String,
+    schools: String,
+    antrim: String,
+    rspb: Application,
+}
+
+impl Service {
+    async fn set(platform: Platform) -> Self {
+        let owner = platform.owner().await;
+        let root = owner.create_organisation("CAFRE", None).await;
+        let portal = owner.create_organisation("RSPB Portal", Some(&root)).await;
+        owner.create_organisation("Farm Portal", Some(&root)).await;
+        let schools = owner.create_organisation("Schools", Some(&root)).await;
+        let antrim = owner.create_organisation("Antrim School", Some(&schools)).await;
+        let rspb = Application::start(
+            Library::OpenidClient,
+            &owner,
+            &portal,
+            json!({ "display_name": "RSPB" }),
+        )
+        .await;
+        for (key, name) in [("reviewer", "Reviewer"), ("chair", "Chair")] {
+            let role = json!({ "key": key, "display_name": name });
+            owner.post(&format!("/api/applications/{}/roles", rspb.id), &role).await.expect(201);
+        }
+        platform.member(&owner, &root, ADMINISTRATOR, "admin").await;
+        Self { platform, root, portal, schools, antrim, rspb }
+    }
+
+    fn url(&self, path: &str) -> String {
+        self.platform.anonymous().url(path)
+    }
+
+    async fn sign_in(&self, browser: &Browser, email: &str) {
+        browser.open(&self.url("/sign-in")).await;
+        browser.sign_in(email).await;
+        browser.sees("Your organisations").await;
+    }
+
+    /// Goes from the service to one of its organisations, by the tab.
+    async fn go_to(&self, browser: &Browser, names: &[&str]) {
+        browser.open(&self.url(&format!("/organisations/{}", self.root))).await;
+        for name in names {
+            let tab = "document.querySelector('.tabs a[href$=\"/organisations\"]').href";
+            browser.open(browser.value(tab).await.as_str().expect("the tab")).await;
+            browser.press(name).await;
+        }
+    }
+
+    async fn go_to_people(&self, browser: &Browser) {
+        self.go_to(browser, &["RSPB Portal"]).await;
+        browser.press("Applications").await;
+        browser
+            .open(
+                &self.url(&format!("/organisations/{}/applications/{}", self.portal, self.rspb.id)),
+            )
+            .await;
+    }
+
+    async fn invite_the_vet(&self, browser: &Browser) {
+        self.go_to_people(browser).await;
+        browser.press("Invite somebody").await;
+        browser.fill("email", "Vera Vet <vet@example.com>").await;
+        browser.tick("reviewer").await;
+        browser.check("invite-for-application").await;
+        browser.press("Invite").await;
+        browser.sees("New people get a mail").await;
+    }
+}
+
+async fn choose_password(browser: &Browser, button: &str) {
+    browser.fill("password", PASSWORD).await;
+    browser.fill("password_again", PASSWORD).await;
+    browser.press(button).await;
+}
+
+/// Source 001, flow by flow: an external user of a portal, and a subscriber who registers.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn source_001_service_manager_on_the_tree() {
+    let service =
+        Service::set(Platform::on_real_servers_with(&[("USHER_ORGANISATION_DEPTH", "4")]).await)
+            .await;
+    let administrator = Browser::start("en").await;
+    service.sign_in(&administrator, ADMINISTRATOR).await;
+
+    // "The user will be added to the users list … From this point admin can assign other public roles."
+    service.invite_the_vet(&administrator).await;
+    administrator.sees("invited").await;
+    // "Hitting a toggle applies the role immediately. No need to save."
+    administrator.press("Chair").await;
+    administrator.check("application-people-invited").await;
+
+    // "On confirmation will bring the user into the service."
+    let person = Browser::start("en").await;
+    let link = service.platform.link_mailed_to(VET).await;
+    person.open(&link).await;
+    person.sees("RSPB (Chair, Reviewer, user)").await;
+    choose_password(&person, "Accept and join").await;
+    assert_eq!(claims(&person).await["userinfo"]["roles"], json!(["chair", "reviewer", "user"]));
+    // An external person sees their portal, and nothing else.
+    person.open(&service.url("/")).await;
+    person.sees("Your applications").await;
+    person.check("home-applications").await;
+    let text = person.text().await;
+    assert!(
+        text.contains("RSPB Portal") && !text.contains("CAFRE") && !text.contains("Farm"),
+        "{text}"
+    );
+    person.press("Sign out").await;
+
+    // "Job Seekers do not have any domain service roles, just authenticated users."
+    let owner = service.platform.owner().await;
+    let settings = json!({ "display_name": "CAFRE Public", "open": true });
+    let public =
+        Application::start(Library::OpenidClient, &owner, &service.schools, settings).await;
+    administrator.press("Sign out").await;
+    service.sign_in(&administrator, OWNER).await;
+    administrator
+        .open(&service.url(&format!(
+            "/organisations/{}/applications/{}/settings",
+            service.schools, public.id
+        )))
+        .await;
+    administrator.press("More").await;
+    administrator.choose("registration", "Everybody, on the sign-in page").await;
+    administrator.press("Save").await;
+    person.open(&public.url).await;
+    person.press("Sign in").await;
+    person.press("Create an account").await;
+    person.check("sign-up").await;
+    person.fill("email", "teacher@example.com").await;
+    person.press("Send me the link").await;
+    person.check("sign-up-sent").await;
+    person.open(&service.platform.link_mailed_to("teacher@example.com").await).await;
+    person.check("sign-up-complete").await;
+    person.fill("display_name", "Tess Teacher").await;
+    choose_password(&person, "Create my account").await;
+    person.press("Go on").await;
+    let teacher = claims(&person).await["userinfo"].clone();
+    assert_eq!(teacher["roles"], json!([]));
+
+    // "Subscribers can be linked to the owning service": the service creates the school, and adds the person.
+    let program = service_account(&service).await;
+    let belfast = program.create_organisation("Belfast School", Some(&service.schools)).await;
+    let head = json!({
+        "key": "head",
+        "display_name": "Head of school",
+        "permissions": ["organisations.read", "members.read", "invitations.create"],
+        "invitable": true,
+    });
+    owner.post(&format!("/api/organisations/{}/roles", service.root), &head).await.expect(201);
+    let member = json!({ "user_id": teacher["sub"], "roles": ["head"] });
+    program.post(&format!("/api/organisations/{belfast}/members"), &member).await.expect(201);
+    service.go_to(&administrator, &["Schools", "Belfast School"]).await;
+    administrator.sees("Tess Teacher").await;
+}
+
+async fn service_account(service: &Service) -> Client {
+    let owner = service.platform.owner().await;
+    let (id, token) = service.platform.service_account("cafre-public", &[]).await;
+    let member = json!({ "user_id": id, "is_service_account": true, "roles": ["admin"] });
+    owner
+        .post(&format!("/api/organisations/{}/members", service.schools), &member)
+        .await
+        .expect(201);
+    owner.with_token(&token)
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_day_of_an_administrator_of_a_service() {
+    let mut settings = RawSettings::default();
+    settings.set("organisation_depth", "4");
+    let service = Service::set(
+        Platform::embedded_on_postgres(settings, Some(stories::running_clock())).await,
+    )
+    .await;
+    let owner = service.platform.owner().await;
+    service.platform.member(&owner, &service.antrim, "head@example.com", "admin").await;
+    let browser = Browser::start("en").await;
+    service.sign_in(&browser, ADMINISTRATOR).await;
+    browser.open(&service.url(&format!("/organisations/{}/settings", service.root))).await;
+    browser.press("What everybody may do").await;
+    browser.check("settings-colleagues").await;
+    browser.press("Settings").await;
+    browser.press("Help for links that do not work").await;
+    browser.fill("help_text", "Call 028 9000 0000").await;
+    browser.press("Save").await;
+    browser.check("settings-help").await;
+
+    // A vet joins the panel with the role Reviewer, by one form. Her link expires, and is sent again from her row.
+    service.invite_the_vet(&browser).await;
+    let first = service.platform.link_mailed_to(VET).await;
+    service.platform.clock.as_ref().expect("a clock").advance(Duration::days(3));
+    browser.open(&first).await;
+    browser.sees("Call 028 9000 0000").await;
+    browser.check("invitation-expired-help").await;
+    service.platform.nth_mail_to(VET, 2).await;
+    service.sign_in(&browser, ADMINISTRATOR).await;
+    service.go_to_people(&browser).await;
+    browser.sees("expired").await;
+    browser.press("Send again").await;
+    browser.sees("A new mail is on its way").await;
+    let link = service.platform.nth_link_mailed_to(VET, 3).await;
+    assert_eq!(service.platform.anonymous().submit_form(&link, "Vera Vet").await.status, 303);
+
+    // A head teacher leaves, and the successor is invited.
+    service.go_to(&browser, &["Schools", "Antrim School"]).await;
+    browser.tick("Choose everybody on this page").await;
+    browser.press("Remove").await;
+    browser.sees("removed.").await;
+    browser.press("Invite people").await;
+    browser.fill("email", "successor@example.com").await;
+    browser.choose_option("Administrator").await;
+    browser.press("Invite").await;
+    service.platform.link_mailed_to("successor@example.com").await;
+    service.go_to(&browser, &["Schools", "Antrim School"]).await;
+    let text = browser.text().await;
+    assert!(text.contains("successor@example.com") && !text.contains("head@example.com"), "{text}");
+
+    // "Who can use RSPB?" is one list.
+    service.go_to_people(&browser).await;
+    let pressed =
+        "[...document.querySelectorAll('[aria-pressed=true]')].map(it => it.ariaLabel).sort()";
+    assert_eq!(browser.value(pressed).await, json!(["Reviewer: Vera Vet", "User: Vera Vet"]));
+}

@@ -1,0 +1,273 @@
+//! The people of an application are one list, and have their roles from the start.
+
+use kernel::Duration;
+use serde_json::{Value, json};
+use stories::{Client, OWNER, PASSWORD, Platform};
+use testkit::eventually;
+
+use crate::openid::scene::{ADA, Scene, text};
+
+const EVE: &str = "eve@example.com";
+
+async fn enrol(scene: &Scene, email: &str) -> u16 {
+    let link = scene.platform.link_mailed_to(email).await;
+    scene.owner.submit_form(&link, "Eve Example").await.status
+}
+
+fn path_of(invitation: &Value) -> String {
+    format!("/api/organisation-invitations/{}?view=full", text(&invitation["id"]))
+}
+
+async fn role_path(scene: &Scene, application: &str, key: &str) -> String {
+    let listed =
+        scene.owner.get(&format!("/api/applications/{application}/roles")).await.expect(200);
+    let role = listed["roles"].as_array().expect("roles").iter().find(|it| it["key"] == key);
+    format!("/api/roles/{}", text(&role.expect("the role")["id"]))
+}
+
+async fn head_teacher(scene: &Scene) -> Client {
+    scene.platform.member(&scene.owner, &scene.school, "head@example.com", "admin").await
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_invitation_gives_exactly_the_roles_that_it_names() {
+    let scene = Scene::set().await;
+    let wiki = scene.register(json!({ "assign_on_invite": false })).await;
+    let unknown = scene.invite(&scene.owner, EVE, &wiki, &["editor", "king"]).await.expect(400);
+    assert_eq!(unknown["errors"][0]["field"], "application_roles[1]");
+    let alone =
+        json!({ "organisation_id": scene.school, "email": EVE, "application_roles": ["editor"] });
+    scene.owner.post("/api/organisation-invitations", &alone).await.expect(400);
+    let offer = scene.invite(&scene.owner, EVE, &wiki, &["Editor", "admin"]).await.expect(201);
+    assert_eq!(offer["application_roles"], json!(["admin", "editor"]));
+    assert_eq!(enrol(&scene, EVE).await, 303);
+    assert_eq!(
+        scene.people(&wiki, &scene.school, "").await,
+        ["eve@example.com granted admin editor"]
+    );
+
+    // A member gets them in addition, and is not invited to those that she has.
+    scene.grant(&wiki, &scene.school, "user").await;
+    assert_eq!(scene.invite(&scene.owner, ADA, &wiki, &["user"]).await.reason(), "ALREADY_MEMBER");
+    let offer = scene.invite(&scene.owner, ADA, &wiki, &["editor"]).await.expect(201);
+    let ada = scene.owner.sign_in(ADA, PASSWORD).await;
+    let member = format!("/api/organisations/{}/members/{}", scene.school, scene.ada);
+    scene.owner.patch(&member, &json!({ "roles": ["user", "approver"] })).await.expect(200);
+    assert_eq!(scene.owner.state_of(&text(&offer["id"])).await, "pending", "it still offers more");
+    ada.set_state(&text(&offer["id"]), "accepted").await.expect(200);
+    assert_eq!(
+        scene.people(&wiki, &scene.school, "query=ada@").await,
+        ["ada@example.com granted editor user"]
+    );
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn roles_are_checked_when_they_are_offered_and_accepted() {
+    let scene = Scene::set().await;
+    let wiki = scene.register(json!({})).await;
+    let head = head_teacher(&scene).await;
+    assert_eq!(
+        scene.invite(&head, EVE, &wiki, &["editor"]).await.reason(),
+        "GRANT_CEILING_EXCEEDED"
+    );
+    let editor = role_path(&scene, &wiki.id, "editor").await;
+    scene.owner.patch(&editor, &json!({ "given_below": true })).await.expect(200);
+    let offer = scene.invite(&head, EVE, &wiki, &["editor"]).await.expect(201);
+    let more = head.patch(&path_of(&offer), &json!({ "application_roles": ["admin"] })).await;
+    assert_eq!(more.reason(), "GRANT_CEILING_EXCEEDED");
+    scene.owner.patch(&editor, &json!({ "given_below": false })).await.expect(200);
+    assert_eq!(enrol(&scene, EVE).await, 410);
+    assert_eq!(scene.people(&wiki, &scene.school, "").await, [""; 0]);
+
+    // The invitation follows a role that is replaced, and loses its roles with its application.
+    assert_eq!(scene.owner.delete(&editor).await.reason(), "ROLE_HELD");
+    scene.owner.delete(&format!("{editor}?replacement=user")).await.expect(204);
+    assert_eq!(head.get(&path_of(&offer)).await.expect(200)["application_roles"], json!(["user"]));
+    let other = scene.register(json!({})).await;
+    let moved =
+        head.patch(&path_of(&offer), &json!({ "application_id": other.id })).await.expect(200);
+    assert_eq!(moved["application_roles"], json!([]));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_approval_gives_the_roles_only_if_the_approver_may() {
+    let scene = Scene::set().await;
+    let wiki = scene.register(json!({})).await;
+    let head = head_teacher(&scene).await;
+    let boss = scene.platform.member(&scene.owner, &scene.trust, "boss@example.com", "admin").await;
+    let policy = json!({ "invitation_policy": { "approval_required": true } });
+    scene.owner.patch(&format!("/api/organisations/{}", scene.school), &policy).await.expect(200);
+    let offer = scene.invite(&scene.owner, EVE, &wiki, &["admin"]).await.expect(201);
+    assert_eq!(enrol(&scene, EVE).await, 200);
+    let request = text(&head.get(&path_of(&offer)).await.expect(200)["access_request_id"]);
+    let request = format!("/api/access-requests/{request}");
+    let approval = json!({ "status": "approved" });
+    assert_eq!(head.patch(&request, &approval).await.reason(), "GRANT_CEILING_EXCEEDED");
+    boss.patch(&request, &approval).await.expect(200);
+    assert_eq!(scene.people(&wiki, &scene.school, "").await, ["eve@example.com granted admin"]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn one_list_has_members_and_invited_people_on_sqlite() {
+    list_people(Scene::set().await).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn one_list_has_members_and_invited_people_on_postgres() {
+    list_people(Scene::on(Platform::on_postgres().await).await).await;
+}
+
+async fn list_people(mut scene: Scene) {
+    let wiki = scene.register_for_ada(json!({ "assign_on_invite": true })).await;
+    let other = scene.register(json!({})).await;
+    scene.grant(&wiki, &scene.school, "user").await;
+    let late = scene.invite(&scene.owner, "late@example.com", &wiki, &["admin"]).await.expect(201);
+    scene.invite(&scene.owner, "again@example.com", &wiki, &[]).await.expect(201);
+    scene.pass(Duration::days(3)).await;
+    scene.invite(&scene.owner, "again@example.com", &wiki, &["editor"]).await.expect(201);
+    scene.invite(&scene.owner, EVE, &wiki, &[]).await.expect(201);
+    scene.invite(&scene.owner, ADA, &wiki, &["admin"]).await.expect(201);
+    scene.invite(&scene.owner, "other@example.com", &other, &[]).await.expect(201);
+    let all = [
+        "ada@example.com granted user",
+        "ada@example.com granted editor",
+        "late@example.com expired admin",
+        "again@example.com invited editor",
+        "eve@example.com invited user",
+    ];
+    let everybody = "recursive=true&include_invited=true";
+    assert_eq!(scene.people(&wiki, &scene.trust, everybody).await, all);
+    assert_eq!(scene.people(&wiki, &scene.trust, "recursive=true").await, all[..2]);
+    assert_eq!(scene.people(&wiki, &scene.trust, "include_invited=true").await, all[1..2]);
+    assert_eq!(
+        scene.people(&wiki, &scene.trust, &format!("{everybody}&query=lat")).await,
+        all[2..3]
+    );
+    let path = format!(
+        "/api/organisations/{}/applications/{}/access?{everybody}&page_size=3",
+        scene.trust, wiki.id
+    );
+    let first = scene.owner.get(&path).await.expect(200);
+    assert_eq!(first["access"][2]["invitation_id"], late["id"]);
+    assert_eq!(first["access"][2]["organisation_display_name"], "School");
+    let rest = format!("{everybody}&page_token={}", text(&first["next_page_token"]));
+    assert_eq!(scene.people(&wiki, &scene.trust, &rest).await, all[3..]);
+
+    let head = head_teacher(&scene).await;
+    assert_eq!(head.get(&path).await.status, 404, "nobody reads upward");
+    scene
+        .owner
+        .patch(&format!("/api/organisations/{}", scene.school), &json!({ "archived": true }))
+        .await
+        .expect(200);
+    assert_eq!(scene.people(&wiki, &scene.trust, everybody).await, all[1..2]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn access_for_an_invited_person_changes_the_invitation() {
+    let scene = Scene::set().await;
+    let wiki = scene.register(json!({ "assign_on_invite": true })).await;
+    let other = scene.register(json!({})).await;
+    let approver = scene
+        .platform
+        .member(&scene.owner, &scene.school, "approver@example.com", "approver")
+        .await;
+    let id = scene.owner.invite(&scene.school, EVE, "user").await;
+    let offer = format!("/api/organisation-invitations/{id}?view=full");
+    let eve = text(&scene.owner.get(&offer).await.expect(200)["invitee_id"]);
+    let access = |application: &str| {
+        format!("/api/organisations/{}/applications/{application}/access/{eve}", scene.school)
+    };
+    let refused = approver.put(&access(&wiki.id), &json!({})).await;
+    assert_eq!(refused.body["metadata"]["permission"], "invitations.update", "{refused:?}");
+    let editor = json!({ "roles": ["editor"] });
+    assert_eq!(scene.owner.put(&access(&wiki.id), &editor).await.expect(200)["status"], "invited");
+    assert_eq!(scene.owner.put(&access(&other.id), &editor).await.reason(), "MEMBER_REQUIRED");
+    assert_eq!(enrol(&scene, EVE).await, 303);
+    assert_eq!(scene.people(&wiki, &scene.school, "").await, ["eve@example.com granted editor"]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_pages_change_an_offer_and_give_nothing_before_it_is_accepted() {
+    let scene = Scene::set().await;
+    let wiki = scene.register(json!({})).await;
+    let cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
+    let submit = async |path: String, form: &[(&str, &str)]| {
+        scene.owner.submit_with_cookie(&scene.owner.url(&path), form, &cookie).await.status
+    };
+    let without_roles =
+        [("email", EVE), ("role", "user"), ("application", &wiki.id), ("for_application", "roles")];
+    assert_eq!(submit(format!("/invite/{}", scene.school), &without_roles).await, 422);
+
+    // Ada is a member, and has no access yet.
+    scene.invite(&scene.owner, ADA, &wiki, &["admin", "editor"]).await.expect(201);
+    let people = format!("/organisations/{}/applications/{}", scene.school, wiki.id);
+    let press = |role: &str| format!("{} {} {role}", scene.school, scene.ada);
+    assert_eq!(submit(people.clone(), &[("remove", &press("admin"))]).await, 303);
+    assert_eq!(submit(people, &[("remove", &press("editor"))]).await, 422);
+    let listed = scene.people(&wiki, &scene.school, "include_invited=true").await;
+    assert_eq!(listed, ["ada@example.com invited editor"]);
+}
+
+/// Source 001: "If the user has previously confirmed their password, they will be issued the ExistingUserTemplate."
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_accepted_invitation_is_sent_again_with_the_application() {
+    let scene = Scene::set().await;
+    let wiki = scene.register(json!({ "initiate_login_url": "https://wiki.example/login" })).await;
+    let offer = scene.invite(&scene.owner, EVE, &wiki, &["editor"]).await.expect(201);
+    enrol(&scene, EVE).await;
+    let reissue = format!("/api/organisation-invitations/{}/reissue", text(&offer["id"]));
+    let page = format!("/organisations/{}/invitations/{}", scene.school, text(&offer["id"]));
+    let cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
+    assert!(scene.owner.open_with_cookie(&page, &cookie).await.contains("Send again"));
+    assert_eq!(scene.owner.post(&reissue, &json!({})).await.expect(200)["status"], "accepted");
+    let mail = scene.platform.nth_mail_to(EVE, 2).await;
+    assert!(
+        mail.contains("You already have an account")
+            && mail.contains("https://wiki.example/login?iss="),
+        "{mail}"
+    );
+    assert!(!mail.contains("works until") && !mail.contains("accept"), "{mail}");
+    let eve = text(&offer["invitee_id"]);
+    let access =
+        format!("/api/organisations/{}/applications/{}/access/{eve}", scene.school, wiki.id);
+    scene.owner.delete(&access).await.expect(204);
+    assert_eq!(scene.owner.post(&reissue, &json!({})).await.reason(), "INVITATION_ACCEPTED");
+    scene
+        .owner
+        .patch(&format!("/api/applications/{}", wiki.id), &json!({ "open": true }))
+        .await
+        .expect(200);
+    scene.owner.post(&reissue, &json!({})).await.expect(200);
+    let member = format!("/api/organisations/{}/members/{eve}", scene.school);
+    scene.owner.delete(&member).await.expect(204);
+    assert_eq!(scene.owner.post(&reissue, &json!({})).await.reason(), "INVITATION_ACCEPTED");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_file_names_roles_in_the_application() {
+    let scene = Scene::set().await;
+    let wiki = scene.register(json!({})).await;
+    let file = json!({
+        "content": "email,application_roles\na@example.com,\"editor, admin\"\nb@example.com,\nc@example.com,king\n",
+        "application_id": wiki.id,
+        "application_roles": ["user"],
+    });
+    let import = scene
+        .owner
+        .post(&format!("/api/organisations/{}/invitation-imports", scene.school), &file)
+        .await
+        .expect(201);
+    let import = format!("/api/invitation-imports/{}", text(&import["id"]));
+    let reaches = async |status: &str| {
+        eventually(status, async || {
+            (scene.owner.get(&import).await.expect(200)["status"] == status).then_some(())
+        })
+        .await;
+    };
+    reaches("ready").await;
+    scene.owner.post(&format!("{import}/start"), &json!({})).await.expect(200);
+    reaches("finished").await;
+    let expected = ["a@example.com invited admin editor", "b@example.com invited user"];
+    assert_eq!(scene.people(&wiki, &scene.school, "include_invited=true").await, expected);
+}

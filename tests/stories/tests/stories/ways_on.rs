@@ -1,0 +1,188 @@
+//! People find their way on, and organisations set their own rules.
+
+use kernel::{Duration, Uuid};
+use serde_json::{Value, json};
+use stories::{OWNER, PASSWORD};
+
+use crate::openid::scene::{ADA, Scene, text};
+
+const EVE: &str = "eve@example.com";
+
+fn texts(list: &Value, field: &str) -> Vec<String> {
+    list.as_array().expect("a list").iter().map(|it| text(&it[field])).collect()
+}
+
+/// Source 001, appendix B: "Text can be configured for this page."
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_nearest_text_helps_with_a_link_that_does_not_work() {
+    let mut scene = Scene::set().await;
+    let set = async |organisation: &str, text: &str| {
+        scene
+            .owner
+            .patch(&format!("/api/organisations/{organisation}"), &json!({ "help_text": text }))
+            .await
+    };
+    let platform = Uuid::nil().to_string();
+    set(&platform, "Call the platform").await.expect(200);
+    let renamed = json!({ "help_text": "x", "display_name": "Mine" });
+    scene.owner.patch(&format!("/api/organisations/{platform}"), &renamed).await.expect(404);
+    let ada = scene.owner.sign_in(ADA, PASSWORD).await;
+    ada.patch(&format!("/api/organisations/{platform}"), &json!({ "help_text": "x" }))
+        .await
+        .expect(404);
+    set(&scene.trust, &"x".repeat(1_001)).await.expect(400);
+    let invitation = scene.owner.invite(&scene.school, EVE, "user").await;
+    let link = scene.platform.link_mailed_to(EVE).await;
+    assert!(!scene.owner.open(&link).await.1.contains("Call"), "this link works");
+    for path in ["/invitations/nonsense", "/new-password/nonsense", "/new-account/nonsense"] {
+        assert!(
+            scene.owner.open(&scene.owner.url(path)).await.1.contains("Call the platform"),
+            "{path}"
+        );
+    }
+    set(&scene.trust, "Call <b>028</b>").await.expect(200);
+
+    scene.pass(Duration::days(3)).await;
+    let expired = scene.owner.open(&link).await.1;
+    assert!(
+        expired.contains("Call &#60;b&#62;028") && !expired.contains("Call the platform"),
+        "{expired}"
+    );
+    scene.owner.set_state(&invitation, "revoked").await.expect(200);
+    assert!(scene.owner.open(&link).await.1.contains("028"));
+    let replaced = scene.owner.invite(&scene.school, "bob@example.com", "user").await;
+    let link = scene.platform.link_mailed_to("bob@example.com").await;
+    let reissue = format!("/api/organisation-invitations/{replaced}/reissue");
+    scene.owner.post(&reissue, &json!({})).await.expect(200);
+    assert!(scene.owner.open(&link).await.1.contains("Call &#60;b&#62;028"));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_person_finds_their_applications() {
+    let scene = Scene::set().await;
+    let wiki =
+        scene.register_for_ada(json!({ "initiate_login_url": "https://wiki.example/login" })).await;
+    scene.grant(&wiki, &scene.school, "user").await;
+    scene.register(json!({ "open": true })).await;
+    let ada = scene.owner.sign_in(ADA, PASSWORD).await;
+    let own =
+        async || texts(&ada.get("/api/me/applications").await.expect(200)["applications"], "id");
+    assert_eq!(own().await, [wiki.id.as_str()]);
+    assert!(scene.open("/").await.body.contains("href=\"https://wiki.example/login?iss="));
+    assert_eq!(
+        scene.owner.get("/api/me/applications").await.expect(200)["applications"],
+        json!([])
+    );
+    for organisation in [&scene.trust, &scene.school] {
+        let member = format!("/api/organisations/{organisation}/members/{}", scene.ada);
+        scene.owner.patch(&member, &json!({ "status": "suspended" })).await.expect(200);
+    }
+    assert_eq!(own().await, [""; 0]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn one_press_accepts_the_invitations_of_one_root() {
+    let scene = Scene::set().await;
+    let mut invitations = Vec::new();
+    for (name, parent) in
+        [("North", Some(&*scene.trust)), ("Stranger", None), ("South", Some(&*scene.trust))]
+    {
+        let organisation = scene.owner.create_organisation(name, parent).await;
+        invitations.push(scene.owner.invite(&organisation, ADA, "user").await);
+    }
+    let page = scene.open("/").await.body;
+    let (_, form) = page.split_once("action=\"/own-invitations\"").expect("the form");
+    let (form, _) = form.split_once("</form>").expect("its end");
+    let named: Vec<_> =
+        invitations.iter().filter(|id| form.contains(*id)).map(|id| ("id", id.as_str())).collect();
+    let done = scene
+        .owner
+        .submit_with_cookie(&scene.owner.url("/own-invitations"), &named, &scene.cookie)
+        .await;
+    assert_eq!(done.status, 303);
+    for (id, state) in invitations.iter().zip(["accepted", "pending", "accepted"]) {
+        assert_eq!(scene.owner.state_of(id).await, state);
+    }
+}
+
+/// Source 002: "They have visibility into users across both root and sub-organisations."
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn two_ticks_let_people_see_their_colleagues_and_invite() {
+    let scene = Scene::set().await;
+    let eve = scene.platform.member(&scene.owner, &scene.school, EVE, "user").await;
+    let ada = scene.owner.sign_in(ADA, PASSWORD).await;
+    let cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
+    let url = scene.owner.url(&format!("/organisations/{}/settings/colleagues", scene.trust));
+    let tick = async |permissions: &[&str]| {
+        let form: Vec<_> = permissions.iter().map(|it| ("permissions", *it)).collect();
+        assert_eq!(scene.owner.submit_with_cookie(&url, &form, &cookie).await.status, 303);
+    };
+    let everybody = format!("/api/organisations/{}/members?recursive=true", scene.trust);
+    assert_eq!(ada.get(&everybody).await.status, 403);
+    tick(&["members.read", "members.remove"]).await;
+    assert_eq!(ada.try_invite(&scene.school, "new@example.com", "user").await.status, 403);
+    assert!(!scene.platform.allows(&ada, &scene.trust, "members.remove").await);
+    tick(&["members.read", "invitations.create"]).await;
+    ada.invite(&scene.school, "new@example.com", "user").await;
+    let members = ada.get(&everybody).await.expect(200)["members"].clone();
+    assert_eq!(texts(&members, "email"), [OWNER, ADA, ADA, EVE, "new@example.com"]);
+    assert_eq!(
+        texts(&members, "organisation_display_name"),
+        ["Trust", "School", "Trust", "School", "School"]
+    );
+    assert_eq!(eve.get(&everybody).await.status, 404, "nobody reads upward");
+
+    let stranger = scene.owner.create_organisation("Stranger", None).await;
+    let outsider = scene.platform.member(&scene.owner, &stranger, "out@example.com", "user").await;
+    assert!(
+        !scene.platform.allows(&outsider, &stranger, "members.read").await,
+        "the built-in role stays"
+    );
+    tick(&[]).await;
+    assert_eq!(ada.get(&everybody).await.status, 403);
+}
+
+/// Source 004: "email, first and last name, role, institution are required".
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_organisation_requires_fields_of_invitations() {
+    let scene = Scene::set().await;
+    let earlier = scene.owner.invite(&scene.school, "early@example.com", "user").await;
+    let require = async |organisation: &str, fields: &[&str]| {
+        let policy = json!({ "invitation_policy": { "required_fields": fields } });
+        scene.owner.patch(&format!("/api/organisations/{organisation}"), &policy).await
+    };
+    require(&scene.trust, &["phone"]).await.expect(400);
+    require(&scene.trust, &["last_name", "first_name"]).await.expect(200);
+    require(&scene.school, &["institution"]).await.expect(200);
+    let refused = scene.owner.try_invite(&scene.school, EVE, "user").await.expect(400);
+    assert_eq!(texts(&refused["errors"], "field"), ["first_name", "last_name", "institution"]);
+    let cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
+    let form = [("email", "Eve Example <eve@example.com>"), ("role", "user")];
+    let page = scene
+        .owner
+        .submit_with_cookie(&scene.owner.url(&format!("/invite/{}", scene.school)), &form, &cookie)
+        .await;
+    assert!(page.page.contains("this organisation needs it"), "{page:?}");
+
+    let earlier = format!("/api/organisation-invitations/{earlier}");
+    scene.owner.patch(&earlier, &json!({ "first_name": "Earl" })).await.expect(200);
+    scene.owner.patch(&earlier, &json!({ "first_name": "" })).await.expect(400);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_corrected_name_reaches_an_account_that_nobody_else_knows() {
+    let scene = Scene::set().await;
+    let rename = async |invitation: &str, name: &str| {
+        let path = format!("/api/organisation-invitations/{invitation}?view=full");
+        let changed = scene.owner.patch(&path, &json!({ "first_name": name })).await.expect(200);
+        let account =
+            scene.owner.get(&format!("/api/users/{}", text(&changed["invitee_id"]))).await;
+        text(&account.expect(200)["display_name"])
+    };
+    let invitation = scene.owner.invite(&scene.school, EVE, "user").await;
+    assert_eq!(rename(&invitation, "Eve").await, "Eve");
+    scene.owner.invite(&scene.trust, EVE, "user").await;
+    assert_eq!(rename(&invitation, "Eva").await, "Eve", "another organisation has invited her");
+    let enrolled = scene.owner.invite(&scene.school, ADA, "admin").await;
+    assert_eq!(rename(&enrolled, "Mallory").await, "Ada Lovelace");
+}
