@@ -3,7 +3,7 @@
 //! To change a membership, the caller needs every permission of its roles, both before and after the change.
 //! Nobody can add permissions to their own membership or prolong it.
 
-mod accounts;
+pub(crate) mod accounts;
 pub(crate) mod begin_and_end;
 pub(crate) mod changes;
 pub(crate) mod create;

@@ -2,8 +2,8 @@ use api::organisation::v1::{
     ListOwnApplicationsRequest, ListOwnApplicationsResponse, OwnApplication,
 };
 use db::PageRequest;
-use kernel::Fields;
-use sea_orm::{QuerySelect as _, QueryTrait as _, entity::prelude::*};
+use kernel::{Fields, parse_id};
+use sea_orm::{ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use crate::{
     Organisations,
@@ -13,9 +13,12 @@ use crate::{
         application_access,
     },
     error::Error,
+    memberships::accounts::account_of,
 };
 
 /// Lists the applications to which the caller has access now, on behalf of any organisation.
+///
+/// The list also has the application for which the caller has created their account, as long as it is open.
 pub(crate) async fn list_own(
     service: &Organisations,
     call: &Call,
@@ -29,7 +32,12 @@ pub(crate) async fn list_own(
         .select_only()
         .column(Column::Id)
         .filter(application_access::Column::SubjectId.eq(call.subject));
-    let rows = application::Entity::find().filter(Column::Id.in_subquery(own.into_query()));
+    // Without the identity service, the rest of the list is still of use.
+    let account = account_of(service, call.subject, false).await.ok();
+    let registered_with = account.and_then(|it| parse_id(&it.sign_up?.application_id).ok());
+    let is_registered = Column::Id.is_in(registered_with).and(Column::IsOpen.eq(true));
+    let rows = application::Entity::find()
+        .filter(Column::Id.in_subquery(own.into_query()).or(is_registered));
     let rows = page.apply(rows, None::<Column>, Column::Id).all(service.database.read()).await?;
     let page = page.cut(rows, |row| row.id);
     let applications = page.rows.into_iter().map(|row| OwnApplication {

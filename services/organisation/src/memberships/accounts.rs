@@ -12,7 +12,7 @@ use crate::{Organisations, entity::organisation, error::Error};
 
 /// The name and address of an account.
 #[derive(Default)]
-pub(super) struct Account {
+pub(crate) struct Account {
     pub email: String,
     pub display_name: String,
     /// The organisation that a service account was made for.
@@ -37,7 +37,7 @@ pub(super) async fn require_bound_above(
 }
 
 /// Gets an account from the identity service. Fails if it cannot sign in.
-pub(super) async fn account_of(
+pub(crate) async fn account_of(
     service: &Organisations,
     id: Uuid,
     is_service_account: bool,

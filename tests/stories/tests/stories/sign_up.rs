@@ -94,12 +94,17 @@ async fn a_person_creates_an_account_and_is_a_member_of_nothing() {
     assert_eq!(done.location, Some(next_of(&scene, &wiki).await));
     let eve = scene.owner.sign_in(EVE, PASSWORD).await;
     assert_eq!(eve.get("/api/me/memberships").await.expect(200)["members"], json!([]));
+    let own = async || eve.get("/api/me/applications").await.expect(200)["applications"].clone();
+    assert_eq!(own().await[0]["id"], wiki.id);
 
     // The same form again signs in. With another password, the link does nothing.
     let elsewhere = complete(&scene, &link, PASSWORD, "").await;
     assert!(elsewhere.location.is_some_and(|url| url.starts_with(LOGIN)));
     assert_eq!(complete(&scene, &link, "a wholly different phrase", "").await.status, 410);
     assert_eq!(scene.owner.open(&link.replace("new-account", "new-password")).await.0, 410);
+    let path = format!("/api/applications/{}", wiki.id);
+    scene.owner.patch(&path, &json!({ "open": false })).await.expect(200);
+    assert_eq!(own().await, json!([]));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
