@@ -1,5 +1,6 @@
 //! Users: each is one account for one person.
 
+pub(crate) mod activation;
 pub(crate) mod change_password;
 pub(crate) mod create_invited;
 pub(crate) mod disposal;

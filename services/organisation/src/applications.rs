@@ -44,6 +44,9 @@ use crate::{
     error::Error,
 };
 
+/// The scope that only the identity service has.
+const SCOPE: &str = "clients.read";
+
 /// The rule for `api_application_id`. Otherwise an application could get tokens for the API of strangers.
 const OWN_API: Malformed = Malformed("an application of the same organisation");
 

@@ -7,6 +7,8 @@ pub(crate) mod create;
 pub(crate) mod decline;
 pub(crate) mod decline_link;
 pub(crate) mod draft;
+pub(crate) mod edit;
+pub(crate) mod entered;
 pub(crate) mod expire;
 pub(crate) mod get;
 pub(crate) mod get_mail;

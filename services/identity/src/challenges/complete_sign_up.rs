@@ -18,7 +18,7 @@ use crate::{
     },
     error::Error,
     openid::client,
-    users::{create_invited, enrol},
+    users::activation,
 };
 
 /// Creates an account with a mailed link, and signs the person in.
@@ -60,7 +60,7 @@ pub(crate) async fn complete_sign_up(
         .filter(user::Column::Id.eq(id))
         .exec(&*tx)
         .await?;
-    let user = enrol::activate(identity, &tx, id, &name, hash, &locale).await?;
+    let user = activation::activate(identity, &tx, id, &name, hash, &locale).await?;
     // The challenge has the address, so it must be erased with the account.
     challenge::Entity::update_many()
         .col_expr(challenge::Column::UserId, Expr::value(id))
@@ -77,7 +77,7 @@ pub(crate) async fn complete_sign_up(
 /// Locks the user who has an address. An address without one gets a user with the status `invited`.
 async fn lock_or_create_user(tx: &Transaction, email: &str, now: Time) -> Result<Uuid, Error> {
     let taken = OnConflict::column(user::Column::Email).do_nothing().to_owned();
-    let insert = user::Entity::insert(create_invited::new_row(email, now)?).on_conflict(taken);
+    let insert = user::Entity::insert(activation::new_row(email, now)?).on_conflict(taken);
     insert.exec_without_returning(&**tx).await?;
     let holder =
         user::Entity::find().filter(user::Column::Email.eq(email)).lock(LockType::NoKeyUpdate);

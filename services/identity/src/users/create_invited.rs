@@ -4,7 +4,7 @@ use api::identity::v1::{
     BatchCreateInvitedUsersRequest, BatchCreateInvitedUsersResponse, CreateInvitedUserRequest,
     CreateInvitedUserResponse,
 };
-use kernel::{DisplayName, Duration, EmailAddress, Fields, Time, random_id};
+use kernel::{DisplayName, Duration, EmailAddress, Fields, Time};
 use ring::rand::{SecureRandom as _, SystemRandom};
 use sea_orm::{
     ActiveValue::Set,
@@ -14,6 +14,7 @@ use sea_orm::{
 use secrecy::SecretString;
 use service::{Caller, batch};
 
+use super::activation::new_row;
 use crate::{Identity, domain::password, entity::user, error::Error, source::Source};
 
 /// One parsed request for an account.
@@ -169,22 +170,6 @@ async fn row(identity: &Identity, wanted: &AccountRequest) -> Result<user::Activ
         display_name: Set(wanted.display_name.clone()),
         password_hash: Set(password_hash),
         ..new_row(wanted.email.as_str(), identity.clock.now())?
-    })
-}
-
-/// Returns the row of a new user with the status `invited`, without a name and a password.
-pub(crate) fn new_row(email: &str, now: Time) -> Result<user::ActiveModel, Error> {
-    Ok(user::ActiveModel {
-        // The inviter sees the identifier. A creation time in it would reveal whether the account is new.
-        id: Set(random_id()
-            .ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))?),
-        email: Set(email.to_owned()),
-        display_name: Set(String::new()),
-        status: Set(user::Status::Invited),
-        created_at: Set(now),
-        updated_at: Set(now),
-        invited_at: Set(now),
-        ..Default::default()
     })
 }
 

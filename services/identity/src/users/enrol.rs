@@ -5,15 +5,14 @@ use api::{
         invitation_service_client::InvitationServiceClient,
     },
 };
-use db::Transaction;
+
 use kernel::{DisplayName, Fields, Locale, Uuid, parse_id};
-use sea_orm::{EntityTrait as _, QueryFilter as _, entity::prelude::*, sea_query::Expr};
 use service::Auth;
 use tonic::Code;
 
+use super::activation::activate;
 use crate::{
-    Identity, challenges::parse_token, device::Device, domain::password::NewPassword, entity::user,
-    error::Error,
+    Identity, challenges::parse_token, device::Device, domain::password::NewPassword, error::Error,
 };
 
 /// Gives an invited user a name and a password, and signs them in.
@@ -50,38 +49,6 @@ pub(crate) async fn enrol(
     let tokens = identity.tokens(&user, &session)?;
     let device_token = identity.new_device(user.id, device.is_browser);
     Ok(EnrolUserResponse { user: Some(user.into()), tokens: Some(tokens), device_token })
-}
-
-/// Changes the status of a user from `invited` to `active`, with one compare-and-set.
-///
-/// Errors: [`Error::AlreadyEnrolled`] for any other status.
-pub(crate) async fn activate(
-    identity: &Identity,
-    tx: &Transaction,
-    id: Uuid,
-    name: &DisplayName,
-    hash: String,
-    locale: &Locale,
-) -> Result<user::Model, Error> {
-    let now = identity.clock.now();
-    let changed = user::Entity::update_many()
-        .col_expr(user::Column::Status, Expr::value(user::Status::Active))
-        .col_expr(user::Column::PasswordHash, Expr::value(hash))
-        .col_expr(user::Column::PasswordChangedAt, Expr::value(now))
-        .col_expr(user::Column::MustChangePassword, Expr::value(false))
-        .col_expr(user::Column::Locale, Expr::value(locale.as_str()))
-        .col_expr(user::Column::DisplayName, Expr::value(name.as_str()))
-        .col_expr(user::Column::UpdatedAt, Expr::value(now))
-        .filter(user::Column::Id.eq(id))
-        .filter(user::Column::Status.eq(user::Status::Invited))
-        .exec(&**tx)
-        .await?;
-    let user = user::Entity::find_by_id(id).one(&**tx).await?.ok_or(Error::LinkInvalid)?;
-    if changed.rows_affected == 0 {
-        return Err(Error::AlreadyEnrolled);
-    }
-    user::WORDS.replace(&**tx, id, name.as_str()).await?;
-    Ok(user)
 }
 
 /// Returns the invitee and the invited address of a link whose invitation is still pending.

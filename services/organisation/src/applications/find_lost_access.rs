@@ -6,7 +6,7 @@ use sea_orm::{
     ConnectionTrait, JoinType, QuerySelect as _, RelationTrait as _, entity::prelude::*,
 };
 
-use super::get_client::SCOPE;
+use super::SCOPE;
 use crate::{
     Organisations,
     call::Call,

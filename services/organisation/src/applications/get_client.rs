@@ -7,6 +7,7 @@ use sea_orm::{
     entity::prelude::*,
 };
 
+use super::SCOPE;
 use crate::{
     Organisations,
     call::Call,
@@ -20,8 +21,6 @@ use crate::{
     error::Error,
 };
 
-/// The scope that only the identity service has.
-pub(super) const SCOPE: &str = "clients.read";
 /// The most organisations of one answer.
 const MAX_ORGANISATIONS: u64 = 100;
 

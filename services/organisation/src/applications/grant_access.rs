@@ -14,7 +14,7 @@ use crate::{
     },
     entity::{application, application_access, membership, organisation, person, role},
     error::Error,
-    invitations::update,
+    invitations::edit,
 };
 
 /// Gives a member access to an application, or replaces their roles in it. Without roles they get the default
@@ -24,7 +24,7 @@ use crate::{
 /// [`Grantor::grant_access`] has the rules for the roles that are added. Roles that the member has can stay,
 /// whoever gave them. If the organisation requires approvals, a person must request further roles instead.
 ///
-/// For a person who is only invited, it changes the invitation ([`update::apply`]), unless that is for another
+/// For a person who is only invited, it changes the invitation ([`edit::apply`]), unless that is for another
 /// application.
 ///
 /// The membership need not be active now: the access is active when the membership is. Event:
@@ -64,8 +64,8 @@ pub(crate) async fn grant_access(
     if let Some(offer) =
         offer.filter(|it| !is_member && it.application_id.is_none_or(|id| id == application))
     {
-        let edit = invited::offering(application, roles.keys());
-        let changed = update::apply(service, &change, call, &rights, &offer, edit).await?;
+        let wanted = invited::offering(application, roles.keys());
+        let changed = edit::apply(service, &change, call, &rights, &offer, wanted).await?;
         let access = Some(invited::to_access(changed, "", change.now));
         return change.commit(GrantApplicationAccessResponse { access }).await;
     }

@@ -7,7 +7,7 @@ use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 use crate::{
     change::Change,
     entity::invitation::{self, Column, Model, State},
-    invitations::update::Edit,
+    invitations::edit::Edit,
 };
 
 /// Locks the pending invitation of a person at an organisation, if there is one.

@@ -1,12 +1,13 @@
 use api::organisation::v1::{
     MembershipMailDue, ReissueInvitationRequest, ReissueInvitationResponse,
 };
-use kernel::{Fields, Time, parse_id};
-use sea_orm::{ConnectionTrait, DbErr, EntityTrait as _, QueryFilter as _, entity::prelude::*};
+use kernel::{Fields, parse_id};
+use sea_orm::entity::prelude::*;
 use service::Event;
 
 use super::{
     draft,
+    entered::find_entered,
     next_issue::{self, Inviter},
     offer::ResolvedOffer,
 };
@@ -17,9 +18,8 @@ use crate::{
     call::Call,
     domain::permission::Permission,
     entity::{
-        application, application_access,
         invitation::{self, State},
-        membership, person, role,
+        person, role,
     },
     error::Error,
     invitations,
@@ -86,23 +86,6 @@ async fn remind_member(
     change.record(record.invitation(accepted.id)).await?;
     let invitation = Some(accepted.into_proto(change.now));
     change.commit(ReissueInvitationResponse { invitation }).await
-}
-
-/// Returns the application of an accepted invitation, if the person is an active member and can enter it.
-pub(crate) async fn find_entered(
-    connection: &impl ConnectionTrait,
-    accepted: &invitation::Model,
-    now: Time,
-) -> Result<Option<application::Model>, DbErr> {
-    let Some(id) = accepted.application_id else { return Ok(None) };
-    let member = membership::Entity::find_by_id((accepted.invitee_id, accepted.organisation_id));
-    if member.filter(membership::is_active(now)).one(connection).await?.is_none() {
-        return Ok(None);
-    }
-    let usable = application::find_usable(connection, id, accepted.organisation_id).await?;
-    let held = application_access::of(accepted.invitee_id, accepted.organisation_id, id);
-    let has_access = held.one(connection).await?.is_some();
-    Ok(usable.map(|it| it.application).filter(|it| it.is_open || has_access))
 }
 
 /// Checks the state and the caller's right to reissue, and counts the reissue against the limits. Returns the

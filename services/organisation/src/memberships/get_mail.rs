@@ -8,7 +8,7 @@ use crate::{
     call::Call,
     entity::{invitation, organisation, person},
     error::Error,
-    invitations::reissue,
+    invitations::entered::find_entered,
 };
 
 /// Returns the content of the mail to a person who was added to an organisation, or whose accepted invitation was
@@ -58,7 +58,7 @@ pub(crate) async fn get_mail(
     };
     let Some(id) = reissued else { return Ok(mail) };
     let application = match invitation::Entity::find_by_id(id).one(database).await? {
-        Some(accepted) => reissue::find_entered(database, &accepted, now).await?,
+        Some(accepted) => find_entered(database, &accepted, now).await?,
         None => None,
     };
     let Some(application) = application else {

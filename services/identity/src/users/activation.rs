@@ -1,0 +1,55 @@
+//! The two steps of a new account: it begins as `invited`, and becomes `active` with a name and a password.
+
+use db::Transaction;
+use kernel::{DisplayName, Locale, Time, Uuid, random_id};
+use sea_orm::{ActiveValue::Set, entity::prelude::*, sea_query::Expr};
+
+use crate::{Identity, entity::user, error::Error};
+
+/// Returns the row of a new user with the status `invited`, without a name and a password.
+pub(crate) fn new_row(email: &str, now: Time) -> Result<user::ActiveModel, Error> {
+    Ok(user::ActiveModel {
+        // The inviter sees the identifier. A creation time in it would reveal whether the account is new.
+        id: Set(random_id()
+            .ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))?),
+        email: Set(email.to_owned()),
+        display_name: Set(String::new()),
+        status: Set(user::Status::Invited),
+        created_at: Set(now),
+        updated_at: Set(now),
+        invited_at: Set(now),
+        ..Default::default()
+    })
+}
+
+/// Changes the status of a user from `invited` to `active`, with one compare-and-set.
+///
+/// Errors: [`Error::AlreadyEnrolled`] for any other status.
+pub(crate) async fn activate(
+    identity: &Identity,
+    tx: &Transaction,
+    id: Uuid,
+    name: &DisplayName,
+    hash: String,
+    locale: &Locale,
+) -> Result<user::Model, Error> {
+    let now = identity.clock.now();
+    let changed = user::Entity::update_many()
+        .col_expr(user::Column::Status, Expr::value(user::Status::Active))
+        .col_expr(user::Column::PasswordHash, Expr::value(hash))
+        .col_expr(user::Column::PasswordChangedAt, Expr::value(now))
+        .col_expr(user::Column::MustChangePassword, Expr::value(false))
+        .col_expr(user::Column::Locale, Expr::value(locale.as_str()))
+        .col_expr(user::Column::DisplayName, Expr::value(name.as_str()))
+        .col_expr(user::Column::UpdatedAt, Expr::value(now))
+        .filter(user::Column::Id.eq(id))
+        .filter(user::Column::Status.eq(user::Status::Invited))
+        .exec(&**tx)
+        .await?;
+    let user = user::Entity::find_by_id(id).one(&**tx).await?.ok_or(Error::LinkInvalid)?;
+    if changed.rows_affected == 0 {
+        return Err(Error::AlreadyEnrolled);
+    }
+    user::WORDS.replace(&**tx, id, name.as_str()).await?;
+    Ok(user)
+}

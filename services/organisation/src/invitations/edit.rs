@@ -1,0 +1,147 @@
+//! The change of a pending invitation. `UpdateInvitation` and `GrantApplicationAccess` make it.
+
+use api::organisation::v1::{Invitation, InvitationUpdated};
+use kernel::{Fields, Time};
+use sea_orm::{IntoActiveModel as _, entity::prelude::*};
+use service::Event;
+
+use super::offer::Offer;
+use crate::{
+    Organisations,
+    applications::Grantor,
+    audit::write::Record,
+    call::Call,
+    change::Change,
+    domain::{permission::Permission, rights::Rights},
+    entity::{
+        application_access,
+        invitation::{self, Column, State},
+        invitation_word, membership, organisation, person, role,
+    },
+    error::Error,
+    invitations,
+};
+
+/// A change of an invitation.
+#[derive(Default)]
+pub(crate) struct Edit {
+    pub wanted: Invitation,
+    /// The fields of `wanted` that count.
+    pub mask: Vec<String>,
+    pub expires_at: Option<Time>,
+    /// The violations that are known already.
+    pub fields: Fields,
+}
+
+/// Changes a locked invitation for a caller with these rights at its organisation, by the rules of `UpdateInvitation`.
+pub(crate) async fn apply(
+    service: &Organisations,
+    change: &Change<'_>,
+    call: &Call,
+    rights: &Rights,
+    found: &invitation::Model,
+    edit: Edit,
+) -> Result<invitation::Model, Error> {
+    let Edit { wanted, mask, expires_at, mut fields } = edit;
+    let now = change.now;
+    let organisation = found.organisation_id;
+    rights.require(Permission::InvitationsUpdate)?;
+    let offer = read_offer(change, found, &wanted, &mask, &mut fields).await?;
+    let resolved = offer.resolve(&**change, organisation, &mut fields, "invitation.").await?;
+    if !fields.violations().is_empty() {
+        return Err(Error::Invalid(fields));
+    }
+    let before =
+        role::find_stored(&**change, role::assignable_at(organisation), &found.roles).await?;
+    let before = before.ok_or(Error::RoleNotFound)?;
+    rights.grant(before, call.giver(), found.membership_expires_at)?;
+    let grantor = Grantor { kind: call.giver(), rights, to_self: found.invitee_id == call.subject };
+    resolved.clone().grant(&grantor, offer.span.expires_at)?;
+    offer.require_registered_urls(&resolved)?;
+    if found.state_at(now) != State::Pending {
+        return Err(Error::NotPending(found.state_at(now)));
+    }
+    if !db::etag_matches(&wanted.etag, found.version) {
+        return Err(Error::EtagMismatch);
+    }
+    let application_roles = offer.named_access(&resolved);
+    let member = (found.invitee_id, organisation);
+    let held = membership::roles_not_ended(&**change, &[member], now).await?;
+    let place = offer.application.map(|id| (found.invitee_id, organisation, id));
+    let access = application_access::held(&**change, place.as_slice()).await?;
+    let has_access =
+        place.is_none_or(|it| application_access::includes(&access, it, &application_roles));
+    if has_access && resolved.roles.are_among(held.get(&member)) {
+        return Err(Error::AlreadyMember);
+    }
+
+    let changed = invitation::Model {
+        roles: resolved.roles.to_string(),
+        application_roles: application_roles.to_string(),
+        expires_at: expires_at.unwrap_or(found.expires_at),
+        remind_at: expires_at.map_or(found.remind_at, |at| service.remind_at(now, at)),
+        inviter_id: call.subject,
+        inviter_kind: call.giver().into(),
+        version: found.version + 1,
+        updated_at: now,
+        ..offer.apply_to(found.clone())
+    };
+    save(change, found, &changed).await?;
+    person::remember_caller(&**change, call).await?;
+    let id = found.id;
+    let event = InvitationUpdated {
+        invitation_id: id.to_string(),
+        organisation_id: organisation.to_string(),
+    };
+    change.publish([Event::optional("organisation.invitation.updated.v1", id, &event)]).await?;
+    let record = Record::of("invitation", id, organisation).invitation(id);
+    let record = record.detail(format!("changed={}", mask.join(" ")));
+    change.record(invitations::with_offer(record, &changed)).await?;
+    Ok(changed)
+}
+
+/// Returns the offer of an invitation with the fields that the mask names.
+async fn read_offer(
+    change: &Change<'_>,
+    found: &invitation::Model,
+    wanted: &Invitation,
+    mask: &[String],
+    fields: &mut Fields,
+) -> Result<Offer, Error> {
+    let names = |field: &str| mask.iter().any(|path| path == field);
+    let mut offer = Offer::of(found);
+    for path in mask {
+        offer.read_field(path, wanted, change.now, &mut Fields::default(), "");
+    }
+    // The same keys can mean other things in another application.
+    if offer.application != found.application_id && !names("application_roles") {
+        offer.application_roles.clear();
+    }
+    offer.check(fields, "invitation.");
+    // An invitation from before the rule can still be changed in other ways.
+    let policy = organisation::invitation_policy(&**change, found.organisation_id).await?;
+    offer.require(policy.required_fields().filter(|field| names(field)), fields, "invitation.");
+    Ok(offer)
+}
+
+/// Stores the changed invitation, unless another call has changed it since it was read.
+async fn save(
+    change: &Change<'_>,
+    found: &invitation::Model,
+    changed: &invitation::Model,
+) -> Result<(), Error> {
+    let written = invitation::Entity::update_many()
+        .set(changed.clone().into_active_model().reset_all())
+        .filter(Column::Id.eq(found.id))
+        .filter(Column::Version.eq(found.version))
+        .filter(Column::State.eq(State::Pending))
+        .exec(&**change)
+        .await?;
+    if written.rows_affected != 1 {
+        return Err(Error::EtagMismatch);
+    }
+    if found.display_name != changed.display_name {
+        invitation_word::write(&**change, &[changed]).await?;
+    }
+    Ok(())
+}

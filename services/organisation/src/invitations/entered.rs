@@ -1,0 +1,23 @@
+//! The application to which an accepted invitation has led.
+
+use kernel::Time;
+use sea_orm::{ConnectionTrait, entity::prelude::*};
+
+use crate::entity::{application, application_access, invitation, membership};
+
+/// Returns the application of an accepted invitation, if the person is an active member and can enter it.
+pub(crate) async fn find_entered(
+    connection: &impl ConnectionTrait,
+    accepted: &invitation::Model,
+    now: Time,
+) -> Result<Option<application::Model>, DbErr> {
+    let Some(id) = accepted.application_id else { return Ok(None) };
+    let member = membership::Entity::find_by_id((accepted.invitee_id, accepted.organisation_id));
+    if member.filter(membership::is_active(now)).one(connection).await?.is_none() {
+        return Ok(None);
+    }
+    let usable = application::find_usable(connection, id, accepted.organisation_id).await?;
+    let held = application_access::of(accepted.invitee_id, accepted.organisation_id, id);
+    let has_access = held.one(connection).await?.is_some();
+    Ok(usable.map(|it| it.application).filter(|it| it.is_open || has_access))
+}
