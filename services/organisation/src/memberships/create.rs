@@ -42,9 +42,9 @@ const REGISTRATION_TIME: Duration = Duration::days(2);
 /// gives only invitable roles, and nobody can add themselves.
 ///
 /// A person must be able to sign in and must already belong to the same root, and the organisation must not
-/// require approvals. Other people must be invited, so that they can consent. At the platform, it is enough
-/// that the person can sign in, because everybody belongs to it. To change the roles of an existing member,
-/// update the membership.
+/// require approvals. Other people must be invited, so that they can consent, unless they have signed up
+/// ([`counts_as_consent`]). At the platform, it is enough that the person can sign in, because everybody belongs to it.
+/// To change the roles of an existing member, update the membership.
 ///
 /// A pending invitation that offers nothing more is marked as accepted. A person gets a mail, which counts
 /// towards the limits for invitations. Event: `organisation.membership.created.v1`, and for a person also
@@ -92,9 +92,10 @@ pub(crate) async fn create(
         let account = account_of(service, subject, false).await;
         // Callers who may not add the person must not learn anything about the account.
         let sign_up = account.as_ref().ok().and_then(|it| it.sign_up.as_ref());
+        let has_consented =
+            counts_as_consent(call, database, &rights, organisation, sign_up).await?;
         let policy =
-            require_no_consent(service, call, database, &rights, (subject, organisation), sign_up)
-                .await?;
+            require_no_invitation(service, database, subject, organisation, has_consented).await?;
         let account = account?;
         acceptance::require_domain(&policy, &account.email)?;
         service.count_invitation(call, organisation, &account.email).await?;
@@ -112,9 +113,10 @@ pub(crate) async fn create(
     let grant = rights.grant(roles, call.giver(), span.expires_at)?;
     if !is_service_account {
         let sign_up = account.sign_up.as_ref();
+        let has_consented =
+            counts_as_consent(call, &*change, &rights, organisation, sign_up).await?;
         let policy =
-            require_no_consent(service, call, &*change, &rights, (subject, organisation), sign_up)
-                .await?;
+            require_no_invitation(service, &*change, subject, organisation, has_consented).await?;
         acceptance::require_domain(&policy, &account.email)?;
     }
     let signed_up_at = account.sign_up.as_ref().and_then(|it| api::time(it.created_at.as_ref()?));
@@ -179,19 +181,35 @@ async fn find_roles(
     Ok(found.map_err(|unknown| fields.append(unknown)).ok())
 }
 
-/// Requires that a person can become a member without their consent and without an approval. Returns the
-/// organisation's invitation policy.
+/// Returns true if a person's sign-up lets the caller add them without an invitation.
 ///
-/// This is always allowed at the platform, because everybody belongs to it. For a service account, it is enough that
-/// the person has created their account for an application that the organisation can use. The service account must be
-/// allowed to add members where that application runs.
-async fn require_no_consent(
-    service: &Organisations,
+/// The organisation must be able to use the application of the sign-up. The caller must be a service account that may
+/// add members where this application runs.
+async fn counts_as_consent(
     call: &Call,
     connection: &impl ConnectionTrait,
     rights: &Rights,
-    (subject, organisation): (Uuid, Uuid),
+    organisation: Uuid,
     sign_up: Option<&SignUp>,
+) -> Result<bool, Error> {
+    let sign_up = sign_up.filter(|_| !call.is_person() && call.acts_only_in.is_none());
+    let Some(id) = sign_up.and_then(|it| parse_id(&it.application_id).ok()) else {
+        return Ok(false);
+    };
+    let usable = application::find_usable(connection, id, organisation).await?;
+    Ok(usable.is_some_and(|it| rights.allow_from(it.distance, Permission::MembersCreate)))
+}
+
+/// Requires that a person can become a member without an invitation and without an approval. Returns the
+/// organisation's invitation policy.
+///
+/// This is always allowed at the platform, because everybody belongs to it.
+async fn require_no_invitation(
+    service: &Organisations,
+    connection: &impl ConnectionTrait,
+    subject: Uuid,
+    organisation: Uuid,
+    has_consented: bool,
 ) -> Result<InvitationPolicy, Error> {
     let policy = organisation::invitation_policy(connection, organisation).await?;
     if organisation == PLATFORM {
@@ -200,17 +218,10 @@ async fn require_no_consent(
     if policy.approval_required() {
         return Err(Error::ApprovalRequired);
     }
-    let registered_with = sign_up
-        .filter(|_| !call.is_person() && call.acts_only_in.is_none())
-        .and_then(|it| parse_id(&it.application_id).ok());
-    if let Some(id) = registered_with
-        && let Some(usable) = application::find_usable(connection, id, organisation).await?
-        && rights.allow_from(usable.distance, Permission::MembersCreate)
-    {
-        return Ok(policy);
-    }
     let now = service.clock.now();
-    if !membership::belongs_to_tree_of(connection, subject, organisation, now).await? {
+    if !has_consented
+        && !membership::belongs_to_tree_of(connection, subject, organisation, now).await?
+    {
         return Err(Error::InvitationRequired);
     }
     Ok(policy)
