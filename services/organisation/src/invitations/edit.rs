@@ -113,7 +113,7 @@ async fn read_offer(
     for path in mask {
         offer.read_field(path, wanted, change.now, &mut Fields::default(), "");
     }
-    // The same keys can mean other things in another application.
+    // Roles belong to one application: an offer of its `admin` must not become one of another application's `admin`.
     if offer.application != found.application_id && !names("application_roles") {
         offer.application_roles.clear();
     }

@@ -97,7 +97,7 @@ async fn a_person_creates_an_account_and_is_a_member_of_nothing() {
     let own = async || eve.get("/api/me/applications").await.expect(200)["applications"].clone();
     assert_eq!(own().await[0]["id"], wiki.id);
 
-    // The same form again signs in. With another password, the link does nothing.
+    // A second submission with the chosen password signs the person in. One with another password is refused.
     let elsewhere = complete(&scene, &link, PASSWORD, "").await;
     assert!(elsewhere.location.is_some_and(|url| url.starts_with(LOGIN)));
     assert_eq!(complete(&scene, &link, "a wholly different phrase", "").await.status, 410);

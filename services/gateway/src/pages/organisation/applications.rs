@@ -264,7 +264,7 @@ fn explain_url(url: &str) -> String {
 }
 
 /// Lists the applications that an organisation runs, of which one can be the API of another. It reads at most 1,000.
-async fn list_own(
+async fn list_possible_apis(
     gateway: &Gateway,
     person: &Auth,
     organisation: &str,

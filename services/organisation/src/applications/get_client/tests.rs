@@ -90,7 +90,8 @@ async fn t12_only_an_active_member_has_access(bench: Bench) {
     let (owner, root) = stage.root("ABC Holdings").await;
     let application = create(&owner, &root).await.id;
     let school = stage.organisation(&owner, "School", &root).await;
-    let (hour, now) = (Duration::hours(1), stage.now());
+    let hour = Duration::hours(1);
+    let now = stage.now();
     let database = stage.service.database.write();
     let member = async |name: &str| {
         let who = stage.member(&format!("{name}@example.com"), &school, &["user"]).await;
@@ -150,7 +151,8 @@ async fn an_open_application_closes_while_its_organisation_is_archived(bench: Be
 async fn access_is_listed_in_the_order_of_the_organisations_names(bench: Bench) {
     let stage = Stage::set(bench).await;
     let (owner, root) = stage.root("ABC Holdings").await;
-    let (application, other) = (create(&owner, &root).await.id, create(&owner, &root).await.id);
+    let application = create(&owner, &root).await.id;
+    let other = create(&owner, &root).await.id;
     add_role(&stage, &application, "clerk", false).await;
     let ada = stage.person("ada@example.com");
     let mut schools = Vec::new();

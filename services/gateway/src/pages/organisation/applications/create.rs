@@ -8,7 +8,7 @@ use axum::{
     response::Response,
 };
 
-use super::{Typed, audience, has_rare_error, lines, list_own};
+use super::{Typed, audience, has_rare_error, lines, list_possible_apis};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{head::Head, refusals},
@@ -56,7 +56,7 @@ pub(super) async fn show(
     let head = Head::read(&gateway, &person, &id, "applications").await?;
     head.require("applications.manage")?;
     let request_id = gateway.clock.new_id().to_string();
-    let others = list_own(&gateway, &person, &id).await?;
+    let others = list_possible_apis(&gateway, &person, &id).await?;
     // People who are invited "to use" an application expect that they can.
     let typed = Typed { assign_on_invite: true, ..Typed::default() };
     let errors = Errors::default();
@@ -122,6 +122,6 @@ pub(super) async fn create(
         .explain_with(refusals::APPLICATION, |problem, errors| typed.add_errors(problem, errors))?;
     // The corrected form is a new request.
     let request_id = gateway.clock.new_id().to_string();
-    let others = list_own(&gateway, &person, &id).await?;
+    let others = list_possible_apis(&gateway, &person, &id).await?;
     Ok(page(errors.status(), New { head, typed, public, others, request_id, errors }))
 }

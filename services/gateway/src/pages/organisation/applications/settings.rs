@@ -13,7 +13,9 @@ use axum::{
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{ApplicationHead, Typed, audience, create::Secrets, has_rare_error, lines, list_own};
+use super::{
+    ApplicationHead, Typed, audience, create::Secrets, has_rare_error, lines, list_possible_apis,
+};
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
     pages::{
@@ -73,7 +75,7 @@ impl Settings {
                 "application-settings"
             ),
             list_roles(gateway, person, of_application),
-            list_own(gateway, person, organisation),
+            list_possible_apis(gateway, person, organisation),
             gateway.allows_at_platform(person.clone(), "applications.manage"),
         )?;
         others.retain(|other| other.id != *application);
