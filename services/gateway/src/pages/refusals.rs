@@ -291,11 +291,17 @@ pub(super) const APPLICATION_ACCESS: &[Row] = &[
     ("INVITATION_ACCEPTED", "access", "invitation-settled"),
     ("INVITATION_DECLINED", "access", "invitation-settled"),
     ("INVITATION_REVOKED", "access", "invitation-settled"),
+    ("INVITATION_EXPIRED", "access", "access-offer-expired"),
     ("INVITATION_PENDING", "access", "invite-pending"),
+    ("ALREADY_MEMBER", "access", "invite-member"),
     ("DOMAIN_NOT_ALLOWED", "access", "invite-domain"),
     ("MEMBERSHIP_SUSPENDED", "access", "invite-suspended"),
     ("TOO_MANY_INVITATIONS", "access", "invite-too-many"),
 ];
+
+/// Sending an accepted invitation again.
+pub(super) const REMINDER: &[Row] =
+    &[("INVITATION_ACCEPTED", "actions", "invitation-remind-no-access")];
 
 /// Giving access to oneself, before the rows of [`APPLICATION_ACCESS`].
 pub(super) const OWN_APPLICATION_ACCESS: &[Row] =

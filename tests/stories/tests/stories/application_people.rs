@@ -209,6 +209,20 @@ async fn the_pages_change_an_offer_and_give_nothing_before_it_is_accepted() {
     assert_eq!(listed, ["ada@example.com invited editor"]);
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_press_on_a_role_of_an_expired_invitation_says_what_to_do() {
+    let mut scene = Scene::set().await;
+    let wiki = scene.register(json!({})).await;
+    scene.invite(&scene.owner, ADA, &wiki, &["editor"]).await.expect(201);
+    scene.pass(Duration::days(3)).await;
+    let cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
+    let people =
+        scene.owner.url(&format!("/organisations/{}/applications/{}", scene.school, wiki.id));
+    let press = format!("{} {} admin", scene.school, scene.ada);
+    let refused = scene.owner.submit_with_cookie(&people, &[("add", &press)], &cookie).await;
+    assert!(refused.page.contains("Send it again, and then change its roles"), "{}", refused.page);
+}
+
 /// Source 001: "If the user has previously confirmed their password, they will be issued the ExistingUserTemplate."
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_accepted_invitation_is_sent_again_with_the_application() {
@@ -227,11 +241,15 @@ async fn an_accepted_invitation_is_sent_again_with_the_application() {
             && mail.contains("https://wiki.example/login?iss="),
         "{mail}"
     );
+    assert!(mail.contains("Your access to School") && !mail.contains("invite"), "{mail}");
     assert!(!mail.contains("works until") && !mail.contains("accept"), "{mail}");
     let eve = text(&offer["invitee_id"]);
     let access =
         format!("/api/organisations/{}/applications/{}/access/{eve}", scene.school, wiki.id);
     scene.owner.delete(&access).await.expect(204);
+    let url = scene.owner.url(&page);
+    let refused = scene.owner.submit_with_cookie(&url, &[("action", "remind")], &cookie).await;
+    assert!(refused.page.contains("give them access"), "{}", refused.page);
     assert_eq!(scene.owner.post(&reissue, &json!({})).await.reason(), "INVITATION_ACCEPTED");
     scene
         .owner

@@ -26,6 +26,7 @@ use crate::{
     },
     pages::{
         head::{Head, name_or_address},
+        refusals,
         rights::role_list,
     },
     say,
@@ -171,6 +172,13 @@ pub(super) async fn change(
         let next = format!("/organisations/{}/invitations/{}?done={action}", ids.0, ids.1);
         return Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response());
     };
-    let errors = explain(refusal, "actions")?;
+    let errors = match form.text("action") {
+        "remind" => {
+            let rows =
+                [refusals::REMINDER, refusals::INVITED_ADDRESS, refusals::EXISTING_INVITATION];
+            refusal.explain(&refusals::beside("actions", &rows))?
+        }
+        _ => explain(refusal, "actions")?,
+    };
     Ok(page(errors.status(), OneInvitation::read(&gateway, &person, &ids, errors).await?))
 }
