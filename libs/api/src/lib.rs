@@ -70,3 +70,10 @@ pub fn timestamp(at: chrono::DateTime<chrono::Utc>) -> prost_types::Timestamp {
 pub fn time(timestamp: &prost_types::Timestamp) -> Option<chrono::DateTime<chrono::Utc>> {
     chrono::DateTime::from_timestamp(timestamp.seconds, u32::try_from(timestamp.nanos).ok()?)
 }
+
+impl organisation::v1::SignInPolicy {
+    /// Returns true if a phone number is required.
+    pub fn requires_phone(&self) -> bool {
+        self.phone_number() == organisation::v1::PhoneNumberPolicy::Required
+    }
+}

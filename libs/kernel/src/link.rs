@@ -46,6 +46,11 @@ impl SealKey {
         self
     }
 
+    /// Returns true if this key has replaced earlier ones that still count.
+    pub fn has_earlier(&self) -> bool {
+        !self.earlier.is_empty()
+    }
+
     /// Writes a token of [`Self::TOKEN_LENGTH`] URL-safe characters, with a keyed hash of 256 bits.
     pub fn seal(&self, sealed: Sealed) -> String {
         let mut bytes = sealed.id.as_bytes().to_vec();

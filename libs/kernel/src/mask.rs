@@ -22,9 +22,9 @@ impl Mask {
         self.0.iter().any(|it| it == path)
     }
 
-    /// Returns true if the request changes this field, and no other.
-    pub fn has_only(&self, path: &str) -> bool {
-        self.0 == [path]
+    /// Returns true if the request changes only these fields, or fields inside them.
+    pub fn has_only(&self, fields: &[&str]) -> bool {
+        self.0.iter().all(|path| fields.contains(&path.split('.').next().unwrap_or_default()))
     }
 }
 

@@ -1,6 +1,6 @@
 use std::sync::Arc;
 
-use kernel::{EmailAddress, Time, Uuid};
+use kernel::{EmailAddress, Strength, Time, Uuid};
 use tonic::{Code, Request, Status};
 
 use crate::{Auth, Claims, LIFETIME_SECONDS};
@@ -19,6 +19,8 @@ pub struct Caller {
     pub acts_only_in: Option<Uuid>,
     /// The application that acts for this person.
     pub application: Option<Uuid>,
+    /// How well the person has proved who they are.
+    pub strength: Strength,
     /// The token, for further calls in the name of the caller.
     token: Arc<str>,
     /// The time at which the token expires.
@@ -63,6 +65,7 @@ impl Caller {
             session: claims.sid,
             acts_only_in: claims.organisation,
             application: claims.client_id,
+            strength: Strength::of_acr(&claims.acr).unwrap_or_default(),
             token: token.into(),
             expires_at,
         })
@@ -80,6 +83,7 @@ impl Caller {
             session: None,
             acts_only_in: None,
             application: None,
+            strength: Strength::Password,
             token: "".into(),
             expires_at,
         }

@@ -42,6 +42,9 @@ pub struct Claims {
     /// The scopes of a service account, separated by spaces (RFC 8693).
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub scope: String,
+    /// The [`kernel::Strength`] of a person's sign-in. Empty for a service account.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub acr: String,
     /// The time of issue, in seconds since 1970.
     pub iat: i64,
     /// The time from which the token is valid, in seconds since 1970.
@@ -157,6 +160,7 @@ impl Claims {
             email: String::new(),
             name,
             scope: String::new(),
+            acr: String::new(),
             iat: 0,
             nbf: 0,
             exp: 0,

@@ -27,7 +27,7 @@ impl Column {
     }
 }
 
-pub(crate) static COLUMNS: [Column; 16] = [
+pub(crate) static COLUMNS: [Column; 17] = [
     Column {
         name: "email",
         other_names: "emailaddress mail mailaddress adresseemail emailadresse mailadresse \
@@ -67,6 +67,15 @@ pub(crate) static COLUMNS: [Column; 16] = [
         other_names: "school company schule firma ecole entreprise escuela empresa scuola \
                       azienda",
         read: |row, text, _| cells::name(text).map(|it| row.invitation.institution = it),
+    },
+    Column {
+        name: "phone",
+        other_names: "",
+        // Lists often have numbers without a country code. Such a person enters the number at enrolment.
+        read: |row, text, _| {
+            row.invitation.phone = kernel::parse_phone(text).unwrap_or_default();
+            Ok(())
+        },
     },
     Column {
         name: "locale",

@@ -13,6 +13,7 @@ mod answer;
 mod applications;
 mod audit;
 mod call;
+mod factors;
 mod invitation_imports;
 mod invitations;
 mod keys;
@@ -39,6 +40,7 @@ pub(crate) fn routes() -> Routes<Gateway> {
         .merge(sessions::routes())
         .merge(me::routes())
         .merge(users::routes())
+        .merge(factors::routes())
         .merge(verifications::routes())
         .merge(service_accounts::routes())
         .merge(organisations::routes())

@@ -48,6 +48,8 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
         has_mailbox: infra.has_mailbox(),
         public_url: infra.settings.public_url.as_str().into(),
         is_https: infra.settings.public_url.starts_with("https:"),
+        has_passkeys: url::Url::parse(&infra.settings.public_url)
+            .is_ok_and(|url| url.domain().is_some()),
         help_contact: infra.settings.help_contact.as_deref().map(Into::into),
         trusted_proxies: infra.settings.trusted_proxies.as_slice().into(),
     };

@@ -1,4 +1,4 @@
-//! The pages for people. They all work without a script.
+//! The pages for people. They all work without a script; only passkeys need one.
 
 mod access_request;
 mod account;
@@ -9,6 +9,7 @@ mod head;
 mod home;
 mod invitation;
 mod invite;
+mod keep_factors;
 mod language_switch;
 mod organisation;
 mod organisations;
@@ -21,6 +22,7 @@ mod registration;
 mod requests;
 mod rights;
 mod search;
+mod second_factor;
 mod sign_in;
 mod sign_up;
 mod unsubscribe;
@@ -40,6 +42,8 @@ pub(crate) fn routes() -> Router<Gateway> {
         .merge(search::routes())
         .merge(sign_in::routes())
         .merge(sign_up::routes())
+        .merge(second_factor::routes())
+        .merge(keep_factors::routes())
         .merge(password::routes())
         .merge(account::routes())
         .merge(registration::routes())

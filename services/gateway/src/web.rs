@@ -14,6 +14,7 @@ pub(crate) mod layout;
 pub(crate) mod look;
 pub(crate) mod notice;
 pub(crate) mod refusal;
+pub(crate) mod second_factor;
 pub(crate) mod session;
 pub(crate) mod sign_in_form;
 pub(crate) mod time;

@@ -5,6 +5,7 @@ pub(crate) mod complete_sign_up;
 pub(crate) mod confirm_email;
 pub(crate) mod inspect_link;
 pub(crate) mod list_email_changes;
+pub(crate) mod password_link;
 pub(crate) mod recover;
 pub(crate) mod replace_due;
 pub(crate) mod replace_email;

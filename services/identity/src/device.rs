@@ -12,6 +12,8 @@ pub(crate) struct Device {
     pub name: String,
     /// True if the refresh token is kept in a browser's cookie.
     pub is_browser: bool,
+    /// The token that says that a second factor was proved in this browser. May be empty.
+    pub remembered_token: String,
 }
 
 impl Device {
@@ -20,12 +22,12 @@ impl Device {
     /// Errors: see [`Source::of`]; a name of more than 200 characters or with control characters.
     pub(crate) fn of<T>(call: &Request<T>, device: Option<&proto::Device>) -> Result<Self, Error> {
         let device = device.cloned().unwrap_or_default();
-        let proto::Device { ip_address, token, name, is_browser } = device;
+        let proto::Device { ip_address, token, name, is_browser, remembered_token } = device;
         let mut fields = Fields::default();
         let Some(name) = fields.read("device.name", DisplayName::parse_optional(&name)) else {
             return Err(Error::Invalid(fields));
         };
         let name = name.map(String::from).unwrap_or_default();
-        Ok(Self { from: Source::of(call, &ip_address)?, token, name, is_browser })
+        Ok(Self { from: Source::of(call, &ip_address)?, token, name, is_browser, remembered_token })
     }
 }

@@ -2,7 +2,6 @@
 
 pub(crate) mod client_scope;
 pub(crate) mod password;
-pub(crate) mod phone;
 pub(crate) mod redirect;
 pub(crate) mod scope;
 pub(crate) mod user_code;

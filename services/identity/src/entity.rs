@@ -3,8 +3,10 @@
 pub(crate) mod challenge;
 pub(crate) mod client_session;
 pub(crate) mod device_login;
+pub(crate) mod factor;
 pub(crate) mod former_user;
 pub(crate) mod id_token_key;
+pub(crate) mod remembered_browser;
 pub(crate) mod service_account;
 pub(crate) mod session;
 pub(crate) mod user;

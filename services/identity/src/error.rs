@@ -33,6 +33,16 @@ pub(crate) enum Error {
     PlatformOwner,
     NotEnrolled,
     PasswordChangeRequired,
+    /// The token of the challenge that comes first.
+    SecondFactorRequired(String),
+    ChallengeInvalid,
+    StepWrong,
+    PasskeyInvalid,
+    PasskeysUnsupported,
+    FactorNotFound,
+    LastFactor,
+    TooManyFactors,
+    PhoneConfirmed,
     EmailTaken,
     EmailDisputed,
     LastOwner {
@@ -164,6 +174,50 @@ impl From<Error> for Status {
                 FailedPrecondition,
                 "PASSWORD_CHANGE_REQUIRED",
                 "you must choose a new password; a mail with a link is on its way",
+            ),
+            Error::SecondFactorRequired(token) => refusal(
+                "identity.usher",
+                FailedPrecondition,
+                "SECOND_FACTOR_REQUIRED",
+                "a second factor is needed; answer the challenge, or sign in with a browser",
+                &[("challenge", token)],
+                None,
+            ),
+            Error::ChallengeInvalid => refuse(
+                FailedPrecondition,
+                "CHALLENGE_INVALID",
+                "this challenge is over; begin again",
+            ),
+            Error::StepWrong => refuse(
+                FailedPrecondition,
+                "CHALLENGE_STEP_WRONG",
+                "the challenge is at another step",
+            ),
+            Error::PasskeyInvalid => {
+                refuse(InvalidArgument, "PASSKEY_INVALID", "this passkey does not work here")
+            }
+            Error::PasskeysUnsupported => refuse(
+                FailedPrecondition,
+                "PASSKEYS_UNSUPPORTED",
+                "passkeys need a host name in USHER_PUBLIC_URL",
+            ),
+            Error::FactorNotFound => {
+                refuse(NotFound, "FACTOR_NOT_FOUND", "there is no such second factor")
+            }
+            Error::LastFactor => refuse(
+                FailedPrecondition,
+                "LAST_FACTOR",
+                "your organisation wants a strong factor; add another one first",
+            ),
+            Error::TooManyFactors => refuse(
+                FailedPrecondition,
+                "TOO_MANY_FACTORS",
+                "you have 20 factors; remove one first",
+            ),
+            Error::PhoneConfirmed => refuse(
+                FailedPrecondition,
+                "PHONE_CONFIRMED",
+                "this number is a second factor, so only the person can change it",
             ),
             Error::EmailTaken => refuse(
                 AlreadyExists,

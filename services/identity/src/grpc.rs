@@ -1,11 +1,13 @@
 mod challenges;
 mod device_logins;
+mod factors;
 mod open_id;
 mod sessions;
 
 use api::identity::v1::{
     challenge_service_server::ChallengeServiceServer,
     device_login_service_server::DeviceLoginServiceServer,
+    factor_service_server::FactorServiceServer,
     key_service_server::{KeyService, KeyServiceServer},
     open_id_service_server::OpenIdServiceServer,
     service_account_service_server::{ServiceAccountService, ServiceAccountServiceServer},
@@ -35,6 +37,7 @@ pub(crate) fn routes(identity: Identity, limit: usize) -> Routes {
         .add_service(
             VerificationServiceServer::new(identity.clone()).max_decoding_message_size(limit),
         )
+        .add_service(FactorServiceServer::new(identity.clone()).max_decoding_message_size(limit))
         .add_service(OpenIdServiceServer::new(identity.clone()).max_decoding_message_size(limit))
         .add_service(KeyServiceServer::new(identity).max_decoding_message_size(limit))
 }

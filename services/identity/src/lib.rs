@@ -2,6 +2,8 @@
 //!
 //! - `users/`: accounts, from the invitation to the end.
 //! - `sessions/`: sign-in, refresh, sign-out.
+//! - `gate/`: what a person must prove before they get a session.
+//! - `factors/`: second factors, and the challenges that ask for them.
 //! - `device_logins/`: a program signs a person in, who approves it in a browser.
 //! - `challenges/`: mailed links, such as for a new password.
 //! - `disputes/`: two mail addresses want the same account.
@@ -17,8 +19,11 @@ mod device;
 mod device_logins;
 mod disputes;
 mod domain;
+mod encryption;
 mod entity;
 mod error;
+mod factors;
+mod gate;
 mod grpc;
 mod hashing;
 mod keys;
@@ -36,6 +41,7 @@ mod users;
 mod verifications;
 
 pub use challenges::recover::recover;
+pub use factors::reset_at_once::reset_factors_at_once;
 pub use owner::create::Owner;
 
 use std::sync::Arc;
@@ -77,6 +83,13 @@ const PUBLIC: &[&str] = &[
     "/usher.identity.v1.ChallengeService/UndoEmailChange",
     "/usher.identity.v1.ChallengeService/RequestSignUp",
     "/usher.identity.v1.ChallengeService/CompleteSignUp",
+    "/usher.identity.v1.FactorService/BeginLinkChallenge",
+    "/usher.identity.v1.FactorService/GetFactorChallenge",
+    "/usher.identity.v1.FactorService/SendFactorCode",
+    "/usher.identity.v1.FactorService/PreparePasskey",
+    "/usher.identity.v1.FactorService/AnswerFactorChallenge",
+    "/usher.identity.v1.FactorService/CompleteFactorChallenge",
+    "/usher.identity.v1.FactorService/CancelFactorReset",
     "/usher.identity.v1.VerificationService/ConfirmRegistration",
     "/usher.identity.v1.UserService/EnrolUser",
     "/usher.identity.v1.ServiceAccountService/IssueServiceToken",
@@ -112,6 +125,16 @@ struct Identity {
     challenge_key: SealKey,
     /// Derives the codes of challenges.
     code_key: SealKey,
+    /// Seals the tokens of the challenges for a second factor.
+    gate_key: SealKey,
+    /// Seals the tokens of remembered browsers.
+    remembered_key: SealKey,
+    /// Derives the secrets of new authenticator apps.
+    new_app_key: SealKey,
+    /// Encrypts the secrets of authenticator apps.
+    app_key: SealKey,
+    /// Verifies passkeys. `None` if the public URL has no host name.
+    webauthn: Option<Arc<webauthn_rs::Webauthn>>,
     openid: Arc<openid::Provider>,
     hashing: Arc<Hashing>,
     peers: Peers,
@@ -141,6 +164,11 @@ impl Identity {
             user_code_key: infra.seal_key("user-code"),
             challenge_key: infra.seal_key("challenge"),
             code_key: infra.seal_key("verification-code"),
+            gate_key: infra.seal_key("factor-challenge"),
+            remembered_key: infra.seal_key("remembered-browser"),
+            new_app_key: infra.seal_key("new-authenticator-app"),
+            app_key: infra.seal_key("authenticator-app"),
+            webauthn: factors::passkey::relying_party(&infra.settings.public_url).map(Arc::new),
             openid: Arc::new(openid::Provider::open(infra)),
             hashing: Arc::new(Hashing::new(infra.settings.hashing_permits)),
             peers: infra.peers(NAME)?,
@@ -179,6 +207,7 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
         sessions::ended::timer(identity.clone()),
         disputes::end_due::timer(identity.clone()),
         challenges::replace_due::timer(identity.clone()),
+        factors::reset_due::timer(identity.clone()),
     ];
     module.consumers = vec![
         consumers::consumer(identity.clone()),
@@ -201,6 +230,7 @@ fn forget(identity: &Identity) -> Chore {
             let database = &identity.database;
             entity::challenge::prune(database, now).await?;
             entity::device_login::prune(database, now).await?;
+            entity::remembered_browser::prune(database, now).await?;
             identity.end_expired_sessions(now).await?;
             entity::session::prune(database, now).await?;
             entity::client_session::prune(database, now).await
@@ -220,14 +250,17 @@ fn dispose(identity: &Identity) -> Chore {
     })
 }
 
-/// Replaces the keys that sign ID tokens when they are old.
+/// Replaces the keys that sign ID tokens when they are old, and encrypts secrets anew after a change of the secret key.
 fn rotate_keys(identity: &Identity) -> Chore {
     let identity = identity.clone();
     Arc::new(move || {
         let identity = identity.clone();
         Box::pin(async move {
             let rotated = openid::keys::rotate(&identity).await;
-            rotated.map_err(|error| not_done("the keys of ID tokens stay", error))
+            rotated.map_err(|error| not_done("the keys of ID tokens stay", error))?;
+            let renewed = factors::app::encrypt_anew(&identity).await;
+            renewed
+                .map_err(|error| not_done("authenticator apps need the earlier secret key", error))
         })
     })
 }

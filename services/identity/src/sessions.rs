@@ -1,5 +1,6 @@
 //! Sessions: sign-in, refresh, sign-out.
 
+pub(crate) mod admission;
 mod attempts;
 pub(crate) mod check;
 pub(crate) mod create;

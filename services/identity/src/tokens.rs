@@ -11,6 +11,7 @@ use crate::{
     device::Device,
     entity::{session, user},
     error::Error,
+    gate::{Methods, Proof},
     sessions::ended,
 };
 
@@ -21,12 +22,13 @@ pub(crate) const PROGRAM_IDLE: Duration = Duration::days(14);
 const USE_INTERVAL: Duration = Duration::minutes(5);
 
 impl Identity {
-    /// Begins a session of a user on a device.
+    /// Begins a session of a user on a device. The proof comes from the [`crate::gate`].
     pub(crate) async fn begin_session(
         &self,
         tx: &Transaction,
         user_id: Uuid,
         device: &Device,
+        proof: &Proof,
     ) -> Result<session::Model, DbErr> {
         let now = self.clock.now();
         let (generation, expires_at) = match device.is_browser {
@@ -42,10 +44,25 @@ impl Identity {
             last_used_at: now,
             expires_at,
             revoked_at: None,
+            methods: proof.methods().to_string(),
+            proved_at: proof.proved_at(),
         };
         let row = session.clone().into_active_model();
         session::Entity::insert(row).exec_without_returning(&**tx).await?;
         Ok(session)
+    }
+
+    /// Returns a session that has not ended, with its active user.
+    pub(crate) async fn find_signed_in(
+        &self,
+        id: Uuid,
+    ) -> Result<Option<(session::Model, user::Model)>, DbErr> {
+        let database = self.database.read();
+        let open = session::open(self.clock.now()).filter(session::Column::Id.eq(id));
+        let Some(session) = open.one(database).await? else { return Ok(None) };
+        let user = user::Entity::find_by_id(session.user_id)
+            .filter(user::Column::Status.eq(user::Status::Active));
+        Ok(user.one(database).await?.map(|user| (session, user)))
     }
 
     /// Issues the tokens for the current generation of a session.
@@ -57,7 +74,8 @@ impl Identity {
         let email = user.email.clone();
         let name = user.display_name.clone();
         let claims = Claims::person(user.id, session.id, email, name, self.clock.new_id());
-        let access_token = self.signer.sign(claims, self.clock.now());
+        let acr = Methods::read(&session.methods).strength().acr().to_owned();
+        let access_token = self.signer.sign(Claims { acr, ..claims }, self.clock.now());
         let sealed = Sealed { id: session.id, generation: session.generation };
         Ok(SessionTokens {
             access_token: access_token.map_err(|error| Error::Internal(error.to_string()))?,

@@ -15,14 +15,13 @@ use api::{
         organisation_service_client::OrganisationServiceClient,
     },
 };
-use kernel::{EmailAddress, Fields, Malformed, Sealed, Time, Uuid, parse_id};
+use kernel::{EmailAddress, Fields, Malformed, Sealed, Time, Uuid, parse_id, parse_phone};
 use sea_orm::{QueryOrder as _, entity::prelude::*};
 use service::Caller;
 use tonic::{Code, Status};
 
 use crate::{
     Identity,
-    domain::phone,
     entity::challenge::{self, Column, Entity, Purpose},
     error::Error,
 };
@@ -38,7 +37,7 @@ fn require_scope(caller: &Caller) -> Result<(), Error> {
 fn read_address(fields: &mut Fields, email: &str, phone: &str) -> Option<String> {
     match (email, phone) {
         ("", "") | (_, "") => fields.read("email", EmailAddress::parse(email)).map(String::from),
-        ("", _) => fields.read("phone", phone::parse(phone)),
+        ("", _) => fields.read("phone", parse_phone(phone)),
         _ => {
             fields.reject("phone", Malformed("either a mail address or a phone number"));
             None
@@ -57,7 +56,7 @@ pub(crate) fn code_of(identity: &Identity, challenge: Uuid) -> String {
 }
 
 /// Returns true if this is the code of a challenge. It may be from before a change of the secret key.
-fn is_code_of(identity: &Identity, challenge: Uuid, code: &str) -> bool {
+pub(crate) fn is_code_of(identity: &Identity, challenge: Uuid, code: &str) -> bool {
     let mut secrets = identity.code_key.secrets(Sealed { id: challenge, generation: 1 });
     secrets.any(|secret| to_code(secret) == code)
 }

@@ -9,6 +9,7 @@ pub(crate) mod note;
 pub(crate) mod permission;
 pub(crate) mod rights;
 pub(crate) mod role;
+pub(crate) mod sign_in_policy;
 pub(crate) mod span;
 
 /// The time for which a removal or a rejection can be undone.

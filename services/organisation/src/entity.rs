@@ -18,3 +18,4 @@ pub(crate) mod person;
 pub(crate) mod reach;
 pub(crate) mod removal;
 pub(crate) mod role;
+pub(crate) mod sign_in_policy;

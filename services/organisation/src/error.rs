@@ -57,6 +57,12 @@ pub(crate) enum Error {
     NotPending(State),
     InviterLostRight,
     InviteeRequired,
+    SecondFactorRequired {
+        factor: &'static str,
+    },
+    SignInPolicyLooser {
+        field: &'static str,
+    },
     LinkInvalid,
     LinkReplaced {
         help_text: String,
@@ -202,6 +208,8 @@ impl Error {
             Self::InvitationPending(PendingInvitation { id, .. }) => with(AlreadyExists, "INVITATION_PENDING", "this address already has a pending invitation to this organisation; reissue that one", "invitation_id", id),
             Self::InviterLostRight => plain(FailedPrecondition, "INVITER_LOST_RIGHT", "the inviter may no longer offer these roles; ask for a new invitation"),
             Self::InviteeRequired => plain(PermissionDenied, "INVITEE_REQUIRED", "only the invitee can do this"),
+            Self::SecondFactorRequired { factor } => with(FailedPrecondition, "SECOND_FACTOR_REQUIRED", "this organisation wants a second factor; prove one, then accept again", "factor", factor),
+            Self::SignInPolicyLooser { field } => with(PermissionDenied, "SIGN_IN_POLICY_LOOSER", "only a manager of the organisation above can set a rule that is looser than the inherited one", "field", field),
             Self::LinkInvalid => plain(NotFound, "LINK_INVALID", "this link is not valid"),
             Self::LinkReplaced { help_text } => with(NotFound, "LINK_INVALID", "this link is not valid", "help_text", help_text),
             Self::AccountUnusable => plain(FailedPrecondition, "ACCOUNT_UNUSABLE", "this account cannot sign in"),

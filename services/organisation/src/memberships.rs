@@ -10,6 +10,7 @@ pub(crate) mod create;
 pub(crate) mod find_unused;
 pub(crate) mod get;
 pub(crate) mod get_mail;
+pub(crate) mod get_sign_in_policy;
 pub(crate) mod grants;
 pub(crate) mod list;
 pub(crate) mod list_own;

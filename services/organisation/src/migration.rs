@@ -10,7 +10,7 @@ use kernel::{Time, fold};
 use sea_orm::{EntityTrait, IntoActiveModel, sea_query::OnConflict};
 
 use crate::{
-    domain::role::BuiltIn,
+    domain::{role::BuiltIn, sign_in_policy::INHERIT},
     entity::{
         ancestor, audit_chain,
         organisation::{self, ExistingAccount, PLATFORM},
@@ -39,6 +39,10 @@ pub(crate) async fn insert_initial_rows(database: &Database, now: Time) -> Resul
     let platform = organisation::Model {
         required_fields: String::new(),
         help_text: String::new(),
+        sign_in_factor: INHERIT,
+        is_factor_exception: false,
+        phone_number: INHERIT,
+        is_phone_exception: false,
         id: PLATFORM,
         parent_id: None,
         depth: 0,

@@ -12,6 +12,7 @@ pub(crate) mod move_to;
 pub(crate) mod policy;
 pub(crate) mod preview_move;
 pub(crate) mod restore;
+mod sign_in_change;
 pub(crate) mod update;
 pub(crate) mod update_logo;
 pub(crate) mod view;

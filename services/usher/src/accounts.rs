@@ -2,7 +2,7 @@
 
 use std::{net::SocketAddr, path::PathBuf};
 
-use clap::Subcommand;
+use clap::{Args, Subcommand};
 use db::DatabaseUrl;
 use kernel::Clock;
 use service::{Infra, RawSettings, Role, Settings};
@@ -16,28 +16,37 @@ pub enum AccountsCommand {
     ///
     /// The link works once, for an hour. It begins with USHER_PUBLIC_URL. Open it where Usher runs. If two addresses
     /// want the same account, the one that you name gets it.
-    Recover {
-        /// Mail address of the account.
-        address: String,
-        /// Folder with the data of `usher up`. Without it, the settings of the identity service count. If
-        /// `usher up` has the setting database_url, set it here, too.
-        #[arg(long)]
-        data_dir: Option<PathBuf>,
-        /// Address of the pages, as in `usher up --http`.
-        #[arg(long, requires = "data_dir", default_value = "127.0.0.1:8080")]
-        http: SocketAddr,
-        /// TOML file with settings. Environment variables override it.
-        #[arg(long, env = "USHER_CONFIG")]
-        config: Option<PathBuf>,
-    },
+    Recover(Account),
+    /// Remove all second factors of a person who has lost them, if there are no two administrators who can.
+    ///
+    /// The factors go at once. The person is signed out everywhere, gets a mail, and signs in with their password.
+    ResetFactors(Account),
+}
+
+/// An account, and where its database is.
+#[derive(Args)]
+pub struct Account {
+    /// Mail address of the account.
+    address: String,
+    /// Folder with the data of `usher up`. Without it, the settings of the identity service count. If
+    /// `usher up` has the setting database_url, set it here, too.
+    #[arg(long)]
+    data_dir: Option<PathBuf>,
+    /// Address of the pages, as in `usher up --http`.
+    #[arg(long, requires = "data_dir", default_value = "127.0.0.1:8080")]
+    http: SocketAddr,
+    /// TOML file with settings. Environment variables override it.
+    #[arg(long, env = "USHER_CONFIG")]
+    config: Option<PathBuf>,
 }
 
 impl AccountsCommand {
     /// Runs the command.
     pub async fn run(self) -> anyhow::Result<()> {
-        let Self::Recover { address, data_dir, http, config } = self;
+        let (Self::Recover(account) | Self::ResetFactors(account)) = &self;
+        let Account { address, data_dir, http, config } = account;
         let mut raw = RawSettings::load(config.as_deref())?;
-        let settings = match &data_dir {
+        let settings = match data_dir {
             Some(folder) if folder.is_dir() => {
                 raw.set_default("public_url", format!("http://{http}"));
                 let settings = all_in_one::embedded(folder, raw, false).await?;
@@ -52,7 +61,13 @@ impl AccountsCommand {
             None => Settings::parse(&raw, Role::Identity)?,
         };
         let infra = Infra::open(settings, Clock::System, VERSION)?;
-        println!("{}", identity::recover(&infra, &address).await?);
+        match self {
+            Self::Recover(_) => println!("{}", identity::recover(&infra, address).await?),
+            Self::ResetFactors(_) => {
+                identity::reset_factors_at_once(&infra, address).await?;
+                println!("All second factors of {address} are removed.");
+            }
+        }
         Ok(())
     }
 }

@@ -243,6 +243,7 @@ fn offer() -> Vec<Field> {
         "first_name",
         "last_name",
         "institution",
+        "phone",
         "application_id",
         "application_roles",
         "locale",

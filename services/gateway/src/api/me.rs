@@ -49,6 +49,7 @@ fn about_update() -> Operation {
         .answers::<User>()
         .refuses(401, &["CREDENTIALS_INVALID"])
         .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(409, &["SECOND_FACTOR_REQUIRED"])
         .refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 

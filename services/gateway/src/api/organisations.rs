@@ -110,7 +110,7 @@ fn about_update() -> Operation {
         .repeatable()
         .conditional()
         .body(Field::all::<CreateOrganisationRequest>(&["parent_id"]))
-        .body(Field::some::<Organisation>(&["appearance", "help_text"]))
+        .body(Field::some::<Organisation>(&["appearance", "help_text", "sign_in_policy"]))
         .body([
             Field::etag(),
             Field::flag(
@@ -121,7 +121,7 @@ fn about_update() -> Operation {
         .body_example(json!({"display_name": "ABC Holdings", "etag": "3"}))
         .answers::<Organisation>()
         .with_etag()
-        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(403, &["PERMISSION_MISSING", "SIGN_IN_POLICY_LOOSER"])
         .refuses(404, &["ORGANISATION_NOT_FOUND"])
         .refuses(409, &["EXTERNAL_ID_EXISTS", "ORGANISATION_ARCHIVED"])
 }

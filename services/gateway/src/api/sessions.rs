@@ -55,7 +55,7 @@ fn about_create() -> Operation {
         .required(&["email", "password"])
         .answers_as::<Tokens>(JSON)
         .refuses(401, &["CREDENTIALS_INVALID"])
-        .refuses(409, &["PASSWORD_CHANGE_REQUIRED", "EMAIL_DISPUTED"])
+        .refuses(409, &["PASSWORD_CHANGE_REQUIRED", "EMAIL_DISPUTED", "SECOND_FACTOR_REQUIRED"])
         .refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 
@@ -73,6 +73,7 @@ fn about_refresh() -> Operation {
         .required(&["refresh_token"])
         .answers_as::<Tokens>(JSON)
         .refuses(401, &["REFRESH_TOKEN_INVALID", "REFRESH_TOKEN_REUSED"])
+        .refuses(409, &["SECOND_FACTOR_REQUIRED"])
 }
 
 /// `POST /api/forgotten-password`: mails a link for a new password, if an account has the address.

@@ -4,7 +4,8 @@ use api::{
     identity::v1::{
         challenge_service_client::ChallengeServiceClient,
         device_login_service_client::DeviceLoginServiceClient,
-        key_service_client::KeyServiceClient, open_id_service_client::OpenIdServiceClient,
+        factor_service_client::FactorServiceClient, key_service_client::KeyServiceClient,
+        open_id_service_client::OpenIdServiceClient,
         service_account_service_client::ServiceAccountServiceClient,
         session_service_client::SessionServiceClient, user_service_client::UserServiceClient,
         verification_service_client::VerificationServiceClient,
@@ -44,6 +45,8 @@ pub(crate) struct Gateway {
     pub public_url: Arc<str>,
     /// True if `public_url` begins with `https:`.
     pub is_https: bool,
+    /// True if the public URL has a host name. Browsers refuse passkeys without one.
+    pub has_passkeys: bool,
     /// The proxies whose `X-Forwarded-For` header is trusted.
     pub trusted_proxies: Arc<[IpNet]>,
     /// The contact for people whose account is suspended.
@@ -77,6 +80,10 @@ impl Gateway {
 
     pub fn device_logins(&self, auth: Auth) -> DeviceLoginServiceClient<Peer> {
         DeviceLoginServiceClient::new(self.peers.identity(auth))
+    }
+
+    pub fn factors(&self, auth: Auth) -> FactorServiceClient<Peer> {
+        FactorServiceClient::new(self.peers.identity(auth))
     }
 
     pub fn challenges(&self, auth: Auth) -> ChallengeServiceClient<Peer> {

@@ -1,4 +1,4 @@
-//! The cookies of a session and of a device.
+//! The cookies of a session, of a device and of second factors.
 
 use axum::{
     http::{
@@ -22,9 +22,19 @@ pub(crate) fn device_name(gateway: &Gateway) -> &'static str {
     if gateway.is_https { "__Host-usher_device" } else { "usher_device" }
 }
 
-/// Returns the token in the device cookie. Empty if the browser sends no such cookie.
-pub(crate) fn device_token(gateway: &Gateway, headers: &HeaderMap) -> String {
-    read(headers, device_name(gateway)).unwrap_or_default().to_owned()
+/// Returns the name of the cookie with the challenge for a second factor that the person is answering.
+pub(crate) fn challenge_name(gateway: &Gateway) -> &'static str {
+    if gateway.is_https { "__Host-usher_challenge" } else { "usher_challenge" }
+}
+
+/// Returns the name of the cookie that stands for a second factor in a remembered browser.
+pub(crate) fn remembered_name(gateway: &Gateway) -> &'static str {
+    if gateway.is_https { "__Host-usher_remembered" } else { "usher_remembered" }
+}
+
+/// Sets a cookie for this many seconds. Zero deletes it.
+pub(crate) fn set(gateway: &Gateway, answer: &mut Response, name: &str, value: &str, seconds: u32) {
+    add(answer, &format!("{name}={value}; Max-Age={seconds}{}", attributes(gateway)));
 }
 
 /// Returns the value of a cookie, if it has only characters that our cookies can have.

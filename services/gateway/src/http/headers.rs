@@ -46,6 +46,11 @@ pub(crate) fn allow_script(page: Response, script: &str) -> Response {
     change_policy(page, "style-src", &format!("script-src 'sha256-{hash}'; style-src"))
 }
 
+/// Lets the script of a page call this site.
+pub(crate) fn allow_calls(page: Response) -> Response {
+    change_policy(page, "style-src", "connect-src 'self'; style-src")
+}
+
 /// Lets a page show the HTML of a mail in a frame. Mails have inline styles and an inline logo, and the frame
 /// has the policy of its page.
 pub(crate) fn allow_inline_styles(page: Response) -> Response {

@@ -21,12 +21,20 @@ pub(crate) struct Visitor {
     pub device_token: String,
     /// The name of the browser, such as `Firefox, Windows`.
     pub device_name: String,
+    /// The token of a remembered browser. May be empty.
+    pub remembered_token: String,
+    /// The token of the challenge that the person has answered last in this browser. May be empty.
+    pub challenge_token: String,
 }
 
 impl Visitor {
     /// Returns the device for a sign-in on a page. The browser keeps the refresh token in its cookie.
     pub fn browser(&self) -> Option<Device> {
-        Some(Device { is_browser: true, ..self.device() })
+        Some(Device {
+            is_browser: true,
+            remembered_token: self.remembered_token.clone(),
+            ..self.device()
+        })
     }
 
     /// Returns the device for a sign-in of a program.
@@ -36,6 +44,7 @@ impl Visitor {
             token: self.device_token.clone(),
             name: self.device_name.clone(),
             is_browser: false,
+            remembered_token: String::new(),
         }
     }
 }
@@ -46,9 +55,12 @@ impl FromRequestParts<Gateway> for Visitor {
     async fn from_request_parts(parts: &mut Parts, at: &Gateway) -> Result<Self, Self::Rejection> {
         let peer = parts.extensions.get::<ConnectInfo<SocketAddr>>().map(|peer| peer.0.ip());
         let ip = peer.map(|peer| client_ip(peer, &parts.headers, &at.trusted_proxies));
+        let cookie = |name| cookies::read(&parts.headers, name).unwrap_or_default().to_owned();
         Ok(Self {
             ip: ip.map(|ip| ip.to_string()).unwrap_or_default(),
-            device_token: cookies::device_token(at, &parts.headers),
+            device_token: cookie(cookies::device_name(at)),
+            remembered_token: cookie(cookies::remembered_name(at)),
+            challenge_token: cookie(cookies::challenge_name(at)),
             device_name: device_name(&parts.headers),
         })
     }

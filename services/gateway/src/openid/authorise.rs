@@ -21,6 +21,7 @@ use crate::{
     web::{
         language,
         layout::page,
+        second_factor,
         session::{LONGEST_PATH, redirect_to_sign_in, sign_in_path},
         top::user,
     },
@@ -111,6 +112,9 @@ pub(super) async fn authorise(
         Next::SignIn(SignInNeeded { again }) => {
             return Ok(sign_in(&parameters, again, gateway.clock.now().timestamp(), &reply));
         }
+        Next::ChallengeToken(token) => {
+            return Ok(second_factor::redirect(&gateway, &token, &parameters.to_path(PATH)));
+        }
         Next::Access(_) => {
             let back = reply.deny();
             let path = parameters.to_path(PATH);
@@ -159,6 +163,7 @@ pub(super) fn translate(parameters: &Parameters) -> AuthoriseRequest {
         request_uri: text("request_uri"),
         id_token_hint: text("id_token_hint"),
         claims: text("claims"),
+        acr_values: text("acr_values"),
     }
 }
 

@@ -23,7 +23,7 @@ pub(super) async fn show(State(gateway): State<Gateway>) -> impl IntoResponse {
         "end_session_endpoint": at(super::logout::PATH),
         "scopes_supported": kernel::CLIENT_SCOPES,
         "claims_supported": [
-            "iss", "sub", "aud", "exp", "iat", "auth_time", "nonce", "acr", "sid", "organisation_id",
+            "iss", "sub", "aud", "exp", "iat", "auth_time", "nonce", "acr", "amr", "sid", "organisation_id",
             "name", "locale", "updated_at", "email", "email_verified", "phone_number",
             "phone_number_verified", "preferred_username", "roles", "organisations",
         ],
@@ -31,8 +31,7 @@ pub(super) async fn show(State(gateway): State<Gateway>) -> impl IntoResponse {
         "response_modes_supported": ["query", "form_post"],
         "grant_types_supported": ["authorization_code", "refresh_token"],
         "subject_types_supported": ["public"],
-        // The person has proved who they are, in some way.
-        "acr_values_supported": ["1"],
+        "acr_values_supported": kernel::Strength::ALL.map(kernel::Strength::acr),
         "id_token_signing_alg_values_supported": ["RS256", "ES256"],
         // A public application has no secret.
         "token_endpoint_auth_methods_supported": [secrets[0], secrets[1], "none"],

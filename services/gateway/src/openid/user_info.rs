@@ -114,6 +114,7 @@ impl From<GetUserInfoResponse> for UserInfo {
             preferred_username,
             roles,
             has_roles,
+            phone_number_verified,
         } = answer;
         let organisations = organisations.into_iter().map(Organisation::from).collect();
         Self {
@@ -123,7 +124,7 @@ impl From<GetUserInfoResponse> for UserInfo {
             updated_at: updated_at.map(|at| at.seconds),
             email_verified: (!email.is_empty()).then_some(true),
             email,
-            phone_number_verified: (!phone_number.is_empty()).then_some(false),
+            phone_number_verified: (!phone_number.is_empty()).then_some(phone_number_verified),
             phone_number,
             preferred_username,
             roles: has_roles.then_some(roles),

@@ -2,6 +2,7 @@
 
 mod addresses;
 mod erase;
+mod factors;
 mod mails;
 mod password;
 mod phone;
@@ -10,10 +11,10 @@ mod update;
 mod waiting_address;
 
 use api::{
-    identity::v1::{Challenge, ListSessionsRequest, User},
+    identity::v1::{Challenge, ListFactorsResponse, ListSessionsRequest, User},
     organisation::v1::{
         AccessRequest, AccessRequestState, ListOwnAccessRequestsRequest,
-        ListSubjectMembershipsRequest, MembershipState,
+        ListSubjectMembershipsRequest, MembershipState, SignInFactor,
     },
 };
 use askama::Template;
@@ -28,7 +29,7 @@ use service::Auth;
 use tonic::Status;
 
 use super::{
-    challenge::email_changes,
+    challenge::{email_changes, list_factors},
     own_invitations::{self, Offer},
     rights::role_list,
 };
@@ -45,6 +46,7 @@ pub(super) fn routes() -> Router<Gateway> {
         .route("/account/address", get(show).post(addresses::request))
         .route("/account/recovery-address", get(show).post(addresses::request_recovery))
         .route("/account/phone", get(show).post(phone::change))
+        .route("/account/factors", get(show).post(factors::change))
         .route("/account/sessions", get(show).post(sessions::revoke))
         .route("/account/waiting-address", get(show).post(waiting_address::change))
         .route("/account/mails", get(show).post(mails::allow))
@@ -63,6 +65,8 @@ struct Account {
     /// A sentence about what the person has just done.
     notice: Option<String>,
     sessions: Vec<Session>,
+    /// `None` during an upgrade, while the identity service has no second factors.
+    factors: Option<ListFactorsResponse>,
     /// The changes of the addresses that wait.
     changes: Vec<Challenge>,
     /// A sentence about the mails that the address does not get, if the person can allow them again.
@@ -118,7 +122,8 @@ impl Account {
                 .join(", "),
         });
         let user = top::user().unwrap_or_default();
-        let (changes, suppression) = tokio::join!(
+        let (factors, changes, suppression) = tokio::join!(
+            list_factors(gateway, person, ""),
             email_changes(gateway, person, ""),
             mails::suppression(gateway, person, &user.email)
         );
@@ -126,6 +131,7 @@ impl Account {
             phone: user.phone.clone(),
             user,
             changes,
+            factors,
             suppression,
             typed: Default::default(),
             notice: None,
@@ -142,6 +148,25 @@ impl Account {
         // Accepting an invitation can lead to an application.
         allow_redirects(page(self.errors.status(), self))
     }
+
+    /// Returns true if a change of the phone number needs a second factor, and so has its own page.
+    fn guards_phone(&self) -> bool {
+        self.factors.as_ref().is_some_and(|it| {
+            !it.factors.is_empty()
+                || it
+                    .sign_in_policy
+                    .is_some_and(|policy| policy.sign_in_factor() > SignInFactor::None)
+        })
+    }
+
+    fn has_remembered_browsers(&self) -> bool {
+        self.factors.as_ref().is_some_and(|it| it.remembered_browsers > 0)
+    }
+}
+
+/// Returns a message with a count of the API.
+fn say_number(message: &str, count: &i32) -> String {
+    crate::say_count(message, usize::try_from(*count).unwrap_or_default())
 }
 
 /// Returns the organisations that the person is a member of, each with the person's roles there, and whether

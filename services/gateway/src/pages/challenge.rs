@@ -2,6 +2,7 @@
 
 use api::identity::v1::{
     Challenge, ChallengeState, InspectChallengeLinkRequest, ListEmailChangesRequest,
+    ListFactorsRequest, ListFactorsResponse,
 };
 use askama::Template;
 use axum::{http::StatusCode, response::Response};
@@ -52,6 +53,21 @@ pub(super) async fn email_changes(gateway: &Gateway, person: &Auth, user: &str) 
     let request = ListEmailChangesRequest { user_id: user.to_owned() };
     let listed = gateway.challenges(person.clone()).list_email_changes(request).await;
     listed.map(|it| it.into_inner().challenges).unwrap_or_default()
+}
+
+/// Returns the second factors of an account. The page is useful without them, so an error gives `None`.
+pub(super) async fn list_factors(
+    gateway: &Gateway,
+    person: &Auth,
+    user: &str,
+) -> Option<ListFactorsResponse> {
+    let request = ListFactorsRequest { user_id: user.to_owned() };
+    gateway
+        .factors(person.clone())
+        .list_factors(request)
+        .await
+        .ok()
+        .map(tonic::Response::into_inner)
 }
 
 /// Shows why a link does not work, by its state. The status is 404 for an unknown link, otherwise 410.

@@ -18,6 +18,7 @@ use tonic::Status;
 use super::{
     invitation::{DeadEnd, LinkError, terms},
     rights::role_list,
+    second_factor::{Onward, strengthen},
 };
 use crate::{
     http::{clients::Gateway, problem::Problem},
@@ -99,7 +100,7 @@ async fn decide(
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Response> {
     let mut next = "/".to_owned();
-    let mut invitations = gateway.invitations(person);
+    let mut invitations = gateway.invitations(person.clone());
     let decide = async {
         if form.text("decision") == "decline" {
             let request = DeclineInvitationRequest { id, ..Default::default() };
@@ -116,7 +117,9 @@ async fn decide(
         Ok(())
     };
     // A person who has just signed in again sees the invitation on the start page.
-    form.submit(decide).await.or_else(Refusal::fail_unless_kept).map_err(refused)?;
+    if let Err(problem) = form.submit(decide).await.or_else(Refusal::fail_unless_kept) {
+        return strengthen(&gateway, &person, problem, Onward::to("/")).await.map_err(refused);
+    }
     Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response())
 }
 
@@ -127,7 +130,7 @@ async fn accept_all(
     State(gateway): State<Gateway>,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Response> {
-    let mut invitations = gateway.invitations(person);
+    let mut invitations = gateway.invitations(person.clone());
     let accept = async {
         let mut outcome = Ok(());
         for id in form.texts("id").take(100) {
@@ -136,7 +139,9 @@ async fn accept_all(
         }
         outcome
     };
-    form.submit(accept).await.or_else(Refusal::fail_unless_kept).map_err(refused)?;
+    if let Err(problem) = form.submit(accept).await.or_else(Refusal::fail_unless_kept) {
+        return strengthen(&gateway, &person, problem, Onward::to("/")).await.map_err(refused);
+    }
     Ok(Redirect::to("/").into_response())
 }
 

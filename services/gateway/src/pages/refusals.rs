@@ -13,6 +13,9 @@ pub(super) const SIGN_IN: &[Row] = &[
     ("EMAIL_DISPUTED", "password", "sign-in-disputed"),
     ("TOO_MANY_ATTEMPTS", "password", "too-many-attempts"),
     ("BUSY", "password", "sign-in-busy"),
+    ("PASSKEY_INVALID", "email", "passkey-unknown"),
+    ("CHALLENGE_INVALID", "email", "passkey-failure"),
+    ("CHALLENGE_STEP_WRONG", "email", "passkey-failure"),
 ];
 
 /// Signing in behind an invitation's link, where the address is known.
@@ -23,6 +26,32 @@ pub(super) const SIGN_IN_TO_JOIN: &[Row] = &[
     ("EMAIL_DISPUTED", "password", "sign-in-disputed"),
     ("TOO_MANY_ATTEMPTS", "password", "too-many-attempts"),
     ("BUSY", "password", "sign-in-busy"),
+];
+
+/// Answering a challenge for a second factor.
+pub(super) const FACTOR: &[Row] = &[
+    ("code", "code", "factor-enter-code"),
+    ("phone", "phone", "phone-wrong"),
+    ("display_name", "display_name", "name-wrong"),
+    ("CODE_WRONG", "code", "factor-code-wrong"),
+    ("PASSKEY_INVALID", "passkey-button", "passkey-unknown"),
+    ("TOO_MANY_ATTEMPTS", "code", "too-many-attempts"),
+];
+
+/// Sending the code of a challenge.
+pub(super) const SEND_CODE: &[Row] = &[("TOO_MANY_ATTEMPTS", "code", "factor-too-many-codes")];
+
+/// Changing one's own second factors.
+pub(super) const OWN_FACTORS: &[Row] = &[
+    ("LAST_FACTOR", "factors", "factor-last"),
+    ("TOO_MANY_FACTORS", "factors", "factor-too-many"),
+    ("FACTOR_NOT_FOUND", "factors", "factor-gone"),
+];
+
+/// The rules for sign-in of an organisation.
+pub(super) const SIGN_IN_POLICY: &[Row] = &[
+    ("SIGN_IN_POLICY_LOOSER sign_in_factor", "sign_in_factor", "sign-in-rule-looser"),
+    ("SIGN_IN_POLICY_LOOSER phone_number", "phone_number", "sign-in-rule-looser"),
 ];
 
 /// Asking for a new password.
@@ -155,6 +184,7 @@ pub(super) const OFFER: &[Row] = &[
     ("display_name", "first_name", "name-wrong"),
     ("last_name", "last_name", "name-wrong"),
     ("institution", "institution", "name-wrong"),
+    ("phone", "phone", "phone-wrong"),
     ("roles", "role", "invite-wrong-role"),
     ("application_id", "application", "invite-wrong-application"),
     ("application_roles", "application", "invite-wrong-role"),
@@ -311,6 +341,7 @@ pub(super) const OWN_APPLICATION_ACCESS: &[Row] =
 pub(super) const USER: &[Row] = &[
     ("LAST_OWNER", "actions", "user-last-owner"),
     ("USER_NOT_ENROLLED", "actions", "user-not-enrolled"),
+    ("FACTOR_NOT_FOUND", "actions", "factor-gone"),
     ("PLATFORM_OWNER", "actions", "user-platform-owner"),
     ("PERMISSION_MISSING", "actions", "problem-forbidden"),
 ];

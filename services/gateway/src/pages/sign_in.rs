@@ -1,13 +1,14 @@
 //! The sign-in page for people who come without an invitation's link.
 
 use axum::{
-    Router,
+    Extension, Router,
     extract::State,
     http::{StatusCode, header::LOCATION},
     response::{IntoResponse as _, Response},
     routing::{get, post},
 };
 
+use super::second_factor::{Onward, lead, sign_in_with_passkey};
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
     openid::{application_of, asks_again, suggested_address},
@@ -17,7 +18,8 @@ use crate::{
         errors::Errors,
         form::Form,
         refusal::show_again,
-        session::{NewSession, Session, end_session, forget_session, local_path},
+        second_factor::{challenge_of, forget, redirect},
+        session::{NewSession, Session, WeakSession, end_session, forget_session, local_path},
         sign_in_form::SignInForm,
     },
 };
@@ -29,23 +31,33 @@ pub(super) fn routes() -> Router<Gateway> {
 /// `GET /sign-in?next=`: shows the form. After it, the person goes to the page `next` of this site.
 ///
 /// A person who is signed in already can go on without the form, or sign in as somebody else. An application
-/// can ask for the form in any case.
-async fn show(State(gateway): State<Gateway>, _: Session, mut query: Query) -> Response {
+/// can ask for the form in any case. A person whose session needs a second factor is led to its challenge (303).
+async fn show(
+    State(gateway): State<Gateway>,
+    _: Session,
+    weak: Option<Extension<WeakSession>>,
+    mut query: Query,
+) -> Response {
     let next = query.text("next");
     let next = local_path(&next);
+    if let Some(Extension(WeakSession(token))) = weak.filter(|_| !asks_again(next)) {
+        return redirect(&gateway, &token, next);
+    }
     let application = application_of(&gateway, next).await;
     SignInForm {
         email: suggested_address(next).unwrap_or_default(),
         next: next.to_owned(),
         has_registration: application.as_ref().is_some_and(|it| it.has_registration),
         application: application.map(|it| it.name).unwrap_or_default(),
+        has_passkeys: gateway.has_passkeys,
         is_needed: asks_again(next),
         ..Default::default()
     }
     .show(StatusCode::OK)
 }
 
-/// `POST /sign-in`: signs a person in at this browser. An earlier session of the browser ends.
+/// `POST /sign-in`: signs a person in with a password or a passkey, or leads to their second factor. An earlier
+/// session of the browser ends.
 ///
 /// Errors: 422 with the form for an empty field or a wrong password; 429 or 503 with the form and the waiting
 /// time.
@@ -59,6 +71,12 @@ async fn sign_in(
     earlier: Session,
     form: Form,
 ) -> Result<Response, Problem> {
+    if !form.text("passkey").is_empty() {
+        return match sign_in_with_passkey(&gateway, &visitor, earlier, &form).await {
+            Err(problem) => refused(&gateway, &form, problem).await,
+            signed_in => signed_in,
+        };
+    }
     let email = form.text("email").trim();
     let password = form.text("password");
     let next = local_path(form.text("next"));
@@ -71,7 +89,7 @@ async fn sign_in(
     }
     if !errors.is_empty() {
         application_of(&gateway, next).await;
-        return Ok(form_again(StatusCode::UNPROCESSABLE_ENTITY, &form, errors));
+        return Ok(form_again(&gateway, StatusCode::UNPROCESSABLE_ENTITY, &form, errors));
     }
     let answer = match gateway.sign_in_browser(&visitor, email, password).await {
         Ok(answer) => answer,
@@ -89,11 +107,18 @@ async fn sign_in(
 }
 
 /// `POST /sign-out`: ends the session at the identity service and deletes the cookie.
-async fn sign_out(State(gateway): State<Gateway>, Session(session): Session, _: Form) -> Response {
+async fn sign_out(
+    State(gateway): State<Gateway>,
+    Session(session): Session,
+    visitor: Visitor,
+    _: Form,
+) -> Response {
     if let Some(session) = session {
         end_session(&gateway, session).await;
     }
-    forget_session(&gateway, (StatusCode::SEE_OTHER, [(LOCATION, "/")]).into_response())
+    let answer =
+        forget_session(&gateway, (StatusCode::SEE_OTHER, [(LOCATION, "/")]).into_response());
+    if visitor.challenge_token.is_empty() { answer } else { forget(&gateway, answer) }
 }
 
 async fn refused(
@@ -101,15 +126,20 @@ async fn refused(
     typed: &Form,
     mut problem: Problem,
 ) -> Result<Response, Problem> {
+    if let Some(token) = challenge_of(&problem) {
+        return lead(gateway, &token, Onward::of(typed)).await;
+    }
     // The page keeps the look of the application.
     application_of(gateway, typed.text("next")).await;
     let contact =
         gateway.help_contact.as_deref().map_or_else(|| say("sign-in-operators"), str::to_owned);
     problem.metadata.insert("contact".to_owned(), contact);
-    show_again(problem, refusals::SIGN_IN, |errors| form_again(errors.status(), typed, errors))
+    show_again(problem, refusals::SIGN_IN, |errors| {
+        form_again(gateway, errors.status(), typed, errors)
+    })
 }
 
-fn form_again(status: StatusCode, typed: &Form, errors: Errors) -> Response {
+fn form_again(gateway: &Gateway, status: StatusCode, typed: &Form, errors: Errors) -> Response {
     let email = typed.text("email").trim();
     let next = local_path(typed.text("next"));
     // The name comes from our own page, because forms of other sites are refused.
@@ -121,6 +151,7 @@ fn form_again(status: StatusCode, typed: &Form, errors: Errors) -> Response {
         has_registration: !typed.text("registration").is_empty(),
         is_needed: asks_again(next),
         kept: typed.kept(),
+        has_passkeys: gateway.has_passkeys,
         errors,
     }
     .show(status)

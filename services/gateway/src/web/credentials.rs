@@ -1,11 +1,13 @@
 //! The calls that take a password or a link from a visitor.
 
 use api::identity::v1::{
-    CompleteSignUpRequest, CompleteSignUpResponse, CreateSessionRequest, CreateSessionResponse,
-    Device, EnrolUserRequest, EnrolUserResponse, RequestPasswordResetRequest, RequestSignUpRequest,
-    ResetPasswordRequest, ResetPasswordResponse,
+    BeginLinkChallengeRequest, CompleteSignUpRequest, CompleteSignUpResponse, CreateSessionRequest,
+    CreateSessionResponse, Device, EnrolUserRequest, EnrolUserResponse, FactorChallenge,
+    FactorGoal, FactorStep, GetFactorChallengeRequest, RequestPasswordResetRequest,
+    RequestSignUpRequest, ResetPasswordRequest, ResetPasswordResponse,
 };
-use tonic::Status;
+use service::Auth;
+use tonic::{Code, Status};
 
 use super::language;
 use crate::http::{clients::Gateway, visitor::Visitor};
@@ -51,6 +53,7 @@ impl Gateway {
         link_token: &str,
         display_name: &str,
         password: &str,
+        phone: &str,
     ) -> Result<EnrolUserResponse, Status> {
         let request = EnrolUserRequest {
             link_token: link_token.to_owned(),
@@ -58,9 +61,44 @@ impl Gateway {
             password: password.to_owned(),
             device: visitor.browser(),
             locale: language::tag().to_owned(),
+            phone: phone.to_owned(),
+            challenge_token: visitor.challenge_token.clone(),
         };
         let own = self.peers.own().await?;
         Ok(self.users(own).enrol_user(request).await?.into_inner())
+    }
+
+    /// Returns the visitor, with the challenge of their browser only if it is done and belongs to a link of this user.
+    pub async fn with_link_challenge(&self, visitor: Visitor, user: &str) -> Visitor {
+        if visitor.challenge_token.is_empty() {
+            return visitor;
+        }
+        let request =
+            GetFactorChallengeRequest { challenge_token: visitor.challenge_token.clone() };
+        let found = self.factors(Auth::Anonymous).get_factor_challenge(request).await;
+        let is_done = found.ok().and_then(|it| it.into_inner().challenge).is_some_and(|it| {
+            it.user_id == user && it.goal() == FactorGoal::UseLink && it.step() == FactorStep::Done
+        });
+        if is_done { visitor } else { Visitor { challenge_token: String::new(), ..visitor } }
+    }
+
+    /// Begins the challenge that comes before the form behind a link.
+    pub async fn begin_link_challenge(
+        &self,
+        link_token: &str,
+        phone: &str,
+    ) -> Result<FactorChallenge, Status> {
+        let request = BeginLinkChallengeRequest {
+            link_token: link_token.to_owned(),
+            phone: phone.to_owned(),
+            locale: language::tag().to_owned(),
+        };
+        match self.factors(Auth::Anonymous).begin_link_challenge(request).await {
+            Ok(answer) => Ok(answer.into_inner().challenge.unwrap_or_default()),
+            // During an upgrade, an earlier release may answer. It wants no second factor.
+            Err(status) if status.code() == Code::Unimplemented => Ok(FactorChallenge::default()),
+            Err(status) => Err(status),
+        }
     }
 
     /// Asks for a mail with a link for a new password. `return_path` is the page to which the person goes
@@ -89,6 +127,7 @@ impl Gateway {
         password: &str,
     ) -> Result<ResetPasswordResponse, Status> {
         let request = ResetPasswordRequest {
+            challenge_token: visitor.challenge_token.clone(),
             link_token: link_token.to_owned(),
             password: password.to_owned(),
             device: visitor.browser(),

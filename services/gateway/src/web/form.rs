@@ -163,6 +163,7 @@ impl FromRequest<Gateway> for Submitted {
             let sign_in = SignInForm {
                 next: local_path(&path).to_owned(),
                 kept: form.to_keep(),
+                has_passkeys: at.has_passkeys,
                 ..Default::default()
             };
             return Err(sign_in.show(StatusCode::OK));

@@ -19,6 +19,7 @@ use tonic::Code;
 
 use super::{
     bar,
+    second_factor::challenge_of,
     top::{set_bar, set_user},
 };
 use crate::http::{clients::Gateway, cookies, problem::Problem};
@@ -58,17 +59,19 @@ impl NewSession {
             revoke(gateway, earlier, RevokeCurrentSessionRequest { successor_refresh_token }).await;
         }
         set_bar(bar::Calls::prepare(gateway, &self.auth));
-        let attributes = cookies::attributes(gateway);
         for (name, token, days) in [
             (cookies::session_name(gateway), &self.refresh_token, 90),
             (cookies::device_name(gateway), &self.device_token, 180),
         ] {
-            let seconds = days * 86_400;
-            cookies::add(&mut answer, &format!("{name}={token}; Max-Age={seconds}{attributes}"));
+            cookies::set(gateway, &mut answer, name, token, days * 86_400);
         }
         answer
     }
 }
+
+/// The challenge of a session that needs a second factor first. Until then, [`Session`] says that nobody is signed in.
+#[derive(Clone)]
+pub(crate) struct WeakSession(pub String);
 
 /// The session of the browser, if it has a session cookie.
 pub(crate) struct Session(pub Option<Auth>);
@@ -101,7 +104,12 @@ impl FromRequestParts<Gateway> for Session {
                 Ok(Self(Some(person)))
             }
             Err(status) if status.code() == Code::Unauthenticated => Ok(Self(None)),
-            Err(status) => Err(status.into()),
+            Err(status) => {
+                let problem = Problem::from(status);
+                let Some(token) = challenge_of(&problem) else { return Err(problem) };
+                parts.extensions.insert(WeakSession(token));
+                Ok(Self(None))
+            }
         }
     }
 }
@@ -132,9 +140,14 @@ pub(crate) fn redirect_to_sign_in(next: &str) -> Response {
 
 /// Returns the path of the sign-in page that leads on to the page `next`.
 pub(crate) fn sign_in_path(next: &str) -> String {
+    path_with_next("/sign-in", next)
+}
+
+/// Returns the path of a page that leads on to the page `next`.
+pub(crate) fn path_with_next(path: &str, next: &str) -> String {
     match local_path(next) {
-        "/" => "/sign-in".to_owned(),
-        next => format!("/sign-in?next={}", utf8_percent_encode(next, QUERY_VALUE)),
+        "/" => path.to_owned(),
+        next => format!("{path}?next={}", utf8_percent_encode(next, QUERY_VALUE)),
     }
 }
 
@@ -170,9 +183,7 @@ async fn revoke(gateway: &Gateway, session: Auth, request: RevokeCurrentSessionR
 
 /// Deletes the session cookie.
 pub(crate) fn forget_session(gateway: &Gateway, mut answer: Response) -> Response {
-    let name = cookies::session_name(gateway);
-    let attributes = cookies::attributes(gateway);
-    cookies::add(&mut answer, &format!("{name}=; Max-Age=0{attributes}"));
+    cookies::set(gateway, &mut answer, cookies::session_name(gateway), "", 0);
     answer
 }
 

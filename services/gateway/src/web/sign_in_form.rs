@@ -1,7 +1,7 @@
 use askama::Template;
 use axum::{http::StatusCode, response::Response};
 
-use super::{errors::Errors, layout::page};
+use super::{errors::Errors, layout::page, second_factor::allow_passkeys};
 use crate::http::headers::allow_redirects;
 
 /// The sign-in page. Every form can lead to it, because a session can end at any time.
@@ -19,12 +19,15 @@ pub(crate) struct SignInForm {
     pub is_needed: bool,
     /// The typed text of a form whose session had ended.
     pub kept: Vec<(String, String)>,
+    pub has_passkeys: bool,
     pub errors: Errors,
 }
 
 impl SignInForm {
     /// Shows the page. Its form can end at the application.
     pub fn show(self, status: StatusCode) -> Response {
-        allow_redirects(page(status, self))
+        let has_passkeys = self.has_passkeys;
+        let page = allow_redirects(page(status, self));
+        if has_passkeys { allow_passkeys(page) } else { page }
     }
 }

@@ -156,6 +156,7 @@ async fn a_recovery_address_gets_the_link_for_a_new_password(bench: Bench) {
     assert_eq!(link.recipient_email, NEW);
     undo(&stage, &back).await.unwrap();
     let request = ResetPasswordRequest {
+        challenge_token: String::new(),
         link_token: token(&link),
         password: "an old grey mare".to_owned(),
         device: None,

@@ -17,6 +17,7 @@ use crate::{
         user,
     },
     error::Error,
+    gate::{self, Challenge, Goal, Method, Passage, Progress, Rules},
     openid::client,
     users::activation,
 };
@@ -24,7 +25,8 @@ use crate::{
 /// Creates an account with a mailed link, and signs the person in.
 ///
 /// The link works once: the challenge is used up in the same transaction. A person who was only invited becomes
-/// active in the row of their invitations, which stay pending.
+/// active in the row of their invitations, which stay pending. If they need a second factor, they get its challenge
+/// instead of a session.
 ///
 /// Errors: the application no longer lets people register; the address has got an account since.
 pub(crate) async fn complete_sign_up(
@@ -48,6 +50,15 @@ pub(crate) async fn complete_sign_up(
     let about = [link.address.as_str(), &display_name];
     let hash = identity.hashing.hash_new(device.from, password, &about, "password").await?;
 
+    let invited = user::Entity::find()
+        .filter(user::Column::Email.eq(&link.address))
+        .one(identity.database.read())
+        .await?;
+    let rules = match invited {
+        Some(user) => Rules::ask(identity, user.id, None).await?,
+        None => Rules::default(),
+    };
+
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;
     if !challenge::use_one(&tx, link.id, now).await? {
@@ -67,7 +78,12 @@ pub(crate) async fn complete_sign_up(
         .filter(challenge::Column::Id.eq(link.id))
         .exec(&*tx)
         .await?;
-    let session = identity.begin_session(&tx, id, &device).await?;
+    let mut progress =
+        Progress { goal: Goal::SignIn, ..Progress::of_link(rules, &user, &link.address, now) };
+    progress.methods.add(Method::Password);
+    let Passage { tx, user, proof, ended: _ } =
+        gate::pass(identity, tx, Challenge::new(identity, user, progress)).await?;
+    let session = identity.begin_session(&tx, id, &device, &proof).await?;
     tx.commit().await?;
     let tokens = identity.tokens(&user, &session)?;
     let device_token = identity.new_device(id, device.is_browser);

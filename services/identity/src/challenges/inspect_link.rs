@@ -12,13 +12,14 @@ use crate::{
 };
 
 /// The purposes that have links.
-const WITH_LINKS: [Purpose; 6] = [
+const WITH_LINKS: [Purpose; 7] = [
     Purpose::Password,
     Purpose::Email,
     Purpose::RecoveryEmail,
     Purpose::UndoEmail,
     Purpose::Registration,
     Purpose::SignUp,
+    Purpose::KeepFactors,
 ];
 
 /// Returns the challenge that a mailed link belongs to, with its state. This changes nothing.

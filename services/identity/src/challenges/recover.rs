@@ -75,6 +75,7 @@ mod tests {
         assert!(unknown.to_string().contains("no account"));
         let link = recover(&stage.bench.infra, " Owner@Example.com").await.unwrap();
         let request = ResetPasswordRequest {
+            challenge_token: String::new(),
             link_token: link.rsplit('/').next().unwrap().to_owned(),
             password: "an old grey mare".to_owned(),
             device: None,

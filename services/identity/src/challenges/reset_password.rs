@@ -2,7 +2,7 @@ use api::identity::v1::{AccountMail, ResetPasswordRequest, ResetPasswordResponse
 use kernel::Fields;
 use sea_orm::EntityTrait as _;
 
-use super::{find_by_token, parse_token, require_pending, use_link};
+use super::{find_by_token, parse_token, password_link, require_pending};
 use crate::{
     Identity,
     device::Device,
@@ -12,6 +12,7 @@ use crate::{
         user,
     },
     error::Error,
+    gate::{self, Passage, Rules},
     users::publish_change,
 };
 
@@ -20,7 +21,7 @@ use crate::{
 /// The link proves that the person reads the mails to an address of their account. It works once: the
 /// challenge is used up in the same transaction. That also ends all sessions and all other links for a new
 /// password. The account must still be active and have the address that the link was sent to. No other address may
-/// want it ([`crate::disputes`]).
+/// want it ([`crate::disputes`]). If the person needs a second factor, nothing changes before its challenge is done.
 ///
 /// Events: `identity.user.changed.v1`, and `identity.account.mail.v1` for the mail about it.
 pub(crate) async fn reset_password(
@@ -28,7 +29,7 @@ pub(crate) async fn reset_password(
     device: Device,
     request: ResetPasswordRequest,
 ) -> Result<ResetPasswordResponse, Error> {
-    let ResetPasswordRequest { link_token, password, device: _ } = request;
+    let ResetPasswordRequest { link_token, password, device: _, challenge_token } = request;
     let mut fields = Fields::default();
     let token = fields.read("link_token", parse_token(link_token));
     let password = fields.read("password", NewPassword::parse(&password));
@@ -51,15 +52,16 @@ pub(crate) async fn reset_password(
     let about = [user.email.as_str(), &user.display_name];
     let hash = identity.hashing.hash_new(device.from, password, &about, "password").await?;
 
+    let rules = Rules::ask(identity, id, None).await?;
+
     let tx = identity.database.begin().await?;
-    let user = use_link(&tx, &found, now).await?;
-    if user.is_disputed() || ![&user.email, &user.recovery_email].contains(&&found.address) {
-        return Err(Error::LinkInvalid);
-    }
+    let challenge = password_link::lock(identity, &tx, &found, rules).await?;
+    let challenge = challenge.resume(identity, &tx, &challenge_token).await?;
+    let Passage { tx, user, proof, mut ended } = gate::pass(identity, tx, challenge).await?;
     challenge::end_all(&tx, user.id, now).await?;
     user::set_password(&tx, user.id, hash, now).await?;
-    let ended = identity.end_sessions(&tx, user.id, None).await?;
-    let session = identity.begin_session(&tx, user.id, &device).await?;
+    ended.extend(identity.end_sessions(&tx, user.id, None).await?);
+    let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
     publish_change(identity, &tx, user.id, UserChange::Password, None, None).await?;
     identity.publish_mail(&tx, AccountMail::PasswordChanged, user.id).await?;
     tx.commit().await?;

@@ -69,6 +69,7 @@ async fn reset(
 
 fn reset_request(link_token: &str, password: &str) -> ResetPasswordRequest {
     ResetPasswordRequest {
+        challenge_token: String::new(),
         link_token: link_token.to_owned(),
         password: password.to_owned(),
         device: Some(Device { is_browser: true, ..Default::default() }),

@@ -10,6 +10,7 @@ use crate::{
     device::Device,
     entity::{device_login, session, user},
     error::Error,
+    gate::{self, Rules},
     source::Source,
 };
 
@@ -51,31 +52,34 @@ pub(crate) async fn finish(
 }
 
 /// Begins the session of the program. `None` if another call has done it before, or if the person was signed out
-/// since they approved.
+/// since they approved, or needs a second factor that their browser has not proved.
 async fn sign_in(
     identity: &Identity,
     login: device_login::Model,
     approved_in: Uuid,
 ) -> Result<Option<FinishDeviceLoginResponse>, Error> {
+    let Some((approver, _)) = identity.find_signed_in(approved_in).await? else { return Ok(None) };
+    let rules = Rules::ask(identity, approver.user_id, None).await?;
+
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;
     if !device_login::use_one(&tx, login.id, now).await? {
         return Ok(None);
     }
-    let approver = session::Entity::find_by_id(approved_in).one(&*tx).await?;
-    let Some(approver) = approver else { return Ok(None) };
     // While the user is locked, nobody can suspend them or sign them out everywhere.
     let user = user::lock(&tx, approver.user_id).await?;
     let user = user.filter(|user| user.status == user::Status::Active);
     let open = session::open(now).filter(session::Column::Id.eq(approver.id)).one(&*tx).await?;
-    let (Some(user), Some(_)) = (user, open) else { return Ok(None) };
+    let (Some(user), Some(approver)) = (user, open) else { return Ok(None) };
+    let Some(proof) = gate::pass_program(rules, &user, &approver) else { return Ok(None) };
     let device = Device {
         from: Source::PLATFORM,
         token: String::new(),
         name: login.device_name,
         is_browser: false,
+        remembered_token: String::new(),
     };
-    let session = identity.begin_session(&tx, user.id, &device).await?;
+    let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
     identity.publish_mail(&tx, AccountMail::NewDevice, session.id).await?;
     tx.commit().await?;
     Ok(Some(FinishDeviceLoginResponse {

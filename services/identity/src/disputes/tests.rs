@@ -72,6 +72,7 @@ async fn choose_password(stage: &Stage, email: &str) {
 
 async fn reset(stage: &Stage, link_token: &str) {
     let request = ResetPasswordRequest {
+        challenge_token: String::new(),
         link_token: link_token.to_owned(),
         password: "an old grey mare".to_owned(),
         device: None,

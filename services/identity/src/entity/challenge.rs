@@ -35,6 +35,10 @@ pub(crate) struct Model {
     pub wrong_codes: i32,
     /// The address that the account gets when this undo link expires unused. Empty for all other links.
     pub replacement: String,
+    /// The [`crate::gate::Progress`] as JSON, or the change that a notice names. Empty for all other purposes.
+    pub state: String,
+    /// The session that a second factor strengthens.
+    pub session_id: Option<Uuid>,
     pub created_at: DateTimeUtc,
     pub expires_at: DateTimeUtc,
     pub used_at: Option<DateTimeUtc>,
@@ -58,6 +62,14 @@ pub(crate) enum Purpose {
     Registration,
     /// A link with which a person creates their own account.
     SignUp,
+    /// The steps before a session begins, or before its factors change.
+    SecondFactor,
+    /// A code for one of these steps.
+    SignInCode,
+    /// The mail to one address that the factors have changed.
+    FactorNotice,
+    /// A link that stops the removal of all factors.
+    KeepFactors,
 }
 
 impl Purpose {
@@ -67,7 +79,9 @@ impl Purpose {
             Self::Password => Duration::hours(1),
             Self::Email | Self::RecoveryEmail => Duration::days(1),
             Self::UndoEmail => Duration::days(7),
-            Self::Code => Duration::minutes(10),
+            Self::Code | Self::SignInCode => Duration::minutes(10),
+            Self::SecondFactor => Duration::minutes(30),
+            Self::FactorNotice | Self::KeepFactors => Duration::days(1),
             Self::Registration | Self::SignUp => Duration::hours(48),
         }
     }
@@ -96,6 +110,8 @@ impl Model {
             organisation_id: None,
             wrong_codes: 0,
             replacement: String::new(),
+            state: String::new(),
+            session_id: None,
             created_at: now,
             expires_at: now + purpose.life(),
             used_at: None,
@@ -122,8 +138,11 @@ impl Model {
             Purpose::UndoEmail => proto::ChallengePurpose::UndoEmail,
             Purpose::Registration => proto::ChallengePurpose::Registration,
             Purpose::SignUp => proto::ChallengePurpose::SignUp,
-            // Codes have no link.
-            Purpose::Code => proto::ChallengePurpose::Unspecified,
+            Purpose::KeepFactors => proto::ChallengePurpose::KeepFactors,
+            // These have no link.
+            Purpose::Code | Purpose::SecondFactor | Purpose::SignInCode | Purpose::FactorNotice => {
+                proto::ChallengePurpose::Unspecified
+            }
         }
     }
 
@@ -179,13 +198,15 @@ pub(crate) async fn end_purpose(
     use_where(tx, of_user, now).await.map(|_| ())
 }
 
-/// Ends the open challenges of a user, but for those that undo a change of the address. A replacement of the
-/// address that still waits ends too.
+/// Ends the open challenges of a user, but for those that undo a change of the address or keep the factors. A
+/// replacement of the address that still waits ends too.
 ///
 /// Call it when somebody else may know the password. Otherwise an address that they have asked for could
 /// still be confirmed later.
 pub(crate) async fn end_all(tx: &Transaction, user: Uuid, now: Time) -> Result<(), DbErr> {
-    let ends = Column::Purpose.ne(Purpose::UndoEmail).or(Column::Replacement.ne(""));
+    let ends = Column::Purpose
+        .is_not_in([Purpose::UndoEmail, Purpose::KeepFactors])
+        .or(Column::Replacement.ne(""));
     let of_user = Column::UserId.eq(user).and(ends);
     use_where(tx, of_user, now).await.map(|_| ())
 }
@@ -219,8 +240,9 @@ pub(crate) async fn use_where(tx: &Transaction, property: Expr, now: Time) -> Re
     Ok(used.rows_affected)
 }
 
-/// Forgets challenges a week after they have expired.
+/// Forgets challenges a week after they have expired. Those for a second factor go at once, because anybody can begin one.
 pub(crate) async fn prune(database: &Database, now: Time) -> Result<(), DbErr> {
-    let old = Entity::find().filter(Column::ExpiresAt.lt(now - KEPT));
-    db::prune(database, Column::Id, old).await
+    let is_old = Column::ExpiresAt.lt(now - KEPT).or(Column::Purpose.eq(Purpose::SecondFactor));
+    let over = Entity::find().filter(Column::ExpiresAt.lt(now)).filter(is_old);
+    db::prune(database, Column::Id, over).await
 }

@@ -36,6 +36,8 @@ pub(crate) struct Model {
     pub code_challenge: String,
     /// The time at which the session of the person began.
     pub signed_in_at: DateTimeUtc,
+    /// The [`crate::gate::Methods`] of that session, when the code was issued.
+    pub methods: String,
     pub created_at: DateTimeUtc,
     /// The generation of the only current token. 0 is the code. After its use, there are refresh tokens.
     pub generation: i32,

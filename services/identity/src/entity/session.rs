@@ -32,6 +32,10 @@ pub(crate) struct Model {
     /// The end unless the session is used again.
     pub expires_at: DateTimeUtc,
     pub revoked_at: Option<DateTimeUtc>,
+    /// The [`crate::gate::Methods`] by which the person has proved who they are.
+    pub methods: String,
+    /// The time of the last proof. `None` if another session or a remembered browser stands for it.
+    pub proved_at: Option<DateTimeUtc>,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
@@ -63,6 +67,8 @@ pub(crate) fn of_service(id: Uuid, account: Uuid, now: Time) -> Model {
         last_used_at: now,
         expires_at: now + Duration::days(36_500),
         revoked_at: None,
+        methods: String::new(),
+        proved_at: None,
     }
 }
 

@@ -48,6 +48,18 @@ pub(crate) struct Model {
     /// The application for which the person has created their own account. `None` if they were invited.
     pub signed_up_with: Option<Uuid>,
     pub signed_up_at: Option<DateTimeUtc>,
+    /// The number to which a code was sent that the person has entered. See [`Model::is_phone_confirmed`].
+    pub confirmed_phone: String,
+    /// True if the person has a passkey or an authenticator app. Then every session needs one.
+    pub has_strong_factor: bool,
+    /// The wrong codes since the last right one, from all sources.
+    pub wrong_codes: i32,
+    pub codes_paused_until: Option<DateTimeUtc>,
+    /// The first administrator who wants to remove all factors, and the time of that request.
+    pub reset_requester_id: Option<Uuid>,
+    pub reset_requested_at: Option<DateTimeUtc>,
+    /// The time at which all factors go. `None` until a second administrator agrees.
+    pub reset_due_at: Option<DateTimeUtc>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
@@ -70,6 +82,11 @@ impl Model {
     /// Returns true if two addresses want this account. Then nobody can sign in, or choose a new password.
     pub(crate) fn is_disputed(&self) -> bool {
         !self.former_email.is_empty()
+    }
+
+    /// Returns true if the person has entered a code that was sent to their present number.
+    pub(crate) fn is_phone_confirmed(&self) -> bool {
+        !self.phone.is_empty() && self.phone == self.confirmed_phone
     }
 
     /// Returns the dispute about the account for the API.
@@ -103,6 +120,24 @@ pub(crate) async fn set_password(
         .exec(&**tx)
         .await?;
     Ok(())
+}
+
+/// Stores the columns about second factors. The user's row must be locked ([`lock`]).
+pub(crate) async fn save_factors(tx: &Transaction, user: &Model) -> Result<(), DbErr> {
+    Entity::update_many()
+        .col_expr(Column::Phone, Expr::value(user.phone.as_str()))
+        .col_expr(Column::ConfirmedPhone, Expr::value(user.confirmed_phone.as_str()))
+        .col_expr(Column::HasStrongFactor, Expr::value(user.has_strong_factor))
+        .col_expr(Column::WrongCodes, Expr::value(user.wrong_codes))
+        .col_expr(Column::CodesPausedUntil, Expr::value(user.codes_paused_until))
+        .col_expr(Column::ResetRequesterId, Expr::value(user.reset_requester_id))
+        .col_expr(Column::ResetRequestedAt, Expr::value(user.reset_requested_at))
+        .col_expr(Column::ResetDueAt, Expr::value(user.reset_due_at))
+        .col_expr(Column::UpdatedAt, Expr::value(user.updated_at))
+        .filter(Column::Id.eq(user.id))
+        .exec(&**tx)
+        .await
+        .map(drop)
 }
 
 /// Sets the status, and returns the changed user. The user's row must be locked ([`lock`]).
@@ -153,6 +188,7 @@ impl From<Model> for proto::User {
         };
         Self {
             email_dispute: user.dispute(),
+            phone_confirmed: user.is_phone_confirmed(),
             sign_up: user.signed_up_with.map(|id| proto::SignUp {
                 application_id: id.to_string(),
                 created_at: user.signed_up_at.map(api::timestamp),

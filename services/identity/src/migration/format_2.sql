@@ -27,3 +27,51 @@ CREATE INDEX client_sessions_application ON client_sessions (application_id, id)
 -- The application for which a person has created their own account, and when. Null for invited people.
 ALTER TABLE users ADD COLUMN signed_up_with uuid;
 ALTER TABLE users ADD COLUMN signed_up_at timestamptz;
+
+-- The number to which a code was sent that the person has entered. It counts while it is equal to `phone`.
+ALTER TABLE users ADD COLUMN confirmed_phone varchar(16) NOT NULL DEFAULT '';
+ALTER TABLE users ADD COLUMN has_strong_factor boolean NOT NULL DEFAULT false;
+-- The wrong codes since the last right one, and the end of the pause that they have caused.
+ALTER TABLE users ADD COLUMN wrong_codes integer NOT NULL DEFAULT 0;
+ALTER TABLE users ADD COLUMN codes_paused_until timestamptz;
+-- The first administrator who wants to remove all factors, and the time of the removal once a second one agrees.
+ALTER TABLE users ADD COLUMN reset_requester_id uuid;
+ALTER TABLE users ADD COLUMN reset_requested_at timestamptz;
+ALTER TABLE users ADD COLUMN reset_due_at timestamptz;
+-- Every second, Usher looks for factors to remove.
+CREATE INDEX users_reset_due_at ON users (reset_due_at) WHERE reset_due_at IS NOT NULL;
+
+-- The ways in which the person has proved who they are, separated by spaces, and when they last did.
+ALTER TABLE sessions ADD COLUMN methods varchar(100) NOT NULL DEFAULT 'password';
+ALTER TABLE sessions ADD COLUMN proved_at timestamptz;
+ALTER TABLE client_sessions ADD COLUMN methods varchar(100) NOT NULL DEFAULT 'password';
+
+-- The progress of a challenge for a second factor, as JSON, and the session that it strengthens.
+ALTER TABLE challenges ADD COLUMN state text NOT NULL DEFAULT '';
+ALTER TABLE challenges ADD COLUMN session_id uuid;
+
+-- Passkeys, authenticator apps and recovery codes.
+CREATE TABLE factors (
+    id uuid NOT NULL PRIMARY KEY,
+    user_id uuid NOT NULL REFERENCES users (id) ON DELETE CASCADE,
+    kind varchar(16) NOT NULL,
+    display_name varchar(200) NOT NULL,
+    -- The public key of a passkey, the encrypted secret of an app, or the hash of a recovery code.
+    data bytea NOT NULL,
+    -- The time step of the last code of an app.
+    last_step bigint NOT NULL,
+    created_at timestamptz NOT NULL,
+    last_used_at timestamptz
+);
+CREATE INDEX factors_user ON factors (user_id);
+
+-- The browsers in which a password is enough, because the person has proved a second factor there.
+CREATE TABLE remembered_browsers (
+    id uuid NOT NULL PRIMARY KEY,
+    user_id uuid NOT NULL REFERENCES users (id) ON DELETE CASCADE,
+    is_strong boolean NOT NULL,
+    created_at timestamptz NOT NULL
+);
+CREATE INDEX remembered_browsers_user ON remembered_browsers (user_id);
+-- Old rows are deleted every hour.
+CREATE INDEX remembered_browsers_created_at ON remembered_browsers (created_at);

@@ -23,6 +23,7 @@ use crate::{
     },
     entity::{client_session, session},
     error::Error,
+    gate::{Goal, Methods, Rules, strengthening},
 };
 
 /// How long a code is valid.
@@ -73,6 +74,18 @@ async fn next_step(
     };
     if let Some(refusal) = refuse_access(identity, client, asked, &wanted).await? {
         return Ok(refusal);
+    }
+    let rules = client.rules.and(Rules::of(wanted.strength));
+    if let Some(person) = person
+        && Methods::read(&session.methods).strength() < rules.strength
+    {
+        if wanted.is_silent {
+            return Ok(wanted.refuse("login_required", "the person must prove a second factor"));
+        }
+        let challenge = strengthening::begin_own(identity, person, Goal::Strengthen, rules).await?;
+        return Ok(Next::ChallengeToken(
+            strengthening::store(identity, challenge).await?.token(identity),
+        ));
     }
     Ok(admit(identity, client, session, wanted).await?)
 }
@@ -201,6 +214,7 @@ async fn admit(
         redirect_url: wanted.redirect_url,
         code_challenge: wanted.code_challenge,
         signed_in_at: session.created_at,
+        methods: session.methods,
         created_at: now,
         generation: 0,
         refreshed_at: None,

@@ -54,6 +54,13 @@ impl ClaimsRequest {
         let places = ["id_token", "userinfo"];
         places.into_iter().find_map(|place| self.0[place]["sub"]["value"].as_str())
     }
+
+    /// Returns the values of `acr` that the application accepts, if it names some (5.5.1.1).
+    pub(super) fn acr_values(&self) -> impl Iterator<Item = &str> {
+        let acr = &self.0["id_token"]["acr"];
+        let values = acr["values"].as_array().into_iter().flatten();
+        values.chain([&acr["value"]]).filter_map(Value::as_str)
+    }
 }
 
 /// Returns true if an application may still ask for all these claims.
@@ -89,6 +96,7 @@ pub(super) fn of_person(
         && session.has_scope("email");
     GetUserInfoResponse {
         sub: user.id.to_string(),
+        phone_number_verified: may_know("phone_number") && user.is_phone_confirmed(),
         name: text("name", user.display_name),
         locale: text("locale", user.locale),
         updated_at: may_know("updated_at").then(|| api::timestamp(user.updated_at)),

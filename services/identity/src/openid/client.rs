@@ -14,6 +14,7 @@ use crate::{
     domain::client_scope,
     entity::{client_session, id_token_key::Algorithm},
     error::Error,
+    gate::{Methods, Rules},
 };
 
 /// An application that signs people in, and the access of one person to it.
@@ -23,6 +24,8 @@ pub(super) struct Client {
     pub access: Vec<ClientAccess>,
     /// The flat claim `roles`.
     pub roles: Vec<String>,
+    /// The rules for the person's sign-in.
+    pub rules: Rules,
     is_authenticated: bool,
 }
 
@@ -40,11 +43,12 @@ pub(super) async fn find(
         Err(status) if status.code() == Code::NotFound => return Ok(None),
         Err(status) => return Err(Error::Peer(Box::new(status))),
     };
-    let GetClientResponse { application, authenticated, access, roles } = answer;
+    let GetClientResponse { application, authenticated, access, roles, sign_in_policy } = answer;
+    let rules = sign_in_policy.unwrap_or_default().into();
     let application = application.unwrap_or_default();
     let id = parse_id(&application.id)
         .map_err(|_| Error::Internal("an application without an identifier".to_owned()))?;
-    Ok(Some(Client { id, application, access, roles, is_authenticated: authenticated }))
+    Ok(Some(Client { id, application, access, roles, rules, is_authenticated: authenticated }))
 }
 
 /// Reads the application of a sign-in, and the access that the person has to it now.
@@ -89,7 +93,7 @@ pub(super) async fn authenticate(
 }
 
 impl Client {
-    /// Returns true if the person of a sign-in still has access, and all its scopes are still allowed.
+    /// Returns true if the person of a sign-in still has access, it is strong enough, and all its scopes are allowed.
     ///
     /// `access` must be that of the sign-in, as [`find_of`] returns it.
     pub(super) fn admits(&self, session: &client_session::Model) -> bool {
@@ -97,6 +101,7 @@ impl Client {
         let has_access = !self.access.is_empty() || is_open;
         let allowed = &self.application.scopes;
         has_access
+            && Methods::read(&session.methods).strength() >= self.rules.strength
             && client_scope::are_allowed(&session.scope, allowed)
             && claims::are_allowed(&session.claims, allowed)
             && claims::are_allowed(&session.id_token_claims, allowed)

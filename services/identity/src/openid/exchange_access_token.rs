@@ -2,7 +2,7 @@ use api::identity::v1::{ExchangeAccessTokenRequest, ExchangeAccessTokenResponse}
 use service::{Caller, Claims};
 
 use super::{access_token, client};
-use crate::{Identity, domain::client_scope::API, error::Error};
+use crate::{Identity, domain::client_scope::API, error::Error, gate::Methods};
 
 /// The scope that only the gateway has.
 const NEEDED: &str = "sessions.forward";
@@ -33,7 +33,8 @@ pub(crate) async fn exchange_access_token(
     let (name, id) = (user.display_name, identity.clock.new_id());
     let place = (session.application_id, organisation);
     let claims = Claims::application(place, user.id, user.email, name, id);
-    let access_token = identity.signer.sign(claims, identity.clock.now());
+    let acr = Methods::read(&session.methods).strength().acr().to_owned();
+    let access_token = identity.signer.sign(Claims { acr, ..claims }, identity.clock.now());
     Ok(ExchangeAccessTokenResponse {
         access_token: access_token.map_err(|error| Error::Internal(error.to_string()))?,
     })

@@ -45,7 +45,7 @@ fn add_person(token: &mut Value, person: GetUserInfoResponse) {
         token["email_verified"] = json!(true);
     }
     if !person.phone_number.is_empty() {
-        token["phone_number_verified"] = json!(false);
+        token["phone_number_verified"] = json!(person.phone_number_verified);
     }
     if let Some(at) = person.updated_at {
         token["updated_at"] = json!(at.seconds);

@@ -7,20 +7,20 @@ use serde_json::{Value, json};
 use service::LIFETIME_SECONDS;
 
 use super::keys::{self, Key};
-use crate::{Identity, entity::client_session, error::Error};
+use crate::{Identity, entity::client_session, error::Error, gate::Methods};
 
 /// Returns the claims that the ID token and the access token of a sign-in share. Both are valid for ten minutes.
-///
-/// `acr` is the same for all ways to sign in.
 pub(super) fn claims_of(identity: &Identity, session: &client_session::Model) -> Value {
     let now = identity.clock.now().timestamp();
+    let methods = Methods::read(&session.methods);
     let mut claims = json!({
         "iss": identity.public_url,
         "sub": session.user_id.to_string(),
         "iat": now,
         "exp": now + LIFETIME_SECONDS,
         "auth_time": session.signed_in_at.timestamp(),
-        "acr": "1",
+        "acr": methods.strength().acr(),
+        "amr": methods.amr(),
         "sid": session.sid.to_string(),
     });
     if let Some(organisation) = session.organisation_id {

@@ -11,19 +11,14 @@
 use std::sync::Arc;
 
 use api::identity::v1::IdTokenKey;
-use kernel::{Duration, Sealed, Time, Uuid};
-use ring::{
-    aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey},
-    error::Unspecified,
-    rand::{SystemRandom, generate},
-};
+use kernel::{Duration, Time, Uuid};
 use sea_orm::{
     IntoActiveModel as _, Iterable as _, QueryOrder as _, entity::prelude::*, sea_query::Expr,
 };
 
 use super::key_pair::{self, KeyPair};
 use crate::{
-    Identity,
+    Identity, encryption,
     entity::id_token_key::{Algorithm, Column, Entity, Model},
     error::Error,
 };
@@ -145,7 +140,7 @@ pub(super) async fn store(
 ) -> Result<Arc<Key>, Error> {
     let unusable = || Error::Internal("a new key for ID tokens cannot be used".to_owned());
     let id = identity.clock.new_id();
-    let private_key = encrypt(identity, id, private_key).map_err(|_| unusable())?;
+    let private_key = encryption::encrypt(&identity.openid.private_keys, id, private_key)?;
     let row = Model { id, algorithm, private_key, created_at: identity.clock.now() };
     let key = open(identity, &row).ok_or_else(unusable)?;
     let insert = Entity::insert(row.into_active_model());
@@ -155,13 +150,8 @@ pub(super) async fn store(
 
 /// Encrypts a private key with the current secret key, if an earlier one has encrypted it.
 async fn encrypt_anew(identity: &Identity, row: &Model) -> Result<(), Error> {
-    let current = identity.openid.private_keys.secret(sealed(row.id));
-    if decrypt_with(&current, row).is_ok() {
-        return Ok(());
-    }
-    let Some(private_key) = decrypt(identity, row) else { return Ok(()) };
-    let private_key = encrypt(identity, row.id, private_key)
-        .map_err(|_| Error::Internal("a key for ID tokens cannot be encrypted".to_owned()))?;
+    let renewed = encryption::renew(&identity.openid.private_keys, row.id, &row.private_key)?;
+    let Some(private_key) = renewed else { return Ok(()) };
     Entity::update_many()
         .col_expr(Column::PrivateKey, Expr::value(private_key))
         .filter(Column::Id.eq(row.id))
@@ -172,39 +162,9 @@ async fn encrypt_anew(identity: &Identity, row: &Model) -> Result<(), Error> {
 
 /// Decrypts a key. `None` if it was encrypted with an unknown secret key.
 fn open(identity: &Identity, row: &Model) -> Option<Key> {
-    let private_key = decrypt(identity, row)?;
+    let private_key = encryption::decrypt(&identity.openid.private_keys, row.id, &row.private_key)?;
     let pair = KeyPair::parse(row.algorithm, &private_key)?;
     Some(Key { id: row.id, algorithm: row.algorithm, pair, created_at: row.created_at })
-}
-
-/// Returns the input from which the secret of one row is derived. Each row has its own secret.
-fn sealed(id: Uuid) -> Sealed {
-    Sealed { id, generation: 1 }
-}
-
-fn cipher(secret: &[u8; 32]) -> Result<LessSafeKey, Unspecified> {
-    Ok(LessSafeKey::new(UnboundKey::new(&AES_256_GCM, secret)?))
-}
-
-/// Encrypts a private key. The result begins with the nonce.
-fn encrypt(identity: &Identity, id: Uuid, mut text: Vec<u8>) -> Result<Vec<u8>, Unspecified> {
-    let nonce: [u8; NONCE_LEN] = generate(&SystemRandom::new())?.expose();
-    let unique = Nonce::assume_unique_for_key(nonce);
-    let secret = identity.openid.private_keys.secret(sealed(id));
-    cipher(&secret)?.seal_in_place_append_tag(unique, Aad::empty(), &mut text)?;
-    Ok([&nonce[..], &*text].concat())
-}
-
-/// Decrypts a private key with the current secret key or an earlier one.
-fn decrypt(identity: &Identity, row: &Model) -> Option<Vec<u8>> {
-    let mut secrets = identity.openid.private_keys.secrets(sealed(row.id));
-    secrets.find_map(|secret| decrypt_with(&secret, row).ok())
-}
-
-fn decrypt_with(secret: &[u8; 32], row: &Model) -> Result<Vec<u8>, Unspecified> {
-    let (nonce, text) = row.private_key.split_at_checked(NONCE_LEN).ok_or(Unspecified)?;
-    let (nonce, mut text) = (Nonce::try_assume_unique_for_key(nonce)?, text.to_vec());
-    Ok(cipher(secret)?.open_in_place(nonce, Aad::empty(), &mut text)?.to_vec())
 }
 
 impl Key {

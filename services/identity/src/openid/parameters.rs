@@ -2,7 +2,7 @@ use api::{
     identity::v1::{AuthorisationError, AuthoriseRequest, authorise_response::Next},
     organisation::v1::Application,
 };
-use kernel::{Duration, Time};
+use kernel::{Duration, Strength, Time};
 
 use super::claims::ClaimsRequest;
 use crate::domain::client_scope::{has, select};
@@ -33,6 +33,8 @@ pub(super) struct Parameters {
     pub id_token_hint: String,
     /// True if the person must see no page (`prompt=none`).
     pub is_silent: bool,
+    /// The least strength that the application accepts.
+    pub strength: Strength,
 }
 
 impl Parameters {
@@ -65,9 +67,11 @@ impl Parameters {
             request_uri: _,
             id_token_hint,
             claims,
+            acr_values,
         } = request;
         let claims = ClaimsRequest::parse(&claims)
             .ok_or_else(|| refusal("invalid_request", "claims must be a JSON object"))?;
+        let accepted = acr_values.split(' ').chain(claims.acr_values());
         let asks = |page: &str| has(&prompt, page);
         let max_age = max_age.map(|age| Duration::seconds(age.seconds.clamp(0, 1 << 32)));
         // With `prompt=consent`, there is no code before the person agrees.
@@ -87,6 +91,7 @@ impl Parameters {
             signed_in_since: signed_in_since.as_ref().and_then(api::time),
             id_token_hint,
             is_silent: asks("none"),
+            strength: accepted.filter_map(Strength::of_acr).min().unwrap_or_default(),
         })
     }
 

@@ -1,4 +1,4 @@
-use api::identity::v1::{AccountMail, CreateSessionRequest, CreateSessionResponse};
+use api::identity::v1::{CreateSessionRequest, CreateSessionResponse};
 use kernel::{EmailAddress, Fields};
 use sea_orm::{
     QuerySelect as _,
@@ -7,12 +7,18 @@ use sea_orm::{
 };
 use secrecy::SecretString;
 
-use super::{attempts::Attempt, password::parse_current};
+use super::{
+    admission::{admit, known_device, may_mail_link, require_usable},
+    attempts::Attempt,
+    password::parse_current,
+};
 use crate::{
-    Identity, challenges,
+    Identity,
     device::Device,
-    entity::{challenge::Purpose, user},
+    entity::user,
     error::Error,
+    factors::remembering,
+    gate::{self, Challenge, Goal, Method, Progress, Rules},
     hashing::is_outdated,
 };
 
@@ -23,7 +29,7 @@ use crate::{
 ///
 /// If the hash of the password was made with earlier parameters, the password is hashed anew. A person who
 /// must change their password gets a link for that by mail. Nobody can sign in while two addresses want the account
-/// ([`crate::disputes`]).
+/// ([`crate::disputes`]). If a second factor is wanted, the person gets a challenge instead of a session.
 ///
 /// Event: `identity.account.mail.v1`, if a browser is new, or if the password must be changed.
 pub(crate) async fn create(
@@ -40,9 +46,7 @@ pub(crate) async fn create(
     };
     identity.hashing.ensure_place()?;
     let user = user::of_email(&email).one(identity.database.read()).await?;
-    let known = identity.device_key(device.is_browser).open(&device.token);
-    let known = known.filter(|known| user.as_ref().is_some_and(|user| user.id == known.id));
-    let number = known.map(|known| known.generation);
+    let number = user.as_ref().and_then(|user| known_device(identity, &device, user));
     let attempt =
         Attempt::begin(&identity.cache, &email, device.from, number, &identity.unlimited_networks)
             .await?;
@@ -64,12 +68,14 @@ pub(crate) async fn create(
         return Err(Error::AccountSuspended);
     }
 
-    // The link for a new password counts like one that the person has asked for.
-    let may_mail = !user.must_change_password || user.is_disputed() || {
-        let by = device.from.to_string();
-        let wait = challenges::admit(identity, Purpose::Password, &user.email, &by).await;
-        wait.is_ok_and(|wait| wait.is_zero())
-    };
+    attempt.succeed().await;
+    if let Err(error) = renew_hash(identity, &device, &user, password).await {
+        // The next sign-in can do it.
+        tracing::warn!(?error, "a password is not hashed anew");
+    }
+    let rules = Rules::ask(identity, user.id, None).await?;
+    let may_mail = may_mail_link(identity, &user, &device).await;
+
     let tx = identity.database.begin().await?;
     // The account may have been suspended, or got another password, while this one was hashed.
     let current = user::Entity::find_by_id(user.id)
@@ -79,34 +85,11 @@ pub(crate) async fn create(
         .one(&*tx)
         .await?;
     let user = current.ok_or(Error::CredentialsInvalid)?;
-    if user.is_disputed() {
-        attempt.succeed().await;
-        return Err(Error::EmailDisputed);
-    }
-    if user.must_change_password {
-        if may_mail {
-            challenges::send_password_link(identity, &tx, &user).await?;
-        }
-        tx.commit().await?;
-        attempt.succeed().await;
-        return Err(Error::PasswordChangeRequired);
-    }
-    let session = identity.begin_session(&tx, user.id, &device).await?;
-    if device.is_browser && known.is_none() {
-        identity.publish_mail(&tx, AccountMail::NewDevice, session.id).await?;
-    }
-    tx.commit().await?;
-    attempt.succeed().await;
-    if let Err(error) = renew_hash(identity, &device, &user, password).await {
-        // The next sign-in can do it.
-        tracing::warn!(?error, "a password is not hashed anew");
-    }
-    let tokens = identity.tokens(&user, &session)?;
-    let device_token = match known {
-        Some(_) => device.token,
-        None => identity.new_device(user.id, device.is_browser),
-    };
-    Ok(CreateSessionResponse { tokens: Some(tokens), user: Some(user.into()), device_token })
+    let tx = require_usable(identity, tx, &user, may_mail).await?;
+    let progress = Progress::new(Goal::SignIn, rules, &[Method::Password], identity.clock.now());
+    let mut challenge = Challenge::new(identity, user, progress);
+    remembering::apply(identity, &tx, &mut challenge, &device).await?;
+    admit(identity, gate::pass(identity, tx, challenge).await?, device).await
 }
 
 /// Hashes the password anew if its hash was made with earlier parameters.

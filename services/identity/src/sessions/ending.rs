@@ -5,7 +5,7 @@ use service::Event;
 
 use crate::{
     Identity,
-    entity::{client_session, session},
+    entity::{client_session, remembered_browser, session},
 };
 
 /// The most sessions that end in one transaction, because they have expired.
@@ -24,7 +24,7 @@ impl Identity {
         Ok(())
     }
 
-    /// Ends all sessions of a user except `except`, and tells the applications.
+    /// Ends all sessions of a user except `except`, and tells the applications. No browser stays remembered.
     ///
     /// Lock the user's row first, see [`session::end_all`].
     ///
@@ -35,6 +35,7 @@ impl Identity {
         user: Uuid,
         except: Option<Uuid>,
     ) -> Result<Vec<Uuid>, DbErr> {
+        remembered_browser::forget_all(tx, user).await?;
         let ended = session::end_all(tx, user, except, self.clock.now()).await?;
         self.tell_applications(tx, &ended).await?;
         Ok(ended)

@@ -1,5 +1,5 @@
 use db::Transaction;
-use kernel::{Malformed, Time};
+use kernel::{EmailAddress, Malformed, Time, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use secrecy::SecretString;
 use service::{Caller, CallerKind};
@@ -53,12 +53,24 @@ impl Identity {
         let CallerKind::Person { email, .. } = &caller.kind else {
             return Err(Error::TokenInvalid);
         };
+        self.verify_in_session(caller.subject, email, own_session(caller)?, from, password).await
+    }
+
+    /// Verifies the password of a user in one of their sessions, as [`Self::require_password`] describes.
+    pub(crate) async fn verify_in_session(
+        &self,
+        user: Uuid,
+        email: &EmailAddress,
+        session: Uuid,
+        from: Source,
+        password: SecretString,
+    ) -> Result<Option<Time>, Error> {
         // The session stands for the device. Many people may use the same gateway, so its IP address says
         // nothing.
-        let [.., a, b, c, d] = own_session(caller)?.into_bytes();
+        let [.., a, b, c, d] = session.into_bytes();
         let session = i32::from_be_bytes([a, b, c, d]);
         let attempt = Attempt::begin(&self.cache, email, from, Some(session), &[]).await?;
-        let user = user::Entity::find_by_id(caller.subject).one(self.database.read()).await?;
+        let user = user::Entity::find_by_id(user).one(self.database.read()).await?;
         let user = user.filter(|user| user.status == Status::Active);
         let chosen_at = user.as_ref().and_then(|user| user.password_changed_at);
         let hash = user.and_then(|user| user.password_hash);

@@ -1,11 +1,12 @@
 use api::identity::v1::{RefreshSessionRequest, RefreshSessionResponse};
-use kernel::Uuid;
+
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 
 use crate::{
     Identity,
     entity::{session, user},
     error::Error,
+    gate::strengthening::require_strength,
     tokens::PROGRAM_IDLE,
 };
 
@@ -14,6 +15,8 @@ use crate::{
 /// Each refresh token can be used once. A second use means that somebody has a copy, and nobody can tell who
 /// is the right user. So the session ends for both. The refresh token of a browser can be used again and
 /// again. The session of a suspended user is not refreshed.
+///
+/// If the person needs more than the session has proved, they get a challenge. The refresh token stays valid.
 pub(crate) async fn refresh(
     identity: &Identity,
     request: RefreshSessionRequest,
@@ -21,8 +24,16 @@ pub(crate) async fn refresh(
     let RefreshSessionRequest { refresh_token } = request;
     let sealed = identity.refresh_key.open(&refresh_token).ok_or(Error::RefreshTokenInvalid)?;
 
+    let signed_in = identity.find_signed_in(sealed.id).await?;
+    let signed_in = signed_in.filter(|(session, _)| session.generation == sealed.generation);
+    if let Some((session, user)) = &signed_in {
+        require_strength(identity, session, user).await?;
+    }
     if sealed.generation == session::BROWSER {
-        return refresh_browser(identity, sealed.id).await;
+        let (session, user) = signed_in.ok_or(Error::RefreshTokenInvalid)?;
+        identity.prolong(&session).await?;
+        let tokens = Some(identity.tokens(&user, &session)?);
+        return Ok(RefreshSessionResponse { tokens, user: Some(user.into()) });
     }
 
     let now = identity.clock.now();
@@ -54,21 +65,6 @@ pub(crate) async fn refresh(
         .await?
         .ok_or(Error::RefreshTokenInvalid)?;
     tx.commit().await?;
-    let tokens = Some(identity.tokens(&user, &session)?);
-    Ok(RefreshSessionResponse { tokens, user: Some(user.into()) })
-}
-
-/// Returns an access token for a page that a person opens in a browser, and prolongs the session.
-async fn refresh_browser(identity: &Identity, id: Uuid) -> Result<RefreshSessionResponse, Error> {
-    let (database, now) = (identity.database.read(), identity.clock.now());
-    let session = session::open(now).filter(session::Column::Id.eq(id)).one(database).await?;
-    let session = session.ok_or(Error::RefreshTokenInvalid)?;
-    let user = user::Entity::find_by_id(session.user_id)
-        .filter(user::Column::Status.eq(user::Status::Active))
-        .one(database)
-        .await?
-        .ok_or(Error::RefreshTokenInvalid)?;
-    identity.prolong(&session).await?;
     let tokens = Some(identity.tokens(&user, &session)?);
     Ok(RefreshSessionResponse { tokens, user: Some(user.into()) })
 }

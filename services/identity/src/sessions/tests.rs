@@ -152,6 +152,7 @@ async fn t18_known_and_unknown_addresses_cause_the_same_work(bench: Bench) {
         (hashed, statements.swap(0, Ordering::Relaxed))
     };
     let device = || Device {
+        remembered_token: String::new(),
         from: Source::PLATFORM,
         token: String::new(),
         name: String::new(),

@@ -45,6 +45,9 @@ pub(crate) async fn get_mail(
         AccountMail::Registration => registration(identity, subject).await?,
         AccountMail::SignUp => sign_up(identity, subject).await?,
         AccountMail::RegistrationExpired => registration_expired(identity, subject).await?,
+        AccountMail::SignInCode => sign_in_code(identity, subject).await?,
+        AccountMail::FactorsChanged => factors_changed(identity, subject).await?,
+        AccountMail::FactorReset => factor_reset(identity, subject).await?,
         AccountMail::Unspecified => {
             return Err(Fields::rejected("mail", Malformed("a kind of mail")).into());
         }
@@ -152,6 +155,44 @@ async fn verification_code(identity: &Identity, id: Uuid) -> Contents {
     let variables =
         vec![("code", code_of(identity, code.id)), ("expires_at", stamp(code.expires_at))];
     of_application(identity, code, "verification-code", variables).await
+}
+
+/// The user may not have enrolled yet, and the code may go to a phone.
+async fn sign_in_code(identity: &Identity, id: Uuid) -> Contents {
+    let Some(code) = pending(identity, id).await? else { return Ok(None) };
+    let user = user::Entity::find_by_id(code.user_id.unwrap_or_default())
+        .one(identity.database.read())
+        .await?;
+    let Some(user) = user else { return Ok(None) };
+    let variables =
+        vec![("code", code_of(identity, code.id)), ("expires_at", stamp(code.expires_at))];
+    let mut contents = to_address(code, user, "sign-in-code", variables);
+    if is_phone(&contents.recipient_email) {
+        contents.recipient_phone = std::mem::take(&mut contents.recipient_email);
+    }
+    Ok(Some(contents))
+}
+
+/// A new password ends the notice like every challenge, but its mail must still go out.
+async fn factors_changed(identity: &Identity, id: Uuid) -> Contents {
+    let found = challenge::Entity::find_by_id(id).one(identity.database.read()).await?;
+    let Some(notice) = found else { return Ok(None) };
+    let Some(user) = active_user(identity, notice.user_id).await? else { return Ok(None) };
+    let variables = vec![
+        ("changed_at", stamp(notice.created_at)),
+        ("link", page_link(identity, "account", &user)),
+        ("factor_name", notice.display_name.clone()),
+    ];
+    let flag = notice.state.clone();
+    let mut contents = to_address(notice, user, "factors-changed", variables);
+    contents.variables.insert(flag, "yes".to_owned());
+    Ok(Some(contents))
+}
+
+async fn factor_reset(identity: &Identity, id: Uuid) -> Contents {
+    let Some((link, user)) = of_account(identity, id).await? else { return Ok(None) };
+    let variables = link_variables(identity, &link, "keep-factors");
+    Ok(Some(to_address(link, user, "factor-reset", variables)))
 }
 
 async fn registration(identity: &Identity, id: Uuid) -> Contents {

@@ -261,6 +261,7 @@ async fn a_person_can_be_asked_for_a_new_password(bench: Bench) {
     };
     let mail = stage.account("accounts.mail").users().get_account_mail(request).await.unwrap();
     let mut request = ResetPasswordRequest {
+        challenge_token: String::new(),
         link_token: mail.into_inner().variables["link"].rsplit('/').next().unwrap().to_owned(),
         password: OWNER.1.to_owned(),
         device: None,

@@ -1,17 +1,18 @@
 use api::identity::v1::{UpdateUserRequest, UpdateUserResponse, UserChange};
-use kernel::{DisplayName, Fields, Locale, Malformed, TimeZone, parse_id};
+use kernel::{DisplayName, Fields, Locale, Malformed, TimeZone, parse_id, parse_phone};
 use sea_orm::{entity::prelude::*, sea_query::Expr};
 use service::Caller;
 
 use super::{publish_fields, require_manager};
 use crate::{
     Identity,
-    domain::phone,
     entity::{
         challenge,
         user::{self, Column},
     },
     error::Error,
+    factors::changes::{self, Change},
+    gate::strengthening::require_recent_factor,
     sessions::password::{lock_own, parse_current},
     source::Source,
 };
@@ -23,8 +24,8 @@ const PATHS: [&str; 6] =
 /// Changes the fields of an account that the mask names.
 ///
 /// People change their own account. For their own phone number and recovery address they need their password,
-/// because a message there may let somebody in. Changing the account of another person needs `users.manage`
-/// at the platform.
+/// because a message there may let somebody in. For the number, they also need their second factor. Changing the
+/// account of another person needs `users.manage` at the platform; a confirmed number stays as it is.
 ///
 /// A person who must change their password is signed out everywhere.
 ///
@@ -56,7 +57,7 @@ pub(crate) async fn update(
         .then(|| fields.read("user.display_name", DisplayName::parse(&wanted.display_name)));
     let locale = has("locale").then(|| fields.read("user.locale", Locale::parse(&wanted.locale)));
     let phone =
-        has("phone").then(|| fields.read_optional("user.phone", &wanted.phone, phone::parse));
+        has("phone").then(|| fields.read_optional("user.phone", &wanted.phone, parse_phone));
     if has("time_zone") {
         fields.read_optional("user.time_zone", &wanted.time_zone, TimeZone::parse);
     }
@@ -76,6 +77,9 @@ pub(crate) async fn update(
     if is_own && (phone.is_some() || has("recovery_email")) {
         let password = Fields::only("password", parse_current(&password))?;
         verified = Some(identity.require_password(caller, from, password).await?);
+        if phone.is_some() {
+            require_recent_factor(identity, caller).await?;
+        }
     }
 
     let now = identity.clock.now();
@@ -97,6 +101,13 @@ pub(crate) async fn update(
     }
     if let Some(phone) = phone.flatten() {
         after.phone = phone.unwrap_or_default();
+        if before.is_phone_confirmed() && after.phone != before.phone {
+            if !is_own {
+                return Err(Error::PhoneConfirmed);
+            }
+            after.confirmed_phone.clear();
+            changes::announce(identity, &tx, &after, Change::Phone, Some(caller)).await?;
+        }
     }
     if has("recovery_email") {
         after.recovery_email.clear();

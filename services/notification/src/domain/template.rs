@@ -25,6 +25,12 @@ pub(crate) enum Template {
     PasswordChanged,
     /// A person has signed in with a new browser.
     NewDevice,
+    /// A code that is a second factor, or that confirms a phone number.
+    SignInCode,
+    /// The second factors of an account were changed.
+    FactorsChanged,
+    /// Administrators remove all second factors of an account. With a link to stop that.
+    FactorReset,
     /// A link that confirms another address of an account.
     AddressConfirmation,
     /// To the earlier address: the account has another one. With a link to undo that.
@@ -57,7 +63,7 @@ pub(crate) enum Template {
 
 impl Template {
     /// Every template.
-    pub(crate) const ALL: [Self; 24] = [
+    pub(crate) const ALL: [Self; 27] = [
         Self::InvitationNewUser,
         Self::InvitationExistingUser,
         Self::InvitationReminder,
@@ -68,6 +74,9 @@ impl Template {
         Self::PasswordReset,
         Self::PasswordChanged,
         Self::NewDevice,
+        Self::SignInCode,
+        Self::FactorsChanged,
+        Self::FactorReset,
         Self::AddressConfirmation,
         Self::AddressChanged,
         Self::AddressReplaced,
@@ -97,6 +106,9 @@ impl Template {
             Self::PasswordReset => "password-reset",
             Self::PasswordChanged => "password-changed",
             Self::NewDevice => "new-device",
+            Self::SignInCode => "sign-in-code",
+            Self::FactorsChanged => "factors-changed",
+            Self::FactorReset => "factor-reset",
             Self::AddressConfirmation => "address-confirmation",
             Self::AddressChanged => "address-changed",
             Self::AddressReplaced => "address-replaced",

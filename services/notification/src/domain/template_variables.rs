@@ -172,6 +172,25 @@ const DEVICE: &[Variable] = &[
     optional("device", Kind::Line),
 ];
 
+const SIGN_IN: &[Variable] = &[
+    needed("code", Kind::Code),
+    needed("expires_at", Kind::Moment),
+    optional("recipient_name", Kind::Line),
+];
+
+const FACTORS: &[Variable] = &[
+    needed("changed_at", Kind::Moment),
+    needed("link", Kind::Link),
+    optional("recipient_name", Kind::Line),
+    optional("factor_name", Kind::Line),
+    optional("added", Kind::Flag),
+    optional("removed", Kind::Flag),
+    optional("phone_changed", Kind::Flag),
+    optional("codes_renewed", Kind::Flag),
+    optional("code_used", Kind::Flag),
+    optional("all_removed", Kind::Flag),
+];
+
 const KNOWN: &[Variable] = &[needed("link", Kind::Link), needed("application_name", Kind::Line)];
 
 const CREATION: &[Variable] = &[
@@ -205,6 +224,9 @@ impl Template {
             Self::AddressDisputed => DISPUTED,
             Self::PasswordChanged => CHANGED,
             Self::NewDevice => DEVICE,
+            Self::SignInCode => SIGN_IN,
+            Self::FactorsChanged => FACTORS,
+            Self::FactorReset => RESET,
             Self::AccountCreation => CREATION,
             Self::AccountExists => KNOWN,
             Self::AnonymousRegistration => ANONYMOUS,

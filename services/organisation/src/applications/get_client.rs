@@ -16,7 +16,7 @@ use crate::{
         application_access::{self, Column as Access},
         membership::{self, Column as Membership},
         organisation::{self, Column as Organisation, PLATFORM},
-        role,
+        role, sign_in_policy,
     },
     error::Error,
 };
@@ -26,7 +26,7 @@ const MAX_ORGANISATIONS: u64 = 100;
 
 /// Returns an application as a client of OpenID Connect, and the access of one person to it.
 ///
-/// It usually makes only two queries, because every token of an application waits for them. Needs the scope
+/// It usually makes only three queries, because every token of an application waits for them. Needs the scope
 /// `clients.read`.
 pub(crate) async fn get_client(
     service: &Organisations,
@@ -57,7 +57,9 @@ pub(crate) async fn get_client(
     found.is_open &= owner.is_some_and(|owner| owner.archived_by.is_none());
     let mut access = Vec::new();
     let mut roles = Vec::new();
+    let mut policy = None;
     if let Some(user) = user {
+        policy = Some(sign_in_policy::of_person(database, user, now).await?.into());
         access = find_access(database, &found, user, only_at, now).await?;
         roles = match (access.first(), only_at) {
             (None, _) => Vec::new(),
@@ -77,6 +79,7 @@ pub(crate) async fn get_client(
         application: Some(found.into_proto(default, now)),
         access,
         roles,
+        sign_in_policy: policy,
     })
 }
 

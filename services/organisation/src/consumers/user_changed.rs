@@ -62,7 +62,11 @@ fn decode(event: &UserChanged, message: &Message) -> Option<(Uuid, RemoteAction)
     let (actor, kind) = match event.actor_id.as_str() {
         "" if event.change() == UserChange::Disposed => (Uuid::nil(), ActorKind::Usher),
         // Two addresses want the account, or a waiting time has ended. So nobody knows if this was the user.
-        "" if event.fields.iter().any(|it| it == "email_dispute" || it == "email_replacement") => {
+        "" if event
+            .fields
+            .iter()
+            .any(|it| ["email_dispute", "email_replacement", "all_factors"].contains(&&**it)) =>
+        {
             (Uuid::nil(), ActorKind::Usher)
         }
         // A person with a mailed link was not signed in, but is the user.

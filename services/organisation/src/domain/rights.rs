@@ -134,6 +134,11 @@ impl Rights {
         if self.allow_from(depth - 1, needed) { Ok(()) } else { Err(Denied::Missing(needed)) }
     }
 
+    /// Returns true if the subject may set a rule for sign-in that is looser than the inherited one.
+    pub(crate) fn allow_to_loosen(&self) -> bool {
+        self.allow_from(1, Permission::OrganisationsUpdate)
+    }
+
     /// Returns true if the subject has the permission at the organisation that is this many tiers above.
     ///
     /// It does not consider whether that organisation is archived.

@@ -32,6 +32,8 @@ pub(crate) struct Model {
     pub first_name: String,
     pub last_name: String,
     pub institution: String,
+    /// The phone number in the form of E.164. May be empty.
+    pub phone: String,
     /// The keys of the offered roles, separated by spaces.
     pub roles: String,
     pub application_id: Option<Uuid>,
@@ -151,6 +153,7 @@ impl Model {
             first_name: self.first_name,
             last_name: self.last_name,
             institution: self.institution,
+            phone: self.phone,
             application_id: id(self.application_id),
             personal_message: self.personal_message,
             membership_valid_from: self.membership_valid_from.map(api::timestamp),

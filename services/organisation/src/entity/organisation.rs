@@ -10,7 +10,7 @@ use sea_orm::{
     sea_query::{LockType, SelectStatement},
 };
 
-use super::ancestor;
+use super::{ancestor, sign_in_policy};
 use crate::domain::{
     invitation_policy::{InvitationPolicy, NodePolicy},
     rights::Denied,
@@ -19,7 +19,7 @@ use crate::domain::{
 /// The platform: the node above all roots. Rights held there apply everywhere.
 ///
 /// Its members are the staff. They can read it like an organisation, but nobody can archive or move it. Only its
-/// help text can be changed.
+/// help text and its rules for sign-in can be changed.
 pub(crate) const PLATFORM: Uuid = Uuid::nil();
 
 /// An organisation: a node in the tree.
@@ -52,6 +52,11 @@ pub(crate) struct Model {
     pub life_hours: i32,
     /// The fields that invitations must have, separated by spaces.
     pub required_fields: String,
+    /// The rules for sign-in, see [`crate::domain::sign_in_policy::Setting`].
+    pub sign_in_factor: i32,
+    pub is_factor_exception: bool,
+    pub phone_number: i32,
+    pub is_phone_exception: bool,
     /// The text for links that do not work. Empty inherits it.
     pub help_text: String,
     /// The colour, such as `#1f4f8f`. Empty inherits it.
@@ -102,6 +107,10 @@ impl Model {
         proto::Organisation {
             appearance: Some(appearance(std::slice::from_ref(&self))),
             effective_appearance: None,
+            sign_in_policy: Some(sign_in_policy::own(&self)),
+            effective_sign_in_policy: None,
+            inherited_sign_in_policy: None,
+            may_loosen_sign_in_policy: false,
             id: self.id.to_string(),
             parent_id: path.last().map(|parent| parent.id.clone()).unwrap_or_default(),
             display_name: self.display_name,

@@ -94,6 +94,15 @@ impl MembershipService for Organisations {
         self.answer(&call, slices::find_unused::find_unused(self, &call, request)).await
     }
 
+    async fn get_sign_in_policy(
+        &self,
+        request: Request<GetSignInPolicyRequest>,
+    ) -> Answer<GetSignInPolicyResponse> {
+        let (call, request) = Call::read(request, "members.sign_in_policy")?;
+        self.answer(&call, slices::get_sign_in_policy::get_sign_in_policy(self, &call, request))
+            .await
+    }
+
     async fn restore_membership(
         &self,
         request: Request<RestoreMembershipRequest>,

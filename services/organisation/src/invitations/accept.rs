@@ -1,5 +1,5 @@
 use api::organisation::v1::{AcceptInvitationRequest, AcceptInvitationResponse};
-use kernel::{Fields, parse_id};
+use kernel::{Fields, Strength, parse_id};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 use service::CallerKind;
 
@@ -15,7 +15,7 @@ use crate::{
     entity::{
         application,
         invitation::{self, Column, State},
-        membership, organisation, person,
+        membership, organisation, person, sign_in_policy,
     },
     error::Error,
 };
@@ -27,7 +27,7 @@ use crate::{
 ///
 /// Only the invitee can accept, signed in with the account that was invited. The offer is evaluated at this
 /// moment ([`acceptance::evaluate`]): old invitations of an inviter who has left or lost the right let nobody
-/// in.
+/// in. The session must have proved the second factor that the organisation wants.
 ///
 /// Events: `organisation.invitation.settled.v1`, and those of joining.
 pub(crate) async fn accept(
@@ -57,6 +57,12 @@ pub(crate) async fn accept(
     let Acceptance { grant, policy } = lock_inviter_and_evaluate(&change, &found).await?;
     // The person's address may have changed since the invitation.
     acceptance::require_domain(&policy, email.as_str())?;
+    let wanted = sign_in_policy::at(&*change, found.organisation_id).await?.strength();
+    if call.strength < wanted {
+        return Err(Error::SecondFactorRequired {
+            factor: if wanted == Strength::Strong { "strong" } else { "code" },
+        });
+    }
     person::remember_caller(&*change, call).await?;
     publish_settled(&change, &found, State::Accepted).await?;
     if policy.approval_required() {

@@ -7,7 +7,7 @@ use crate::{
     Organisations,
     entity::{
         invitation::{InvitationDetails, State},
-        organisation,
+        organisation, sign_in_policy,
     },
     error::Error,
 };
@@ -52,6 +52,8 @@ pub(crate) async fn inspect_link(
     }
     if state == State::Pending {
         answer.application_display_name = application.map(|it| it.display_name).unwrap_or_default();
+        answer.sign_in_policy =
+            Some(sign_in_policy::at(database, invitation.organisation_id).await?.into());
         let invitation = acceptance::build_proto(database, invitation, None, now).await?;
         answer.invitation = invitation.map(for_invitee);
     } else {

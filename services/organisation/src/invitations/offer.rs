@@ -1,5 +1,5 @@
 use api::organisation::v1 as proto;
-use kernel::{DisplayName, Fields, Locale, Malformed, Time, Uuid, parse_id};
+use kernel::{DisplayName, Fields, Locale, Malformed, Time, Uuid, parse_id, parse_phone};
 use sea_orm::{ConnectionTrait, DbErr};
 
 use crate::{
@@ -28,6 +28,7 @@ pub(crate) struct Offer {
     pub first_name: String,
     pub last_name: String,
     pub institution: String,
+    pub phone: String,
     pub application: Option<Uuid>,
     /// The roles offered in the application. If empty, the application decides.
     pub application_roles: Vec<RoleKey>,
@@ -116,11 +117,12 @@ async fn find_access(
 
 impl Offer {
     /// The fields of an offer, as a field mask names them.
-    pub(crate) const FIELDS: [&str; 12] = [
+    pub(crate) const FIELDS: [&str; 13] = [
         "roles",
         "first_name",
         "last_name",
         "institution",
+        "phone",
         "application_id",
         "application_roles",
         "locale",
@@ -141,6 +143,7 @@ impl Offer {
             first_name: row.first_name.clone(),
             last_name: row.last_name.clone(),
             institution: row.institution.clone(),
+            phone: row.phone.clone(),
             application: row.application_id,
             locale: row.locale.clone(),
             personal_message: row.personal_message.clone(),
@@ -171,6 +174,10 @@ impl Offer {
             "first_name" => self.first_name = name(&from.first_name),
             "last_name" => self.last_name = name(&from.last_name),
             "institution" => self.institution = name(&from.institution),
+            "phone" => {
+                let phone = fields.read_optional(at, &from.phone, parse_phone);
+                self.phone = phone.flatten().unwrap_or_default();
+            }
             "roles" => {
                 self.roles = RoleKey::read_all(fields, &at, &from.roles).unwrap_or_default();
             }
@@ -265,6 +272,7 @@ impl Offer {
             first_name: self.first_name,
             last_name: self.last_name,
             institution: self.institution,
+            phone: self.phone,
             application_id: self.application,
             locale: self.locale,
             personal_message: self.personal_message,

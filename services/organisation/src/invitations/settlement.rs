@@ -202,6 +202,7 @@ pub(crate) async fn forget_invitee(tx: &DatabaseTransaction, invitee: Uuid) -> R
         Column::FirstName,
         Column::LastName,
         Column::Institution,
+        Column::Phone,
         Column::PersonalMessage,
     ];
     let settled = |column: Column| {

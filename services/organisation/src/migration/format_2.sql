@@ -66,3 +66,12 @@ CREATE TABLE removals (
     removed_at timestamptz NOT NULL,
     PRIMARY KEY (subject_id, organisation_id)
 );
+
+-- The rules for sign-in, as levels: 0 inherits, 1 is the loosest. An exception may be looser than the inherited rule.
+ALTER TABLE organisations ADD COLUMN sign_in_factor integer NOT NULL DEFAULT 0;
+ALTER TABLE organisations ADD COLUMN is_factor_exception boolean NOT NULL DEFAULT false;
+ALTER TABLE organisations ADD COLUMN phone_number integer NOT NULL DEFAULT 0;
+ALTER TABLE organisations ADD COLUMN is_phone_exception boolean NOT NULL DEFAULT false;
+
+-- E.164; empty if the inviter has named none.
+ALTER TABLE invitations ADD COLUMN phone varchar(16) NOT NULL DEFAULT '';

@@ -5,14 +5,18 @@ use kernel::{DisplayName, Fields, Uuid, fold, parse_id};
 use sea_orm::{DbErr, EntityTrait as _, IntoActiveModel as _};
 use service::Event;
 
-use super::policy::{PolicyChange, add_unknown_role, default_role};
-use super::{parse_external_id, view::find_proto, write_error};
+use super::{
+    parse_external_id,
+    policy::{PolicyChange, add_unknown_role, default_role},
+    view::find_proto,
+    write_error,
+};
 use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
     change::Change,
-    domain::{permission::Permission, rights::Grant, span::Span},
+    domain::{permission::Permission, rights::Grant, sign_in_policy::INHERIT, span::Span},
     entity::{
         ancestor,
         organisation::{self, ExistingAccount, PLATFORM},
@@ -103,6 +107,10 @@ pub(crate) async fn create(
         existing_account: policy.existing_account.unwrap_or(ExistingAccount::Inherit),
         life_hours: policy.life_hours.unwrap_or_default(),
         required_fields: policy.required_fields.unwrap_or_default(),
+        sign_in_factor: INHERIT,
+        is_factor_exception: false,
+        phone_number: INHERIT,
+        is_phone_exception: false,
         help_text: String::new(),
         colour: String::new(),
         time_zone: String::new(),

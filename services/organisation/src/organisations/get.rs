@@ -1,5 +1,6 @@
 use api::organisation::v1::{
     ExistingAccountPolicy, GetOrganisationRequest, GetOrganisationResponse, InvitationPolicy,
+    Organisation,
 };
 use kernel::{Duration, Fields, parse_id};
 use sea_orm::{ColumnTrait as _, ConnectionTrait, DbErr, EntityTrait as _, QueryFilter as _};
@@ -11,8 +12,12 @@ use crate::{
     domain::{
         invitation_policy::{self, NodePolicy},
         permission::Permission,
+        rights::Rights,
     },
-    entity::organisation::{self, Model, PLATFORM},
+    entity::{
+        organisation::{self, Model, PLATFORM},
+        sign_in_policy,
+    },
     error::Error,
     roles,
 };
@@ -32,10 +37,13 @@ pub(crate) async fn get(
     let rights = service.rights(call, database, id).await?;
     rights.require(Permission::OrganisationsRead)?;
     if id == PLATFORM {
-        return Ok(GetOrganisationResponse {
-            organisation: Some(organisation::platform(database).await?),
-        });
+        let row = organisation::Entity::find_by_id(id).one(database).await?;
+        let row = row.ok_or(Error::OrganisationNotFound)?;
+        let mut platform = row.clone().into_proto(Vec::new());
+        add_sign_in_policy(database, &mut platform, &row, &rights).await?;
+        return Ok(GetOrganisationResponse { organisation: Some(platform) });
     }
+
     let chain = organisation::chain(database, id).await?;
     let mut organisation = build_proto(&chain, &rights)?;
     let depth = chain.first().map_or(0, |it| it.depth);
@@ -49,9 +57,24 @@ pub(crate) async fn get(
     organisation.may_set_external_id =
         !rights.archived && rights.require_to_set_external_id(depth).is_ok();
     organisation.effective_appearance = Some(organisation::appearance(&chain));
+    add_sign_in_policy(database, &mut organisation, &chain[0], &rights).await?;
     let policy = effective_policy(database, chain, service.link_life).await?;
     organisation.effective_invitation_policy = Some(policy);
     Ok(GetOrganisationResponse { organisation: Some(organisation) })
+}
+
+/// Adds the rules for sign-in that an organisation inherits, and those that apply there.
+async fn add_sign_in_policy(
+    connection: &impl ConnectionTrait,
+    to: &mut Organisation,
+    own: &Model,
+    rights: &Rights,
+) -> Result<(), DbErr> {
+    let inherited = sign_in_policy::above(connection, own.id).await?;
+    to.inherited_sign_in_policy = Some(inherited.into());
+    to.effective_sign_in_policy = Some(inherited.below(sign_in_policy::settings(own)).into());
+    to.may_loosen_sign_in_policy = rights.allow_to_loosen();
+    Ok(())
 }
 
 /// The allowed domain if the organisations have no allowed domain in common, because an empty list would

@@ -3,12 +3,13 @@ use api::organisation::v1::{
     UpdateOrganisationResponse,
 };
 use kernel::{Colour, DisplayName, Fields, Mask, TimeZone, Uuid, fold, parse_id};
-use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
+use sea_orm::{ExprTrait as _, Value, entity::prelude::*, sea_query::Expr};
 use service::Event;
 
 use super::{
     parse_external_id,
     policy::{PolicyChange, add_unknown_role, default_role},
+    sign_in_change::SignInChange,
     view::find_proto,
     write_error,
 };
@@ -36,14 +37,16 @@ const PATHS: &[&str] = &[
     "invitation_policy.life_hours",
     "invitation_policy.required_fields",
     "help_text",
+    "sign_in_policy",
+    "sign_in_policy.sign_in_factor",
+    "sign_in_policy.phone_number",
     "appearance",
     "appearance.colour",
     "appearance.time_zone",
 ];
 
-/// Changes the fields of an organisation that the mask names: its name, its external identifier, its
-/// invitation policy, its appearance, a field of these, or its help text (AIP-134). Of the platform, only the help text
-/// can be changed.
+/// Changes the fields of an organisation that the mask names ([`PATHS`], AIP-134). Of the platform, only the help text
+/// and the rules for sign-in can be changed.
 /// A non-empty etag must be the current one (AIP-154).
 ///
 /// Needs `organisations.update` at the organisation. The default role must be one that can be given there. It
@@ -67,6 +70,7 @@ pub(crate) async fn update(
         invitation_policy,
         appearance,
         help_text,
+        sign_in_policy,
         ..
     } = organisation.unwrap_or_default();
     let mut fields = Fields::default();
@@ -84,13 +88,14 @@ pub(crate) async fn update(
         PolicyChange::read(&mut fields, POLICY, invitation_policy.unwrap_or_default(), |field| {
             mask.has("invitation_policy") || mask.has(&format!("invitation_policy.{field}"))
         });
-    let mut texts = read_appearance(&mut fields, &mask, appearance.unwrap_or_default());
+    let mut columns = read_appearance(&mut fields, &mask, appearance.unwrap_or_default());
     if mask.has("help_text") {
         let text = fields.read("organisation.help_text", Note::parse(&help_text));
-        texts.push((Column::HelpText, text.unwrap_or_default().into()));
+        columns.push((Column::HelpText, String::from(text.unwrap_or_default()).into()));
     }
+    let sign_in = SignInChange::read(&mut fields, &mask, sign_in_policy.unwrap_or_default());
     let Some(id) = id else { return Err(Error::Invalid(fields)) };
-    if !mask.has_only("help_text") {
+    if !mask.has_only(&["help_text", "sign_in_policy"]) {
         organisation::require_not_platform(id)?;
     }
     if !fields.violations().is_empty() {
@@ -113,8 +118,9 @@ pub(crate) async fn update(
     if !db::etag_matches(&expected, found.version) {
         return Err(Error::EtagMismatch);
     }
+    columns.extend(sign_in.columns(&*change, &found, &rights).await?);
     let only_this = (!expected.is_empty()).then_some(found.version);
-    write(&change, id, only_this, name, external_id, policy, texts).await?;
+    write(&change, id, only_this, name, external_id, policy, columns).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.updated.v1", id, &event)]).await?;
     change.record(Record::of("organisation", id, id).detail(mask.to_string())).await?;
@@ -126,13 +132,13 @@ pub(crate) async fn update(
 }
 
 /// Reads the fields of the appearance that the mask names, each with its column.
-fn read_appearance(fields: &mut Fields, mask: &Mask, wanted: Appearance) -> Vec<(Column, String)> {
+fn read_appearance(fields: &mut Fields, mask: &Mask, wanted: Appearance) -> Vec<(Column, Value)> {
     let has = |field: &str| mask.has("appearance") || mask.has(&format!("appearance.{field}"));
     let mut columns = Vec::new();
     if has("colour") {
         let parse = |text: &str| Colour::parse(text).map(|colour| colour.to_string());
         let colour = fields.read_optional("organisation.appearance.colour", &wanted.colour, parse);
-        columns.push((Column::Colour, colour.flatten().unwrap_or_default()));
+        columns.push((Column::Colour, colour.flatten().unwrap_or_default().into()));
     }
     if has("time_zone") {
         fields.read_optional(
@@ -140,7 +146,7 @@ fn read_appearance(fields: &mut Fields, mask: &Mask, wanted: Appearance) -> Vec<
             &wanted.time_zone,
             TimeZone::parse,
         );
-        columns.push((Column::TimeZone, wanted.time_zone));
+        columns.push((Column::TimeZone, wanted.time_zone.into()));
     }
     columns
 }
@@ -152,7 +158,7 @@ async fn write(
     name: Option<DisplayName>,
     external_id: Option<String>,
     policy: PolicyChange,
-    texts: Vec<(Column, String)>,
+    columns: Vec<(Column, Value)>,
 ) -> Result<(), Error> {
     let mut update = organisation::Entity::update_many()
         .col_expr(Column::UpdatedAt, Expr::value(change.now))
@@ -197,8 +203,8 @@ async fn write(
     if let Some(names) = required_fields {
         update = update.col_expr(Column::RequiredFields, Expr::value(names));
     }
-    for (column, text) in texts {
-        update = update.col_expr(column, Expr::value(text));
+    for (column, value) in columns {
+        update = update.col_expr(column, Expr::value(value));
     }
     let written = update.exec(&**change).await;
     let written =

@@ -20,7 +20,7 @@ pub enum InvitationsCommand {
     /// The file can come from a spreadsheet or from another system. Titles, footers and empty rows are skipped.
     ///
     /// One row names the columns. Only `email` is required. The others are `first_name`, `last_name`,
-    /// `display_name`, `role`, `institution`, `locale`, `application_id`, `application_roles`,
+    /// `display_name`, `role`, `institution`, `phone`, `locale`, `application_id`, `application_roles`,
     /// `personal_message`, `source_id`, `callback_url`, `membership_valid_from`, `membership_expires_at` and
     /// `life_hours`. Common names for them in other languages work too, such as `Vorname`. With
     /// `--column organisation=HEADER`, each row can name an organisation below yours, by its identifier,
@@ -120,6 +120,9 @@ pub struct Invitee {
     /// Institution of the person, such as a school.
     #[arg(long, default_value = "")]
     institution: String,
+    /// Phone number with its country code, such as +442079460000. The person can correct it at enrolment.
+    #[arg(long, default_value = "")]
+    phone: String,
     /// Language of the mail, such as `en`.
     #[arg(long, default_value = "")]
     locale: String,

@@ -30,6 +30,18 @@ pub(super) fn of(method: &HttpMethod, path: &str) -> Option<&'static str> {
         (Get, "/api/me/access-requests") => "listOwnAccessRequests",
         (Get, "/api/me/applications") => "listOwnApplications",
 
+        (Post, "/api/factor-challenges") => "beginFactorChallenge",
+        (Post, "/api/factor-challenges/read") => "getFactorChallenge",
+        (Post, "/api/factor-challenges/send-code") => "sendFactorCode",
+        (Post, "/api/factor-challenges/answer") => "answerFactorChallenge",
+        (Post, "/api/factor-challenges/complete") => "completeFactorChallenge",
+        (Get, "/api/me/factors") => "listOwnFactors",
+        (Delete, "/api/me/factors/{id}") => "removeOwnFactor",
+        (Post, "/api/me/recovery-codes") => "renewOwnRecoveryCodes",
+        (Get, "/api/users/{id}/factors") => "listUserFactors",
+        (Post, "/api/users/{id}/factor-reset") => "requestFactorReset",
+        (Delete, "/api/users/{id}/factor-reset") => "cancelFactorReset",
+
         (Post, "/api/verification-codes") => "sendVerificationCode",
         (Post, "/api/verification-codes/check") => "checkVerificationCode",
         (Post, "/api/registrations") => "createRegistration",

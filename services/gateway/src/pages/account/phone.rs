@@ -1,11 +1,17 @@
-use api::identity::v1::{UpdateUserRequest, User};
+use api::{
+    identity::v1::{FactorGoal, UpdateUserRequest, User},
+    organisation::v1::SignInFactor,
+};
 use axum::{extract::State, response::Response};
 use prost_types::FieldMask;
 
 use super::{Account, done};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::refusals,
+    pages::{
+        refusals,
+        second_factor::{Onward, begin},
+    },
     web::form::Submitted,
 };
 
@@ -25,6 +31,17 @@ pub(super) async fn change(
     let Err(refusal) = form.submit(gateway.users(person.clone()).update_user(request)).await else {
         return Ok(done());
     };
+    // A rule may have changed since the page was shown.
+    if refusal.is("SECOND_FACTOR_REQUIRED") {
+        return begin(
+            &gateway,
+            &person,
+            FactorGoal::ChangePhone,
+            SignInFactor::Unspecified,
+            Onward::to("/account?saved=1"),
+        )
+        .await;
+    }
     let errors =
         refusal.explain(&[refusals::PHONE, &refusals::password("phone_password")].concat())?;
     let account = Account::read(&gateway, &person, errors).await?;

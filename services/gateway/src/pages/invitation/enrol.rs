@@ -1,5 +1,10 @@
-use axum::{extract::State, http::StatusCode, response::Response};
-use kernel::DisplayName;
+use api::identity::v1::FactorStep;
+use axum::{
+    extract::State,
+    http::StatusCode,
+    response::{IntoResponse, Redirect, Response},
+};
+use kernel::{DisplayName, parse_phone};
 
 use super::{
     error::{DeadEnd, LinkError},
@@ -9,16 +14,22 @@ use super::{
 };
 use crate::{
     http::{clients::Gateway, problem::Problem, visitor::Visitor},
-    pages::password,
+    pages::{
+        password,
+        second_factor::{Onward, lead},
+    },
     say,
     web::{
         errors::Errors,
         form::Form,
+        second_factor::{challenge_of, keep},
         session::{NewSession, Session},
     },
 };
 
 /// `POST /invitations/{token}/enrol`: sets the name and the password of the invitee, and makes them a member.
+///
+/// If the organisation wants a code by phone or a strong factor, the first form leads to that challenge (303).
 ///
 /// Errors: 422 with the form, all errors and the typed name; 409 with the sign-in form if the person has
 /// enrolled before with another password; the pages of [`super::open`].
@@ -29,16 +40,31 @@ pub(super) async fn enrol(
     earlier: Session,
     form: Form,
 ) -> Result<Response, LinkError> {
-    let link = Link::submitted(&gateway, token).await?;
+    let mut link = Link::submitted(&gateway, token).await?;
     if link.is_enrolled {
         return sign_in_again(&gateway, &visitor, &link, &form, earlier).await;
     }
+    let visitor = link.follow_challenge(&gateway, visitor).await;
+    if link.asks_for_phone() {
+        // The form shows the typed number again.
+        form.text("phone").trim().clone_into(&mut link.invitation.phone);
+    }
+    if link.needs_challenge() {
+        return begin_challenge(&gateway, &link).await;
+    }
     let display_name = form.text("display_name");
-    let errors = check(&form);
+    let mut errors = check(&form);
+    check_phone(&link, &mut errors);
     if !errors.is_empty() {
         return Ok(form_again(&link, display_name, errors));
     }
-    let enrolled = gateway.enrol(&visitor, &link.token, display_name, form.text("password"));
+    let enrolled = gateway.enrol(
+        &visitor,
+        &link.token,
+        display_name,
+        form.text("password"),
+        form.text("phone").trim(),
+    );
     let answer = match enrolled.await {
         Ok(answer) => answer,
         Err(status) => {
@@ -46,6 +72,9 @@ pub(super) async fn enrol(
             return match &*problem.reason {
                 "ALREADY_ENROLLED" => {
                     sign_in_again(&gateway, &visitor, &link, &form, earlier).await
+                }
+                _ if let Some(token) = challenge_of(&problem) => {
+                    Ok(lead(&gateway, &token, back_to_form(&link)).await?)
                 }
                 _ => refused(&link, display_name, problem),
             };
@@ -63,6 +92,32 @@ pub(super) async fn enrol(
     })
 }
 
+/// Leads to the challenge that comes before the name and the password. The number in the form is checked first.
+async fn begin_challenge(gateway: &Gateway, link: &Link) -> Result<Response, LinkError> {
+    let mut errors = Errors::default();
+    check_phone(link, &mut errors);
+    if !errors.is_empty() {
+        return Ok(form_again(link, &link.invitation.display_name, errors));
+    }
+    let challenge = gateway.begin_link_challenge(&link.token, &link.invitation.phone).await?;
+    let onward = back_to_form(link);
+    // Without a gateway for text messages, no step is left.
+    if challenge.step() == FactorStep::Done {
+        return Ok(keep(gateway, &challenge.token, Redirect::to(&onward.next).into_response()));
+    }
+    Ok(lead(gateway, &challenge.token, onward).await?)
+}
+
+fn back_to_form(link: &Link) -> Onward {
+    Onward::to(&format!("/invitations/{}/enrol", link.token))
+}
+
+fn check_phone(link: &Link, errors: &mut Errors) {
+    if link.asks_for_phone() && parse_phone(&link.invitation.phone).is_err() {
+        errors.add("phone", say("phone-wrong"));
+    }
+}
+
 /// Signs in a person who has enrolled before, with the password of this form.
 ///
 /// If a form is submitted twice, the browser shows only the second response. So the second request must lead
@@ -74,10 +129,17 @@ async fn sign_in_again(
     form: &Form,
     earlier: Session,
 ) -> Result<Response, LinkError> {
-    match gateway.sign_in_browser(visitor, &link.account_email, form.text("password")).await {
+    match gateway
+        .sign_in_browser(visitor, &link.account_email, form.text("password"))
+        .await
+        .map_err(Problem::from)
+    {
         Ok(answer) => {
             let invitee = NewSession::new(answer.tokens, answer.device_token, answer.user)?;
             join_after_sign_in(gateway, link, invitee, earlier).await
+        }
+        Err(ref problem) if let Some(token) = challenge_of(problem) => {
+            Ok(lead(gateway, &token, link.acceptance()).await?)
         }
         Err(_) if link.is_accepted => Err(DeadEnd::used(link.redirect_url.clone())),
         Err(_) => Ok(forms::sign_in_instead(link)),

@@ -19,6 +19,7 @@ use crate::{
     pages::{
         own_invitations::{self, Offer},
         rights::role_list,
+        second_factor::strengthen,
     },
     say_with,
     web::{
@@ -104,15 +105,19 @@ pub(super) async fn join_after_sign_in(
 /// later. The URL comes from the organisation service, never from the request.
 ///
 /// Everybody else sees a page. It shows their roles, the date on which the membership begins, or that
-/// somebody must approve the membership first.
+/// somebody must approve the membership first. If the organisation wants a second factor, the page asks for it.
 pub(super) async fn join(
     gateway: &Gateway,
     link: &Link,
     invitee: &Auth,
 ) -> Result<Response, LinkError> {
     let request = AcceptInvitationRequest { id: link.invitation.id.clone(), ..Default::default() };
-    let answer = gateway.invitations(invitee.clone()).accept_invitation(request).await?;
-    let answer = answer.into_inner();
+    let answer = match gateway.invitations(invitee.clone()).accept_invitation(request).await {
+        Ok(answer) => answer.into_inner(),
+        Err(status) => {
+            return Ok(strengthen(gateway, invitee, status.into(), link.acceptance()).await?);
+        }
+    };
     // After the invitation was accepted, its link no longer tells the name of the organisation.
     let organisation = match link.organisation.as_str() {
         "" => answer.organisation_display_name,

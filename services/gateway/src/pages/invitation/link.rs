@@ -1,6 +1,8 @@
 use api::{
     identity::v1::{GetUserRequest, User, UserStatus},
-    organisation::v1::{InspectInvitationLinkRequest, Invitation, InvitationState},
+    organisation::v1::{
+        InspectInvitationLinkRequest, Invitation, InvitationState, SignInFactor, SignInPolicy,
+    },
 };
 use axum::{
     extract::{FromRequestParts, Path},
@@ -16,10 +18,10 @@ use super::{
     terms::terms,
 };
 use crate::{
-    http::{clients::Gateway, problem::Problem},
+    http::{clients::Gateway, problem::Problem, visitor::Visitor},
     markup_with,
     openid::follow_appearance,
-    pages::rights::role_list,
+    pages::{rights::role_list, second_factor::Onward},
     web::{
         language,
         top::{person, set_appearance, set_help, user},
@@ -60,6 +62,10 @@ pub(in crate::pages) struct Link {
     pub is_enrolled: bool,
     /// True if the invitation has been accepted, perhaps a moment ago by the same form.
     pub is_accepted: bool,
+    /// The rules for sign-in at the organisation.
+    pub policy: SignInPolicy,
+    /// True if this browser has done the challenge that comes before the enrolment.
+    pub is_proved: bool,
 }
 
 impl Link {
@@ -137,6 +143,8 @@ impl Link {
             redirect_url: Some(answer.redirect_url).filter(|url| is_for_browsers(url)),
             is_enrolled,
             is_accepted,
+            policy: answer.sign_in_policy.unwrap_or_default(),
+            is_proved: false,
         })
     }
 
@@ -148,6 +156,31 @@ impl Link {
     /// Returns true if the invitee is signed in at this browser.
     pub fn is_signed_in(&self) -> bool {
         user().is_some_and(|user| user.id == self.invitation.invitee_id)
+    }
+
+    /// Returns true if a challenge comes before the name and the password: a code to the phone, or a strong factor.
+    pub fn needs_challenge(&self) -> bool {
+        let factor = self.policy.sign_in_factor();
+        !self.is_proved
+            && (factor == SignInFactor::Strong
+                || factor == SignInFactor::Code && self.policy.requires_phone())
+    }
+
+    /// Returns true if the enrolment asks for a phone number.
+    pub fn asks_for_phone(&self) -> bool {
+        !self.is_proved && (self.policy.requires_phone() || !self.invitation.phone.is_empty())
+    }
+
+    /// Notes whether this browser has done the challenge. Returns the visitor, without any other challenge.
+    pub async fn follow_challenge(&mut self, gateway: &Gateway, visitor: Visitor) -> Visitor {
+        let visitor = gateway.with_link_challenge(visitor, &self.invitation.invitee_id).await;
+        self.is_proved = !visitor.challenge_token.is_empty();
+        visitor
+    }
+
+    /// Returns the way from a second factor back to this invitation, which is then accepted.
+    pub fn acceptance(&self) -> Onward {
+        Onward::to(&format!("/invitations/{}/accept", self.token)).with("accept", "1")
     }
 
     /// Says who invites whom, and with which roles.

@@ -6,7 +6,7 @@ use super::{
     link::{Link, LinkToken},
 };
 use crate::{
-    http::clients::Gateway,
+    http::{clients::Gateway, visitor::Visitor},
     web::{errors::Errors, session::Session},
 };
 
@@ -20,9 +20,11 @@ use crate::{
 pub(super) async fn open(
     State(gateway): State<Gateway>,
     token: LinkToken,
+    visitor: Visitor,
     _: Session,
 ) -> Result<Response, LinkError> {
-    let link = Link::read(&gateway, token).await?;
+    let mut link = Link::read(&gateway, token).await?;
+    link.follow_challenge(&gateway, visitor).await;
     Ok(match link.other_person() {
         Some(person) => forms::other_person(&link, person),
         None => form(&link),
@@ -37,9 +39,12 @@ pub(super) async fn open(
 pub(super) async fn show_form(
     State(gateway): State<Gateway>,
     token: LinkToken,
+    visitor: Visitor,
     _: Session,
 ) -> Result<Response, LinkError> {
-    Ok(form(&Link::read(&gateway, token).await?))
+    let mut link = Link::read(&gateway, token).await?;
+    link.follow_challenge(&gateway, visitor).await;
+    Ok(form(&link))
 }
 
 /// The button for a signed-in invitee, the sign-in form for one with a password, or the enrolment form.

@@ -3,15 +3,18 @@ use axum::{http::StatusCode, response::Response};
 use super::{error::LinkError, forms, link::Link};
 use crate::{
     http::{clients::Gateway, problem::Problem, visitor::Visitor},
-    pages::refusals,
+    pages::{refusals, second_factor::lead},
     say,
-    web::{errors::Errors, form::Form, refusal::show_again, session::NewSession},
+    web::{
+        errors::Errors, form::Form, refusal::show_again, second_factor::challenge_of,
+        session::NewSession,
+    },
 };
 
 /// Signs the invitee in with the invited address and the typed password.
 ///
 /// Errors: the form again for a wrong password or too many attempts; the enrolment form if the person has no
-/// password yet.
+/// password yet; the page of their second factor.
 pub(super) async fn sign_in(
     gateway: &Gateway,
     visitor: &Visitor,
@@ -26,9 +29,16 @@ pub(super) async fn sign_in(
     if form.text("password").is_empty() {
         return Err(form_again(link, say("enter-password")).into());
     }
-    match gateway.sign_in_browser(visitor, &link.account_email, form.text("password")).await {
+    match gateway
+        .sign_in_browser(visitor, &link.account_email, form.text("password"))
+        .await
+        .map_err(Problem::from)
+    {
         Ok(answer) => Ok(NewSession::new(answer.tokens, answer.device_token, answer.user)?),
-        Err(status) => Err(refused(link, status.into())),
+        Err(problem) => Err(match challenge_of(&problem) {
+            Some(token) => lead(gateway, &token, link.acceptance()).await?.into(),
+            None => refused(link, problem),
+        }),
     }
 }
 

@@ -70,6 +70,9 @@ struct TypedInvitation {
     first_name: String,
     last_name: String,
     institution: String,
+    phone: String,
+    /// True if the organisation requires a phone number, so that the form has asked for one.
+    asks_for_phone: bool,
     /// The key of the role.
     role: String,
     /// The id of the offered application. Empty if the offer has no application.
@@ -95,6 +98,8 @@ impl TypedInvitation {
             first_name: text("first_name"),
             last_name: text("last_name"),
             institution: text("institution"),
+            phone: text("phone"),
+            asks_for_phone: form.texts("phone").next().is_some(),
             role: text("role"),
             application: text("application"),
             is_for_application: !text("application").is_empty()
@@ -121,6 +126,14 @@ impl TypedInvitation {
             count if count > MAX_PEOPLE => errors.add("email", say_count("invite-most", count)),
             _ if self.has_name() => errors.add("first_name", say("invite-one-name")),
             _ => {}
+        }
+        if recipients.len() > 1 && !self.phone.is_empty() {
+            errors.add("phone", say("invite-one-phone"));
+        } else if recipients.len() == 1
+            && self.asks_for_phone
+            && kernel::parse_phone(&self.phone).is_err()
+        {
+            errors.add("phone", say("phone-wrong"));
         }
         if self.role.is_empty() {
             errors.add("role", say("invite-choose-role"));
@@ -186,6 +199,10 @@ impl Invite {
         policy.is_some_and(|it| it.required_fields.iter().any(|required| required == field))
     }
 
+    fn requires_phone(&self) -> bool {
+        self.head.organisation.effective_sign_in_policy.is_some_and(|it| it.requires_phone())
+    }
+
     /// Says that a required field is empty, where the service has refused it.
     fn name_missing(mut self) -> Self {
         let typed = &self.typed;
@@ -224,6 +241,7 @@ impl Invite {
             || !typed.institution.is_empty()
             || !typed.message.is_empty()
             || fields.iter().any(|field| errors.of(field).is_some() || self.is_required(field))
+            || self.requires_phone()
     }
 
     /// Returns the mail domains that can be invited. Empty means all.

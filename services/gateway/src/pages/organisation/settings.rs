@@ -11,6 +11,7 @@ mod move_to;
 mod role;
 mod roles;
 mod sender;
+mod sign_in;
 
 use api::organisation::v1::{
     ArchiveOrganisationRequest, Organisation, RestoreOrganisationRequest, UpdateOrganisationRequest,
@@ -50,6 +51,7 @@ pub(super) fn routes() -> Router<Gateway> {
             get(invitations::show).post(invitations::change),
         )
         .route("/organisations/{id}/settings/look", get(look::show).post(look::change))
+        .route("/organisations/{id}/settings/sign-in", get(sign_in::show).post(sign_in::change))
         .route("/organisations/{id}/settings/help", get(help::show).post(help::change))
         .route(
             "/organisations/{id}/settings/colleagues",
@@ -104,6 +106,7 @@ impl Settings {
         let manages_roles = self.head.organisation.root && self.head.may("roles.manage");
         let subjects = [
             ("invitations", "settings-rules", self.head.may("organisations.update")),
+            ("sign-in", "settings-sign-in", self.head.may("organisations.update")),
             ("look", "settings-look", self.head.may("organisations.update")),
             ("help", "settings-help", self.head.may("organisations.update")),
             ("colleagues", "settings-colleagues", manages_roles),

@@ -10,11 +10,15 @@ use super::{check, is_same_browser, refuse};
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, problem::Problem, visitor::Visitor},
     openid::{Application, application_of},
-    pages::challenge::{dead_end, dead_end_for, dead_end_of, inspect},
+    pages::{
+        challenge::{dead_end, dead_end_for, dead_end_of, inspect},
+        second_factor::{Onward, lead},
+    },
     web::{
         errors::Errors,
         form::Form,
         layout::page,
+        second_factor::{challenge_of, redirect},
         session::{NewSession, Session, local_path},
     },
 };
@@ -48,16 +52,27 @@ impl NewPassword {
     }
 }
 
-/// `GET /new-password/{token}`: shows the form for a new password. This changes nothing.
+/// `GET /new-password/{token}`: shows the form for a new password. A person who needs a second factor proves it
+/// first (303). The link is not used up.
 ///
 /// Errors: a page with the reason if the link does not work: 404 if it is unknown, otherwise 410.
 pub(super) async fn show(
     State(gateway): State<Gateway>,
     Path(token): Path<String>,
+    visitor: Visitor,
 ) -> Result<Response, Problem> {
     let challenge = inspect(&gateway, &token).await?;
     if !sets_password(&challenge, &[ChallengeState::Pending]) {
         return Ok(dead_end_of(&challenge, AGAIN));
+    }
+    if gateway.with_link_challenge(visitor, &challenge.user_id).await.challenge_token.is_empty() {
+        match gateway.begin_link_challenge(&token, "").await.map_err(Problem::from) {
+            Ok(begun) if begun.token.is_empty() => {}
+            Ok(begun) => {
+                return Ok(redirect(&gateway, &begun.token, &format!("/new-password/{token}")));
+            }
+            Err(problem) => return dead_end_for(&problem.reason, AGAIN).ok_or(problem),
+        }
     }
     let link = Link { token, challenge };
     Ok(NewPassword { link, errors: Errors::default() }.show(StatusCode::OK))
@@ -96,6 +111,7 @@ pub(super) async fn save(
         return Ok(NewPassword { link, errors }.show(StatusCode::UNPROCESSABLE_ENTITY));
     }
     let password = form.text("password");
+    let visitor = gateway.with_link_challenge(visitor, &link.challenge.user_id).await;
     let session = match gateway.reset_password(&visitor, &link.token, password).await {
         Ok(answer) => NewSession::new(answer.tokens, answer.device_token, answer.user)?,
         Err(status) => match Problem::from(status) {
@@ -108,8 +124,24 @@ pub(super) async fn save(
                 let email = &link.challenge.email;
                 match gateway.sign_in_browser(&visitor, email, password).await {
                     Ok(answer) => NewSession::new(answer.tokens, answer.device_token, answer.user)?,
-                    Err(_) => return Ok(dead_end("link-used", AGAIN)),
+                    Err(status) => {
+                        return match challenge_of(&status.into()) {
+                            Some(token) => {
+                                lead(&gateway, &token, Onward::to(&link.challenge.return_path))
+                                    .await
+                            }
+                            None => Ok(dead_end("link-used", AGAIN)),
+                        };
+                    }
                 }
+            }
+            ref problem if let Some(token) = challenge_of(problem) => {
+                return lead(
+                    &gateway,
+                    &token,
+                    Onward::to(&format!("/new-password/{}", link.token)),
+                )
+                .await;
             }
             problem => return dead_end_for(&problem.reason, AGAIN).ok_or(problem),
         },

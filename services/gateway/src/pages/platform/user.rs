@@ -1,7 +1,8 @@
 use api::{
     identity::v1::{
-        CancelEmailChangeRequest, Challenge, ChallengePurpose, DecideEmailDisputeRequest,
-        EraseUserRequest, GetUserRequest, ReplaceEmailRequest, ResumeUserRequest,
+        CancelEmailChangeRequest, CancelFactorResetRequest, Challenge, ChallengePurpose,
+        DecideEmailDisputeRequest, EraseUserRequest, GetUserRequest, ListFactorsResponse,
+        ReplaceEmailRequest, RequestFactorResetRequest, ResumeUserRequest,
         RevokeUserSessionsRequest, SuspendUserRequest, UpdateUserRequest, User, UserStatus,
     },
     organisation::v1::{ListSubjectMembershipsRequest, Membership},
@@ -20,7 +21,7 @@ use super::{head, users::status_in_words};
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
     pages::{
-        challenge::email_changes,
+        challenge::{email_changes, list_factors},
         head::{Head, name_or_address},
         refusals,
     },
@@ -44,6 +45,7 @@ struct OneUser {
     has_more: bool,
     /// The address that the account gets soon, if nobody objects.
     replacement: Option<Challenge>,
+    factors: ListFactorsResponse,
     /// The typed new address.
     new_email: String,
     errors: Errors,
@@ -80,6 +82,7 @@ impl OneUser {
             memberships: listed.memberships,
             has_more,
             replacement,
+            factors: list_factors(gateway, person, id).await.unwrap_or_default(),
             new_email: String::new(),
             errors,
         })
@@ -98,6 +101,17 @@ impl OneUser {
         self.may_change()
             && self.is_active()
             && top::user().is_some_and(|user| user.is_platform_owner)
+    }
+
+    /// Returns true if the signed-in person may ask to remove all factors, or agree as the second one.
+    fn may_reset_factors(&self) -> bool {
+        let own = top::user().unwrap_or_default().id;
+        let is_open = self
+            .factors
+            .reset
+            .as_ref()
+            .is_none_or(|it| it.due_at.is_none() && it.requester_id != own);
+        own != self.user.id && self.is_active() && is_open
     }
 
     fn is_active(&self) -> bool {
@@ -204,6 +218,15 @@ async fn apply(gateway: &Gateway, person: &Auth, id: &str, action: &str) -> Resu
                 purpose: ChallengePurpose::ReplaceEmail.into(),
             };
             gateway.challenges(person.clone()).cancel_email_change(request).await.map(drop)
+        }
+        "reset-factors" => gateway
+            .factors(person.clone())
+            .request_factor_reset(RequestFactorResetRequest { user_id: id })
+            .await
+            .map(drop),
+        "keep-factors" => {
+            let request = CancelFactorResetRequest { user_id: id, link_token: String::new() };
+            gateway.factors(person.clone()).cancel_factor_reset(request).await.map(drop)
         }
         "erase" => {
             users.erase_user(EraseUserRequest { id, password: String::new() }).await.map(|_| ())

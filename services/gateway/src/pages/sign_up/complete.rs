@@ -12,6 +12,7 @@ use crate::{
     pages::{
         challenge::{dead_end, dead_end_for, dead_end_of, inspect},
         password,
+        second_factor::{Onward, lead},
     },
     say,
     web::{
@@ -19,6 +20,7 @@ use crate::{
         form::Form,
         layout::page,
         notice::notice,
+        second_factor::challenge_of,
         session::{NewSession, Session, local_path},
     },
 };
@@ -101,6 +103,9 @@ pub(super) async fn save(
                     Ok(answer) => NewSession::new(answer.tokens, answer.device_token, answer.user)?,
                     Err(_) => return Ok(has_account()),
                 }
+            }
+            _ if let Some(token) = challenge_of(&problem) => {
+                return lead(&gateway, &token, Onward::to(&content.link.return_path)).await;
             }
             "ALREADY_ENROLLED" => return Ok(has_account()),
             "REGISTRATION_CLOSED" => return Ok(dead_end("sign-up-closed", None)),

@@ -145,6 +145,7 @@ impl InvitationService for FakeServices {
             }));
         }
         Ok(Response::new(organisation::InspectInvitationLinkResponse {
+            sign_in_policy: None,
             help_text: String::new(),
             appearance: None,
             invitation: Some(found),

@@ -20,6 +20,7 @@ pub(super) async fn create(
             first_name: invitee.first_name,
             last_name: invitee.last_name,
             institution: invitee.institution,
+            phone: invitee.phone,
             locale: invitee.locale,
             application_id: invitee.application,
             application_roles: invitee.application_role,

@@ -18,13 +18,14 @@ use crate::{
 };
 
 /// Our name and the words of each column besides the address, the usual ones first.
-const MEANINGS: [(&str, &str); 15] = [
+const MEANINGS: [(&str, &str); 16] = [
     ("first_name", "import-meaning-first-name"),
     ("last_name", "import-meaning-last-name"),
     ("display_name", "import-meaning-display-name"),
     ("role", "import-meaning-role"),
     ("organisation", "import-meaning-organisation"),
     ("institution", "import-meaning-institution"),
+    ("phone", "import-meaning-phone"),
     ("locale", "import-meaning-locale"),
     ("personal_message", "import-meaning-personal-message"),
     ("membership_valid_from", "import-meaning-membership-valid-from"),

@@ -28,11 +28,12 @@ use crate::{
 };
 
 /// The fields of the form: the name, the message of its label, and the path in the update mask.
-const FIELDS: [(&str, &str, &str); 10] = [
+const FIELDS: [(&str, &str, &str); 11] = [
     ("role", "role", "roles"),
     ("first_name", "first-name", "first_name"),
     ("last_name", "last-name", "last_name"),
     ("institution", "institution", "institution"),
+    ("phone", "user-phone", "phone"),
     ("application", "application", "application_id"),
     ("language", "account-language", "locale"),
     ("message", "message", "personal_message"),
@@ -54,6 +55,7 @@ impl Texts {
             invitation.first_name.clone(),
             invitation.last_name.clone(),
             invitation.institution.clone(),
+            invitation.phone.clone(),
             invitation.application_id.clone(),
             invitation.locale.clone(),
             invitation.personal_message.clone(),
@@ -102,6 +104,7 @@ impl Texts {
             first_name: self.get("first_name").to_owned(),
             last_name: self.get("last_name").to_owned(),
             institution: self.get("institution").to_owned(),
+            phone: self.get("phone").to_owned(),
             application_id: self.get("application").to_owned(),
             locale: self.get("language").to_owned(),
             personal_message: self.get("message").to_owned(),

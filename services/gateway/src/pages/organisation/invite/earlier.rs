@@ -25,6 +25,8 @@ pub(super) async fn read_earlier(
         first_name: if has_parts { earlier.first_name } else { earlier.display_name },
         last_name: earlier.last_name,
         institution: earlier.institution,
+        phone: earlier.phone,
+        asks_for_phone: false,
         role: earlier.roles.into_iter().next().unwrap_or_default(),
         application: earlier.application_id,
         offers_roles: false,

@@ -140,6 +140,7 @@ async fn create(
             first_name: names[0].clone(),
             last_name: names[1].clone(),
             institution: typed.institution.clone(),
+            phone: typed.phone.clone(),
             roles: given(&typed.role).into_iter().collect(),
             application_id: typed.application.clone(),
             application_roles: typed.application_roles.clone(),

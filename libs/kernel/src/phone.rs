@@ -1,11 +1,11 @@
-use kernel::{Malformed, is_blank};
+use crate::{Malformed, is_blank};
 
 /// Parses a phone number and returns it in the form of E.164: a plus sign and 7 to 15 digits.
 ///
 /// People write numbers with spaces, hyphens, dots and brackets, which are dropped. The country code is
 /// needed. `00` in place of the plus sign is accepted, and `(0)` is dropped, because it is dialled only at
 /// home. Invisible marks and `tel:` come along when people copy a number, and are dropped too.
-pub(crate) fn parse(text: &str) -> Result<String, Malformed> {
+pub fn parse_phone(text: &str) -> Result<String, Malformed> {
     let expected = Malformed("a phone number with its country code, such as +44 20 7946 0000");
     if text.len() > 1_000 {
         return Err(expected);
@@ -34,10 +34,10 @@ mod tests {
             "tel://+442079460000",
             "\u{feff} Tel.: +44 (0) 20 7946 0000",
         ] {
-            assert_eq!(parse(copied).unwrap(), "+442079460000", "{copied:?}");
+            assert_eq!(parse_phone(copied).unwrap(), "+442079460000", "{copied:?}");
         }
         for bad in ["tel:", "+44 20 tel:7946 0000", "tel:+442079460000;ext=1"] {
-            assert!(parse(bad).is_err(), "{bad}");
+            assert!(parse_phone(bad).is_err(), "{bad}");
         }
     }
 
@@ -47,7 +47,7 @@ mod tests {
         for mark in ['\u{61c}', '\u{200b}', '\u{200d}', '\u{202d}', '\u{2066}', '\u{fe0f}'] {
             for at in 0..=number.len() {
                 let marked = format!("{}{mark}{}", &number[..at], &number[at..]);
-                assert_eq!(parse(&marked).unwrap(), "+442079460000", "{marked:?}");
+                assert_eq!(parse_phone(&marked).unwrap(), "+442079460000", "{marked:?}");
             }
         }
     }
@@ -57,11 +57,11 @@ mod tests {
         for fine in
             ["+44 20 7946 0000", "0044-20-7946-0000", "+44 (20) 7946.0000", "+44 (0)20-7946-0000"]
         {
-            assert_eq!(parse(fine).unwrap(), "+442079460000", "{fine}");
+            assert_eq!(parse_phone(fine).unwrap(), "+442079460000", "{fine}");
         }
         for bad in ["020 7946 0000", "+0 20 7946 0000", "+44 20", "+4420794600001234", "+44 x", ""]
         {
-            assert!(parse(bad).is_err(), "{bad}");
+            assert!(parse_phone(bad).is_err(), "{bad}");
         }
     }
 }

@@ -1,0 +1,44 @@
+const button = document.getElementById("passkey-button");
+const bytes = (text) => Uint8Array.from(atob(text.replace(/-/g, "+").replace(/_/g, "/")), (c) => c.charCodeAt(0));
+const text = (data) => btoa(String.fromCharCode(...new Uint8Array(data))).replace(/\+/g, "-").replace(/\//g, "_").replace(/=/g, "");
+let waiting;
+
+// Asks the browser for a passkey, and submits the form with it. A browser allows one such question at a time.
+async function ask(mediation) {
+  waiting?.abort();
+  const { signal } = (waiting = new AbortController());
+  const body = new URLSearchParams({ purpose: button.value });
+  const answer = await fetch("/second-factor/passkey", { method: "POST", body, signal });
+  const { token, options: publicKey } = await answer.json();
+  publicKey.challenge = bytes(publicKey.challenge);
+  for (const key of publicKey.allowCredentials ?? publicKey.excludeCredentials ?? []) key.id = bytes(key.id);
+  if (publicKey.user) publicKey.user.id = bytes(publicKey.user.id);
+  const credential = await (publicKey.user
+    ? navigator.credentials.create({ publicKey, signal })
+    : navigator.credentials.get({ publicKey, signal, mediation }));
+
+  const response = {};
+  for (const name of ["clientDataJSON", "attestationObject", "authenticatorData", "signature", "userHandle"]) {
+    if (credential.response[name]) response[name] = text(credential.response[name]);
+  }
+  const { id, type, rawId } = credential;
+  const { form } = button;
+  form.elements.passkey.value = JSON.stringify({ id, type, rawId: text(rawId), response, extensions: {} });
+  form.elements.challenge.value = token;
+  form.submit();
+}
+
+if (window.PublicKeyCredential) {
+  const failure = document.getElementById("passkey-failure");
+  button.hidden = false;
+  button.addEventListener("click", () => {
+    failure.hidden = true;
+    ask().catch((error) => (failure.hidden = error.name === "AbortError"));
+  });
+  // On the sign-in page, the address field offers the passkeys, too.
+  if (button.value === "sign-in") {
+    PublicKeyCredential.isConditionalMediationAvailable?.()
+      .then((isAvailable) => isAvailable && !waiting && ask("conditional"))
+      .catch(() => {});
+  }
+}

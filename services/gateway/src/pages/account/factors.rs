@@ -1,0 +1,71 @@
+use api::{
+    identity::v1::{
+        CancelFactorResetRequest, FactorGoal, RemoveFactorRequest, RenewRecoveryCodesRequest,
+    },
+    organisation::v1::SignInFactor,
+};
+use axum::{extract::State, response::Response};
+use service::Auth;
+
+use super::{done, show_with};
+use crate::{
+    http::{clients::Gateway, problem::Problem},
+    pages::{
+        refusals,
+        second_factor::{Onward, RecoveryCodes, begin, lead},
+    },
+    web::{
+        form::{Form, Submitted},
+        refusal::Refusal,
+        second_factor::challenge_of,
+    },
+};
+
+/// `POST /account/factors`: does what the pressed button says, and leads back to the page (303).
+///
+/// If the person must prove a factor first, the form is kept and comes back afterwards. So this handler runs a kept
+/// form, too: it has no typed text to look at again.
+///
+/// Errors: 422 with the page and the reason.
+pub(super) async fn change(
+    State(gateway): State<Gateway>,
+    Submitted { person, form }: Submitted,
+) -> Result<Response, Problem> {
+    let problem = match apply(&gateway, &person, &form).await {
+        Ok(response) => return Ok(response),
+        Err(problem) => problem,
+    };
+    if let Some(token) = challenge_of(&problem) {
+        let onward = Onward::to("/account/factors")
+            .with("action", form.text("action"))
+            .with("id", form.text("id"));
+        return lead(&gateway, &token, onward).await;
+    }
+    show_with(&gateway, &person, Refusal::from(problem).explain(refusals::OWN_FACTORS)?).await
+}
+
+async fn apply(gateway: &Gateway, person: &Auth, form: &Form) -> Result<Response, Problem> {
+    let mut factors = gateway.factors(person.clone());
+    let ask = |goal| {
+        begin(gateway, person, goal, SignInFactor::Unspecified, Onward::to("/account?saved=1"))
+    };
+    match form.text("action") {
+        "add" => return ask(FactorGoal::AddFactor).await,
+        "phone" => return ask(FactorGoal::ChangePhone).await,
+        "codes" => {
+            let codes = factors
+                .renew_recovery_codes(RenewRecoveryCodesRequest {})
+                .await?
+                .into_inner()
+                .recovery_codes;
+            return Ok(RecoveryCodes { codes, onward: Onward::to("/account") }.show());
+        }
+        "remove" => drop(
+            factors.remove_factor(RemoveFactorRequest { id: form.text("id").to_owned() }).await?,
+        ),
+        "keep" => drop(factors.cancel_factor_reset(CancelFactorResetRequest::default()).await?),
+        // No button sends anything else.
+        _ => {}
+    }
+    Ok(done())
+}

@@ -1,0 +1,144 @@
+use api::organisation::v1::{Organisation, SignInPolicy, UpdateOrganisationRequest};
+use askama::Template;
+use axum::{
+    extract::{Path, State},
+    http::StatusCode,
+    response::Response,
+};
+use prost_types::FieldMask;
+use service::Auth;
+
+use super::saved;
+use crate::{
+    http::{clients::Gateway, input::Query, problem::Problem},
+    pages::{head::Head, refusals},
+    say,
+    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
+};
+
+#[derive(Template)]
+#[template(path = "organisation/settings/sign_in.html")]
+struct SignInRules {
+    head: Head,
+    chosen: SignInPolicy,
+    is_saved: bool,
+    errors: Errors,
+}
+
+/// One of the two rules, as the form shows it.
+struct Rule {
+    /// The name of its field.
+    field: &'static str,
+    /// The message of its question. Its attributes are named after the values.
+    message: &'static str,
+    /// The values, in the order of their numbers in the API, which begin at 1.
+    values: &'static [&'static str],
+    chosen: i32,
+    inherited: i32,
+}
+
+const FACTORS: &[&str] = &["inherit", "none", "code", "strong"];
+const PHONES: &[&str] = &["inherit", "optional", "required"];
+
+impl SignInRules {
+    async fn read(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
+        let head = Head::read(gateway, person, id, "settings").await?;
+        head.require("organisations.update")?;
+        let chosen = head.organisation.sign_in_policy.unwrap_or_default();
+        Ok(Self { head, chosen, is_saved: false, errors: Errors::default() })
+    }
+
+    fn rules(&self) -> [Rule; 2] {
+        let inherited = self.head.organisation.inherited_sign_in_policy.unwrap_or_default();
+        [
+            Rule {
+                field: "sign_in_factor",
+                message: "sign-in-rule-factor",
+                values: FACTORS,
+                chosen: self.chosen.sign_in_factor,
+                inherited: inherited.sign_in_factor,
+            },
+            Rule {
+                field: "phone_number",
+                message: "sign-in-rule-phone",
+                values: PHONES,
+                chosen: self.chosen.phone_number,
+                inherited: inherited.phone_number,
+            },
+        ]
+    }
+
+    /// Returns the options of a rule: the value, its words, a line about it, and whether it is chosen.
+    fn options(&self, rule: &Rule) -> Vec<(&'static str, String, String, bool)> {
+        let words = |value: &str| say(&format!("{}.{value}", rule.message));
+        let inherited = (1..).zip(rule.values).find(|(number, _)| *number == rule.inherited.max(2));
+        let option = |(number, value): (i32, &&'static str)| {
+            let is_looser =
+                number < rule.inherited && !self.head.organisation.may_loosen_sign_in_policy;
+            let (label, about) = match number {
+                1 => (
+                    say("sign-in-rule-inherit"),
+                    inherited.map(|(_, it)| words(it)).unwrap_or_default(),
+                ),
+                _ if is_looser => (words(value), say("sign-in-rule-looser")),
+                _ => (words(value), words(&format!("{value}-about"))),
+            };
+            (*value, label, about, number == rule.chosen.max(1))
+        };
+        (1..).zip(rule.values).map(option).collect()
+    }
+}
+
+/// `GET /organisations/{id}/settings/sign-in`: shows the rules for sign-in. The platform has them, too.
+///
+/// Errors: 303 to the sign-in page without a session; 403 or 404 if the person may not change the organisation.
+pub(super) async fn show(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+    Path(id): Path<String>,
+    mut parameters: Query,
+) -> Result<Response, Problem> {
+    let is_saved = !parameters.text("saved").is_empty();
+    Ok(page(
+        StatusCode::OK,
+        SignInRules { is_saved, ..SignInRules::read(&gateway, &person, &id).await? },
+    ))
+}
+
+/// `POST /organisations/{id}/settings/sign-in`: saves the rules, and leads back to the page (303).
+///
+/// Errors: 422 with the page if a rule is looser than the person may set it.
+pub(super) async fn change(
+    State(gateway): State<Gateway>,
+    Path(id): Path<String>,
+    Submitted { person, form }: Submitted,
+) -> Result<Response, Problem> {
+    let number = |field: &str, values: &[&str]| {
+        let found = (1..).zip(values).find(|(_, value)| **value == form.text(field));
+        found.map(|(number, _)| number).ok_or_else(|| {
+            Problem::malformed("The form is damaged. Open the page again and fill it in once more.")
+        })
+    };
+    let chosen = SignInPolicy {
+        sign_in_factor: number("sign_in_factor", FACTORS)?,
+        phone_number: number("phone_number", PHONES)?,
+    };
+    let request = UpdateOrganisationRequest {
+        organisation: Some(Organisation {
+            id: id.clone(),
+            sign_in_policy: Some(chosen),
+            ..Default::default()
+        }),
+        update_mask: Some(FieldMask { paths: vec!["sign_in_policy".to_owned()] }),
+        request_id: String::new(),
+    };
+    let mut organisations = gateway.organisations(person.clone());
+    let Err(refusal) = form.submit(organisations.update_organisation(request)).await else {
+        return Ok(saved(&id, "sign-in"));
+    };
+    let errors = refusal.explain(refusals::SIGN_IN_POLICY)?;
+    Ok(page(
+        errors.status(),
+        SignInRules { chosen, errors, ..SignInRules::read(&gateway, &person, &id).await? },
+    ))
+}

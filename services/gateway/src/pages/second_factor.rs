@@ -1,0 +1,188 @@
+//! The page on which a person answers a challenge for a second factor, one step at a time.
+//!
+//! The identity service says which step comes next. A cookie holds the token of the challenge.
+
+use api::{
+    identity::v1::{
+        BeginFactorChallengeRequest, FactorChallenge, FactorGoal, FactorStep,
+        GetFactorChallengeRequest, PreparePasskeyRequest, SendFactorCodeRequest,
+    },
+    organisation::v1::SignInFactor,
+};
+use axum::{
+    Json, Router,
+    extract::State,
+    http::StatusCode,
+    response::{IntoResponse, Response},
+    routing::{get, post},
+};
+use serde_json::{Value, json};
+use service::Auth;
+
+use super::refusals;
+use crate::{
+    http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
+    openid::application_of,
+    web::{
+        errors::Errors,
+        form::Form,
+        notice::notice,
+        refusal::show_again,
+        second_factor::{self, PATH},
+        session::{Session, local_path},
+    },
+};
+
+mod answer;
+mod question;
+
+use question::Question;
+pub(super) use {answer::sign_in_with_passkey, question::RecoveryCodes};
+
+pub(super) fn routes() -> Router<Gateway> {
+    Router::new()
+        .route(PATH, get(show).post(answer::answer))
+        .route("/second-factor/passkey", post(prepare_passkey))
+}
+
+/// The place to which a challenge leads on.
+#[derive(Clone, Default)]
+pub(super) struct Onward {
+    /// A page of this site.
+    pub next: String,
+    /// The fields of a form that is sent to that page afterwards. Without any, the page is only opened.
+    pub kept: Vec<(String, String)>,
+}
+
+impl Onward {
+    pub(super) fn to(next: &str) -> Self {
+        Self { next: local_path(next).to_owned(), kept: Vec::new() }
+    }
+
+    /// Reads the hidden fields of the sign-in page, or of the page of a challenge.
+    pub(super) fn of(form: &Form) -> Self {
+        Self { kept: form.kept(), ..Self::to(form.text("next")) }
+    }
+
+    /// Adds a field to the form that is sent afterwards.
+    pub(super) fn with(mut self, name: &str, text: &str) -> Self {
+        self.kept.push((format!("kept.{name}"), text.to_owned()));
+        self
+    }
+}
+
+/// Answers a form with the page of a challenge. If its first step is a code, that is sent.
+pub(super) async fn lead(
+    gateway: &Gateway,
+    token: &str,
+    onward: Onward,
+) -> Result<Response, Problem> {
+    let challenge = read(gateway, token).await?;
+    let page = ask(gateway, Question::new(challenge, onward.clone())).await?;
+    // After a redirect, the person can reload the page. But a redirect cannot carry a form or an error.
+    Ok(match onward.kept.is_empty() && page.status().is_success() {
+        true => second_factor::redirect(gateway, token, &onward.next),
+        false => second_factor::keep(gateway, token, page),
+    })
+}
+
+/// Begins a challenge for the session of a person, and answers with its page.
+pub(super) async fn begin(
+    gateway: &Gateway,
+    person: &Auth,
+    goal: FactorGoal,
+    factor: SignInFactor,
+    onward: Onward,
+) -> Result<Response, Problem> {
+    let request = BeginFactorChallengeRequest { goal: goal.into(), factor: factor.into() };
+    let begun = gateway.factors(person.clone()).begin_factor_challenge(request).await?;
+    lead(gateway, &begun.into_inner().challenge.unwrap_or_default().token, onward).await
+}
+
+/// Asks for the factor that the organisation of an invitation wants. Returns every other problem as it is.
+pub(super) async fn strengthen(
+    gateway: &Gateway,
+    person: &Auth,
+    problem: Problem,
+    onward: Onward,
+) -> Result<Response, Problem> {
+    let factor = match problem.metadata.get("factor").map(String::as_str) {
+        _ if problem.reason != "SECOND_FACTOR_REQUIRED" => return Err(problem),
+        Some("code") => SignInFactor::Code,
+        _ => SignInFactor::Strong,
+    };
+    begin(gateway, person, FactorGoal::Strengthen, factor, onward).await
+}
+
+/// `GET /second-factor?next=`: shows the next step of this browser's challenge. No code is sent.
+///
+/// Errors: 410 with a page if the challenge is over.
+async fn show(
+    State(gateway): State<Gateway>,
+    visitor: Visitor,
+    _: Session,
+    mut query: Query,
+) -> Result<Response, Problem> {
+    let onward = Onward::to(&query.text("next"));
+    application_of(&gateway, &onward.next).await;
+    match read(&gateway, &visitor.challenge_token).await {
+        Ok(challenge) => Ok(Question::new(challenge, onward).show()),
+        Err(problem) => over(problem, &onward),
+    }
+}
+
+/// `POST /second-factor/passkey`: returns the options for a passkey to the script of a page, as JSON.
+async fn prepare_passkey(
+    State(gateway): State<Gateway>,
+    visitor: Visitor,
+    form: Form,
+) -> Result<Response, Problem> {
+    let is_alone = form.text("purpose") == "sign-in";
+    let challenge_token = if is_alone { String::new() } else { visitor.challenge_token.clone() };
+    let request = PreparePasskeyRequest { challenge_token, device: visitor.browser() };
+    let answer =
+        gateway.factors(gateway.peers.own().await?).prepare_passkey(request).await?.into_inner();
+    let options: Value = serde_json::from_str(&answer.options).map_err(|_| Problem::internal())?;
+    // The script must not learn the token of a challenge in which a password was proved.
+    let token = if is_alone { answer.challenge_token } else { String::new() };
+    Ok(Json(json!({"token": token, "options": options})).into_response())
+}
+
+async fn read(gateway: &Gateway, token: &str) -> Result<FactorChallenge, Problem> {
+    let request = GetFactorChallengeRequest { challenge_token: token.to_owned() };
+    let answer = gateway.factors(Auth::Anonymous).get_factor_challenge(request).await?;
+    answer.into_inner().challenge.ok_or_else(Problem::internal)
+}
+
+/// Shows a step. Sends its code first, unless one is on its way.
+async fn ask(gateway: &Gateway, question: Question) -> Result<Response, Problem> {
+    let has_code =
+        [FactorStep::Code, FactorStep::ConfirmPhone].contains(&question.challenge.step());
+    if has_code && !question.challenge.code_sent {
+        send_code(gateway, question).await
+    } else {
+        Ok(question.show())
+    }
+}
+
+async fn send_code(gateway: &Gateway, question: Question) -> Result<Response, Problem> {
+    let request = SendFactorCodeRequest { challenge_token: question.challenge.token.clone() };
+    match gateway.factors(Auth::Anonymous).send_factor_code(request).await.map_err(Problem::from) {
+        Ok(sent) => {
+            Ok(Question { challenge: sent.into_inner().challenge.unwrap_or_default(), ..question }
+                .show())
+        }
+        Err(problem) if problem.reason == "CHALLENGE_STEP_WRONG" => Ok(question.show()),
+        Err(problem) => show_again(problem, refusals::SEND_CODE, |errors: Errors| {
+            Question { errors, ..question }.show()
+        }),
+    }
+}
+
+/// Says that a challenge is over. The page that it was for begins a new one. Returns every other problem as it is.
+fn over(problem: Problem, onward: &Onward) -> Result<Response, Problem> {
+    match &*problem.reason {
+        "CHALLENGE_INVALID" => Ok(notice(StatusCode::GONE, "factor-over", Some(&onward.next))),
+        _ => Err(problem),
+    }
+}

@@ -1,0 +1,177 @@
+use api::identity::v1::{
+    AnswerFactorChallengeRequest, AnswerFactorChallengeResponse, CompleteFactorChallengeRequest,
+    FactorGoal, FactorStep, answer_factor_challenge_request::Answer,
+};
+use axum::{
+    extract::State,
+    response::{IntoResponse, Redirect, Response},
+};
+
+use super::{Onward, Question, RecoveryCodes, ask, over, read, send_code};
+use crate::{
+    http::{clients::Gateway, cookies, problem::Problem, visitor::Visitor},
+    openid::application_of,
+    pages::refusals,
+    web::{
+        form::Form,
+        refusal::show_again,
+        second_factor,
+        session::{NewSession, Session},
+    },
+};
+
+/// `POST /second-factor`: answers a step, or sends its code. Shows the next step, or leads on if none is left (303).
+///
+/// A form that was kept goes on to its page (307). New recovery codes are shown first.
+///
+/// Errors: 422 with the page for a wrong answer; 429 with the page and the waiting time; 410 if the challenge is over.
+pub(super) async fn answer(
+    State(gateway): State<Gateway>,
+    visitor: Visitor,
+    earlier: Session,
+    form: Form,
+) -> Result<Response, Problem> {
+    let onward = Onward::of(&form);
+    application_of(&gateway, &onward.next).await;
+    take_step(&gateway, &visitor, earlier, &form).await.or_else(|problem| over(problem, &onward))
+}
+
+/// Signs a person in with the passkey in the form of the sign-in page.
+pub(in crate::pages) async fn sign_in_with_passkey(
+    gateway: &Gateway,
+    visitor: &Visitor,
+    earlier: Session,
+    form: &Form,
+) -> Result<Response, Problem> {
+    let passkey = Answer::Passkey(form.text("passkey").to_owned());
+    let answered = submit(gateway, visitor, form.text("challenge"), passkey, "").await?;
+    let challenge = answered.challenge.unwrap_or_default();
+    if challenge.step() != FactorStep::Done {
+        return super::lead(gateway, &challenge.token, Onward::of(form)).await;
+    }
+    finish(gateway, visitor, earlier, Question::new(challenge, Onward::of(form)), Vec::new()).await
+}
+
+async fn take_step(
+    gateway: &Gateway,
+    visitor: &Visitor,
+    earlier: Session,
+    form: &Form,
+) -> Result<Response, Problem> {
+    let token = &visitor.challenge_token;
+    let mut question = Question::new(read(gateway, token).await?, Onward::of(form));
+    question.remember = !form.text("remember").is_empty();
+    form.text("display_name").trim().clone_into(&mut question.display_name);
+    if form.text("action") == "send" {
+        question.is_sent_again = question.challenge.code_sent;
+        return send_code(gateway, question).await;
+    }
+
+    let mut codes = Vec::new();
+    if let Some(answer) =
+        typed_answer(form).filter(|_| question.challenge.step() != FactorStep::Done)
+    {
+        match submit(gateway, visitor, token, answer, &question.display_name).await {
+            Ok(answered) => {
+                question.challenge = answered.challenge.unwrap_or_default();
+                codes = answered.recovery_codes;
+            }
+            // The form was sent twice, or another tab has gone on.
+            Err(problem) if problem.reason == "CHALLENGE_STEP_WRONG" => {
+                question.challenge = read(gateway, token).await?
+            }
+            Err(problem) => {
+                if form.text("answer") == "phone" {
+                    form.text("phone").clone_into(&mut question.challenge.phone);
+                }
+                let rows = if form.text("answer") == "password" {
+                    &refusals::password("password")[..]
+                } else {
+                    refusals::FACTOR
+                };
+                return show_again(problem, rows, |errors| Question { errors, ..question }.show());
+            }
+        }
+    }
+    match question.challenge.step() {
+        FactorStep::Done => finish(gateway, visitor, earlier, question, codes).await,
+        _ => ask(gateway, question).await,
+    }
+}
+
+/// Returns the answer in a form. Its hidden field `answer` names the field that has it.
+fn typed_answer(form: &Form) -> Option<Answer> {
+    let text = |name| form.text(name).to_owned();
+    Some(match form.text("answer") {
+        _ if !form.text("passkey").is_empty() => Answer::Passkey(text("passkey")),
+        "password" => Answer::Password(text("password")),
+        "code" => Answer::Code(text("code")),
+        "phone" => Answer::Phone(form.text("phone").trim().to_owned()),
+        _ => return None,
+    })
+}
+
+async fn submit(
+    gateway: &Gateway,
+    visitor: &Visitor,
+    token: &str,
+    answer: Answer,
+    name: &str,
+) -> Result<AnswerFactorChallengeResponse, Problem> {
+    let request = AnswerFactorChallengeRequest {
+        challenge_token: token.to_owned(),
+        answer: Some(answer),
+        display_name: name.to_owned(),
+        device: visitor.browser(),
+    };
+    let own = gateway.peers.own().await?;
+    Ok(gateway.factors(own).answer_factor_challenge(request).await?.into_inner())
+}
+
+/// Completes a challenge, and leads on. The challenge of a link stays in its cookie: the form behind the link ends it.
+async fn finish(
+    gateway: &Gateway,
+    visitor: &Visitor,
+    earlier: Session,
+    question: Question,
+    codes: Vec<String>,
+) -> Result<Response, Problem> {
+    let Question { challenge, mut onward, remember, .. } = question;
+    if challenge.goal() == FactorGoal::UseLink {
+        return Ok(go_on(onward, codes));
+    }
+    let request = CompleteFactorChallengeRequest {
+        challenge_token: challenge.token,
+        device: visitor.browser(),
+        remember,
+    };
+    let own = gateway.peers.own().await?;
+    let completed = gateway.factors(own).complete_factor_challenge(request).await?.into_inner();
+
+    // A device keeps its token only for the person who has signed in there last.
+    let is_other_person =
+        completed.tokens.is_some() && completed.device_token != visitor.device_token;
+    if is_other_person && !onward.next.starts_with("/invitations/") {
+        onward.kept.clear();
+    }
+    let mut response = second_factor::forget(gateway, go_on(onward, codes));
+    if !completed.remembered_token.is_empty() {
+        let name = cookies::remembered_name(gateway);
+        cookies::set(gateway, &mut response, name, &completed.remembered_token, 30 * 86_400);
+    }
+    if completed.tokens.is_none() {
+        return Ok(response);
+    }
+    let session = NewSession::new(completed.tokens, completed.device_token, completed.user)?;
+    Ok(session.keep(gateway, earlier, response).await)
+}
+
+fn go_on(onward: Onward, codes: Vec<String>) -> Response {
+    if !codes.is_empty() {
+        RecoveryCodes { codes, onward }.show()
+    } else if onward.kept.is_empty() {
+        Redirect::to(&onward.next).into_response()
+    } else {
+        Redirect::temporary(&onward.next).into_response()
+    }
+}

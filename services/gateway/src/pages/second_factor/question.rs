@@ -1,0 +1,102 @@
+use std::fmt::Write;
+
+use api::identity::v1::{FactorChallenge, FactorGoal, FactorKind, FactorStep};
+use askama::Template;
+use axum::{http::StatusCode, response::Response};
+use qrcodegen::{QrCode, QrCodeEcc};
+
+use super::Onward;
+use crate::{
+    http::headers::allow_redirects,
+    say,
+    web::{errors::Errors, layout::page, second_factor::allow_passkeys},
+};
+
+/// The page of one step.
+#[derive(Template)]
+#[template(path = "second_factor/question.html")]
+pub(super) struct Question {
+    pub challenge: FactorChallenge,
+    pub onward: Onward,
+    /// True if the person wants this browser to be remembered.
+    pub remember: bool,
+    /// The typed name of a new factor.
+    pub display_name: String,
+    /// True if the person has just asked for another code.
+    pub is_sent_again: bool,
+    pub errors: Errors,
+}
+
+/// The page that shows new recovery codes, once.
+#[derive(Template)]
+#[template(path = "second_factor/recovery_codes.html")]
+pub(in crate::pages) struct RecoveryCodes {
+    pub codes: Vec<String>,
+    pub onward: Onward,
+}
+
+impl RecoveryCodes {
+    pub(in crate::pages) fn show(self) -> Response {
+        allow_redirects(page(StatusCode::OK, self))
+    }
+}
+
+impl Question {
+    pub(super) fn new(challenge: FactorChallenge, onward: Onward) -> Self {
+        Self {
+            challenge,
+            onward,
+            remember: false,
+            display_name: String::new(),
+            is_sent_again: false,
+            errors: Errors::default(),
+        }
+    }
+
+    /// Shows the page. Its form can end at an application.
+    pub(super) fn show(self) -> Response {
+        let has_passkey = self.offers(FactorKind::Passkey);
+        let page = allow_redirects(page(self.errors.status(), self));
+        if has_passkey { allow_passkeys(page) } else { page }
+    }
+
+    fn heading(&self) -> String {
+        say(match self.challenge.step() {
+            FactorStep::Code => "factor-code",
+            FactorStep::Phone => "factor-phone",
+            FactorStep::ConfirmPhone => "factor-confirm-phone",
+            FactorStep::SetUp => "factor-set-up",
+            FactorStep::Done => "factor-done",
+            FactorStep::Password | FactorStep::Strong | FactorStep::Unspecified => "factor-prove",
+        })
+    }
+
+    fn offers(&self, kind: FactorKind) -> bool {
+        self.challenge.kinds().any(|it| it == kind)
+    }
+
+    /// Returns true if the person wants to get in, and does not change their account.
+    fn is_sign_in(&self) -> bool {
+        [FactorGoal::SignIn, FactorGoal::Strengthen].contains(&self.challenge.goal())
+    }
+
+    /// Returns the secret of a new app in groups of four characters, for people who cannot scan it.
+    fn secret(&self) -> String {
+        let url = url::Url::parse(&self.challenge.app_url).ok();
+        let secret =
+            url.as_ref().and_then(|url| url.query_pairs().find(|(name, _)| name == "secret"));
+        let secret = Vec::from_iter(secret.unwrap_or_default().1.chars());
+        Vec::from_iter(secret.chunks(4).map(String::from_iter)).join(" ")
+    }
+
+    /// Returns the width of the picture for an app, and the SVG path of its dark squares. It has a margin of four.
+    fn picture(&self) -> Option<(i32, String)> {
+        let code = QrCode::encode_text(&self.challenge.app_url, QrCodeEcc::Medium).ok()?;
+        let mut path = String::new();
+        let squares = (0..code.size()).flat_map(|y| (0..code.size()).map(move |x| (x, y)));
+        for (x, y) in squares.filter(|&(x, y)| code.get_module(x, y)) {
+            write!(path, "M{} {}h1v1h-1z", x + 4, y + 4).ok()?;
+        }
+        Some((code.size() + 8, path))
+    }
+}

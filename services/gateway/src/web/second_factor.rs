@@ -1,0 +1,47 @@
+//! The way from any page to a challenge for a second factor.
+
+use axum::response::{IntoResponse, Redirect, Response};
+
+use super::session::path_with_next;
+use crate::http::{
+    clients::Gateway,
+    cookies,
+    headers::{allow_calls, allow_script},
+    problem::Problem,
+};
+
+/// The script behind the button for a passkey. Everything else works without a script.
+pub(crate) const SCRIPT: &str = include_str!("../../assets/passkey.js");
+
+pub(crate) const PATH: &str = "/second-factor";
+
+/// Lets a page run [`SCRIPT`].
+pub(crate) fn allow_passkeys(page: Response) -> Response {
+    allow_calls(allow_script(page, SCRIPT))
+}
+
+/// Returns the token of the challenge that a refusal names.
+pub(crate) fn challenge_of(problem: &Problem) -> Option<String> {
+    problem
+        .metadata
+        .get("challenge")
+        .filter(|_| problem.reason == "SECOND_FACTOR_REQUIRED")
+        .cloned()
+}
+
+/// Redirects to the page of a challenge (303), which leads on to the page `next`. No code is sent.
+pub(crate) fn redirect(gateway: &Gateway, token: &str, next: &str) -> Response {
+    keep(gateway, token, Redirect::to(&path_with_next(PATH, next)).into_response())
+}
+
+/// Sets the cookie of a challenge. Its token must not be in a URL, because it may stand for a password.
+pub(crate) fn keep(gateway: &Gateway, token: &str, mut answer: Response) -> Response {
+    cookies::set(gateway, &mut answer, cookies::challenge_name(gateway), token, 30 * 60);
+    answer
+}
+
+/// Deletes the cookie of a challenge.
+pub(crate) fn forget(gateway: &Gateway, mut answer: Response) -> Response {
+    cookies::set(gateway, &mut answer, cookies::challenge_name(gateway), "", 0);
+    answer
+}

@@ -1,0 +1,146 @@
+//! The codes that people type: from a mail, a text message, an app or their list of recovery codes.
+
+use db::Transaction;
+use kernel::{Duration, Malformed, Time, is_blank};
+use sea_orm::{
+    ActiveModelTrait, ColumnTrait, ConnectionTrait, DbErr, EntityTrait, IntoActiveModel,
+    QueryFilter,
+};
+
+use super::{
+    app,
+    changes::{self, Change},
+    recovery_codes,
+};
+use crate::{
+    Identity,
+    entity::{
+        challenge,
+        factor::{self, Kind},
+        user,
+    },
+    error::Error,
+    gate::{Challenge, Method, Step},
+    verifications::is_code_of,
+};
+
+/// How many wrong codes an account may have before the first pause.
+const ALLOWED: i32 = 5;
+
+/// Parses a typed code. People type spaces, hyphens and capitals.
+pub(super) fn parse(typed: &str) -> Result<String, Malformed> {
+    let code: String = typed.chars().filter(|c| !is_blank(*c) && *c != '-').take(101).collect();
+    match code.len() {
+        1..=100 => Ok(code.to_lowercase()),
+        _ => Err(Malformed("six digits, or a recovery code")),
+    }
+}
+
+/// Returns the address or the number to which the code of this step goes. `None` for a step without one.
+pub(super) fn recipient(challenge: &Challenge, step: Step) -> Option<&str> {
+    match step {
+        Step::Code(Method::Phone) => Some(&challenge.user.phone),
+        Step::Code(_) => Some(&challenge.user.email),
+        Step::ConfirmPhone => challenge.progress.phone.as_deref(),
+        _ => None,
+    }
+}
+
+/// Returns the codes of this challenge that were sent for this step, and still work.
+pub(super) async fn find_sent(
+    connection: &impl ConnectionTrait,
+    challenge: &Challenge,
+    step: Step,
+    now: Time,
+) -> Result<Vec<challenge::Model>, DbErr> {
+    use challenge::Column;
+    let Some(recipient) = recipient(challenge, step) else { return Ok(Vec::new()) };
+    challenge::Entity::find()
+        .filter(Column::Id.is_in(challenge.progress.codes.iter().copied()))
+        .filter(Column::Address.eq(recipient))
+        .filter(Column::UsedAt.is_null())
+        .filter(Column::ExpiresAt.gt(now))
+        .all(connection)
+        .await
+}
+
+/// Uses up the code of a step. Returns its method, or `None` if it is wrong. Commit in both cases.
+///
+/// Wrong codes are counted in the locked row of the user, so the limit holds for all sources, and without the cache.
+/// The first pause lasts 30 seconds. Each further one is twice as long, up to an hour.
+///
+/// Errors: [`Error::TooManyAttempts`] during a pause.
+pub(super) async fn use_code(
+    identity: &Identity,
+    tx: &Transaction,
+    challenge: &mut Challenge,
+    step: Step,
+    code: &str,
+) -> Result<Option<Method>, Error> {
+    let now = identity.clock.now();
+    if let Some(until) = challenge.user.codes_paused_until.filter(|until| now < *until) {
+        return Err(Error::TooManyAttempts {
+            retry_after: (until - now).to_std().unwrap_or_default(),
+        });
+    }
+    let method = match step {
+        Step::Strong => use_strong_code(identity, tx, &challenge.user, code).await?,
+        _ => use_sent_code(identity, tx, challenge, step, code).await?,
+    };
+    let user = &mut challenge.user;
+    if method.is_none() || user.wrong_codes > 0 {
+        user.wrong_codes = if method.is_some() { 0 } else { user.wrong_codes.saturating_add(1) };
+        user.codes_paused_until = pause_after(user.wrong_codes).map(|pause| now + pause);
+        user::save_factors(tx, user).await?;
+    }
+    Ok(method)
+}
+
+fn pause_after(wrong_codes: i32) -> Option<Duration> {
+    let beyond = u32::try_from(wrong_codes - ALLOWED).ok()?;
+    Some(Duration::seconds(30 << beyond.min(7)).min(Duration::hours(1)))
+}
+
+async fn use_sent_code(
+    identity: &Identity,
+    tx: &Transaction,
+    challenge: &Challenge,
+    step: Step,
+    code: &str,
+) -> Result<Option<Method>, Error> {
+    let now = identity.clock.now();
+    let sent = find_sent(&**tx, challenge, step, now).await?;
+    if !sent.iter().any(|it| is_code_of(identity, it.id, code)) {
+        return Ok(None);
+    }
+    challenge::use_where(tx, challenge::Column::Id.is_in(sent.iter().map(|it| it.id)), now).await?;
+    Ok(Some(if let Step::Code(channel) = step { channel } else { Method::Phone }))
+}
+
+/// Errors: [`Error::CodeWrong`] for a code of an app that was used before. That is no guess, so it is not counted.
+async fn use_strong_code(
+    identity: &Identity,
+    tx: &Transaction,
+    user: &user::Model,
+    code: &str,
+) -> Result<Option<Method>, Error> {
+    let hash = recovery_codes::hash(user.id, code);
+    for row in factor::of_user(&**tx, user.id).await? {
+        if row.kind == Kind::RecoveryCode && row.data == hash {
+            factor::Entity::delete_by_id(row.id).exec(&**tx).await?;
+            changes::notify(identity, tx, user, Change::CodeUsed).await?;
+            return Ok(Some(Method::RecoveryCode));
+        }
+        if row.kind == Kind::App
+            && let Some(last_step) = app::check(identity, &row, code)
+        {
+            if last_step <= row.last_step {
+                return Err(Error::CodeWrong);
+            }
+            let used = factor::Model { last_step, last_used_at: Some(identity.clock.now()), ..row };
+            used.into_active_model().reset_all().update(&**tx).await?;
+            return Ok(Some(Method::App));
+        }
+    }
+    Ok(None)
+}

@@ -1,0 +1,63 @@
+use api::identity::v1::{
+    CompleteFactorChallengeRequest, CompleteFactorChallengeResponse, CreateSessionResponse,
+};
+
+use super::remembering;
+use crate::{
+    Identity,
+    device::Device,
+    error::Error,
+    gate::{self, Challenge, Goal, Passage, Step, strengthening},
+    sessions::admission::{admit, may_mail_link, require_usable},
+};
+
+/// Ends a challenge in which no step is missing: begins a session, or strengthens the one that it is for.
+///
+/// Of several simultaneous calls, one succeeds. The challenge of a link is refused: only the link's own call ends it.
+///
+/// Events: `identity.user.changed.v1` and `identity.account.mail.v1`, if the factors change or a browser is new.
+pub(crate) async fn complete_challenge(
+    identity: &Identity,
+    device: Device,
+    request: CompleteFactorChallengeRequest,
+) -> Result<CompleteFactorChallengeResponse, Error> {
+    let CompleteFactorChallengeRequest { challenge_token, device: _, remember } = request;
+    let found = Challenge::find(identity, &challenge_token).await?;
+    if found.progress.goal == Goal::UseLink {
+        return Err(Error::ChallengeInvalid);
+    }
+    if found.step(identity) != Step::Done {
+        return Err(Error::StepWrong);
+    }
+    let may_mail = may_mail_link(identity, &found.user, &device).await;
+
+    let tx = identity.database.begin().await?;
+    let challenge = Challenge::lock(identity, &tx, &challenge_token).await?;
+    let tx = require_usable(identity, tx, &challenge.user, may_mail).await?;
+    let passage = gate::pass(identity, tx, challenge).await?;
+    let remembered_token = match remember && device.is_browser {
+        true => {
+            remembering::remember(identity, &passage.tx, passage.user.id, &passage.proof).await?
+        }
+        false => String::new(),
+    };
+    let Some(session) = found.row.session_id else {
+        let CreateSessionResponse { tokens, user, device_token } =
+            admit(identity, passage, device).await?;
+        return Ok(CompleteFactorChallengeResponse {
+            tokens,
+            user,
+            device_token,
+            remembered_token,
+        });
+    };
+    let Passage { tx, user, proof, ended } = passage;
+    strengthening::add_proof(&tx, session, &proof).await?;
+    tx.commit().await?;
+    identity.mark_ended(&ended).await;
+    Ok(CompleteFactorChallengeResponse {
+        user: Some(user.into()),
+        remembered_token,
+        ..Default::default()
+    })
+}

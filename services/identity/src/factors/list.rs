@@ -1,0 +1,45 @@
+use api::identity::v1::{Factor, ListFactorsRequest, ListFactorsResponse};
+use sea_orm::{EntityTrait, PaginatorTrait};
+use service::Caller;
+
+use super::resets;
+use crate::{
+    Identity,
+    entity::{factor, remembered_browser, user},
+    error::Error,
+    gate::Rules,
+    users::own_or_managed,
+};
+
+/// Returns the factors of the caller. Those of another person need `users.manage` at the platform.
+pub(crate) async fn list(
+    identity: &Identity,
+    caller: &Caller,
+    request: ListFactorsRequest,
+) -> Result<ListFactorsResponse, Error> {
+    let ListFactorsRequest { user_id } = request;
+    let id = own_or_managed(identity, caller, &user_id).await?;
+
+    let database = identity.database.read();
+    let now = identity.clock.now();
+    let user = user::Entity::find_by_id(id).one(database).await?.ok_or(Error::UserNotFound)?;
+    let rows = factor::of_user(database, id).await?;
+    let browsers = remembered_browser::of_user(id, now).count(database).await?;
+    let convert = |row: &factor::Model| {
+        Some(Factor {
+            id: row.id.to_string(),
+            kind: row.api_kind()?.into(),
+            display_name: row.display_name.clone(),
+            created_at: Some(api::timestamp(row.created_at)),
+            last_used_at: row.last_used_at.map(api::timestamp),
+        })
+    };
+    let factors: Vec<_> = rows.iter().filter_map(convert).collect();
+    Ok(ListFactorsResponse {
+        recovery_codes: i32::try_from(rows.len() - factors.len()).unwrap_or(i32::MAX),
+        factors,
+        remembered_browsers: i32::try_from(browsers).unwrap_or(i32::MAX),
+        sign_in_policy: Some(Rules::ask_policy(identity, id, None).await?),
+        reset: resets::of(&user, now),
+    })
+}

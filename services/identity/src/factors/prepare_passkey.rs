@@ -1,0 +1,69 @@
+use std::time::Duration;
+
+use api::identity::v1::{PreparePasskeyRequest, PreparePasskeyResponse};
+
+use super::passkey;
+use crate::{
+    Identity,
+    device::Device,
+    entity::factor,
+    error::Error,
+    gate::{Challenge, Progress, Step},
+    throttle::Throttle,
+};
+
+/// Returns the options with which a browser uses or creates a passkey. Without a challenge, it begins a sign-in.
+pub(crate) async fn prepare_passkey(
+    identity: &Identity,
+    device: Device,
+    request: PreparePasskeyRequest,
+) -> Result<PreparePasskeyResponse, Error> {
+    let PreparePasskeyRequest { challenge_token, device: _ } = request;
+    if challenge_token.is_empty() {
+        return begin_sign_in(identity, &device).await;
+    }
+
+    let tx = identity.database.begin().await?;
+    let mut challenge = Challenge::lock(identity, &tx, &challenge_token).await?;
+    let present = factor::of_user(&*tx, challenge.user.id).await?;
+    let (ceremony, options) = match challenge.step(identity) {
+        Step::Strong => passkey::begin_use(identity, &present)?,
+        Step::SetUp => passkey::begin_creation(identity, &challenge.user, &present)?,
+        _ => return Err(Error::StepWrong),
+    };
+    challenge.progress.ceremony = Some(ceremony);
+    challenge.save(&tx).await?;
+    tx.commit().await?;
+    Ok(PreparePasskeyResponse { challenge_token, options: options.to_string() })
+}
+
+/// Stores a challenge without a user. The passkey will name them.
+///
+/// Every sign-in page asks for one, and anybody can. So a source gets 2,000 an hour, unless it is an unlimited one.
+async fn begin_sign_in(
+    identity: &Identity,
+    device: &Device,
+) -> Result<PreparePasskeyResponse, Error> {
+    let (ceremony, options) = passkey::begin_use(identity, &[])?;
+    if !device.from.is_in(&identity.unlimited_networks) {
+        let throttle = Throttle::new(
+            &format!("passkeys from {}", device.from),
+            2_000,
+            Duration::from_secs(3_600),
+        );
+        match throttle.enter(&identity.cache).await {
+            Ok((_, Duration::ZERO)) => {}
+            Ok((_, retry_after)) => return Err(Error::TooManyAttempts { retry_after }),
+            Err(error) => tracing::warn!(%error, "sign-ins with a passkey are not counted"),
+        }
+    }
+    let mut row = Challenge::new_row(identity);
+    let progress = Progress { ceremony: Some(ceremony), ..Progress::default() };
+    let tx = identity.database.begin().await?;
+    Challenge::save_row(&tx, &mut row, &progress).await?;
+    tx.commit().await?;
+    Ok(PreparePasskeyResponse {
+        challenge_token: Challenge::token_of(identity, row.id),
+        options: options.to_string(),
+    })
+}

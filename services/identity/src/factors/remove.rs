@@ -1,0 +1,48 @@
+use api::identity::v1::{RemoveFactorRequest, RemoveFactorResponse};
+use kernel::{Fields, Strength, parse_id};
+use sea_orm::{ColumnTrait, EntityTrait, QueryFilter};
+use service::Caller;
+
+use super::changes::{self, Change};
+use crate::{
+    Identity,
+    entity::{
+        factor::{self, Column},
+        user,
+    },
+    error::Error,
+    gate::strengthening::require_recent_factor,
+};
+
+/// Removes one of the caller's factors. The recovery codes go with the last one.
+///
+/// Needs a strong factor in the last five minutes. The last factor stays if an organisation wants a strong one.
+/// Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
+pub(crate) async fn remove(
+    identity: &Identity,
+    caller: &Caller,
+    request: RemoveFactorRequest,
+) -> Result<RemoveFactorResponse, Error> {
+    let RemoveFactorRequest { id } = request;
+    let id = Fields::only("id", parse_id(&id))?;
+    let rules = require_recent_factor(identity, caller).await?;
+
+    let tx = identity.database.begin().await?;
+    let mut user = user::lock(&tx, caller.subject).await?.ok_or(Error::UserNotFound)?;
+    let mut present = factor::of_user(&*tx, user.id).await?;
+    present.retain(|it| it.api_kind().is_some());
+    let removed = present.iter().find(|it| it.id == id).ok_or(Error::FactorNotFound)?;
+    if present.len() > 1 {
+        factor::Entity::delete_by_id(id).exec(&*tx).await?;
+    } else if rules.strength == Strength::Strong {
+        return Err(Error::LastFactor);
+    } else {
+        factor::Entity::delete_many().filter(Column::UserId.eq(user.id)).exec(&*tx).await?;
+        user.has_strong_factor = false;
+        user::save_factors(&tx, &user).await?;
+    }
+    changes::announce(identity, &tx, &user, Change::Removed(&removed.display_name), Some(caller))
+        .await?;
+    tx.commit().await?;
+    Ok(RemoveFactorResponse {})
+}

@@ -1,0 +1,84 @@
+use api::identity::v1::{FactorChallenge, FactorGoal, FactorKind, FactorStep};
+
+use super::{app, codes};
+use crate::{
+    Identity,
+    entity::factor,
+    error::Error,
+    gate::{Challenge, Goal, Step},
+    verifications::is_phone,
+};
+
+/// Converts a challenge for the API. No transaction may be open.
+pub(super) async fn describe(
+    identity: &Identity,
+    challenge: &Challenge,
+) -> Result<FactorChallenge, Error> {
+    let Challenge { user, progress, .. } = challenge;
+    let database = identity.database.read();
+    let step = challenge.step(identity);
+    let mut answer = FactorChallenge {
+        token: if challenge.is_stored() { challenge.token(identity) } else { String::new() },
+        step: FactorStep::from(step).into(),
+        goal: FactorGoal::from(progress.goal).into(),
+        user_id: user.id.to_string(),
+        phone_required: progress.rules.requires_phone,
+        ..Default::default()
+    };
+    if let Some(recipient) = codes::recipient(challenge, step) {
+        answer.by_phone = is_phone(recipient);
+        // A thief of the password must not learn the number.
+        answer.code_recipient = match answer.by_phone && step != Step::ConfirmPhone {
+            true => format!("…{}", &recipient[recipient.len() - 3..]),
+            false => recipient.to_owned(),
+        };
+        answer.code_sent =
+            !codes::find_sent(database, challenge, step, identity.clock.now()).await?.is_empty();
+    }
+    let mut kinds = Vec::new();
+    match step {
+        Step::Phone | Step::ConfirmPhone => {
+            let known = if user.phone.is_empty() { &progress.invited_phone } else { &user.phone };
+            answer.phone = progress.phone.as_ref().unwrap_or(known).clone();
+        }
+        Step::Strong => kinds.extend(
+            factor::of_user(database, user.id).await?.iter().filter_map(factor::Model::api_kind),
+        ),
+        Step::SetUp => {
+            kinds = vec![FactorKind::Passkey, FactorKind::App];
+            answer.app_url = app::url(identity, challenge)?;
+        }
+        Step::Password | Step::Code(_) | Step::Done => {}
+    }
+    kinds.retain(|kind| *kind != FactorKind::Passkey || identity.webauthn.is_some());
+    kinds.sort();
+    kinds.dedup();
+    Ok(FactorChallenge { kinds: kinds.into_iter().map(i32::from).collect(), ..answer })
+}
+
+impl From<Step> for FactorStep {
+    fn from(step: Step) -> Self {
+        match step {
+            Step::Password => Self::Password,
+            Step::Code(_) => Self::Code,
+            Step::Strong => Self::Strong,
+            Step::Phone => Self::Phone,
+            Step::ConfirmPhone => Self::ConfirmPhone,
+            Step::SetUp => Self::SetUp,
+            Step::Done => Self::Done,
+        }
+    }
+}
+
+impl From<Goal> for FactorGoal {
+    fn from(goal: Goal) -> Self {
+        match goal {
+            Goal::SignIn => Self::SignIn,
+            Goal::UseLink => Self::UseLink,
+            Goal::Strengthen => Self::Strengthen,
+            Goal::Confirm => Self::Confirm,
+            Goal::AddFactor => Self::AddFactor,
+            Goal::ChangePhone => Self::ChangePhone,
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! The gate: every way to a session passes it.
+//!
+//! 1. The use case asks for the person's [`Rules`], before its transaction.
+//! 2. It describes what the person has proved so far: the [`Progress`] of a [`Challenge`].
+//! 3. [`pass`] returns the [`Proof`] that [`Identity::begin_session`] needs. If a [`Step`] is missing, it stores the
+//!    challenge instead, and the person answers it ([`crate::factors`]).
+
+use db::Transaction;
+use kernel::{Time, Uuid};
+
+use crate::{
+    Identity,
+    entity::{challenge as table, session, user},
+    error::Error,
+    factors::changes,
+};
+
+mod challenge;
+mod methods;
+mod progress;
+mod rules;
+pub(crate) mod strengthening;
+
+pub(crate) use self::{
+    challenge::Challenge,
+    methods::{Method, Methods},
+    progress::{Goal, Progress, Step},
+    rules::Rules,
+};
+
+/// The evidence that a person has proved all that is wanted of them. Only this file can make one.
+pub(crate) struct Proof {
+    methods: Methods,
+    proved_at: Option<Time>,
+}
+
+impl Proof {
+    pub(crate) fn methods(&self) -> &Methods {
+        &self.methods
+    }
+
+    /// Returns the time of the proof. `None` if another session or a remembered browser stands for it.
+    pub(crate) fn proved_at(&self) -> Option<Time> {
+        self.proved_at
+    }
+}
+
+/// The outcome of a challenge that has passed the gate.
+pub(crate) struct Passage {
+    /// The transaction, to go on with.
+    pub tx: Transaction,
+    /// The user, with the changes of the challenge.
+    pub user: user::Model,
+    pub proof: Proof,
+    /// The sessions that these changes have ended.
+    pub ended: Vec<Uuid>,
+}
+
+/// Lets a challenge pass if no step is missing. Then it is used up, and its new factor or number is stored.
+///
+/// The user's row must be locked.
+///
+/// Errors: [`Error::SecondFactorRequired`], after the transaction was committed with the challenge. So call this before
+/// any change that must wait for the factor.
+pub(crate) async fn pass(
+    identity: &Identity,
+    tx: Transaction,
+    mut challenge: Challenge,
+) -> Result<Passage, Error> {
+    if challenge.step(identity) != Step::Done {
+        challenge.save(&tx).await?;
+        tx.commit().await?;
+        return Err(Error::SecondFactorRequired(challenge.token(identity)));
+    }
+    if challenge.is_stored() && !table::use_one(&tx, challenge.row.id, identity.clock.now()).await?
+    {
+        return Err(Error::ChallengeInvalid);
+    }
+    let ended = changes::store(identity, &tx, &mut challenge).await?;
+    let Progress { goal, mut methods, proved_at, .. } = challenge.progress;
+    if goal == Goal::UseLink {
+        // The call that has the link sets the password.
+        methods.add(Method::Password);
+    }
+    Ok(Passage { tx, user: challenge.user, proof: Proof { methods, proved_at }, ended })
+}
+
+/// Lets a program pass with the proof of the session that has approved it. `None` if that session is too weak.
+pub(crate) fn pass_program(
+    rules: Rules,
+    user: &user::Model,
+    approver: &session::Model,
+) -> Option<Proof> {
+    let methods = Methods::read(&approver.methods);
+    (methods.strength() >= rules.strength_for(user)).then_some(Proof { methods, proved_at: None })
+}

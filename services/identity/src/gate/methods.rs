@@ -1,0 +1,81 @@
+use std::{collections::BTreeSet, fmt};
+
+use kernel::Strength;
+use serde::{Deserialize, Serialize};
+
+/// A way in which a person proves who they are.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) enum Method {
+    Password,
+    /// A code or a link that was mailed to the account's address.
+    Mail,
+    /// A code in a text message.
+    Phone,
+    App,
+    Passkey,
+    RecoveryCode,
+    /// The person has entered a code in this browser before.
+    RememberedCode,
+    /// The person has used a strong factor in this browser before.
+    RememberedStrong,
+}
+
+/// Each method with its name in the database, its strength, and its value of `amr` (RFC 8176).
+///
+/// A passkey may be synchronised between devices, so it counts as a software key.
+const METHODS: [(Method, &str, Strength, Option<&str>); 8] = [
+    (Method::Password, "password", Strength::Password, Some("pwd")),
+    (Method::Mail, "mail", Strength::Code, Some("otp")),
+    (Method::Phone, "phone", Strength::Code, Some("sms")),
+    (Method::App, "app", Strength::Strong, Some("otp")),
+    (Method::Passkey, "passkey", Strength::Strong, Some("swk")),
+    (Method::RecoveryCode, "recovery_code", Strength::Strong, Some("otp")),
+    (Method::RememberedCode, "remembered_code", Strength::Code, None),
+    (Method::RememberedStrong, "remembered_strong", Strength::Strong, None),
+];
+
+/// The methods that a session or a challenge has proved.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Methods(BTreeSet<Method>);
+
+impl Methods {
+    /// Reads the names in a column. Those of a later version are left out.
+    pub(crate) fn read(names: &str) -> Self {
+        let named = METHODS.iter().filter(|(_, name, ..)| names.split(' ').any(|it| it == *name));
+        Self(named.map(|(method, ..)| *method).collect())
+    }
+
+    pub(crate) fn has(&self, method: Method) -> bool {
+        self.0.contains(&method)
+    }
+
+    pub(crate) fn add(&mut self, method: Method) {
+        self.0.insert(method);
+    }
+
+    pub(crate) fn remove(&mut self, method: Method) {
+        self.0.remove(&method);
+    }
+
+    /// Returns the strength of the strongest method.
+    pub(crate) fn strength(&self) -> Strength {
+        self.rows().map(|(_, _, strength, _)| strength).max().unwrap_or_default()
+    }
+
+    /// Returns the values of the claim `amr`, sorted.
+    pub(crate) fn amr(&self) -> BTreeSet<&'static str> {
+        let several = (self.strength() > Strength::Password).then_some("mfa");
+        self.rows().filter_map(|(.., value)| value).chain(several).collect()
+    }
+
+    fn rows(&self) -> impl Iterator<Item = (Method, &'static str, Strength, Option<&'static str>)> {
+        METHODS.into_iter().filter(|(method, ..)| self.has(*method))
+    }
+}
+
+/// Writes the names for a column, separated by spaces.
+impl fmt::Display for Methods {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&Vec::from_iter(self.rows().map(|(_, name, ..)| name)).join(" "))
+    }
+}

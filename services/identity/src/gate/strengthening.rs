@@ -1,0 +1,137 @@
+//! Challenges for sessions that exist: a rule has become stricter, or a call needs a recent factor.
+
+use db::Transaction;
+use kernel::{Duration, Strength, Time, Uuid};
+use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, QueryOrder, sea_query::Expr};
+use service::Caller;
+
+use super::{Challenge, Goal, Method, Methods, Progress, Proof, Rules, Step};
+use crate::{
+    Identity,
+    entity::{challenge, session, user},
+    error::Error,
+    sessions::own_session,
+};
+
+/// How long a proof is enough for a change of the factors.
+const RECENT: Duration = Duration::minutes(5);
+
+/// Requires that a session has proved all that its person needs now.
+///
+/// Errors: [`Error::SecondFactorRequired`] with a challenge that strengthens the session.
+pub(crate) async fn require_strength(
+    identity: &Identity,
+    session: &session::Model,
+    user: &user::Model,
+) -> Result<(), Error> {
+    let proved = Methods::read(&session.methods).strength();
+    if proved == Strength::Strong {
+        return Ok(());
+    }
+    let rules = Rules::ask(identity, user.id, None).await?;
+    if proved >= rules.strength_for(user) {
+        return Ok(());
+    }
+    let challenge = begin(identity, session, user.clone(), Goal::Strengthen, rules);
+    Err(Error::SecondFactorRequired(store(identity, challenge).await?.token(identity)))
+}
+
+/// Requires that the caller has proved their second factor in the last five minutes, if they have one. Returns their
+/// rules.
+///
+/// Errors: [`Error::SecondFactorRequired`] with the challenge for that.
+pub(crate) async fn require_recent_factor(
+    identity: &Identity,
+    caller: &Caller,
+) -> Result<Rules, Error> {
+    let challenge = begin_own(identity, caller, Goal::Confirm, Rules::default()).await?;
+    if challenge.step(identity) == Step::Done {
+        return Ok(challenge.progress.rules);
+    }
+    Err(Error::SecondFactorRequired(store(identity, challenge).await?.token(identity)))
+}
+
+/// Creates a challenge for the caller's session, with the person's rules and `more`.
+pub(crate) async fn begin_own(
+    identity: &Identity,
+    caller: &Caller,
+    goal: Goal,
+    more: Rules,
+) -> Result<Challenge, Error> {
+    let signed_in = identity.find_signed_in(own_session(caller)?).await?;
+    let (session, user) = signed_in.ok_or(Error::TokenInvalid)?;
+    let rules = Rules::ask(identity, user.id, None).await?.and(more);
+    Ok(begin(identity, &session, user, goal, rules))
+}
+
+/// Creates a challenge for a session. The methods that the session has proved in the last minutes count.
+fn begin(
+    identity: &Identity,
+    session: &session::Model,
+    user: user::Model,
+    goal: Goal,
+    rules: Rules,
+) -> Challenge {
+    let now = identity.clock.now();
+    let is_recent = |time: Time| now < time + RECENT;
+    let mut progress = Progress { goal, rules, ..Progress::default() };
+    if session.proved_at.is_some_and(is_recent) {
+        progress.proved_at = session.proved_at;
+        progress.methods = Methods::read(&session.methods);
+        if !is_recent(session.created_at) {
+            progress.methods.remove(Method::Password);
+        }
+    }
+    let mut challenge = Challenge::new(identity, user, progress);
+    challenge.row.session_id = Some(session.id);
+    challenge
+}
+
+/// Stores a new challenge, unless its session has begun the same one in the last minutes.
+///
+/// So a program that repeats a refused call does not fill the table, and two tabs share their challenge.
+pub(crate) async fn store(identity: &Identity, mut new: Challenge) -> Result<Challenge, Error> {
+    use challenge::Column;
+    let open = challenge::Entity::find()
+        .filter(Column::UserId.eq(new.user.id))
+        .filter(Column::SessionId.eq(new.row.session_id))
+        .filter(Column::UsedAt.is_null())
+        .filter(Column::CreatedAt.gt(identity.clock.now() - RECENT))
+        .order_by_desc(Column::Id);
+    for row in open.all(identity.database.read()).await? {
+        let progress = Challenge::progress_of(&row)?;
+        if progress.goal == new.progress.goal
+            && progress.rules == new.progress.rules
+            && progress.new_factors.is_empty()
+        {
+            return Ok(Challenge { row, user: new.user, progress });
+        }
+    }
+    let tx = identity.database.begin().await?;
+    new.save(&tx).await?;
+    tx.commit().await?;
+    Ok(new)
+}
+
+/// Gives a session the second factors of a proof, in place of its earlier ones. The user's row must be locked.
+///
+/// The earlier ones go, because they would look recent.
+pub(crate) async fn add_proof(tx: &Transaction, id: Uuid, proof: &Proof) -> Result<(), Error> {
+    let session =
+        session::Entity::find_by_id(id).one(&**tx).await?.ok_or(Error::ChallengeInvalid)?;
+    let earlier = Methods::read(&session.methods);
+    let mut methods = proof.methods().clone();
+    if methods.strength() < earlier.strength().max(Strength::Code) {
+        return Ok(());
+    }
+    if earlier.has(Method::Password) {
+        methods.add(Method::Password);
+    }
+    session::Entity::update_many()
+        .col_expr(session::Column::Methods, Expr::value(methods.to_string()))
+        .col_expr(session::Column::ProvedAt, Expr::value(proof.proved_at()))
+        .filter(session::Column::Id.eq(id))
+        .exec(&**tx)
+        .await?;
+    Ok(())
+}

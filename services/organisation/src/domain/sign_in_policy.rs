@@ -1,0 +1,93 @@
+//! The rules for sign-in, and how organisations inherit them.
+
+use kernel::Strength;
+
+/// The level of a setting that leaves the decision to the organisation above.
+pub(crate) const INHERIT: i32 = 0;
+
+/// The level that asks for nothing: no second factor, or an optional phone number. A higher level is stricter.
+const LOOSEST: i32 = 1;
+
+/// One rule for sign-in, as one organisation has set it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Setting {
+    pub level: i32,
+    /// True if a manager of the organisation above has set it. Only then can it be looser than the inherited rule.
+    ///
+    /// Otherwise, an administrator could evade a future rule by setting a loose one first.
+    pub is_exception: bool,
+}
+
+impl Setting {
+    fn apply_to(self, inherited: i32) -> i32 {
+        match self.level {
+            INHERIT => inherited,
+            level if self.is_exception => level,
+            level => level.max(inherited),
+        }
+    }
+}
+
+/// The settings of one organisation.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Settings {
+    pub factor: Setting,
+    pub phone: Setting,
+}
+
+/// The levels of the rules that apply to an organisation or a person.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct SignInPolicy {
+    pub factor: i32,
+    pub phone: i32,
+}
+
+impl Default for SignInPolicy {
+    fn default() -> Self {
+        Self { factor: LOOSEST, phone: LOOSEST }
+    }
+}
+
+impl SignInPolicy {
+    /// Returns the rules of an organisation that inherits these and has its own settings.
+    pub(crate) fn below(self, own: Settings) -> Self {
+        Self { factor: own.factor.apply_to(self.factor), phone: own.phone.apply_to(self.phone) }
+    }
+
+    /// Returns the rules of a person who belongs to both organisations.
+    pub(crate) fn strictest(self, other: Self) -> Self {
+        Self { factor: self.factor.max(other.factor), phone: self.phone.max(other.phone) }
+    }
+
+    /// Returns the strength that a session needs.
+    pub(crate) fn strength(self) -> Strength {
+        match self.factor {
+            ..=LOOSEST => Strength::Password,
+            2 => Strength::Code,
+            _ => Strength::Strong,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the factor's level below these settings, the topmost first.
+    fn level(settings: &[(i32, bool)]) -> i32 {
+        let settings = settings.iter().map(|&(level, is_exception)| {
+            let setting = Setting { level, is_exception };
+            Settings { factor: setting, phone: setting }
+        });
+        settings.fold(SignInPolicy::default(), SignInPolicy::below).factor
+    }
+
+    #[test]
+    fn the_nearest_setting_decides_unless_it_evades_the_rule_above() {
+        assert_eq!(level(&[]), LOOSEST);
+        assert_eq!(level(&[(2, false), (INHERIT, true)]), 2);
+        assert_eq!(level(&[(2, false), (3, false)]), 3);
+        assert_eq!(level(&[(3, false), (1, true), (INHERIT, false)]), 1);
+        assert_eq!(level(&[(3, false), (1, false)]), 3);
+    }
+}
