@@ -74,7 +74,7 @@ tests:
   - name: UsherSignInsFail
     interval: 1m
     input_series:
-      - series: usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession", code="Ok"}
+      - series: usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession", code="FailedPrecondition"}
         values: 0+10x5 50x10
       - series: usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession", code="Unauthenticated"}
         values: 0+2x5 20+10x9

@@ -58,9 +58,10 @@ groups:
           description: The {{ $labels.service }} service cannot answer {{ humanizePercentage $value }} of its calls.
           runbook_url: https://example.com/usher/runbooks.md#ushercallsfail
 
+      # FailedPrecondition means that the password was right, and that a second factor or a new password comes next.
       - alert: UsherSignInsFail
         expr: |
-          sum(rate(usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession", code!="Ok"}[5m]))
+          sum(rate(usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession", code!~"Ok|FailedPrecondition"}[5m]))
             / sum(rate(usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession"}[5m])) > 0.9
           and
           sum(increase(usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession"}[5m])) > 10
