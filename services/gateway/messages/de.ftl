@@ -990,6 +990,7 @@ history-try-members-create = ein Mitglied hinzufügen
 history-try-members-restore = ein Entfernen rückgängig machen
 history-try-members-get = ein Mitglied ansehen
 history-try-members-list = die Mitglieder sehen
+history-try-members-sign-in-policy = die Regeln für die Anmeldung einer Person lesen
 history-try-members-list-own = sehen, wo jemand Mitglied ist
 history-try-members-update = ein Mitglied ändern
 history-try-members-suspend = ein Mitglied sperren

@@ -990,6 +990,7 @@ history-try-members-create = add a member
 history-try-members-restore = undo a removal
 history-try-members-get = look at a member
 history-try-members-list = see the members
+history-try-members-sign-in-policy = read the rules for a person's sign-in
 history-try-members-list-own = see where somebody is a member
 history-try-members-update = change a member
 history-try-members-suspend = suspend a member

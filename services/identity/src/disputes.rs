@@ -118,7 +118,12 @@ pub(crate) async fn end(
     let is_settled = Column::Purpose
         .ne(Purpose::UndoEmail)
         .or(Column::Address.is_in([&user.email, &user.former_email]));
-    challenge::use_where(tx, Column::UserId.eq(user.id).and(is_settled), now).await?;
+    challenge::use_where(
+        tx,
+        Column::UserId.eq(user.id).and(is_settled).and(Column::Purpose.ne(Purpose::KeepFactors)),
+        now,
+    )
+    .await?;
     tell(identity, tx, user, loser).await?;
     publish_fields(identity, tx, UserChange::Email, user, &after, by).await?;
     Ok(user::Model { updated_at: now, ..after })

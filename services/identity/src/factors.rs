@@ -19,6 +19,8 @@ pub(crate) mod renew_recovery_codes;
 pub(crate) mod request_reset;
 pub(crate) mod reset_at_once;
 pub(crate) mod reset_due;
-mod resets;
+pub(crate) mod resets;
 pub(crate) mod send_code;
+#[cfg(test)]
+mod tests;
 mod view;

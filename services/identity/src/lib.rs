@@ -75,6 +75,7 @@ pub const TABLES: Tables = Tables {
 const PUBLIC: &[&str] = &[
     "/usher.identity.v1.SessionService/CreateSession",
     "/usher.identity.v1.SessionService/RefreshSession",
+    "/usher.identity.v1.SessionService/RevokeRefreshToken",
     "/usher.identity.v1.DeviceLoginService/StartDeviceLogin",
     "/usher.identity.v1.DeviceLoginService/FinishDeviceLogin",
     "/usher.identity.v1.ChallengeService/RequestPasswordReset",
@@ -131,6 +132,8 @@ struct Identity {
     remembered_key: SealKey,
     /// Derives the secrets of new authenticator apps.
     new_app_key: SealKey,
+    /// Derives new recovery codes.
+    recovery_key: SealKey,
     /// Encrypts the secrets of authenticator apps.
     app_key: SealKey,
     /// Verifies passkeys. `None` if the public URL has no host name.
@@ -168,6 +171,7 @@ impl Identity {
             remembered_key: infra.seal_key("remembered-browser"),
             new_app_key: infra.seal_key("new-authenticator-app"),
             app_key: infra.seal_key("authenticator-app"),
+            recovery_key: infra.seal_key("recovery-codes"),
             webauthn: factors::passkey::relying_party(&infra.settings.public_url).map(Arc::new),
             openid: Arc::new(openid::Provider::open(infra)),
             hashing: Arc::new(Hashing::new(infra.settings.hashing_permits)),

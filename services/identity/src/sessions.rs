@@ -10,6 +10,7 @@ pub(crate) mod list;
 pub(crate) mod password;
 pub(crate) mod refresh;
 pub(crate) mod revoke;
+pub(crate) mod revoke_by_token;
 pub(crate) mod revoke_current;
 pub(crate) mod revoke_of_user;
 pub(crate) mod revoke_others;

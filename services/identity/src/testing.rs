@@ -1,18 +1,20 @@
 //! The setup of the tests: the service as production starts it, and callers with tokens.
 
+use std::sync::{Arc, MutexGuard};
+
 use api::identity::v1::{
     CreateSessionRequest, CreateSessionResponse, Device,
     challenge_service_client::ChallengeServiceClient,
     device_login_service_client::DeviceLoginServiceClient,
-    open_id_service_client::OpenIdServiceClient,
+    factor_service_client::FactorServiceClient, open_id_service_client::OpenIdServiceClient,
     service_account_service_client::ServiceAccountServiceClient,
     session_service_client::SessionServiceClient, user_service_client::UserServiceClient,
     verification_service_client::VerificationServiceClient,
 };
 use db::Database;
 use kernel::{Duration, Uuid};
+use organisations::{FakeOrganisations, Organisations};
 use service::{Claims, Module};
-use std::sync::{Arc, MutexGuard};
 use testkit::{Bench, Connection, Served};
 use tonic::{Status, transport::Channel};
 use tonic_types::StatusExt as _;
@@ -20,7 +22,6 @@ use tonic_types::StatusExt as _;
 mod organisations;
 
 pub(crate) use organisations::FakeClient;
-use organisations::{FakeOrganisations, Organisations};
 
 /// The running service, and everything that a test needs around it.
 pub(crate) struct Stage {
@@ -133,6 +134,11 @@ impl Stage {
         DeviceLoginServiceClient::new(self.served.channel.clone())
     }
 
+    /// A client for the challenges of second factors, which need no access token.
+    pub(crate) fn factors(&self) -> FactorServiceClient<Channel> {
+        FactorServiceClient::new(self.served.channel.clone())
+    }
+
     /// A client for sign-in, which needs no token.
     pub(crate) fn sessions(&self) -> SessionServiceClient<Channel> {
         SessionServiceClient::new(self.served.channel.clone())
@@ -156,6 +162,10 @@ impl Caller {
 
     pub(crate) fn device_logins(&self) -> DeviceLoginServiceClient<Connection> {
         DeviceLoginServiceClient::new(self.0.clone())
+    }
+
+    pub(crate) fn factors(&self) -> FactorServiceClient<Connection> {
+        FactorServiceClient::new(self.0.clone())
     }
 
     pub(crate) fn verifications(&self) -> VerificationServiceClient<Connection> {

@@ -62,7 +62,7 @@ class Application(BaseHTTPRequestHandler):
             # Usher sends people here, too, after they have accepted an invitation.
             if query.get("iss", ISSUER) != ISSUER:
                 raise ValueError("unknown issuer")
-            url = handler.begin(ISSUER)
+            url = handler.begin(ISSUER, req_args={"acr_values": query.get("acr_values", "1")})
             state = dict(parse_qsl(urlsplit(url).query))["state"]
             self.go(url, f"idpyoidc={state}; HttpOnly; SameSite=Lax")
         elif path == "/callback":

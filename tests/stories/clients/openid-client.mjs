@@ -39,6 +39,7 @@ const steps = {
             state: session.checks.expectedState,
             code_challenge: await openid.calculatePKCECodeChallenge(session.checks.pkceCodeVerifier),
             code_challenge_method: 'S256',
+            acr_values: url.searchParams.get('acr_values') ?? '1',
         });
     },
     async '/callback'(session, url) {

@@ -1,6 +1,7 @@
 use std::{
     net::TcpListener,
     path::{Path, PathBuf},
+    pin::Pin,
     sync::atomic::{AtomicU32, Ordering},
 };
 
@@ -98,6 +99,32 @@ impl Platform {
     pub async fn embedded_on(
         folder: TempDir,
         database: Option<PostgresDatabase>,
+        raw: RawSettings,
+        clock: Option<ManualClock>,
+    ) -> Self {
+        // Boxed, because the futures of the longest stories are nested as deeply as the compiler allows.
+        let started: Pin<Box<dyn Future<Output = Self> + Send>> =
+            Box::pin(Self::embedded_at(Addresses::free(), folder, database, raw, clock));
+        started.await
+    }
+
+    /// Starts a platform in this process whose URL has a host name, as passkeys need it. A test can move its clock.
+    pub async fn on_localhost() -> Self {
+        let addresses =
+            Addresses { http: free_address().parse().expect("an address"), ..Addresses::free() };
+        let http = format!("http://localhost:{}", addresses.http.port());
+        let mut raw = RawSettings::default();
+        raw.set("public_url", &http);
+        let mut platform =
+            Self::embedded_at(addresses, new_folder(), None, raw, Some(running_clock())).await;
+        platform.http = http;
+        platform
+    }
+
+    async fn embedded_at(
+        addresses: Addresses,
+        folder: TempDir,
+        database: Option<PostgresDatabase>,
         mut raw: RawSettings,
         clock: Option<ManualClock>,
     ) -> Self {
@@ -106,7 +133,7 @@ impl Platform {
         }
         raw.set_default("owner_email", OWNER);
         raw.set_default("owner_password", PASSWORD);
-        let prepared = all_in_one::prepare(folder.path(), Addresses::free(), raw).await;
+        let prepared = all_in_one::prepare(folder.path(), addresses, raw).await;
         let stop = CancellationToken::new();
         let running = all_in_one::start(
             prepared.expect("settings and sockets"),
@@ -448,6 +475,23 @@ impl Platform {
     pub async fn nth_mail_to(&self, email: &str, count: usize) -> String {
         eventually(&format!("mail {count} to {email}"), async || {
             self.texts_mailed_to(email).await.get(count - 1).cloned()
+        })
+        .await
+    }
+
+    /// Waits for sign-in code number `count` to a mail address or a phone number, and returns it.
+    pub async fn nth_code_to(&self, recipient: &str, count: usize) -> String {
+        let mailbox = match recipient.strip_prefix('+') {
+            Some(digits) => format!("%2B{digits}@phone.localhost"),
+            None => recipient.to_owned(),
+        };
+        let is_code =
+            |word: &&str| word.len() == 6 && word.bytes().all(|byte| byte.is_ascii_digit());
+        eventually(&format!("code {count} to {recipient}"), async || {
+            let texts = self.texts_mailed_to(&mailbox).await;
+            let mut codes =
+                texts.iter().filter_map(|text| text.split([' ', '\n', '\r', ':']).find(is_code));
+            codes.nth(count - 1).map(str::to_owned)
         })
         .await
     }

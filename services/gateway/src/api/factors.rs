@@ -1,18 +1,21 @@
 //! Second factors, and the challenges that ask for them.
 
 use api::identity::v1::{
-    AnswerFactorChallengeRequest, AnswerFactorChallengeResponse, BeginFactorChallengeRequest,
-    CompleteFactorChallengeRequest, CompleteFactorChallengeResponse, FactorChallenge, FactorReset,
-    GetFactorChallengeRequest, ListFactorsResponse, RenewRecoveryCodesResponse,
-    SendFactorCodeRequest, answer_factor_challenge_request::Answer,
+    AnswerFactorChallengeRequest, BeginFactorChallengeRequest, CompleteFactorChallengeRequest,
+    FactorChallenge, FactorReset, GetFactorChallengeRequest, ListFactorsResponse,
+    RenewRecoveryCodesResponse, SendFactorCodeRequest, answer_factor_challenge_request::Answer,
     factor_service_client::FactorServiceClient,
 };
+use axum::{Json, response::IntoResponse};
+use serde::Serialize;
 use serde_json::json;
 use service::Peer;
+use utoipa::ToSchema;
 
 use super::{
     call::{Call, Reply},
-    openapi::{Field, Operation, Routes},
+    openapi::{Field, JSON, Operation, Routes},
+    sessions::Tokens,
 };
 use crate::http::clients::Gateway;
 
@@ -108,7 +111,7 @@ fn about_answer() -> Operation {
             json!({"challenge_token": "the token of SECOND_FACTOR_REQUIRED", "code": "123456"}),
         )
         .required(&["challenge_token"])
-        .answers::<AnswerFactorChallengeResponse>()
+        .answers::<FactorChallenge>()
         .refuses(400, &["CODE_WRONG"])
         .refuses(401, &["CREDENTIALS_INVALID"])
         .refuses(409, &["CHALLENGE_INVALID", "CHALLENGE_STEP_WRONG"])
@@ -118,7 +121,9 @@ fn about_answer() -> Operation {
 /// `POST /api/factor-challenges/complete`: begins or strengthens the session.
 async fn complete(mut call: Call) -> Reply {
     let response = service(&call).complete_factor_challenge(call.request()?).await;
-    call.answer(response)
+    let completed = call.response(response)?;
+    let tokens = completed.tokens.map(|it| Tokens::of_sign_in(it, completed.device_token));
+    Ok(Json(CompletedFactorChallenge { tokens }).into_response())
 }
 
 fn about_complete() -> Operation {
@@ -126,7 +131,7 @@ fn about_complete() -> Operation {
         .for_everybody()
         .body(Field::some::<CompleteFactorChallengeRequest>(&["challenge_token"]))
         .required(&["challenge_token"])
-        .answers::<CompleteFactorChallengeResponse>()
+        .answers_as::<CompletedFactorChallenge>(JSON)
         .refuses(
             409,
             &[
@@ -216,4 +221,11 @@ fn about_cancel_reset() -> Operation {
 
 fn service(call: &Call) -> FactorServiceClient<Peer> {
     call.gateway.factors(call.auth.clone())
+}
+
+/// The end of a challenge.
+#[derive(Serialize, ToSchema)]
+struct CompletedFactorChallenge {
+    /// The tokens of the new session. Null if the session existed: refresh it for a token with the new strength.
+    tokens: Option<Tokens>,
 }

@@ -79,6 +79,7 @@ fn about_change_email() -> Operation {
         .body(Field::all::<RequestEmailChangeRequest>(&[]))
         .required(&["email", "password"])
         .refuses(401, &["CREDENTIALS_INVALID"])
+        .refuses(409, &["SECOND_FACTOR_REQUIRED"])
         .refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 

@@ -39,9 +39,9 @@ async fn create(State(gateway): State<Gateway>, visitor: Visitor, mut body: Obje
     let visitor = Visitor { device_token: body.text("device_token"), ..visitor };
     ensure_valid([body.finish()])?;
     let response = gateway.sign_in(&visitor, &email, &password).await?;
-    let tokens = Tokens::from(response.tokens.ok_or_else(Problem::internal)?);
-    let device_token = Some(response.device_token);
-    Ok((StatusCode::CREATED, Json(Tokens { device_token, ..tokens })).into_response())
+    let tokens = response.tokens.ok_or_else(Problem::internal)?;
+    Ok((StatusCode::CREATED, Json(Tokens::of_sign_in(tokens, response.device_token)))
+        .into_response())
 }
 
 fn about_create() -> Operation {
@@ -112,7 +112,7 @@ fn service(call: &Call) -> SessionServiceClient<Peer> {
 
 /// The tokens of a session, with the names of RFC 6749, section 5.1.
 #[derive(Serialize, ToSchema)]
-struct Tokens {
+pub(super) struct Tokens {
     access_token: String,
     token_type: &'static str,
     /// The life of the access token in seconds.
@@ -120,6 +120,12 @@ struct Tokens {
     refresh_token: String,
     /// A token for this device. Keep it and send it with the next sign-in. Only a sign-in returns one.
     device_token: Option<String>,
+}
+
+impl Tokens {
+    pub(super) fn of_sign_in(tokens: SessionTokens, device_token: String) -> Self {
+        Self { device_token: Some(device_token), ..tokens.into() }
+    }
 }
 
 impl From<SessionTokens> for Tokens {

@@ -36,8 +36,8 @@ use crate::{
 mod answer;
 mod question;
 
+pub(super) use answer::sign_in_with_passkey;
 use question::Question;
-pub(super) use {answer::sign_in_with_passkey, question::RecoveryCodes};
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()

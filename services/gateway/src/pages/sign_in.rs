@@ -3,7 +3,7 @@
 use axum::{
     Extension, Router,
     extract::State,
-    http::{StatusCode, header::LOCATION},
+    http::{HeaderMap, StatusCode, header::LOCATION},
     response::{IntoResponse as _, Response},
     routing::{get, post},
 };
@@ -19,7 +19,10 @@ use crate::{
         form::Form,
         refusal::show_again,
         second_factor::{challenge_of, forget, redirect},
-        session::{NewSession, Session, WeakSession, end_session, forget_session, local_path},
+        session::{
+            NewSession, Session, WeakSession, end_by_cookie, end_session, forget_session,
+            local_path,
+        },
         sign_in_form::SignInForm,
     },
 };
@@ -109,12 +112,14 @@ async fn sign_in(
 /// `POST /sign-out`: ends the session at the identity service and deletes the cookie.
 async fn sign_out(
     State(gateway): State<Gateway>,
-    Session(session): Session,
+    session: Result<Session, Problem>,
     visitor: Visitor,
+    headers: HeaderMap,
     _: Form,
 ) -> Response {
-    if let Some(session) = session {
-        end_session(&gateway, session).await;
+    match session {
+        Ok(Session(Some(session))) => end_session(&gateway, session).await,
+        _ => end_by_cookie(&gateway, &headers).await,
     }
     let answer =
         forget_session(&gateway, (StatusCode::SEE_OTHER, [(LOCATION, "/")]).into_response());

@@ -7,10 +7,13 @@
 //! Scripts cannot read the cookie, and browsers do not send it with forms of other sites. The REST endpoints
 //! ignore it, so no other site can forge a request to them.
 
-use api::identity::v1::{RefreshSessionRequest, RevokeCurrentSessionRequest, SessionTokens, User};
+use api::identity::v1::{
+    RefreshSessionRequest, RevokeCurrentSessionRequest, RevokeRefreshTokenRequest, SessionTokens,
+    User,
+};
 use axum::{
     extract::FromRequestParts,
-    http::{Method, StatusCode, header::LOCATION, request::Parts},
+    http::{HeaderMap, Method, StatusCode, header::LOCATION, request::Parts},
     response::{IntoResponse as _, Response},
 };
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
@@ -173,6 +176,15 @@ pub(crate) fn local_path(next: &str) -> &str {
 /// Ends the session. A failure is only logged: the browser forgets the session in any case.
 pub(crate) async fn end_session(gateway: &Gateway, session: Auth) {
     revoke(gateway, session, RevokeCurrentSessionRequest::default()).await;
+}
+
+/// Ends the session of the browser's cookie, which gets no access token. A failure is only logged.
+pub(crate) async fn end_by_cookie(gateway: &Gateway, headers: &HeaderMap) {
+    let Some(token) = cookies::read(headers, cookies::session_name(gateway)) else { return };
+    let request = RevokeRefreshTokenRequest { refresh_token: token.to_owned() };
+    if let Err(status) = gateway.sessions(Auth::Anonymous).revoke_refresh_token(request).await {
+        tracing::warn!(code = ?status.code(), "a session cannot be ended");
+    }
 }
 
 async fn revoke(gateway: &Gateway, session: Auth, request: RevokeCurrentSessionRequest) {

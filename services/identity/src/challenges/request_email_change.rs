@@ -7,6 +7,7 @@ use crate::{
     Identity,
     entity::challenge::{self, Purpose},
     error::Error,
+    gate::strengthening::require_recent_factor,
     sessions::password::{lock_own, parse_current},
     source::Source,
 };
@@ -31,6 +32,8 @@ pub(crate) async fn request_email_change(
         return Err(Error::Invalid(fields));
     };
     let verified = identity.require_password(caller, from, password).await?;
+    // The mailbox gets the codes, so its change needs the present factor.
+    require_recent_factor(identity, caller).await?;
     let purpose = if is_recovery { Purpose::RecoveryEmail } else { Purpose::Email };
     let by = caller.subject.to_string();
     let retry_after = admit(identity, purpose, email.as_str(), &by).await?;

@@ -12,6 +12,7 @@ use crate::{
         user,
     },
     error::Error,
+    factors::resets,
     users::publish_fields,
 };
 
@@ -51,8 +52,10 @@ pub(crate) async fn undo_email_change(
             .ne(Purpose::UndoEmail)
             .or(challenge::Column::CreatedAt.gte(found.created_at)),
     );
-    challenge::use_where(&tx, later, now).await?;
-    let ended = if email.as_str() != user.email {
+    challenge::use_where(&tx, later.and(challenge::Column::Purpose.ne(Purpose::KeepFactors)), now)
+        .await?;
+    let (user, mut ended) = resets::remove_all_since(identity, &tx, user, found.created_at).await?;
+    let signed_out = if email.as_str() != user.email {
         disputes::begin(identity, &tx, &user, email).await?
     } else if user.is_disputed() {
         disputes::object(identity, &tx, &user).await?;
@@ -68,6 +71,7 @@ pub(crate) async fn undo_email_change(
         publish_fields(identity, &tx, UserChange::Email, &user, &after, None).await?;
         identity.end_sessions(&tx, user.id, None).await?
     };
+    ended.extend(signed_out);
     tx.commit().await?;
     identity.mark_ended(&ended).await;
     Ok(UndoEmailChangeResponse {})

@@ -50,8 +50,8 @@ pub(crate) struct Model {
     pub signed_up_at: Option<DateTimeUtc>,
     /// The number to which a code was sent that the person has entered. See [`Model::is_phone_confirmed`].
     pub confirmed_phone: String,
-    /// True if the person has a passkey or an authenticator app. Then every session needs one.
-    pub has_strong_factor: bool,
+    /// The time since which the person has had a passkey or an authenticator app.
+    pub first_factor_at: Option<DateTimeUtc>,
     /// The wrong codes since the last right one, from all sources.
     pub wrong_codes: i32,
     pub codes_paused_until: Option<DateTimeUtc>,
@@ -87,6 +87,11 @@ impl Model {
     /// Returns true if the person has entered a code that was sent to their present number.
     pub(crate) fn is_phone_confirmed(&self) -> bool {
         !self.phone.is_empty() && self.phone == self.confirmed_phone
+    }
+
+    /// Returns true if the person has a passkey or an authenticator app. Then every session needs one.
+    pub(crate) fn has_strong_factor(&self) -> bool {
+        self.first_factor_at.is_some()
     }
 
     /// Returns the dispute about the account for the API.
@@ -127,7 +132,7 @@ pub(crate) async fn save_factors(tx: &Transaction, user: &Model) -> Result<(), D
     Entity::update_many()
         .col_expr(Column::Phone, Expr::value(user.phone.as_str()))
         .col_expr(Column::ConfirmedPhone, Expr::value(user.confirmed_phone.as_str()))
-        .col_expr(Column::HasStrongFactor, Expr::value(user.has_strong_factor))
+        .col_expr(Column::FirstFactorAt, Expr::value(user.first_factor_at))
         .col_expr(Column::WrongCodes, Expr::value(user.wrong_codes))
         .col_expr(Column::CodesPausedUntil, Expr::value(user.codes_paused_until))
         .col_expr(Column::ResetRequesterId, Expr::value(user.reset_requester_id))

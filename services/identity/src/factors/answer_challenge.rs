@@ -68,22 +68,17 @@ pub(crate) async fn answer_challenge(
         return Err(Error::CodeWrong);
     }
 
-    let mut recovery_codes = Vec::new();
     let new_factors = &mut challenge.progress.new_factors;
     if !had_new_factor && let Some(added) = new_factors.first_mut() {
         added.display_name = name.map(String::from).unwrap_or_default();
-        if !challenge.user.has_strong_factor {
-            let (codes, rows) = recovery_codes::create(&identity.clock, challenge.user.id);
-            recovery_codes = codes;
-            new_factors.extend(rows);
+        if !challenge.user.has_strong_factor() {
+            let codes = recovery_codes::derive(identity, challenge.row.id);
+            new_factors.extend(recovery_codes::rows(identity, challenge.user.id, &codes));
         }
     }
     challenge.save(&tx).await?;
     tx.commit().await?;
-    Ok(AnswerFactorChallengeResponse {
-        challenge: Some(describe(identity, &challenge).await?),
-        recovery_codes,
-    })
+    Ok(AnswerFactorChallengeResponse { challenge: Some(describe(identity, &challenge).await?) })
 }
 
 /// Applies an answer to the next step. Returns false for a wrong code, which the transaction counts.
@@ -170,7 +165,7 @@ async fn lock_named_user(
     let tx = identity.database.begin().await?;
     let user = user::lock(&tx, id).await?;
     let user = user
-        .filter(|it| it.status == user::Status::Active && it.has_strong_factor)
+        .filter(|it| it.status == user::Status::Active && it.has_strong_factor())
         .ok_or(Error::PasskeyInvalid)?;
     let row = Challenge::find_row(identity, &*tx, token).await?;
     let claim = challenge::Entity::update_many().col_expr(Column::UserId, Expr::value(id));

@@ -47,7 +47,8 @@ pub(crate) async fn store(
         }
         user.phone = phone;
     }
-    user.has_strong_factor |= !progress.new_factors.is_empty();
+    user.first_factor_at =
+        user.first_factor_at.or(progress.new_factors.first().map(|it| it.created_at));
     if *user != before {
         user.updated_at = identity.clock.now();
         user::save_factors(tx, user).await?;
@@ -64,7 +65,7 @@ pub(crate) async fn store(
         insert(tx, &progress.new_factors).await?;
         announce(identity, tx, user, Change::Added(&added.display_name), None).await?;
     }
-    if user.has_strong_factor == before.has_strong_factor {
+    if user.has_strong_factor() == before.has_strong_factor() {
         return Ok(Vec::new());
     }
     Ok(identity.end_sessions(tx, user.id, row.session_id).await?)

@@ -78,13 +78,19 @@ pub(super) async fn use_code(
     code: &str,
 ) -> Result<Option<Method>, Error> {
     let now = identity.clock.now();
-    if let Some(until) = challenge.user.codes_paused_until.filter(|until| now < *until) {
+    // Nobody can guess a recovery code. So it lets the person in, even if a thief of the password keeps up the pause.
+    let is_recovery_code =
+        step == Step::Strong && use_recovery_code(identity, tx, &challenge.user, code).await?;
+    if !is_recovery_code
+        && let Some(until) = challenge.user.codes_paused_until.filter(|until| now < *until)
+    {
         return Err(Error::TooManyAttempts {
             retry_after: (until - now).to_std().unwrap_or_default(),
         });
     }
     let method = match step {
-        Step::Strong => use_strong_code(identity, tx, &challenge.user, code).await?,
+        Step::Strong if is_recovery_code => Some(Method::RecoveryCode),
+        Step::Strong => use_app_code(identity, tx, &challenge.user, code).await?,
         _ => use_sent_code(identity, tx, challenge, step, code).await?,
     };
     let user = &mut challenge.user;
@@ -118,19 +124,13 @@ async fn use_sent_code(
 }
 
 /// Errors: [`Error::CodeWrong`] for a code of an app that was used before. That is no guess, so it is not counted.
-async fn use_strong_code(
+async fn use_app_code(
     identity: &Identity,
     tx: &Transaction,
     user: &user::Model,
     code: &str,
 ) -> Result<Option<Method>, Error> {
-    let hash = recovery_codes::hash(user.id, code);
     for row in factor::of_user(&**tx, user.id).await? {
-        if row.kind == Kind::RecoveryCode && row.data == hash {
-            factor::Entity::delete_by_id(row.id).exec(&**tx).await?;
-            changes::notify(identity, tx, user, Change::CodeUsed).await?;
-            return Ok(Some(Method::RecoveryCode));
-        }
         if row.kind == Kind::App
             && let Some(last_step) = app::check(identity, &row, code)
         {
@@ -143,4 +143,21 @@ async fn use_strong_code(
         }
     }
     Ok(None)
+}
+
+async fn use_recovery_code(
+    identity: &Identity,
+    tx: &Transaction,
+    user: &user::Model,
+    code: &str,
+) -> Result<bool, DbErr> {
+    let used = factor::Entity::delete_many()
+        .filter(factor::Column::UserId.eq(user.id))
+        .filter(factor::Column::Kind.eq(Kind::RecoveryCode))
+        .filter(factor::Column::Data.eq(recovery_codes::hash(user.id, code)));
+    let is_used = used.exec(&**tx).await?.rows_affected > 0;
+    if is_used {
+        changes::notify(identity, tx, user, Change::CodeUsed).await?;
+    }
+    Ok(is_used)
 }

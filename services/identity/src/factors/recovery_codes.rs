@@ -1,25 +1,40 @@
-use kernel::{Clock, Uuid, sha256};
-use rand::seq::IndexedRandom;
+use kernel::{Sealed, Uuid, sha256};
 
-use crate::entity::factor::{self, Kind};
+use crate::{
+    Identity,
+    entity::factor::{self, Kind},
+};
 
 /// The letters and digits that nobody mistakes for each other.
-const ALPHABET: &[u8] = b"23456789abcdefghjkmnpqrstvwxyz";
+const ALPHABET: &[u8; 30] = b"23456789abcdefghjkmnpqrstvwxyz";
 
-/// Creates ten recovery codes. Returns them as people read them, and their rows.
+/// Returns the ten recovery codes that belong to an identifier, as people read them.
 ///
-/// A code has 16 characters, which are 78 bits. So a fast hash is enough, and it needs no secret key.
-pub(super) fn create(clock: &Clock, user: Uuid) -> (Vec<String>, Vec<factor::Model>) {
-    let letter = |_| ALPHABET.choose(&mut rand::rng()).map_or('2', |byte| char::from(*byte));
-    let create_one = |_| {
-        let groups = [(); 4].map(|()| String::from_iter([(); 4].map(letter)));
-        let row = factor::Model::new(clock, user, Kind::RecoveryCode, hash(user, &groups.concat()));
-        (groups.join("-"), row)
+/// They are derived, so a challenge can show them again until it is completed. A code has 16 characters, which are 78
+/// bits. So a fast hash is enough for the database, and checking a code needs no secret key.
+pub(super) fn derive(identity: &Identity, id: Uuid) -> Vec<String> {
+    let derive_one = |generation| {
+        let secret = identity.recovery_key.secret(Sealed { id, generation });
+        let letter = |pair: &[u8]| {
+            char::from(
+                ALPHABET[(usize::from(pair[0]) << 8 | usize::from(pair[1])) % ALPHABET.len()],
+            )
+        };
+        Vec::from_iter(secret.chunks(8).map(|group| String::from_iter(group.chunks(2).map(letter))))
+            .join("-")
     };
-    (0..10).map(create_one).unzip()
+    (1..=10).map(derive_one).collect()
 }
 
-/// Returns the hash of a code in lower case and without hyphens.
+/// Returns the rows for the recovery codes of a user.
+pub(super) fn rows(identity: &Identity, user: Uuid, codes: &[String]) -> Vec<factor::Model> {
+    let row = |code: &String| {
+        factor::Model::new(&identity.clock, user, Kind::RecoveryCode, hash(user, code))
+    };
+    codes.iter().map(row).collect()
+}
+
+/// Returns the hash of a code in lower case.
 pub(super) fn hash(user: Uuid, code: &str) -> Vec<u8> {
-    sha256(format!("{user} {code}").as_bytes()).to_vec()
+    sha256(format!("{user} {}", code.replace('-', "")).as_bytes()).to_vec()
 }

@@ -11,10 +11,12 @@ use crate::{
         user,
     },
     error::Error,
-    gate::strengthening::require_recent_factor,
+    gate::strengthening::{self, require_recent_factor},
+    sessions::own_session,
 };
 
-/// Removes one of the caller's factors. The recovery codes go with the last one.
+/// Removes one of the caller's factors. The recovery codes go with the last one. The other sessions end, because a
+/// thief of the factor may have one.
 ///
 /// Needs a strong factor in the last five minutes. The last factor stays if an organisation wants a strong one.
 /// Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
@@ -25,6 +27,7 @@ pub(crate) async fn remove(
 ) -> Result<RemoveFactorResponse, Error> {
     let RemoveFactorRequest { id } = request;
     let id = Fields::only("id", parse_id(&id))?;
+    let current = own_session(caller)?;
     let rules = require_recent_factor(identity, caller).await?;
 
     let tx = identity.database.begin().await?;
@@ -38,11 +41,14 @@ pub(crate) async fn remove(
         return Err(Error::LastFactor);
     } else {
         factor::Entity::delete_many().filter(Column::UserId.eq(user.id)).exec(&*tx).await?;
-        user.has_strong_factor = false;
+        user.first_factor_at = None;
         user::save_factors(&tx, &user).await?;
+        strengthening::forget_factors(&tx, current).await?;
     }
     changes::announce(identity, &tx, &user, Change::Removed(&removed.display_name), Some(caller))
         .await?;
+    let ended = identity.end_sessions(&tx, user.id, Some(current)).await?;
     tx.commit().await?;
+    identity.mark_ended(&ended).await;
     Ok(RemoveFactorResponse {})
 }

@@ -1,4 +1,5 @@
 use api::identity::v1::{RenewRecoveryCodesRequest, RenewRecoveryCodesResponse};
+use kernel::random_id;
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter};
 use service::Caller;
 
@@ -29,11 +30,13 @@ pub(crate) async fn renew_recovery_codes(
 
     let tx = identity.database.begin().await?;
     let user = user::lock(&tx, caller.subject).await?;
-    let user = user.filter(|user| user.has_strong_factor).ok_or(Error::FactorNotFound)?;
+    let user = user.filter(|user| user.has_strong_factor()).ok_or(Error::FactorNotFound)?;
     let earlier = factor::Entity::delete_many().filter(Column::UserId.eq(user.id));
     earlier.filter(Column::Kind.eq(Kind::RecoveryCode)).exec(&*tx).await?;
-    let (recovery_codes, rows) = recovery_codes::create(&identity.clock, user.id);
-    changes::insert(&tx, &rows).await?;
+    let seed =
+        random_id().ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))?;
+    let recovery_codes = recovery_codes::derive(identity, seed);
+    changes::insert(&tx, &recovery_codes::rows(identity, user.id, &recovery_codes)).await?;
     changes::announce(identity, &tx, &user, Change::CodesRenewed, Some(caller)).await?;
     tx.commit().await?;
     Ok(RenewRecoveryCodesResponse { recovery_codes })

@@ -19,7 +19,7 @@ pub async fn reset_factors_at_once(infra: &Infra, email: &str) -> anyhow::Result
     let tx = identity.database.begin().await?;
     let user = user::lock(&tx, found.id).await?.with_context(unknown)?;
     anyhow::ensure!(
-        user.has_strong_factor || user.is_phone_confirmed(),
+        user.has_strong_factor() || user.is_phone_confirmed(),
         "this person has no second factor"
     );
     // The running service tells the cache which sessions have ended.

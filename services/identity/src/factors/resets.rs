@@ -72,7 +72,7 @@ pub(super) async fn remove_all(
     let now = identity.clock.now();
     let user = user::Model {
         confirmed_phone: String::new(),
-        has_strong_factor: false,
+        first_factor_at: None,
         wrong_codes: 0,
         codes_paused_until: None,
         updated_at: now,
@@ -82,4 +82,21 @@ pub(super) async fn remove_all(
     factor::Entity::delete_many().filter(factor::Column::UserId.eq(user.id)).exec(&**tx).await?;
     changes::announce(identity, tx, &user, Change::AllRemoved, None).await?;
     identity.end_sessions(tx, user.id, None).await
+}
+
+/// Removes all factors if the person had none before this time, at which their address was changed.
+///
+/// A thief of the password could change the address, and set up a factor with a code to their own mailbox. Returns the
+/// user, and the sessions that have ended.
+pub(crate) async fn remove_all_since(
+    identity: &Identity,
+    tx: &Transaction,
+    user: user::Model,
+    since: Time,
+) -> Result<(user::Model, Vec<Uuid>), DbErr> {
+    if user.first_factor_at.is_none_or(|first| first < since) {
+        return Ok((user, Vec::new()));
+    }
+    let ended = remove_all(identity, tx, user.clone()).await?;
+    Ok((user::lock(tx, user.id).await?.unwrap_or(user), ended))
 }

@@ -7,7 +7,8 @@ use crate::{
     Identity, challenges,
     entity::challenge::{self, Column, Purpose},
     error::Error,
-    gate::Challenge,
+    gate::{Challenge, Step},
+    throttle::Throttle,
 };
 
 /// The most codes that an account gets in the period. Text messages cost money.
@@ -22,6 +23,8 @@ pub(crate) async fn send_code(
     request: SendFactorCodeRequest,
 ) -> Result<SendFactorCodeResponse, Error> {
     let SendFactorCodeRequest { challenge_token } = request;
+    limit_new_number(identity, &Challenge::find(identity, &challenge_token).await?).await?;
+
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;
     let mut challenge = Challenge::lock(identity, &tx, &challenge_token).await?;
@@ -53,4 +56,25 @@ pub(crate) async fn send_code(
     challenge.save(&tx).await?;
     tx.commit().await?;
     Ok(SendFactorCodeResponse { challenge: Some(describe(identity, &challenge).await?) })
+}
+
+/// Limits the codes to a number that nobody has confirmed, over all accounts: its owner may not have asked for them.
+///
+/// If the cache is down, only the limit of the account holds.
+async fn limit_new_number(identity: &Identity, challenge: &Challenge) -> Result<(), Error> {
+    let number = challenge
+        .progress
+        .phone
+        .as_ref()
+        .filter(|_| challenge.step(identity) == Step::ConfirmPhone);
+    let Some(number) = number else { return Ok(()) };
+    let day = std::time::Duration::from_secs(24 * 3_600);
+    match Throttle::new(&format!("codes to {number}"), 5, day).enter(&identity.cache).await {
+        Ok((_, retry_after)) if !retry_after.is_zero() => {
+            return Err(Error::TooManyAttempts { retry_after });
+        }
+        Ok(_) => {}
+        Err(error) => tracing::warn!(%error, "codes to a new number are not counted"),
+    }
+    Ok(())
 }

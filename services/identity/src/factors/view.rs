@@ -1,6 +1,6 @@
 use api::identity::v1::{FactorChallenge, FactorGoal, FactorKind, FactorStep};
 
-use super::{app, codes};
+use super::{app, codes, recovery_codes};
 use crate::{
     Identity,
     entity::factor,
@@ -47,6 +47,13 @@ pub(super) async fn describe(
         Step::SetUp => {
             kinds = vec![FactorKind::Passkey, FactorKind::App];
             answer.app_url = app::url(identity, challenge)?;
+        }
+        Step::Done if !progress.new_factors.is_empty() => {
+            answer.recovery_codes = recovery_codes::derive(identity, challenge.row.id);
+            let is_new = |code: &String| {
+                progress.new_factors.iter().any(|it| it.data == recovery_codes::hash(user.id, code))
+            };
+            answer.recovery_codes.retain(is_new);
         }
         Step::Password | Step::Code(_) | Step::Done => {}
     }

@@ -91,7 +91,7 @@ impl Progress {
 
     fn present_factor(&self, user: &user::Model, uses_phone: bool) -> Option<Step> {
         let has = |method| self.methods.has(method);
-        if user.has_strong_factor {
+        if user.has_strong_factor() {
             return (self.methods.strength() < Strength::Strong).then_some(Step::Strong);
         }
         let sets_up = self.sets_up(user);
@@ -128,8 +128,8 @@ impl Progress {
     }
 
     /// Returns true if the person still has to set up a strong factor.
-    fn sets_up(&self, user: &user::Model) -> bool {
-        let is_missing = self.rules.strength == Strength::Strong && !user.has_strong_factor;
+    pub(super) fn sets_up(&self, user: &user::Model) -> bool {
+        let is_missing = self.rules.strength == Strength::Strong && !user.has_strong_factor();
         (self.goal == Goal::AddFactor || is_missing) && self.new_factors.is_empty()
     }
 }

@@ -71,7 +71,7 @@ impl Rules {
 
     /// Returns the strength that a session of this user needs. A person who has a strong factor always needs it.
     pub(crate) fn strength_for(self, user: &user::Model) -> Strength {
-        if user.has_strong_factor { Strength::Strong } else { self.strength }
+        if user.has_strong_factor() { Strength::Strong } else { self.strength }
     }
 
     /// Returns true if codes go to the phone, and so its number must be confirmed.

@@ -89,7 +89,8 @@ fn begin(
 
 /// Stores a new challenge, unless its session has begun the same one in the last minutes.
 ///
-/// So a program that repeats a refused call does not fill the table, and two tabs share their challenge.
+/// So a program that repeats a refused call does not fill the table, and two tabs share their challenge. A challenge
+/// for a new factor or number is never shared: a copy of the session could read the secret of the new app.
 pub(crate) async fn store(identity: &Identity, mut new: Challenge) -> Result<Challenge, Error> {
     use challenge::Column;
     let open = challenge::Entity::find()
@@ -98,12 +99,11 @@ pub(crate) async fn store(identity: &Identity, mut new: Challenge) -> Result<Cha
         .filter(Column::UsedAt.is_null())
         .filter(Column::CreatedAt.gt(identity.clock.now() - RECENT))
         .order_by_desc(Column::Id);
-    for row in open.all(identity.database.read()).await? {
+    let may_share = new.progress.goal != Goal::ChangePhone && !new.progress.sets_up(&new.user);
+    let earlier = if may_share { open.all(identity.database.read()).await? } else { Vec::new() };
+    for row in earlier {
         let progress = Challenge::progress_of(&row)?;
-        if progress.goal == new.progress.goal
-            && progress.rules == new.progress.rules
-            && progress.new_factors.is_empty()
-        {
+        if progress.goal == new.progress.goal && progress.rules == new.progress.rules {
             return Ok(Challenge { row, user: new.user, progress });
         }
     }
@@ -133,5 +133,15 @@ pub(crate) async fn add_proof(tx: &Transaction, id: Uuid, proof: &Proof) -> Resu
         .filter(session::Column::Id.eq(id))
         .exec(&**tx)
         .await?;
+    Ok(())
+}
+
+/// Lets a session count as one with a password alone, because the person has removed their last strong factor.
+pub(crate) async fn forget_factors(tx: &Transaction, id: Uuid) -> Result<(), Error> {
+    let mut methods = Methods::default();
+    methods.add(Method::Password);
+    let update = session::Entity::update_many()
+        .col_expr(session::Column::Methods, Expr::value(methods.to_string()));
+    update.filter(session::Column::Id.eq(id)).exec(&**tx).await?;
     Ok(())
 }

@@ -30,6 +30,15 @@ impl SessionService for Identity {
         Ok(Response::new(answer.await?))
     }
 
+    async fn revoke_refresh_token(
+        &self,
+        request: Request<RevokeRefreshTokenRequest>,
+    ) -> Result<Response<RevokeRefreshTokenResponse>, Status> {
+        Ok(Response::new(
+            sessions::revoke_by_token::revoke_by_token(self, request.into_inner()).await?,
+        ))
+    }
+
     async fn list_sessions(
         &self,
         request: Request<ListSessionsRequest>,

@@ -30,7 +30,8 @@ ALTER TABLE users ADD COLUMN signed_up_at timestamptz;
 
 -- The number to which a code was sent that the person has entered. It counts while it is equal to `phone`.
 ALTER TABLE users ADD COLUMN confirmed_phone varchar(16) NOT NULL DEFAULT '';
-ALTER TABLE users ADD COLUMN has_strong_factor boolean NOT NULL DEFAULT false;
+-- The time since which the person has had a passkey or an authenticator app. Null while they have none.
+ALTER TABLE users ADD COLUMN first_factor_at timestamptz;
 -- The wrong codes since the last right one, and the end of the pause that they have caused.
 ALTER TABLE users ADD COLUMN wrong_codes integer NOT NULL DEFAULT 0;
 ALTER TABLE users ADD COLUMN codes_paused_until timestamptz;

@@ -25,6 +25,10 @@ pub(crate) struct Organisations {
     pub managers: HashSet<Uuid>,
     /// The organisation whose last owner every user is; empty if there is none.
     pub last_owner_of: String,
+    /// The rules for the sign-in of every person.
+    pub sign_in_policy: SignInPolicy,
+    /// The error with which the question for these rules fails.
+    pub policy_failure: Option<Code>,
     /// The users whose memberships were removed.
     pub removed: Vec<String>,
     /// The users who are not used anywhere.
@@ -90,6 +94,20 @@ impl MembershipService for FakeOrganisations {
         }
         state.removed.push(request.into_inner().user_id);
         Ok(Response::new(RemoveAllMembershipsResponse {}))
+    }
+
+    async fn get_sign_in_policy(
+        &self,
+        request: Request<GetSignInPolicyRequest>,
+    ) -> Answer<GetSignInPolicyResponse> {
+        assert!(service::Caller::of(&request)?.has_scope("clients.read"));
+        let state = self.state();
+        match state.policy_failure {
+            Some(code) => Err(Status::new(code, "no rules")),
+            None => Ok(Response::new(GetSignInPolicyResponse {
+                sign_in_policy: Some(state.sign_in_policy),
+            })),
+        }
     }
 
     async fn find_unused_users(

@@ -77,8 +77,15 @@ pub(crate) async fn update(
     if is_own && (phone.is_some() || has("recovery_email")) {
         let password = Fields::only("password", parse_current(&password))?;
         verified = Some(identity.require_password(caller, from, password).await?);
-        if phone.is_some() {
-            require_recent_factor(identity, caller).await?;
+        if let Some(Some(number)) = &phone
+            && require_recent_factor(identity, caller).await?.requires_phone
+            && number.is_none()
+        {
+            return Err(Fields::rejected(
+                "user.phone",
+                Malformed("a number: your organisation requires one"),
+            )
+            .into());
         }
     }
 
@@ -129,6 +136,7 @@ pub(crate) async fn update(
             .col_expr(Column::Locale, Expr::value(after.locale.as_str()))
             .col_expr(Column::TimeZone, Expr::value(after.time_zone.as_str()))
             .col_expr(Column::Phone, Expr::value(after.phone.as_str()))
+            .col_expr(Column::ConfirmedPhone, Expr::value(after.confirmed_phone.as_str()))
             .col_expr(Column::RecoveryEmail, Expr::value(after.recovery_email.as_str()))
             .col_expr(Column::MustChangePassword, Expr::value(after.must_change_password))
             .col_expr(Column::UpdatedAt, Expr::value(now))

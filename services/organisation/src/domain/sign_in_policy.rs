@@ -19,6 +19,16 @@ pub(crate) struct Setting {
 }
 
 impl Setting {
+    /// Returns the setting with another level. `None` if only a manager of the organisation above may choose it.
+    ///
+    /// An administrator who was given an exception can keep it or tighten it.
+    pub(crate) fn change(self, level: i32, inherited: i32, may_loosen: bool) -> Option<Self> {
+        let is_looser = level != INHERIT && level < inherited;
+        let is_within_exception = self.is_exception && self.level != INHERIT && level >= self.level;
+        let is_exception = may_loosen || is_within_exception && (is_looser || level == self.level);
+        (is_exception || !is_looser).then_some(Self { level, is_exception })
+    }
+
     fn apply_to(self, inherited: i32) -> i32 {
         match self.level {
             INHERIT => inherited,
@@ -89,5 +99,13 @@ mod tests {
         assert_eq!(level(&[(2, false), (3, false)]), 3);
         assert_eq!(level(&[(3, false), (1, true), (INHERIT, false)]), 1);
         assert_eq!(level(&[(3, false), (1, false)]), 3);
+    }
+
+    #[test]
+    fn an_administrator_can_tighten_an_exception_but_not_widen_it() {
+        let given = Setting { level: 1, is_exception: true };
+        let tightened = given.change(2, 3, false).unwrap();
+        assert_eq!(tightened.apply_to(3), 2);
+        assert_eq!(tightened.change(1, 3, false), None);
     }
 }

@@ -3,7 +3,7 @@ use kernel::{Fields, Malformed, Mask};
 use sea_orm::{ConnectionTrait, Value};
 
 use crate::{
-    domain::{rights::Rights, sign_in_policy::INHERIT},
+    domain::rights::Rights,
     entity::{
         organisation::{self, Column},
         sign_in_policy::{self, level_of},
@@ -52,29 +52,30 @@ impl SignInChange {
         }
         let may_loosen = rights.allow_to_loosen();
         let inherited = sign_in_policy::above(connection, before.id).await?;
+        let present = sign_in_policy::settings(before);
         let rules = [
             (
                 "sign_in_factor",
                 self.factor,
-                before.sign_in_factor,
+                present.factor,
                 inherited.factor,
                 [Column::SignInFactor, Column::IsFactorException],
             ),
             (
                 "phone_number",
                 self.phone,
-                before.phone_number,
+                present.phone,
                 inherited.phone,
                 [Column::PhoneNumber, Column::IsPhoneException],
             ),
         ];
         for (field, wanted, present, inherited, [level, is_exception]) in rules {
-            // An administrator who saves an unchanged value keeps the exception that they were given.
-            let Some(wanted) = wanted.filter(|it| *it != present || may_loosen) else { continue };
-            if wanted != INHERIT && wanted < inherited && !may_loosen {
-                return Err(Error::SignInPolicyLooser { field });
-            }
-            columns.extend([(level, wanted.into()), (is_exception, may_loosen.into())]);
+            let Some(wanted) = wanted else { continue };
+            let after = present
+                .change(wanted, inherited, may_loosen)
+                .ok_or(Error::SignInPolicyLooser { field })?;
+            columns
+                .extend([(level, after.level.into()), (is_exception, after.is_exception.into())]);
         }
         Ok(columns)
     }

@@ -129,6 +129,19 @@ impl Browser {
         self.tell("Emulation.setScriptExecutionDisabled", json!({ "value": !allow })).await;
     }
 
+    /// Gives the browser an authenticator that keeps passkeys and verifies its user. Returns its identifier.
+    pub async fn add_authenticator(&self) -> Value {
+        self.tell("WebAuthn.enable", json!({})).await;
+        let options = json!({ "protocol": "ctap2", "transport": "internal", "hasResidentKey": true, "hasUserVerification": true, "isUserVerified": true });
+        self.tell("WebAuthn.addVirtualAuthenticator", json!({ "options": options })).await["authenticatorId"].clone()
+    }
+
+    /// Lets an authenticator answer at once, as if the person touched it, or lets it wait.
+    pub async fn touch(&self, authenticator: &Value, enabled: bool) {
+        let parameters = json!({ "authenticatorId": authenticator, "enabled": enabled });
+        self.tell("WebAuthn.setAutomaticPresenceSimulation", parameters).await;
+    }
+
     async fn tell(&self, command: &'static str, parameters: Value) -> Value {
         self.client.issue_cmd(DevTools { command, parameters }).await.expect(command)
     }

@@ -6,6 +6,8 @@ mod application;
 mod browser;
 mod clients;
 mod example;
+mod factor_matrix;
+mod factors;
 mod frame;
 mod imports;
 mod invited;

@@ -16,6 +16,7 @@ mod main_story;
 mod openid;
 mod operators;
 mod refusals;
+mod second_factors;
 mod sessions;
 mod sign_up;
 mod source_000;

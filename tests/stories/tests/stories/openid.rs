@@ -7,3 +7,4 @@ mod prompts;
 pub mod scene;
 mod setup;
 mod sign_out;
+mod strength;

@@ -24,8 +24,6 @@ pub(crate) fn of_field(field: &FieldDescriptor) -> &str {
 /// Returns the name of a message's schema. `ListRolesResponse` becomes `Roles`.
 pub(crate) fn of_message(message: &MessageDescriptor) -> &str {
     match message.name() {
-        "AnswerFactorChallengeResponse" => "FactorAnswer",
-        "CompleteFactorChallengeResponse" => "CompletedFactorChallenge",
         "RenewRecoveryCodesResponse" => "RecoveryCodes",
         "BatchCheckPermissionsResponse" => "PermissionCheckResults",
         "CreateApplicationResponse" => "CreatedApplication",

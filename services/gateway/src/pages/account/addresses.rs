@@ -19,7 +19,10 @@ use super::{Account, done, show_with};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     markup,
-    pages::{challenge, refusals},
+    pages::{
+        challenge, refusals,
+        second_factor::{Onward, lead},
+    },
     say,
     web::{
         errors::Errors,
@@ -27,6 +30,7 @@ use crate::{
         layout::page,
         notice::notice,
         refusal::Refusal,
+        second_factor::challenge_of,
         session::{Session, redirect_to_sign_in},
         top::user,
     },
@@ -95,6 +99,12 @@ async fn request_change(
         account.notice = Some(notice);
         return Ok(account.page());
     };
+    if let Refusal::Service(problem) = &refusal
+        && let Some(token) = challenge_of(problem)
+    {
+        let path = if is_recovery { "/account/recovery-address" } else { "/account/address" };
+        return lead(gateway, &token, Onward::to(path).with(field, &email)).await;
+    }
     let rows = [&refusals::new_address(field)[..], &refusals::password(password)].concat();
     let errors = refusal.explain(&rows)?;
     let mut account = Account::read(gateway, &person, errors).await?;

@@ -4,7 +4,8 @@ use api::{
     },
     organisation::v1::SignInFactor,
 };
-use axum::{extract::State, response::Response};
+use askama::Template;
+use axum::{extract::State, http::StatusCode, response::Response};
 use service::Auth;
 
 use super::{done, show_with};
@@ -12,14 +13,21 @@ use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{
         refusals,
-        second_factor::{Onward, RecoveryCodes, begin, lead},
+        second_factor::{Onward, begin, lead},
     },
     web::{
         form::{Form, Submitted},
+        layout::page,
         refusal::Refusal,
         second_factor::challenge_of,
     },
 };
+
+#[derive(Template)]
+#[template(path = "account/recovery_codes.html")]
+struct RecoveryCodes {
+    codes: Vec<String>,
+}
 
 /// `POST /account/factors`: does what the pressed button says, and leads back to the page (303).
 ///
@@ -58,7 +66,7 @@ async fn apply(gateway: &Gateway, person: &Auth, form: &Form) -> Result<Response
                 .await?
                 .into_inner()
                 .recovery_codes;
-            return Ok(RecoveryCodes { codes, onward: Onward::to("/account") }.show());
+            return Ok(page(StatusCode::OK, RecoveryCodes { codes }));
         }
         "remove" => drop(
             factors.remove_factor(RemoveFactorRequest { id: form.text("id").to_owned() }).await?,

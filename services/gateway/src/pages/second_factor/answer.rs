@@ -1,13 +1,13 @@
 use api::identity::v1::{
-    AnswerFactorChallengeRequest, AnswerFactorChallengeResponse, CompleteFactorChallengeRequest,
-    FactorGoal, FactorStep, answer_factor_challenge_request::Answer,
+    AnswerFactorChallengeRequest, CompleteFactorChallengeRequest, FactorChallenge, FactorGoal,
+    FactorStep, answer_factor_challenge_request::Answer,
 };
 use axum::{
     extract::State,
     response::{IntoResponse, Redirect, Response},
 };
 
-use super::{Onward, Question, RecoveryCodes, ask, over, read, send_code};
+use super::{Onward, Question, ask, over, read, send_code};
 use crate::{
     http::{clients::Gateway, cookies, problem::Problem, visitor::Visitor},
     openid::application_of,
@@ -44,12 +44,11 @@ pub(in crate::pages) async fn sign_in_with_passkey(
     form: &Form,
 ) -> Result<Response, Problem> {
     let passkey = Answer::Passkey(form.text("passkey").to_owned());
-    let answered = submit(gateway, visitor, form.text("challenge"), passkey, "").await?;
-    let challenge = answered.challenge.unwrap_or_default();
+    let challenge = submit(gateway, visitor, form.text("challenge"), passkey, "").await?;
     if challenge.step() != FactorStep::Done {
         return super::lead(gateway, &challenge.token, Onward::of(form)).await;
     }
-    finish(gateway, visitor, earlier, Question::new(challenge, Onward::of(form)), Vec::new()).await
+    finish(gateway, visitor, earlier, Question::new(challenge, Onward::of(form))).await
 }
 
 async fn take_step(
@@ -67,15 +66,11 @@ async fn take_step(
         return send_code(gateway, question).await;
     }
 
-    let mut codes = Vec::new();
     if let Some(answer) =
         typed_answer(form).filter(|_| question.challenge.step() != FactorStep::Done)
     {
         match submit(gateway, visitor, token, answer, &question.display_name).await {
-            Ok(answered) => {
-                question.challenge = answered.challenge.unwrap_or_default();
-                codes = answered.recovery_codes;
-            }
+            Ok(challenge) => question.challenge = challenge,
             // The form was sent twice, or another tab has gone on.
             Err(problem) if problem.reason == "CHALLENGE_STEP_WRONG" => {
                 question.challenge = read(gateway, token).await?
@@ -93,8 +88,10 @@ async fn take_step(
             }
         }
     }
+    let has_seen_codes =
+        question.challenge.recovery_codes.is_empty() || form.text("action") == "finish";
     match question.challenge.step() {
-        FactorStep::Done => finish(gateway, visitor, earlier, question, codes).await,
+        FactorStep::Done if has_seen_codes => finish(gateway, visitor, earlier, question).await,
         _ => ask(gateway, question).await,
     }
 }
@@ -117,7 +114,7 @@ async fn submit(
     token: &str,
     answer: Answer,
     name: &str,
-) -> Result<AnswerFactorChallengeResponse, Problem> {
+) -> Result<FactorChallenge, Problem> {
     let request = AnswerFactorChallengeRequest {
         challenge_token: token.to_owned(),
         answer: Some(answer),
@@ -125,7 +122,13 @@ async fn submit(
         device: visitor.browser(),
     };
     let own = gateway.peers.own().await?;
-    Ok(gateway.factors(own).answer_factor_challenge(request).await?.into_inner())
+    Ok(gateway
+        .factors(own)
+        .answer_factor_challenge(request)
+        .await?
+        .into_inner()
+        .challenge
+        .unwrap_or_default())
 }
 
 /// Completes a challenge, and leads on. The challenge of a link stays in its cookie: the form behind the link ends it.
@@ -134,11 +137,10 @@ async fn finish(
     visitor: &Visitor,
     earlier: Session,
     question: Question,
-    codes: Vec<String>,
 ) -> Result<Response, Problem> {
     let Question { challenge, mut onward, remember, .. } = question;
     if challenge.goal() == FactorGoal::UseLink {
-        return Ok(go_on(onward, codes));
+        return Ok(go_on(&onward));
     }
     let request = CompleteFactorChallengeRequest {
         challenge_token: challenge.token,
@@ -154,7 +156,7 @@ async fn finish(
     if is_other_person && !onward.next.starts_with("/invitations/") {
         onward.kept.clear();
     }
-    let mut response = second_factor::forget(gateway, go_on(onward, codes));
+    let mut response = second_factor::forget(gateway, go_on(&onward));
     if !completed.remembered_token.is_empty() {
         let name = cookies::remembered_name(gateway);
         cookies::set(gateway, &mut response, name, &completed.remembered_token, 30 * 86_400);
@@ -166,12 +168,9 @@ async fn finish(
     Ok(session.keep(gateway, earlier, response).await)
 }
 
-fn go_on(onward: Onward, codes: Vec<String>) -> Response {
-    if !codes.is_empty() {
-        RecoveryCodes { codes, onward }.show()
-    } else if onward.kept.is_empty() {
-        Redirect::to(&onward.next).into_response()
-    } else {
-        Redirect::temporary(&onward.next).into_response()
+fn go_on(onward: &Onward) -> Response {
+    match onward.kept.is_empty() {
+        true => Redirect::to(&onward.next).into_response(),
+        false => Redirect::temporary(&onward.next).into_response(),
     }
 }

@@ -2,7 +2,7 @@ use std::fmt::Write;
 
 use api::identity::v1::{FactorChallenge, FactorGoal, FactorKind, FactorStep};
 use askama::Template;
-use axum::{http::StatusCode, response::Response};
+use axum::response::Response;
 use qrcodegen::{QrCode, QrCodeEcc};
 
 use super::Onward;
@@ -25,20 +25,6 @@ pub(super) struct Question {
     /// True if the person has just asked for another code.
     pub is_sent_again: bool,
     pub errors: Errors,
-}
-
-/// The page that shows new recovery codes, once.
-#[derive(Template)]
-#[template(path = "second_factor/recovery_codes.html")]
-pub(in crate::pages) struct RecoveryCodes {
-    pub codes: Vec<String>,
-    pub onward: Onward,
-}
-
-impl RecoveryCodes {
-    pub(in crate::pages) fn show(self) -> Response {
-        allow_redirects(page(StatusCode::OK, self))
-    }
 }
 
 impl Question {
@@ -66,6 +52,7 @@ impl Question {
             FactorStep::Phone => "factor-phone",
             FactorStep::ConfirmPhone => "factor-confirm-phone",
             FactorStep::SetUp => "factor-set-up",
+            FactorStep::Done if !self.challenge.recovery_codes.is_empty() => "recovery-codes",
             FactorStep::Done => "factor-done",
             FactorStep::Password | FactorStep::Strong | FactorStep::Unspecified => "factor-prove",
         })

@@ -54,7 +54,7 @@ async fn the_user_name_is_the_address_and_needs_two_scopes() {
 
 /// Returns the names of the claims that say more than who has signed in, and when.
 fn personal_claims(id_token: &str) -> Vec<String> {
-    let always = ["iss", "sub", "aud", "iat", "exp", "auth_time", "acr", "sid"];
+    let always = ["iss", "sub", "aud", "iat", "exp", "auth_time", "acr", "amr", "sid"];
     let claims = claims_of(id_token);
     let names = claims.as_object().expect("claims").keys();
     let mut names: Vec<_> =

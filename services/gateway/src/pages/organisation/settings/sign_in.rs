@@ -44,7 +44,7 @@ impl SignInRules {
     async fn read(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
         let head = Head::read(gateway, person, id, "settings").await?;
         head.require("organisations.update")?;
-        let chosen = head.organisation.sign_in_policy.unwrap_or_default();
+        let chosen = shown(&head.organisation);
         Ok(Self { head, chosen, is_saved: false, errors: Errors::default() })
     }
 
@@ -73,8 +73,9 @@ impl SignInRules {
         let words = |value: &str| say(&format!("{}.{value}", rule.message));
         let inherited = (1..).zip(rule.values).find(|(number, _)| *number == rule.inherited.max(2));
         let option = |(number, value): (i32, &&'static str)| {
-            let is_looser =
-                number < rule.inherited && !self.head.organisation.may_loosen_sign_in_policy;
+            let lowest =
+                if rule.chosen > 1 { rule.chosen.min(rule.inherited) } else { rule.inherited };
+            let is_looser = number < lowest && !self.head.organisation.may_loosen_sign_in_policy;
             let (label, about) = match number {
                 1 => (
                     say("sign-in-rule-inherit"),
@@ -86,6 +87,17 @@ impl SignInRules {
             (*value, label, about, number == rule.chosen.max(1))
         };
         (1..).zip(rule.values).map(option).collect()
+    }
+}
+
+/// Returns the organisation's own rules. A value that has given way to a stricter rule above is shown as inherited.
+fn shown(organisation: &Organisation) -> SignInPolicy {
+    let own = organisation.sign_in_policy.unwrap_or_default();
+    let effective = organisation.effective_sign_in_policy.unwrap_or(own);
+    let shown = |own: i32, effective: i32| if own == effective { own } else { 1 };
+    SignInPolicy {
+        sign_in_factor: shown(own.sign_in_factor, effective.sign_in_factor),
+        phone_number: shown(own.phone_number, effective.phone_number),
     }
 }
 
@@ -123,13 +135,23 @@ pub(super) async fn change(
         sign_in_factor: number("sign_in_factor", FACTORS)?,
         phone_number: number("phone_number", PHONES)?,
     };
+    // A manager from above makes an exception of each value that they save. So only changed ones are saved.
+    let before = SignInRules::read(&gateway, &person, &id).await?;
+    let changed = before
+        .rules()
+        .into_iter()
+        .filter(|rule| number(rule.field, rule.values).is_ok_and(|it| it != rule.chosen));
+    let paths = Vec::from_iter(changed.map(|rule| format!("sign_in_policy.{}", rule.field)));
+    if paths.is_empty() {
+        return Ok(saved(&id, "sign-in"));
+    }
     let request = UpdateOrganisationRequest {
         organisation: Some(Organisation {
             id: id.clone(),
             sign_in_policy: Some(chosen),
             ..Default::default()
         }),
-        update_mask: Some(FieldMask { paths: vec!["sign_in_policy".to_owned()] }),
+        update_mask: Some(FieldMask { paths }),
         request_id: String::new(),
     };
     let mut organisations = gateway.organisations(person.clone());
@@ -137,8 +159,5 @@ pub(super) async fn change(
         return Ok(saved(&id, "sign-in"));
     };
     let errors = refusal.explain(refusals::SIGN_IN_POLICY)?;
-    Ok(page(
-        errors.status(),
-        SignInRules { chosen, errors, ..SignInRules::read(&gateway, &person, &id).await? },
-    ))
+    Ok(page(errors.status(), SignInRules { chosen, errors, ..before }))
 }

@@ -1,0 +1,94 @@
+use testkit::eventually;
+
+use super::*;
+
+testkit::on_both_databases!(
+    lost_factors_go_a_day_after_two_administrators_agree,
+    the_mailed_link_stops_a_reset_whatever_administrators_do,
+    a_request_waits_a_week_and_a_program_is_no_administrator,
+    an_operator_removes_all_factors_at_once,
+);
+
+async fn request(by: &Caller, user: &str) -> Result<FactorReset, Status> {
+    let request = RequestFactorResetRequest { user_id: user.to_owned() };
+    Ok(by.factors().request_factor_reset(request).await?.into_inner().reset.unwrap())
+}
+
+async fn owner_id(stage: &Stage) -> String {
+    stage.read(&stage.challenge().await).await.unwrap().user_id
+}
+
+async fn lost_factors_go_a_day_after_two_administrators_agree(bench: Bench) {
+    let stage = stage(bench).await;
+    let WithApp { tokens, .. } = stage.with_app().await;
+    let id = owner_id(&stage).await;
+    assert_eq!(reason(request(&stage.person(), &id).await), "PERMISSION_MISSING");
+    let first = stage.manager();
+    request(&first, &id).await.unwrap();
+    assert_eq!(request(&first, &id).await.unwrap().due_at, None);
+    let due_at = request(&stage.manager(), &id).await.unwrap().due_at;
+    assert_eq!(due_at, Some(api::timestamp(stage.bench.infra.clock.now() + Duration::hours(24))));
+
+    stage.pass(Duration::hours(23));
+    stage.challenge().await;
+    stage.pass(Duration::hours(1));
+    eventually("the reset", async || {
+        (stage.notices().await == ["added", "all_removed"]).then_some(())
+    })
+    .await;
+    assert_eq!(reason(stage.refresh(&tokens).await), "REFRESH_TOKEN_INVALID");
+    let listed = stage.list(&stage.sign_in(OWNER).await.unwrap().tokens.unwrap()).await;
+    assert_eq!((listed.factors.len(), listed.recovery_codes, listed.reset), (0, 0, None));
+}
+
+async fn the_mailed_link_stops_a_reset_whatever_administrators_do(bench: Bench) {
+    let stage = stage(bench).await;
+    stage.with_app().await;
+    let id = owner_id(&stage).await;
+    request(&stage.manager(), &id).await.unwrap();
+    request(&stage.manager(), &id).await.unwrap();
+    // This ends the other links of the person.
+    let update = UpdateUserRequest {
+        user: Some(User { id: id.clone(), must_change_password: true, ..Default::default() }),
+        update_mask: Some(prost_types::FieldMask {
+            paths: vec!["must_change_password".to_owned()],
+        }),
+        password: String::new(),
+    };
+    stage.manager().users().update_user(update).await.unwrap();
+
+    let mail = stage.messages(Purpose::KeepFactors, AccountMail::FactorReset).await.pop().unwrap();
+    let link_token = mail.variables["link"].rsplit('/').next().unwrap().to_owned();
+    let anonymous = CancelFactorResetRequest { user_id: id.clone(), link_token: String::new() };
+    assert_eq!(reason(stage.factors().cancel_factor_reset(anonymous).await), "TOKEN_INVALID");
+    stage
+        .factors()
+        .cancel_factor_reset(CancelFactorResetRequest { link_token, user_id: String::new() })
+        .await
+        .unwrap();
+    let listed = stage.manager().factors().list_factors(ListFactorsRequest { user_id: id }).await;
+    assert_eq!(listed.unwrap().into_inner().reset, None);
+}
+
+async fn a_request_waits_a_week_and_a_program_is_no_administrator(bench: Bench) {
+    let stage = stage(bench).await;
+    stage.with_phone().await;
+    let id = owner_id(&stage).await;
+    request(&stage.manager(), &id).await.unwrap();
+    let program = stage.new_id();
+    stage.organisations().managers.insert(program);
+    assert_eq!(reason(request(&stage.account_of(program, ""), &id).await), "TOKEN_INVALID");
+    stage.pass(Duration::days(7));
+    assert_eq!(request(&stage.manager(), &id).await.unwrap().due_at, None);
+}
+
+async fn an_operator_removes_all_factors_at_once(bench: Bench) {
+    let stage = stage(bench).await;
+    let WithApp { tokens, .. } = stage.with_app().await;
+    crate::reset_factors_at_once(&stage.bench.infra, OWNER.0).await.unwrap();
+    assert_eq!(reason(stage.refresh(&tokens).await), "REFRESH_TOKEN_INVALID");
+    assert_eq!(stage.notices().await, ["added", "all_removed"]);
+    stage.sign_in(OWNER).await.unwrap();
+    let again = crate::reset_factors_at_once(&stage.bench.infra, OWNER.0).await;
+    assert_eq!(again.unwrap_err().to_string(), "this person has no second factor");
+}

@@ -1,0 +1,44 @@
+//! Applications ask how well a person has proved who they are, and learn it.
+
+use serde_json::json;
+
+use super::scene::{ADA, Scene, claims_of, request};
+use crate::second_factors::enter_code;
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn any_listed_strength_is_enough() {
+    let scene = Scene::set().await;
+    let wiki = scene.register_for_ada(json!({})).await;
+    for values in ["1+2+3", "3+1", "urn:other"] {
+        let claims =
+            claims_of(&scene.sign_in(&wiki, &format!("scope=openid&acr_values={values}")).await.id);
+        assert_eq!((&claims["acr"], &claims["amr"]), (&json!("1"), &json!(["pwd"])));
+    }
+    for more in
+        ["acr_values=2+3", r#"claims={"id_token":{"acr":{"essential":true,"values":["2"]}}}"#]
+    {
+        let asked = scene.open(&request(&wiki, &format!("scope=openid&{more}"))).await;
+        assert!(asked.location.starts_with("/second-factor?next=/oauth2/authorize"), "{asked:?}");
+        let silent = scene.open(&request(&wiki, &format!("scope=openid&prompt=none&{more}"))).await;
+        assert!(silent.location.contains("error=login_required"), "{silent:?}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_stricter_rule_ends_the_tokens_of_a_weaker_sign_in() {
+    let scene = Scene::set().await;
+    let wiki = scene.register_for_ada(json!({})).await;
+    let tokens = scene.sign_in(&wiki, "scope=openid").await;
+    let rule = json!({ "sign_in_policy": { "sign_in_factor": "code" } });
+    scene.owner.patch(&format!("/api/organisations/{}", scene.school), &rule).await.expect(200);
+    assert!(scene.refresh(&wiki, &tokens).await.body.contains("invalid_grant"));
+    assert_eq!(scene.open(&request(&wiki, "scope=openid")).await.code(), None);
+
+    let refresh_token = scene.cookie.split_once('=').expect("a cookie").1;
+    let anybody = scene.platform.anonymous();
+    let refused =
+        anybody.post("/api/sessions/refresh", &json!({ "refresh_token": refresh_token })).await;
+    enter_code(&scene.platform, &refused.body["metadata"]["challenge"], ADA, 1).await;
+    let claims = claims_of(&scene.sign_in(&wiki, "scope=openid").await.id);
+    assert_eq!((&claims["acr"], &claims["amr"]), (&json!("2"), &json!(["mfa", "otp", "pwd"])));
+}
