@@ -515,6 +515,7 @@ factor-recovery-code = Notfallcode
 factor-recovery-code-hint = Nur falls Sie Ihren Passkey nicht benutzen können.
 recovery-codes = Ihre Notfallcodes
 recovery-codes-about = Wenn Sie Ihren Passkey oder Ihre App verlieren, lässt Sie jeder dieser Codes einmal hinein. Drucken Sie sie aus, oder bewahren Sie sie sicher auf. Sie sehen sie nur jetzt.
+recovery-codes-finish = Ihr neuer Faktor und diese Codes gelten, sobald Sie die Schaltfläche drücken.
 recovery-codes-saved = Ich habe sie gesichert
 recovery-codes-renew = Neue Notfallcodes erzeugen
 recovery-codes-left =

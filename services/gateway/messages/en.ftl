@@ -515,6 +515,7 @@ factor-recovery-code = Recovery code
 factor-recovery-code-hint = Only if you cannot use your passkey.
 recovery-codes = Your recovery codes
 recovery-codes-about = If you lose your passkey or your app, each of these codes lets you in once. Print them or keep them in a safe place. You see them only now.
+recovery-codes-finish = Your new factor and these codes work once you press the button.
 recovery-codes-saved = I have saved them
 recovery-codes-renew = Get new recovery codes
 recovery-codes-left =

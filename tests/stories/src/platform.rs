@@ -115,8 +115,14 @@ impl Platform {
         let http = format!("http://localhost:{}", addresses.http.port());
         let mut raw = RawSettings::default();
         raw.set("public_url", &http);
-        let mut platform =
-            Self::embedded_at(addresses, new_folder(), None, raw, Some(running_clock())).await;
+        let mut platform = Self::embedded_at(
+            addresses,
+            new_folder(),
+            None,
+            raw,
+            Some(ManualClock::running_from(Clock::System.now())),
+        )
+        .await;
         platform.http = http;
         platform
     }

@@ -293,7 +293,10 @@ async fn every_described_parameter_and_field_is_read() {
         let (alone, rest): (Vec<_>, Vec<_>) = members.iter().partition(|member| {
             method == "PATCH" && ["status", "archived", "email"].contains(&member.as_str())
         });
-        for chosen in std::iter::once(rest).chain(alone.into_iter().map(|member| vec![member])) {
+        // A problem names at most 20 fields.
+        let parts =
+            if rest.len() > 15 { rest.chunks(10).map(<[_]>::to_vec).collect() } else { vec![rest] };
+        for chosen in parts.into_iter().chain(alone.into_iter().map(|member| vec![member])) {
             let body: Map<_, _> =
                 chosen.iter().map(|member| ((*member).clone(), json!({"wrong": {}}))).collect();
             if body.is_empty() && !members.is_empty() {
@@ -342,6 +345,7 @@ async fn every_change_documents_its_request_headers() {
             "/api/service-accounts",
             "/api/forgotten-password",
             "/api/organisations/{id}/mail-",
+            "/api/factor-challenges",
             "/api/registrations",
             "/api/verification-codes",
         ];

@@ -27,7 +27,6 @@ pub(crate) async fn cancel_reset(
     let mut link = None;
     let id = match &caller {
         Some(caller) => own_or_managed(identity, caller, &user_id).await?,
-        None if link_token.is_empty() => return Err(Error::TokenInvalid),
         None => {
             let found = find_by_token(identity, &link_token, &[Purpose::KeepFactors]).await?;
             link = Some(found.id);

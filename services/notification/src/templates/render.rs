@@ -277,6 +277,13 @@ mod tests {
                     }
                     ("undecidable", "en") => "Nobody can decide",
                     ("undecidable", _) => "Noch kann niemand",
+                    ("added", "en") => "was added",
+                    ("added", _) => "hinzugefügt",
+                    // The mail names one change, the first one.
+                    (
+                        "removed" | "phone_changed" | "codes_renewed" | "code_used" | "all_removed",
+                        _,
+                    ) => "",
                     ("outcome", "en") => "rejected",
                     ("outcome", _) => "abgelehnt",
                     _ => variable.sample(),

@@ -35,6 +35,9 @@ fn as_listed(organisation: Organisation) -> Organisation {
     Organisation {
         effective_invitation_policy: None,
         effective_appearance: None,
+        effective_sign_in_policy: None,
+        inherited_sign_in_policy: None,
+        may_loosen_sign_in_policy: false,
         can_have_sub_organisations: false,
         root: false,
         may_move: false,

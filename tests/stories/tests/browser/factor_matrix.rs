@@ -107,19 +107,16 @@ impl Case<'_> {
     }
 }
 
-/// Returns the organisation of a kind of people in the tree of source 001: a service, its portal, its subscriber.
-async fn node(owner: &Client, tier: usize) -> String {
-    let mut id = owner.create_organisation("County", None).await;
-    for name in &["Service", "Portal", "Subscriber"][..=tier] {
-        id = owner.create_organisation(name, Some(&id)).await;
-    }
-    id
+/// Returns the organisation of a kind of people in the tree of source 001. The admin users belong to its root.
+async fn node(owner: &Client, kind: &str) -> String {
+    let service = owner.create_organisation("Service", None).await;
+    if kind == "admin" { service } else { owner.create_organisation(kind, Some(&service)).await }
 }
 
-async fn run_table(kind: &str, tier: usize, words: Words) {
+async fn run_table(kind: &str, words: Words) {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
-    let organisation = node(&owner, tier).await;
+    let organisation = node(&owner, kind).await;
     let admin = Browser::start("en").await;
     admin.open(&platform.anonymous().url("/sign-in")).await;
     admin.sign_in(OWNER).await;
@@ -127,6 +124,13 @@ async fn run_table(kind: &str, tier: usize, words: Words) {
     for (row, (phone, factor)) in ROWS.into_iter().enumerate() {
         let rule = json!({ "sign_in_policy": { "phone_number": phone, "sign_in_factor": factor } });
         owner.patch(&format!("/api/organisations/{organisation}"), &rule).await.expect(200);
+        if kind == "admin" && row == 1 {
+            // The owner is an admin user, too.
+            admin.open(&owner.url("/account")).await;
+            admin.press("Send me a code").await;
+            admin.fill("code", &platform.nth_code_to(OWNER, 1).await).await;
+            admin.press("Continue").await;
+        }
         let case = Case {
             platform: &platform,
             organisation: &organisation,
@@ -134,7 +138,7 @@ async fn run_table(kind: &str, tier: usize, words: Words) {
             phone: format!("+44207946000{row}"),
             requires_phone: phone == "required",
             wants_code: factor == "code",
-            checks: (row == 3 && tier > 0).then_some(kind),
+            checks: (row == 3 && kind != "admin").then_some(kind),
         };
         case.invite(&admin, &words).await;
         case.enrol(&browser, &words).await;
@@ -153,15 +157,15 @@ const GERMAN: Words = Words {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn source_001_the_table_holds_for_admin_users() {
-    run_table("admin", 0, ENGLISH).await;
+    run_table("admin", ENGLISH).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn source_001_the_table_holds_for_portal_users() {
-    run_table("portal", 1, GERMAN).await;
+    run_table("portal", GERMAN).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn source_001_the_table_holds_for_subscriber_users() {
-    run_table("subscriber", 2, ENGLISH).await;
+    run_table("subscriber", ENGLISH).await;
 }

@@ -60,7 +60,6 @@ async fn a_person_adds_a_passkey_and_signs_in_with_one_press() {
     let browser = Browser::start("en").await;
     let authenticator = browser.add_authenticator().await;
     browser.open(&owner.url("/account")).await;
-    browser.check("sign-in-passkey").await;
     browser.sign_in(ADA).await;
     browser.press("Add a passkey or an app").await;
     browser.fill("code", &platform.nth_code_to(ADA, 1).await).await;
@@ -73,7 +72,7 @@ async fn a_person_adds_a_passkey_and_signs_in_with_one_press() {
     browser.sees("Your recovery codes").await;
     browser.check("recovery-codes").await;
     browser.press("I have saved them").await;
-    browser.sees("<b>Laptop</b> (Passkey)").await;
+    browser.sees("<b>Laptop</b>\nPasskey · Added just now").await;
     browser.check("account-factors").await;
     testkit::eventually("the mail about it", async || {
         platform
@@ -94,11 +93,20 @@ async fn a_person_adds_a_passkey_and_signs_in_with_one_press() {
         "username webauthn"
     );
     browser.sees("Sign in with a passkey").await;
+    browser.check("sign-in-passkey").await;
+    browser.allow_scripts(true).await;
     browser.touch(&authenticator, true).await;
     browser.clicks();
     browser.press("Sign in with a passkey").await;
     browser.sees("Last used").await;
     assert_eq!(browser.clicks(), 1);
+
+    // An authenticator that answers at once takes the offer of the address field.
+    browser.allow_scripts(false).await;
+    browser.press("Sign out").await;
+    browser.allow_scripts(true).await;
+    browser.open(&owner.url("/account")).await;
+    browser.sees("Last used").await;
 
     // The removal asks for the passkey again, and then goes on.
     platform.clock.as_ref().expect("a clock").advance(Duration::minutes(5));
@@ -136,6 +144,7 @@ async fn an_invitee_sets_up_an_app_without_scripts_in_german() {
     browser.press("Annehmen und beitreten").await;
     browser.press("Abmelden").await;
 
+    browser.open(&owner.url("/sign-in")).await;
     browser.sign_in(ADA).await;
     browser.check("factor-strong").await;
     browser.fill("code", recovery_code.as_str().expect("a code")).await;

@@ -33,11 +33,10 @@ pub async fn enter_code(platform: &Platform, token: &Value, email: &str, count: 
     anybody.post("/api/factor-challenges/complete", &challenge).await.expect(200)
 }
 
-/// Returns a service with a portal below it, and the administrator of the service. The owner is no member of either.
+/// Returns the owner of a service, the service, and a portal below it.
 async fn service_and_portal(platform: &Platform) -> (Client, String, String) {
     let owner = platform.owner().await;
-    let root = owner.create_organisation("County", None).await;
-    let service = owner.create_organisation("Service", Some(&root)).await;
+    let service = owner.create_organisation("Service", None).await;
     let portal = owner.create_organisation("Portal", Some(&service)).await;
     (owner, service, portal)
 }

@@ -85,6 +85,7 @@ fn text(name: &str) -> &'static str {
         "institution" => "Analytical College",
         "personal_message" | "reason" | "decision_reason" => "I plan the timetable.",
         "password" => "a brass difference engine",
+        "phone" => "+442079460000",
         "locale" => "en",
         "etag" => "v3",
         "page_token" | "next_page_token" => "",

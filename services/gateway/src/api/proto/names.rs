@@ -129,6 +129,8 @@ pub(crate) fn is_nullable(field: &FieldDescriptor) -> bool {
             "obstacle",
         ],
         "ApplicationAccess" => &["invitation_id"],
+        "FactorReset" => &["requester_id"],
+        "ListFactorsResponse" => &["reset"],
         "InvitationImport" => &["stop_reason"],
         "InvitationImportRow" => {
             &["organisation_id", "invitation_id", "reason", "column", "message"]

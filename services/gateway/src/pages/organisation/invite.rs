@@ -241,7 +241,6 @@ impl Invite {
             || !typed.institution.is_empty()
             || !typed.message.is_empty()
             || fields.iter().any(|field| errors.of(field).is_some() || self.is_required(field))
-            || self.requires_phone()
     }
 
     /// Returns the mail domains that can be invited. Empty means all.

@@ -60,7 +60,7 @@ async fn the_mailed_link_stops_a_reset_whatever_administrators_do(bench: Bench) 
     let mail = stage.messages(Purpose::KeepFactors, AccountMail::FactorReset).await.pop().unwrap();
     let link_token = mail.variables["link"].rsplit('/').next().unwrap().to_owned();
     let anonymous = CancelFactorResetRequest { user_id: id.clone(), link_token: String::new() };
-    assert_eq!(reason(stage.factors().cancel_factor_reset(anonymous).await), "TOKEN_INVALID");
+    assert_eq!(reason(stage.factors().cancel_factor_reset(anonymous).await), "LINK_INVALID");
     stage
         .factors()
         .cancel_factor_reset(CancelFactorResetRequest { link_token, user_id: String::new() })
