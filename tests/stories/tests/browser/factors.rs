@@ -74,7 +74,7 @@ async fn a_person_adds_a_passkey_and_signs_in_with_one_press() {
     browser.press("I have saved them").await;
     browser.sees("<b>Laptop</b>\nPasskey · Added just now").await;
     browser.check("account-factors").await;
-    testkit::eventually("the mail about it", async || {
+    let mail = testkit::eventually("the mail about it", async || {
         platform
             .texts_mailed_to(ADA)
             .await
@@ -82,6 +82,10 @@ async fn a_person_adds_a_passkey_and_signs_in_with_one_press() {
             .find(|text| text.contains("added to your account: <b>Laptop</b>"))
     })
     .await;
+    browser
+        .open(mail.split_whitespace().find(|word| word.starts_with("http")).expect("a link"))
+        .await;
+    browser.sees("Second factors").await;
 
     // The address field offers the passkey, too. The authenticator must not accept that offer by itself.
     browser.allow_scripts(true).await;

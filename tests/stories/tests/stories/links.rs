@@ -16,8 +16,11 @@ use service::RawSettings;
 use stories::{Client, PASSWORD, Platform, stopped_clock};
 use testkit::{SmtpSink, eventually, with_token};
 
-/// The templates without a link, and those whose links `source_001` and `sign_up` open.
-const WITHOUT_LINKS: [&str; 7] = [
+/// The templates without a link, and those whose links `source_001`, `sign_up` and the browser's `factors` open.
+const WITHOUT_LINKS: [&str; 10] = [
+    "sign-in-code",
+    "factors-changed",
+    "factor-reset",
     "invitation-expired",
     "registration-expired",
     "verification-code",
