@@ -541,6 +541,7 @@ account-new-recovery = Die Adresse für ein vergessenes Passwort ändern
 account-add-recovery = Eine Adresse für ein vergessenes Passwort hinzufügen
 account-new-recovery-about = Falls Sie Ihr Passwort vergessen, können Sie den Link auch an diese Adresse bekommen. Sie erhalten dort eine E-Mail, um sie zu bestätigen.
 address-sent = Sehen Sie in das Postfach von <strong>{ $email }</strong>: Eine E-Mail mit einem Link ist unterwegs.
+address-once-more = Der Link ist noch nicht gesendet. Geben Sie unten Ihr Passwort ein, und senden Sie ihn.
 address-waits = <strong>{ $email }</strong> wartet darauf, dass Sie den Link in unserer Mail öffnen.
 address-cancel = Änderung abbrechen
 address-cancelled = Die Änderung ist abgebrochen. Ihr Link gilt nicht mehr.

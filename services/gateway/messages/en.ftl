@@ -541,6 +541,7 @@ account-new-recovery = Change the address for a forgotten password
 account-add-recovery = Add an address for a forgotten password
 account-new-recovery-about = If you forget your password, you can also get the link at this address. You will get a mail there to confirm it.
 address-sent = Look into the mailbox of <strong>{ $email }</strong>: a mail with a link is on its way.
+address-once-more = The link is not sent yet. Enter your password below, and send it.
 address-waits = <strong>{ $email }</strong> waits for you to open the link in our mail.
 address-cancel = Cancel the change
 address-cancelled = The change is cancelled. Its link no longer works.

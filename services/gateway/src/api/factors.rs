@@ -92,6 +92,7 @@ async fn answer(mut call: Call) -> Reply {
         given("password").map(Answer::Password),
         given("phone").map(Answer::Phone),
     ];
+    call.renames.push(("answer".to_owned(), "code".to_owned()));
     let mut request = call.request::<AnswerFactorChallengeRequest>()?;
     request.get_mut().answer = answers.into_iter().flatten().next();
     let response = service(&call).answer_factor_challenge(request).await;

@@ -240,7 +240,9 @@ pub(crate) async fn use_where(tx: &Transaction, property: Expr, now: Time) -> Re
     Ok(used.rows_affected)
 }
 
-/// Forgets challenges a week after they have expired. Those for a second factor go at once, because anybody can begin one.
+/// Forgets challenges a week after they have expired.
+///
+/// Those for a second factor go at once, because anybody can begin one.
 pub(crate) async fn prune(database: &Database, now: Time) -> Result<(), DbErr> {
     let is_old = Column::ExpiresAt.lt(now - KEPT).or(Column::Purpose.eq(Purpose::SecondFactor));
     let over = Entity::find().filter(Column::ExpiresAt.lt(now)).filter(is_old);

@@ -42,7 +42,7 @@ pub(crate) async fn answer_challenge(
             .read_optional("phone", &phone, parse_phone)
             .map(|it| Answer::Phone(it.unwrap_or_default())),
         answer => {
-            fields.read("answer", answer.ok_or(Malformed("a password, code, passkey or phone")))
+            fields.read("answer", answer.ok_or(Malformed("the answer that the step asks for")))
         }
     };
     let (Some(name), Some(answer)) = (name, answer) else { return Err(Error::Invalid(fields)) };

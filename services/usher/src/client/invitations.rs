@@ -28,7 +28,7 @@ pub enum InvitationsCommand {
     ///
     /// Write several roles with commas between them. Without a role, the organisation's default role applies.
     /// Times look like 2026-01-31 or 2026-01-31T12:00:00Z. `life_hours` is how long the link works,
-    /// from 1 to 2160 hours.
+    /// from 1 to 2160 hours. A `phone` without a country code is left out.
     ///
     /// The command first says how many people get which role. A wrong row is refused, and the other people are
     /// invited.

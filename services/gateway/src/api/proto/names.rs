@@ -138,9 +138,14 @@ pub(crate) fn is_nullable(field: &FieldDescriptor) -> bool {
         "InvitationPolicy" => &["default_role"],
         "Membership" => &["invitation_id"],
         "MoveOrganisationRequest" => &["new_parent_id"],
-        "Organisation" => {
-            &["parent_id", "external_id", "effective_invitation_policy", "effective_appearance"]
-        }
+        "Organisation" => &[
+            "parent_id",
+            "external_id",
+            "effective_invitation_policy",
+            "effective_appearance",
+            "effective_sign_in_policy",
+            "inherited_sign_in_policy",
+        ],
         "Role" => &["organisation_id", "application_id", "given_below"],
         "Template" => &["organisation_id", "application_id"],
         "User" => &["email_dispute"],
@@ -173,7 +178,9 @@ pub(crate) fn form(field: &FieldDescriptor) -> Form {
         | ("Membership", "suspended_at")
         | ("User", "sign_up")
         | ("Organisation", "can_have_sub_organisations" | "has_sub_organisations" | "root")
-        | ("Organisation", "may_move" | "may_set_external_id") => Form::Hidden,
+        | ("Organisation", "may_move" | "may_set_external_id" | "may_loosen_sign_in_policy") => {
+            Form::Hidden
+        }
         (
             "CreateServiceAccountResponse" | "RotateServiceAccountSecretResponse",
             "service_account",

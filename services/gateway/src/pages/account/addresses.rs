@@ -109,6 +109,7 @@ async fn request_change(
     let errors = refusal.explain(&rows)?;
     let mut account = Account::read(gateway, &person, errors).await?;
     account.typed[usize::from(is_recovery)] = email;
+    account.notice = account.errors.is_empty().then(|| say("address-once-more"));
     Ok(account.page())
 }
 

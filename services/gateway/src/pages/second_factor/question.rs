@@ -9,7 +9,12 @@ use super::Onward;
 use crate::{
     http::headers::allow_redirects,
     say,
-    web::{errors::Errors, layout::page, second_factor::allow_passkeys},
+    web::{
+        errors::Errors,
+        layout::page,
+        second_factor::{PATH, allow_passkeys},
+        session::path_with_next,
+    },
 };
 
 /// The page of one step.
@@ -56,6 +61,11 @@ impl Question {
             FactorStep::Done => "factor-done",
             FactorStep::Password | FactorStep::Strong | FactorStep::Unspecified => "factor-prove",
         })
+    }
+
+    /// Returns the path of this page. Its forms go there, so that a reload still knows where it leads.
+    fn path(&self) -> String {
+        path_with_next(PATH, &self.onward.next)
     }
 
     fn offers(&self, kind: FactorKind) -> bool {
