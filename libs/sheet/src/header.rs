@@ -70,7 +70,11 @@ impl Header {
                 let fits = |it: Meaning| it.column == column.name && it.is_exact == is_exact;
                 (0..names.len()).filter(|index| meanings[*index].is_some_and(fits)).collect()
             };
-            let exact = indexes(true);
+            let mut exact = indexes(true);
+            if column.name == "phone" {
+                // Earlier releases ignored this column, so files with two of them must stay readable.
+                exact.truncate(1);
+            }
             let guesses = indexes(false);
             let is_needless = column.name == "display_name" && header.index("last_name").is_some();
             if !exact.is_empty() {

@@ -35,6 +35,15 @@ fn refused(text: impl AsRef<[u8]>) -> String {
 }
 
 #[test]
+fn phone_numbers_never_stop_a_file_or_a_row() {
+    assert_eq!(
+        first("email,Phone,Phone\na@example.com,+44 20 7946 0000,+44 20 7946 0001").phone,
+        "+442079460000"
+    );
+    assert_eq!(first("email,phone\na@example.com,020 7946 0000").phone, "");
+}
+
+#[test]
 fn every_column_is_read() {
     let text = "\u{feff}email,first_name,last_name,display_name,role,institution,locale,\
                 application_id,personal_message,source_id,callback_url,membership_valid_from,\
