@@ -40,6 +40,13 @@ pub(super) fn describe(status: &Status) -> String {
             .to_owned();
     }
     if let Some(info) = status.get_details_error_info() {
+        // The token of the challenge is a secret, and no command can answer it.
+        if info.metadata.contains_key("challenge") {
+            return format!(
+                "{}: your account needs a second factor; run `usher login`",
+                plain(&info.reason)
+            );
+        }
         let mut about: Vec<_> =
             info.metadata.iter().map(|(key, value)| format!("{key}={value}")).collect();
         about.sort_unstable();
@@ -76,6 +83,24 @@ mod tests {
         let expected = "PERMISSION_MISSING: you lack a permission at this organisation \
                         (permission=audit.read)";
         assert_eq!(describe(&refused), expected);
+    }
+
+    #[test]
+    fn a_challenge_is_not_printed_but_the_next_step_is() {
+        let metadata = [("challenge", "a secret".to_owned())];
+        let reason = "SECOND_FACTOR_REQUIRED";
+        let refused = service::refusal(
+            "identity.usher",
+            Code::FailedPrecondition,
+            reason,
+            "no",
+            &metadata,
+            None,
+        );
+        assert_eq!(
+            describe(&refused),
+            format!("{reason}: your account needs a second factor; run `usher login`")
+        );
     }
 
     #[test]

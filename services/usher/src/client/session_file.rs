@@ -7,7 +7,7 @@ use std::{
 
 use anyhow::Context as _;
 use api::identity::v1::{
-    RefreshSessionRequest, RevokeCurrentSessionRequest, SessionTokens,
+    RefreshSessionRequest, RevokeCurrentSessionRequest, RevokeRefreshTokenRequest, SessionTokens,
     session_service_client::SessionServiceClient,
 };
 use kernel::{Clock, Duration, Time};
@@ -125,7 +125,8 @@ impl SessionFile {
             Ok((token, _)) => token,
             // It has ended before.
             Err(error) if error.is::<UsageError>() => return Ok(()),
-            Err(error) => return Err(error),
+            // The session may need a second factor first.
+            Err(error) => return self.revoke_by_refresh_token(identity).await.map_err(|_| error),
         };
         let identity = InterceptedService::new(
             self.certificates.channel(identity)?,
@@ -136,6 +137,13 @@ impl SessionFile {
             Err(status) if status.code() != Code::Unauthenticated => Err(to_error(&status)),
             _ => Ok(()),
         }
+    }
+
+    async fn revoke_by_refresh_token(&self, identity: &str) -> anyhow::Result<()> {
+        let (_, Stored { refresh_token, .. }) = self.open()?.ok_or_else(signed_out)?;
+        let mut client = SessionServiceClient::new(self.certificates.channel(identity)?);
+        client.revoke_refresh_token(RevokeRefreshTokenRequest { refresh_token }).await?;
+        Ok(())
     }
 
     /// Opens and locks the file, until the returned [`File`] is dropped. `None` if there is no session.
@@ -188,7 +196,7 @@ mod tests {
     };
 
     use api::identity::v1::{
-        RefreshSessionResponse,
+        RefreshSessionResponse, RevokeRefreshTokenResponse,
         session_service_server::{SessionService, SessionServiceServer},
     };
     use service::Module;
@@ -251,5 +259,41 @@ mod tests {
         assert!(refused.is::<UsageError>(), "{refused}");
         assert!(file().end().await.unwrap());
         assert!(!file().end().await.unwrap());
+    }
+
+    /// A session service whose sessions all need a second factor.
+    struct Strict;
+
+    #[tonic::async_trait]
+    impl SessionService for Strict {
+        async fn refresh_session(
+            &self,
+            _: Request<RefreshSessionRequest>,
+        ) -> Result<Response<RefreshSessionResponse>, Status> {
+            Err(Status::failed_precondition("a second factor is needed"))
+        }
+
+        async fn revoke_refresh_token(
+            &self,
+            request: Request<RevokeRefreshTokenRequest>,
+        ) -> Result<Response<RevokeRefreshTokenResponse>, Status> {
+            assert_eq!(request.into_inner().refresh_token, "7");
+            Ok(Response::new(RevokeRefreshTokenResponse {}))
+        }
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn a_session_that_needs_a_factor_can_be_ended() {
+        let bench = Bench::sqlite().await;
+        let grpc = Some(Routes::new(SessionServiceServer::new(Strict)));
+        let public = &[
+            "/usher.identity.v1.SessionService/RefreshSession",
+            "/usher.identity.v1.SessionService/RevokeRefreshToken",
+        ];
+        let served = bench.serve(Module { grpc, public, ..Module::new("identity") }).await;
+        let folder = bench.folder().to_str().unwrap().to_owned();
+        let file = SessionFile::locate(|_| Some(folder.clone()), &Default::default()).unwrap();
+        file.store(&served.url, tokens(7, 30)).unwrap();
+        assert!(file.end().await.unwrap());
     }
 }
