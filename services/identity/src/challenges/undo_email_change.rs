@@ -54,9 +54,11 @@ pub(crate) async fn undo_email_change(
     );
     challenge::use_where(&tx, later.and(challenge::Column::Purpose.ne(Purpose::KeepFactors)), now)
         .await?;
-    let (user, mut ended) = resets::remove_all_since(identity, &tx, user, found.created_at).await?;
-    let signed_out = if email.as_str() != user.email {
-        disputes::begin(identity, &tx, &user, email).await?
+    let ended = if email.as_str() != user.email {
+        // Only this branch: a recovery address gets no codes, and the mailbox alone must not remove a factor.
+        let mut ended = resets::remove_all_since(identity, &tx, &user, found.created_at).await?;
+        ended.extend(disputes::begin(identity, &tx, &user, email).await?);
+        ended
     } else if user.is_disputed() {
         disputes::object(identity, &tx, &user).await?;
         Vec::new()
@@ -71,7 +73,6 @@ pub(crate) async fn undo_email_change(
         publish_fields(identity, &tx, UserChange::Email, &user, &after, None).await?;
         identity.end_sessions(&tx, user.id, None).await?
     };
-    ended.extend(signed_out);
     tx.commit().await?;
     identity.mark_ended(&ended).await;
     Ok(UndoEmailChangeResponse {})

@@ -84,19 +84,17 @@ pub(super) async fn remove_all(
     identity.end_sessions(tx, user.id, None).await
 }
 
-/// Removes all factors if the person had none before this time, at which their address was changed.
+/// Removes all factors if the person had none before their address was changed. Returns the sessions that have ended.
 ///
-/// A thief of the password could change the address, and set up a factor with a code to their own mailbox. Returns the
-/// user, and the sessions that have ended.
+/// A thief of the password could change the address, and set up a factor with a code to their own mailbox.
 pub(crate) async fn remove_all_since(
     identity: &Identity,
     tx: &Transaction,
-    user: user::Model,
-    since: Time,
-) -> Result<(user::Model, Vec<Uuid>), DbErr> {
-    if user.first_factor_at.is_none_or(|first| first < since) {
-        return Ok((user, Vec::new()));
+    user: &user::Model,
+    changed_at: Time,
+) -> Result<Vec<Uuid>, DbErr> {
+    if user.first_factor_at.is_none_or(|first| first < changed_at) {
+        return Ok(Vec::new());
     }
-    let ended = remove_all(identity, tx, user.clone()).await?;
-    Ok((user::lock(tx, user.id).await?.unwrap_or(user), ended))
+    remove_all(identity, tx, user.clone()).await
 }

@@ -131,6 +131,12 @@ impl Stage {
         messages
     }
 
+    /// Returns the token of the newest mailed link for one purpose.
+    async fn link(&self, purpose: Purpose, kind: AccountMail) -> String {
+        let mail = self.messages(purpose, kind).await.pop().unwrap();
+        mail.variables["link"].rsplit('/').next().unwrap().to_owned()
+    }
+
     /// Returns the changes of the factors that were mailed, the newest last.
     async fn notices(&self) -> Vec<String> {
         let mails = self.messages(Purpose::FactorNotice, AccountMail::FactorsChanged).await;

@@ -1,8 +1,11 @@
 use prost_types::FieldMask;
 
 use super::*;
+use crate::{Identity, entity::factor, factors::app};
 
 testkit::on_both_databases!(
+    t24_undoing_a_recovery_address_removes_no_factor,
+    an_app_works_after_a_change_of_the_secret_key,
     t35_undoing_an_address_removes_the_factor_of_its_thief,
     another_address_needs_the_present_factor,
     a_copy_of_the_session_never_reads_the_secret_of_a_new_app,
@@ -153,17 +156,13 @@ async fn a_confirmed_number_changes_only_with_a_code_to_it(bench: Bench) {
 async fn t35_undoing_an_address_removes_the_factor_of_its_thief(bench: Bench) {
     let stage = stage(bench).await;
     let thief = stage.own(&stage.sign_in(OWNER).await.unwrap().tokens.unwrap());
-    let link = async |purpose, kind| {
-        let mail = stage.messages(purpose, kind).await.pop().unwrap();
-        mail.variables["link"].rsplit('/').next().unwrap().to_owned()
-    };
     let request = RequestEmailChangeRequest {
         email: "thief@example.com".to_owned(),
         password: OWNER.1.to_owned(),
         is_recovery: false,
     };
     thief.challenges().request_email_change(request).await.unwrap();
-    let link_token = link(Purpose::Email, AccountMail::EmailConfirmation).await;
+    let link_token = stage.link(Purpose::Email, AccountMail::EmailConfirmation).await;
     thief.challenges().confirm_email(ConfirmEmailRequest { link_token }).await.unwrap();
     let tokens = stage.sign_in(("thief@example.com", OWNER.1)).await.unwrap().tokens.unwrap();
     let token = stage.begin(&tokens, FactorGoal::AddFactor).await;
@@ -172,7 +171,7 @@ async fn t35_undoing_an_address_removes_the_factor_of_its_thief(bench: Bench) {
     stage.answer(&token, stage.shown_by(&app)).await.unwrap();
     let user_id = stage.complete(&token).await.unwrap().user.unwrap().id;
 
-    let link_token = link(Purpose::UndoEmail, AccountMail::EmailChanged).await;
+    let link_token = stage.link(Purpose::UndoEmail, AccountMail::EmailChanged).await;
     stage.challenges().undo_email_change(UndoEmailChangeRequest { link_token }).await.unwrap();
     let listed = stage.manager().factors().list_factors(ListFactorsRequest { user_id }).await;
     assert_eq!(listed.unwrap().into_inner().factors, []);
@@ -208,4 +207,54 @@ async fn no_session_keeps_the_strength_of_a_removed_factor(bench: Bench) {
     assert_eq!(reason(stage.refresh(&thief).await), "REFRESH_TOKEN_INVALID");
     stage.want_factor(SignInFactor::Strong);
     challenge_of(stage.refresh(&tokens).await);
+}
+
+async fn t24_undoing_a_recovery_address_removes_no_factor(bench: Bench) {
+    let stage = stage(bench).await;
+    let owner = stage.own(&stage.sign_in(OWNER).await.unwrap().tokens.unwrap());
+    let request = RequestEmailChangeRequest {
+        email: "second@example.com".to_owned(),
+        password: OWNER.1.to_owned(),
+        is_recovery: true,
+    };
+    owner.challenges().request_email_change(request).await.unwrap();
+    let link_token = stage.link(Purpose::RecoveryEmail, AccountMail::EmailConfirmation).await;
+    owner.challenges().confirm_email(ConfirmEmailRequest { link_token }).await.unwrap();
+    stage.with_app().await;
+    let notices = stage.messages(Purpose::FactorNotice, AccountMail::FactorsChanged).await;
+    assert_eq!(
+        Vec::from_iter(notices.iter().map(|it| &*it.recipient_email)),
+        [OWNER.0, "second@example.com"]
+    );
+
+    // A thief of the mailbox has both links.
+    let link_token = stage.link(Purpose::UndoEmail, AccountMail::EmailChanged).await;
+    stage.challenges().undo_email_change(UndoEmailChangeRequest { link_token }).await.unwrap();
+    let link_token = stage.link(Purpose::Password, AccountMail::PasswordReset).await;
+    let request = ResetPasswordRequest {
+        link_token,
+        password: "an old grey mare".to_owned(),
+        ..Default::default()
+    };
+    challenge_of(stage.challenges().reset_password(request).await);
+}
+
+async fn an_app_works_after_a_change_of_the_secret_key(bench: Bench) {
+    let stage = stage(bench).await;
+    let WithApp { app, .. } = stage.with_app().await;
+    let mut infra = stage.bench.infra.clone();
+    let settings = Arc::make_mut(&mut infra.settings);
+    let earlier = std::mem::replace(
+        &mut settings.secret_key,
+        "another secret of more than 32 characters".into(),
+    );
+    settings.earlier_secret_keys = vec![earlier];
+    app::encrypt_anew(&Identity::open(&infra, stage.database.clone()).unwrap()).await.unwrap();
+
+    Arc::make_mut(&mut infra.settings).earlier_secret_keys.clear();
+    let identity = Identity::open(&infra, stage.database.clone()).unwrap();
+    let row = factor::Entity::find().filter(factor::Column::Kind.eq(factor::Kind::App));
+    let row = row.one(stage.database.read()).await.unwrap().unwrap();
+    let shown = app.generate(identity.clock.now().timestamp().unsigned_abs()).to_string();
+    assert!(app::check(&identity, &row, &shown).is_some());
 }

@@ -57,8 +57,7 @@ async fn the_mailed_link_stops_a_reset_whatever_administrators_do(bench: Bench) 
     };
     stage.manager().users().update_user(update).await.unwrap();
 
-    let mail = stage.messages(Purpose::KeepFactors, AccountMail::FactorReset).await.pop().unwrap();
-    let link_token = mail.variables["link"].rsplit('/').next().unwrap().to_owned();
+    let link_token = stage.link(Purpose::KeepFactors, AccountMail::FactorReset).await;
     let anonymous = CancelFactorResetRequest { user_id: id.clone(), link_token: String::new() };
     assert_eq!(reason(stage.factors().cancel_factor_reset(anonymous).await), "LINK_INVALID");
     stage
