@@ -25,7 +25,7 @@ pub(crate) use self::{
     challenge::Challenge,
     methods::{Method, Methods},
     progress::{Goal, Progress, Step},
-    rules::Rules,
+    rules::{PHONE_REQUIRED, Rules},
 };
 
 /// The evidence that a person has proved all that is wanted of them. Only this file can make one.

@@ -2,7 +2,7 @@
 //!
 //! - `users/`: accounts, from the invitation to the end.
 //! - `sessions/`: sign-in, refresh, sign-out.
-//! - `gate/`: what a person must prove before they get a session.
+//! - `gate/`: the proof that a person needs for a session.
 //! - `factors/`: second factors, and the challenges that ask for them.
 //! - `device_logins/`: a program signs a person in, who approves it in a browser.
 //! - `challenges/`: mailed links, such as for a new password.

@@ -17,7 +17,7 @@ use crate::{
         factor, user,
     },
     error::Error,
-    gate::{Challenge, Method, Rules, Step},
+    gate::{Challenge, Method, PHONE_REQUIRED, Rules, Step},
     sessions::password::parse_current,
 };
 
@@ -47,10 +47,8 @@ pub(crate) async fn answer_challenge(
     };
     let (Some(name), Some(answer)) = (name, answer) else { return Err(Error::Invalid(fields)) };
 
-    let is_anonymous =
-        Challenge::find_row(identity, identity.database.read(), &token).await?.user_id.is_none();
     let (tx, mut challenge) = match &answer {
-        Answer::Passkey(credential) if is_anonymous => {
+        Answer::Passkey(credential) if is_anonymous(identity, &token).await? => {
             lock_named_user(identity, &token, credential).await?
         }
         _ => {
@@ -112,11 +110,7 @@ async fn apply(
         }
         (Step::Phone | Step::ConfirmPhone, Answer::Phone(phone)) => {
             if phone.is_empty() && challenge.progress.rules.requires_phone {
-                return Err(Fields::rejected(
-                    "phone",
-                    Malformed("a number: your organisation requires one"),
-                )
-                .into());
+                return Err(Fields::rejected("phone", PHONE_REQUIRED).into());
             }
             challenge.progress.phone = Some(phone);
         }
@@ -151,6 +145,11 @@ async fn verify_password(
         .verify_in_session(challenge.user.id, &email, session, device.from, password)
         .await
         .map(drop)
+}
+
+/// Returns true for a sign-in with a passkey alone, in which no passkey has named the user yet.
+async fn is_anonymous(identity: &Identity, token: &str) -> Result<bool, Error> {
+    Ok(Challenge::find_row(identity, identity.database.read(), token).await?.user_id.is_none())
 }
 
 /// Gives a challenge without a user to the one that a passkey names. If the passkey is not theirs, this is rolled back.

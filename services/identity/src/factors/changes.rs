@@ -1,4 +1,4 @@
-//! Changes of the factors, and what follows from them. The user's row must be locked.
+//! Changes of the factors, and their consequences. The user's row must be locked.
 
 use api::identity::v1::{AccountMail, UserChange};
 use db::Transaction;
@@ -76,8 +76,9 @@ pub(super) async fn insert(tx: &Transaction, factors: &[factor::Model]) -> Resul
     factor::Entity::insert_many(rows).exec_without_returning(&**tx).await.map(drop)
 }
 
-/// Does what follows from every change of the factors: no browser stays remembered, open challenges end, and the
-/// person gets a mail. An enrolment needs no mail.
+/// Announces a change of the factors, by mail and in the history. An enrolment needs neither.
+///
+/// No browser stays remembered, and open challenges end.
 ///
 /// Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
 pub(crate) async fn announce(

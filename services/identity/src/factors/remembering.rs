@@ -2,7 +2,7 @@
 
 use db::Transaction;
 use kernel::{Sealed, Strength, Uuid};
-use sea_orm::{ColumnTrait, DbErr, EntityTrait, IntoActiveModel, QueryFilter};
+use sea_orm::{ColumnTrait, DbErr, EntityTrait, IntoActiveModel, QueryFilter, QueryOrder};
 
 use crate::{
     Identity,
@@ -10,6 +10,9 @@ use crate::{
     entity::remembered_browser::{self, Column, Entity},
     gate::{Challenge, Method, Proof, Step},
 };
+
+/// The most browsers that are remembered for one person. A further one replaces the oldest.
+const MAX_BROWSERS: usize = 20;
 
 /// Remembers the browser in which a second factor was proved, and returns its token. Empty for a password alone.
 pub(super) async fn remember(
@@ -30,6 +33,10 @@ pub(super) async fn remember(
         created_at: identity.clock.now(),
     };
     Entity::insert(row.into_active_model()).exec_without_returning(&**tx).await?;
+    let own = remembered_browser::of_user(user_id, identity.clock.now()).order_by_desc(Column::Id);
+    if let Some(oldest) = own.all(&**tx).await?.get(MAX_BROWSERS) {
+        Entity::delete_by_id(oldest.id).exec(&**tx).await?;
+    }
     Ok(identity.remembered_key.seal(Sealed { id, generation: 1 }))
 }
 

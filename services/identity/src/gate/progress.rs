@@ -22,7 +22,7 @@ pub(crate) enum Goal {
     ChangePhone,
 }
 
-/// The next thing that a person does. `FactorStep` in the proto describes each.
+/// The next step of a challenge. `FactorStep` in the proto describes each.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Step {
     Password,
@@ -35,7 +35,7 @@ pub(crate) enum Step {
     Done,
 }
 
-/// The things that a person has proved and entered in a challenge.
+/// The proofs and entries of a challenge so far.
 #[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Progress {

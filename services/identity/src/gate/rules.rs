@@ -2,11 +2,14 @@ use api::organisation::v1::{
     GetSignInPolicyRequest, SignInFactor, SignInPolicy,
     membership_service_client::MembershipServiceClient,
 };
-use kernel::{Strength, Uuid};
+use kernel::{Malformed, Strength, Uuid};
 use serde::{Deserialize, Serialize};
 use tonic::Code;
 
 use crate::{Identity, entity::user, error::Error};
+
+/// The violation for an empty number under [`Rules::requires_phone`].
+pub(crate) const PHONE_REQUIRED: Malformed = Malformed("a number: your organisation requires one");
 
 /// The demands that organisations, or an application, make on a sign-in.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -16,6 +16,9 @@ use crate::{
 /// How long a proof is enough for a change of the factors.
 const RECENT: Duration = Duration::minutes(5);
 
+/// The most unanswered challenges of one kind that a session keeps. A program may repeat a refused call for ever.
+const MAX_UNANSWERED: usize = 20;
+
 /// Requires that a session has proved all that its person needs now.
 ///
 /// Errors: [`Error::SecondFactorRequired`] with a challenge that strengthens the session.
@@ -87,28 +90,33 @@ fn begin(
     challenge
 }
 
-/// Stores a new challenge, unless its session has begun the same one in the last minutes.
+/// Stores a new challenge, unless its session has begun the same one in the last minutes. So two tabs share it.
 ///
-/// So a program that repeats a refused call does not fill the table, and two tabs share their challenge. A challenge
-/// for a new factor or number is never shared: a copy of the session could read the secret of the new app.
+/// A challenge for a new factor or number is never shared: a copy of the session could read the secret of the new app.
 pub(crate) async fn store(identity: &Identity, mut new: Challenge) -> Result<Challenge, Error> {
     use challenge::Column;
-    let open = challenge::Entity::find()
+    let of_session = challenge::Entity::find()
         .filter(Column::UserId.eq(new.user.id))
         .filter(Column::SessionId.eq(new.row.session_id))
         .filter(Column::UsedAt.is_null())
-        .filter(Column::CreatedAt.gt(identity.clock.now() - RECENT))
         .order_by_desc(Column::Id);
-    let may_share = new.progress.goal != Goal::ChangePhone && !new.progress.sets_up(&new.user);
-    let earlier = if may_share { open.all(identity.database.read()).await? } else { Vec::new() };
-    for row in earlier {
-        let progress = Challenge::progress_of(&row)?;
-        if progress.goal == new.progress.goal && progress.rules == new.progress.rules {
-            return Ok(Challenge { row, user: new.user, progress });
+    if new.progress.goal != Goal::ChangePhone && !new.progress.sets_up(&new.user) {
+        let recent = of_session.clone().filter(Column::CreatedAt.gt(identity.clock.now() - RECENT));
+        for row in recent.all(identity.database.read()).await? {
+            let progress = Challenge::progress_of(&row)?;
+            if progress.goal == new.progress.goal && progress.rules == new.progress.rules {
+                return Ok(Challenge { row, user: new.user, progress });
+            }
         }
     }
+
     let tx = identity.database.begin().await?;
     new.save(&tx).await?;
+    let unanswered = of_session.filter(Column::State.eq(&new.row.state)).all(&*tx).await?;
+    if let Some(surplus) = unanswered.get(MAX_UNANSWERED..).filter(|it| !it.is_empty()) {
+        let surplus = Column::Id.is_in(surplus.iter().map(|row| row.id));
+        challenge::Entity::delete_many().filter(surplus).exec(&*tx).await?;
+    }
     tx.commit().await?;
     Ok(new)
 }
@@ -136,10 +144,14 @@ pub(crate) async fn add_proof(tx: &Transaction, id: Uuid, proof: &Proof) -> Resu
     Ok(())
 }
 
-/// Lets a session count as one with a password alone, because the person has removed their last strong factor.
+/// Takes the second factors from a session, because the person has removed their last strong factor.
 pub(crate) async fn forget_factors(tx: &Transaction, id: Uuid) -> Result<(), Error> {
+    let session = session::Entity::find_by_id(id).one(&**tx).await?.ok_or(Error::TokenInvalid)?;
     let mut methods = Methods::default();
-    methods.add(Method::Password);
+    // A session that began with a passkey has proved no password.
+    if Methods::read(&session.methods).has(Method::Password) {
+        methods.add(Method::Password);
+    }
     let update = session::Entity::update_many()
         .col_expr(session::Column::Methods, Expr::value(methods.to_string()));
     update.filter(session::Column::Id.eq(id)).exec(&**tx).await?;

@@ -3,10 +3,7 @@ use api::identity::v1::{RefreshSessionRequest, RefreshSessionResponse};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 
 use crate::{
-    Identity,
-    entity::{session, user},
-    error::Error,
-    gate::strengthening::require_strength,
+    Identity, entity::session, error::Error, gate::strengthening::require_strength,
     tokens::PROGRAM_IDLE,
 };
 
@@ -48,9 +45,9 @@ pub(crate) async fn refresh(
         .filter(session::Column::ExpiresAt.gt(now))
         .exec(&*tx)
         .await?;
-    let session = session::Entity::find_by_id(sealed.id).one(&*tx).await?;
-    let session = session.ok_or(Error::RefreshTokenInvalid)?;
     if rotated.rows_affected == 0 {
+        let session = session::Entity::find_by_id(sealed.id).one(&*tx).await?;
+        let session = session.ok_or(Error::RefreshTokenInvalid)?;
         if session.generation <= sealed.generation || session.revoked_at.is_some() {
             return Err(Error::RefreshTokenInvalid);
         }
@@ -59,11 +56,9 @@ pub(crate) async fn refresh(
         identity.mark_ended(&[session.id]).await;
         return Err(Error::RefreshTokenReused);
     }
-    let user = user::Entity::find_by_id(session.user_id)
-        .filter(user::Column::Status.eq(user::Status::Active))
-        .one(&*tx)
-        .await?
-        .ok_or(Error::RefreshTokenInvalid)?;
+    // A suspension since the read above has ended the session, and so has prevented the update.
+    let (session, user) = signed_in.ok_or(Error::RefreshTokenInvalid)?;
+    let session = session::Model { generation: sealed.generation + 1, ..session };
     tx.commit().await?;
     let tokens = Some(identity.tokens(&user, &session)?);
     Ok(RefreshSessionResponse { tokens, user: Some(user.into()) })

@@ -12,7 +12,7 @@ use crate::{
     },
     error::Error,
     factors::changes::{self, Change},
-    gate::strengthening::require_recent_factor,
+    gate::{PHONE_REQUIRED, strengthening::require_recent_factor},
     sessions::password::{lock_own, parse_current},
     source::Source,
 };
@@ -77,15 +77,11 @@ pub(crate) async fn update(
     if is_own && (phone.is_some() || has("recovery_email")) {
         let password = Fields::only("password", parse_current(&password))?;
         verified = Some(identity.require_password(caller, from, password).await?);
-        if let Some(Some(number)) = &phone
-            && require_recent_factor(identity, caller).await?.requires_phone
-            && number.is_none()
-        {
-            return Err(Fields::rejected(
-                "user.phone",
-                Malformed("a number: your organisation requires one"),
-            )
-            .into());
+    }
+    if is_own && let Some(Some(number)) = &phone {
+        let rules = require_recent_factor(identity, caller).await?;
+        if rules.requires_phone && number.is_none() {
+            return Err(Fields::rejected("user.phone", PHONE_REQUIRED).into());
         }
     }
 

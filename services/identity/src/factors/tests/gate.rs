@@ -3,6 +3,8 @@ use tonic::Code;
 use super::*;
 
 testkit::on_both_databases!(
+    a_program_that_repeats_a_refused_refresh_fills_no_table,
+    at_most_20_browsers_are_remembered,
     a_challenge_gives_one_session_and_only_when_it_is_done,
     nobody_signs_in_while_the_rules_are_unknown,
     a_stricter_rule_stops_a_refresh_until_the_factor_is_proved,
@@ -21,8 +23,7 @@ const NEW: &str = "an old grey mare";
 async fn password_link(stage: &Stage) -> String {
     let request = RequestPasswordResetRequest { email: OWNER.0.to_owned(), ..Default::default() };
     stage.challenges().request_password_reset(request).await.unwrap();
-    let mail = stage.messages(Purpose::Password, AccountMail::PasswordReset).await.pop().unwrap();
-    mail.variables["link"].rsplit('/').next().unwrap().to_owned()
+    stage.link(Purpose::Password, AccountMail::PasswordReset).await
 }
 
 async fn reset(
@@ -236,4 +237,28 @@ async fn without_a_gateway_for_text_messages_codes_go_by_mail(bench: Bench) {
     let user = stage.complete(&token).await.unwrap().user.unwrap();
     assert_eq!((&*user.phone, user.phone_confirmed), (PHONE, false));
     assert_eq!(stage.enter_code(&stage.challenge().await).await, OWNER.0);
+}
+
+async fn a_program_that_repeats_a_refused_refresh_fills_no_table(bench: Bench) {
+    let stage = stage(bench).await;
+    let tokens = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
+    stage.want_factor(SignInFactor::Strong);
+    let answered = challenge_of(stage.refresh(&tokens).await);
+    stage.enter_code(&answered).await;
+    for _ in 0..25 {
+        challenge_of(stage.refresh(&tokens).await);
+    }
+    let rows =
+        challenge::Entity::find().filter(challenge::Column::Purpose.eq(Purpose::SecondFactor));
+    assert_eq!(rows.all(stage.database.read()).await.unwrap().len(), 21);
+    assert_eq!(stage.step(&answered).await, FactorStep::SetUp);
+}
+
+async fn at_most_20_browsers_are_remembered(bench: Bench) {
+    let stage = stage(bench).await;
+    let WithApp { tokens, .. } = stage.with_app().await;
+    for _ in 0..21 {
+        stage.complete(&stage.begin(&tokens, FactorGoal::Strengthen).await).await.unwrap();
+    }
+    assert_eq!(stage.list(&tokens).await.remembered_browsers, 20);
 }

@@ -3,6 +3,7 @@ use serde_json::Value;
 use super::{authenticator::Authenticator, *};
 
 testkit::on_both_databases!(
+    removing_a_passkey_does_not_prove_the_password,
     a_passkey_is_complete_by_itself_or_follows_the_password,
     a_passkey_of_another_origin_or_without_its_user_is_refused,
     the_answer_of_a_passkey_works_once_and_only_for_its_question,
@@ -127,4 +128,16 @@ async fn passkeys_need_a_host_name(mut bench: Bench) {
     let token = stage.challenge().await;
     stage.enter_code(&token).await;
     assert_eq!(Vec::from_iter(stage.read(&token).await.unwrap().kinds()), [FactorKind::App]);
+}
+
+async fn removing_a_passkey_does_not_prove_the_password(bench: Bench) {
+    let stage = stage(bench).await;
+    let (browser, _) = with_passkey(&stage).await;
+    let tokens = sign_in(&stage, &browser).await.unwrap().tokens.unwrap();
+    let id = stage.list(&tokens).await.factors[0].id.clone();
+    stage.own(&tokens).factors().remove_factor(RemoveFactorRequest { id }).await.unwrap();
+    assert_eq!(
+        stage.step(&stage.begin(&tokens, FactorGoal::AddFactor).await).await,
+        FactorStep::Password
+    );
 }
