@@ -2,7 +2,7 @@ use api::identity::v1::CheckLogoutRequest;
 use askama::Template;
 use axum::{
     extract::State,
-    http::StatusCode,
+    http::{HeaderMap, StatusCode},
     response::{IntoResponse as _, Redirect, Response},
 };
 use service::Auth;
@@ -19,7 +19,7 @@ use crate::{
         language,
         layout::page,
         notice::notice,
-        session::{end_session, forget_session},
+        session::{end_by_cookie, end_session, forget_session},
         top::set_user,
     },
 };
@@ -44,6 +44,7 @@ struct SignOut {
 /// Errors: those of [`FrontChannelRequest`]; a page, and never a redirect, if the ID token or the URL is wrong.
 pub(super) async fn sign_out(
     State(gateway): State<Gateway>,
+    headers: HeaderMap,
     FrontChannelRequest { person, parameters, confirmed }: FrontChannelRequest,
 ) -> Result<Response, Problem> {
     language::follow_application(parameters.text("ui_locales"));
@@ -67,6 +68,9 @@ pub(super) async fn sign_out(
         }
         end_session(&gateway, person).await;
         set_user(None);
+    } else {
+        // The cookie goes below. Its session may be open, and wait for a second factor.
+        end_by_cookie(&gateway, &headers).await;
     }
     let answer = match checked.redirect_url.as_str() {
         "" => notice(StatusCode::OK, "openid-signed-out", Some("/sign-in")),

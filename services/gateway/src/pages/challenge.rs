@@ -24,6 +24,18 @@ struct DeadEnd {
     again: Option<&'static str>,
 }
 
+/// The page behind a link that asks the person to press one button.
+#[derive(Template)]
+#[template(path = "account/link.html")]
+pub(super) struct LinkButton {
+    /// The path of the form.
+    pub action: String,
+    pub heading: String,
+    /// Markup.
+    pub about: String,
+    pub button: String,
+}
+
 /// Reads what a link is for. The page continues in the language of its mail. An unknown link gets the state
 /// `Unspecified`.
 pub(super) async fn inspect(gateway: &Gateway, token: &str) -> Result<Challenge, Problem> {

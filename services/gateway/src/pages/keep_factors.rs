@@ -1,7 +1,7 @@
 //! The page behind the link that stops the removal of a person's second factors.
 
 use api::identity::v1::{CancelFactorResetRequest, ChallengePurpose, ChallengeState};
-use askama::Template;
+
 use axum::{
     Router,
     extract::{Path, State},
@@ -11,7 +11,7 @@ use axum::{
 };
 use service::Auth;
 
-use super::challenge::{dead_end, dead_end_for, dead_end_of, inspect};
+use super::challenge::{LinkButton, dead_end, dead_end_for, dead_end_of, inspect};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     say,
@@ -20,16 +20,6 @@ use crate::{
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new().route("/keep-factors/{token}", get(show).post(keep))
-}
-
-#[derive(Template)]
-#[template(path = "account/link.html")]
-struct Offer {
-    heading: String,
-    /// Markup.
-    about: String,
-    action: String,
-    button: String,
 }
 
 /// `GET /keep-factors/{token}`: says when the factors go, and shows a button. This changes nothing.
@@ -42,7 +32,7 @@ async fn show(
     let link = inspect(&gateway, &token).await?;
     Ok(match (link.purpose(), link.state()) {
         (ChallengePurpose::KeepFactors, ChallengeState::Pending) => {
-            let offer = Offer {
+            let offer = LinkButton {
                 heading: say("factor-keep"),
                 about: time::said("factor-reset-due", &link.expires_at),
                 action: format!("/keep-factors/{token}"),

@@ -176,6 +176,17 @@ async fn an_invitee_sets_up_an_app_without_scripts_in_german() {
         platform.anonymous().try_sign_in(ADA, "an old grey mare in a field").await.reason(),
         "SECOND_FACTOR_REQUIRED"
     );
+
+    browser.add_authenticator().await;
+    browser.open(&owner.url("/account")).await;
+    browser.allow_scripts(true).await;
+    browser.press("Passkey oder App hinzufügen").await;
+    browser.press("Passkey erstellen").await;
+    browser.sees("Passkey\nHinzugefügt").await;
+    platform.clock.as_ref().expect("a clock").advance(Duration::minutes(5));
+    browser.press("Neue Notfallcodes erzeugen").await;
+    browser.press("Meinen Passkey benutzen").await;
+    browser.sees("Ihre Notfallcodes").await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

@@ -4,7 +4,7 @@ use api::identity::v1::{
     Challenge, ChallengePurpose, ChallengeState, ConfirmEmailRequest, EmailDispute,
     RequestEmailChangeRequest, UndoEmailChangeRequest, UpdateUserRequest, User,
 };
-use askama::Template;
+
 use axum::{
     Router,
     extract::{Path, State},
@@ -20,7 +20,8 @@ use crate::{
     http::{clients::Gateway, problem::Problem},
     markup,
     pages::{
-        challenge, refusals,
+        challenge::{self, LinkButton},
+        refusals,
         second_factor::{Onward, lead},
     },
     say,
@@ -116,16 +117,6 @@ async fn request_change(
 /// Where people can ask for another link.
 const ACCOUNT: Option<&str> = Some("/account");
 
-#[derive(Template)]
-#[template(path = "account/link.html")]
-struct AddressLink {
-    /// The path of the form.
-    action: String,
-    heading: String,
-    about: String,
-    button: String,
-}
-
 /// `GET /confirm-address/{token}` and `GET /undo-address/{token}`: asks the person to press a button. This
 /// changes nothing. To confirm an address, the person must sign in first.
 ///
@@ -163,7 +154,7 @@ fn link_page(token: &str, link: &Challenge) -> Response {
     if link.state() != ChallengeState::Pending {
         return challenge::dead_end_of(link, ACCOUNT);
     }
-    let content = AddressLink {
+    let content = LinkButton {
         action: format!("/{path}/{token}"),
         heading: say(&format!("{message}.title")),
         about: markup(
@@ -185,7 +176,7 @@ fn dispute_page(token: &str, link: &Challenge, dispute: &EmailDispute) -> Respon
         let message = if is_waiting { "address-waiting" } else { "address-undecided" };
         return notice(StatusCode::OK, message, None);
     }
-    let content = AddressLink {
+    let content = LinkButton {
         action: format!("/undo-address/{token}"),
         heading: say("address-keep.title"),
         about: markup("address-keep", "email", &dispute.former_email),

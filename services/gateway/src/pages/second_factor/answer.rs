@@ -153,6 +153,7 @@ async fn finish(
     // A device keeps its token only for the person who has signed in there last.
     let is_other_person =
         completed.tokens.is_some() && completed.device_token != visitor.device_token;
+    // The form of an invitation has no typed text, and its page lets only the invitee accept.
     if is_other_person && !onward.next.starts_with("/invitations/") {
         onward.kept.clear();
     }

@@ -42,3 +42,16 @@ async fn a_stricter_rule_ends_the_tokens_of_a_weaker_sign_in() {
     let claims = claims_of(&scene.sign_in(&wiki, "scope=openid").await.id);
     assert_eq!((&claims["acr"], &claims["amr"]), (&json!("2"), &json!(["mfa", "otp", "pwd"])));
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_application_signs_out_a_session_that_needs_a_factor() {
+    let scene = Scene::set().await;
+    let rule = json!({ "sign_in_policy": { "sign_in_factor": "code" } });
+    scene.owner.patch(&format!("/api/organisations/{}", scene.school), &rule).await.expect(200);
+    assert_eq!(scene.open("/oauth2/logout").await.status, 200);
+    let refresh = json!({ "refresh_token": scene.cookie.split_once('=').expect("a cookie").1 });
+    assert_eq!(
+        scene.owner.post("/api/sessions/refresh", &refresh).await.reason(),
+        "REFRESH_TOKEN_INVALID"
+    );
+}
