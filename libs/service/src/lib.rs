@@ -56,7 +56,7 @@ pub use sms::{Sms, SmsError, SmsUrl};
 pub use status::{internal, invalid, refusal, unavailable};
 pub use telemetry::{Telemetry, current_traceparent};
 pub use timer::Timer;
-pub use tls::{TlsFiles, certificate_end, endpoint};
+pub use tls::{TlsFiles, certificate_end, endpoint, tls_client};
 pub use token::{Claims, LIFETIME_SECONDS, Signer, VerifyingKey};
 pub use vitals::{MAIL_QUEUES, measure_mail_queues};
 pub use webhooks::{WebhookAnswer, WebhookFailure, Webhooks};

@@ -3,14 +3,14 @@
 use std::{
     fs,
     path::PathBuf,
-    sync::{Arc, Mutex, PoisonError},
+    sync::{Arc, LazyLock, Mutex, PoisonError},
     time::{Duration, Instant},
 };
 
 use anyhow::{Context as _, anyhow, bail, ensure};
 use kernel::Time;
 use tokio_rustls::rustls::{
-    RootCertStore, ServerConfig,
+    ClientConfig, RootCertStore, ServerConfig,
     crypto::ring,
     pki_types::{CertificateDer, PrivateKeyDer, pem::PemObject as _},
     server::WebPkiClientVerifier,
@@ -60,6 +60,24 @@ impl TlsFiles {
         let paths: Vec<_> = files.map(|file| file.display().to_string()).collect();
         format!("cannot use the certificates {}", paths.join(", "))
     }
+}
+
+/// The machine's authorities, loaded at the first call. `SSL_CERT_FILE` and `SSL_CERT_DIR` can name others.
+static MACHINE_ROOTS: LazyLock<Arc<RootCertStore>> = LazyLock::new(|| {
+    let mut roots = RootCertStore::empty();
+    roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
+    Arc::new(roots)
+});
+
+/// Returns the configuration of a client that trusts the machine's authorities, and those in a PEM text if there is one.
+pub fn tls_client(authorities: &str) -> anyhow::Result<Arc<ClientConfig>> {
+    let mut trusted = MACHINE_ROOTS.clone();
+    if !authorities.is_empty() {
+        Arc::make_mut(&mut trusted).roots.extend(roots(authorities.as_bytes())?.roots);
+    }
+    let config = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
+        .with_safe_default_protocol_versions()?;
+    Ok(Arc::new(config.with_root_certificates(trusted).with_no_client_auth()))
 }
 
 /// Returns the certificates of authorities.

@@ -1,53 +1,40 @@
-//! An HTTP client for webhooks. It sends one POST request to the IP address that it has checked.
+//! An HTTP client for webhooks and directories. It sends one request to the IP address that it has checked.
 
 mod public_ip;
 
 use std::{
     io,
     net::{IpAddr, SocketAddr},
-    sync::{Arc, LazyLock},
     time::Duration,
 };
 
-use http::{Request, StatusCode, header};
-use hyper::client::conn::http1;
+use http::{HeaderValue, Method, Request, Response, StatusCode, header};
+use http_body_util::{BodyExt as _, Full, Limited};
+use hyper::{
+    body::{Bytes, Incoming},
+    client::conn::http1,
+};
 use hyper_util::rt::TokioIo;
 use kernel::{Clock, Time};
+use public_ip::is_public;
 use tokio::{
     io::{AsyncRead, AsyncWrite},
     net::TcpStream,
     time::timeout,
 };
-use tokio_rustls::{
-    TlsConnector,
-    rustls::{ClientConfig, RootCertStore, crypto::ring, pki_types::ServerName},
-};
+use tokio_rustls::{TlsConnector, rustls::pki_types::ServerName};
 use url::{Host, Url};
 
-use crate::{Environment, Settings};
-use public_ip::is_public;
+use crate::{Environment, Settings, tls::tls_client};
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// Standard Webhooks recommends 15 to 30 seconds.
 const TOTAL_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// The TLS configuration, loaded at the first call.
-///
-/// It trusts the machine's root certificates. `SSL_CERT_FILE` and `SSL_CERT_DIR` can name others.
-static TLS: LazyLock<TlsConnector> = LazyLock::new(|| {
-    let mut roots = RootCertStore::empty();
-    roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
-    let config = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
-        .with_safe_default_protocol_versions()
-        .unwrap_or_else(|error| unreachable!("ring supports the default TLS versions: {error}"))
-        .with_root_certificates(roots)
-        .with_no_client_auth();
-    TlsConnector::from(Arc::new(config))
-});
+/// The size limit of an answer that is read.
+const MAX_BODY: usize = 1024 * 1024;
 
-/// Sends POST requests to other systems.
-///
-/// It follows no redirects, uses no proxy, and reads only the head of the answer.
+/// Sends requests to other systems. It follows no redirects, and uses no proxy.
 pub struct Webhooks {
     /// True if private and local addresses are allowed.
     private_networks: bool,
@@ -70,23 +57,25 @@ pub struct WebhookAnswer {
 }
 
 /// The reason why there is no answer.
-#[derive(Debug)]
+#[derive(Debug, thiserror::Error)]
 pub enum WebhookFailure {
     /// The URL or its address is not allowed. Nothing was sent.
+    #[error("{0}")]
     Forbidden(&'static str),
     /// The server did not answer. A later attempt may succeed.
+    #[error("{0}")]
     Unreachable(String),
 }
 
-impl From<io::Error> for WebhookFailure {
-    fn from(error: io::Error) -> Self {
+impl WebhookFailure {
+    fn of(error: impl ToString) -> Self {
         Self::Unreachable(error.to_string())
     }
 }
 
-impl From<hyper::Error> for WebhookFailure {
-    fn from(error: hyper::Error) -> Self {
-        Self::Unreachable(error.to_string())
+impl From<io::Error> for WebhookFailure {
+    fn from(error: io::Error) -> Self {
+        Self::of(error)
     }
 }
 
@@ -103,6 +92,11 @@ impl Webhooks {
             this_machine: is_development && host.is_some_and(|host| is_this_machine(&host)),
             allows_local_http: is_development,
         }
+    }
+
+    /// Creates a client for the URLs of directories, which the platform owner chooses. They may be in private networks.
+    pub fn for_directories(settings: &Settings) -> Self {
+        Self { private_networks: true, ..Self::new(settings) }
     }
 
     /// Creates a client for a URL that the operator has chosen.
@@ -164,32 +158,53 @@ impl Webhooks {
                 "the application did not answer within 30 s".to_owned(),
             ))
         };
-        let exchange = self.exchange(media_type, url, headers, body);
-        timeout(TOTAL_TIMEOUT, exchange).await.unwrap_or_else(|_| late())
+        let mut request =
+            Request::builder().method(Method::POST).header(header::CONTENT_TYPE, media_type);
+        for (name, value) in headers {
+            request = request.header(*name, value);
+        }
+        let request = request.body(body.into_bytes()).map_err(WebhookFailure::of)?;
+        let response = timeout(TOTAL_TIMEOUT, self.exchange(url, request, ""))
+            .await
+            .unwrap_or_else(|_| late())?;
+        let header = response.headers().get(header::RETRY_AFTER);
+        // A date comes from the clock of the other system, which tests cannot move.
+        let retry_after = header.and_then(|value| pause(value.to_str().ok()?, Clock::System.now()));
+        Ok(WebhookAnswer { status: response.status(), retry_after })
     }
 
+    /// Sends a request, and reads an answer of at most 1 MiB. The caller must limit the time.
+    ///
+    /// `authorities` are trusted beside those of the machine. They are in PEM, and may be empty.
+    pub async fn fetch(
+        &self,
+        request: Request<Vec<u8>>,
+        authorities: &str,
+    ) -> Result<Response<Vec<u8>>, WebhookFailure> {
+        let url = Url::parse(&request.uri().to_string()).map_err(WebhookFailure::of)?;
+        let (head, body) = self.exchange(&url, request, authorities).await?.into_parts();
+        let body = Limited::new(body, MAX_BODY).collect().await.map_err(WebhookFailure::of)?;
+        Ok(Response::from_parts(head, body.to_bytes().into()))
+    }
+
+    /// Sends a request to a URL, and returns the answer as soon as its head has arrived.
     async fn exchange(
         &self,
-        media_type: &'static str,
         url: &Url,
-        headers: &[(&'static str, String)],
-        body: String,
-    ) -> Result<WebhookAnswer, WebhookFailure> {
+        request: Request<Vec<u8>>,
+        authorities: &str,
+    ) -> Result<Response<Incoming>, WebhookFailure> {
         let (Some(host), Some(port)) = (url.host(), url.port_or_known_default()) else {
             return Err(WebhookFailure::Forbidden("the URL has no host"));
         };
         self.check(url).map_err(WebhookFailure::Forbidden)?;
         let authority = &url[url::Position::BeforeHost..url::Position::AfterPort];
         let target = &url[url::Position::BeforePath..url::Position::AfterQuery];
-        let mut request = Request::post(target)
-            .header(header::HOST, authority)
-            .header(header::CONTENT_TYPE, media_type)
-            .header(header::USER_AGENT, "Usher");
-        for (name, value) in headers {
-            request = request.header(*name, value);
-        }
-        let request = request.body(body);
-        let request = request.map_err(|error| WebhookFailure::Unreachable(error.to_string()))?;
+        let mut request = request.map(Full::from);
+        *request.uri_mut() = target.parse().map_err(WebhookFailure::of)?;
+        request.headers_mut().insert(header::HOST, authority.parse().map_err(WebhookFailure::of)?);
+        request.headers_mut().insert(header::USER_AGENT, HeaderValue::from_static("Usher"));
+
         let late =
             || Err(WebhookFailure::Unreachable("connecting took longer than 5 s".to_owned()));
         let connecting = self.connect(&host, port);
@@ -202,7 +217,8 @@ impl Webhooks {
         let name = name.map_err(|_| {
             WebhookFailure::Forbidden("the host name is not valid in a certificate")
         })?;
-        send(TLS.connect(name, stream).await?, request).await
+        let tls = TlsConnector::from(tls_client(authorities).map_err(WebhookFailure::of)?);
+        send(tls.connect(name, stream).await?, request).await
     }
 
     /// Connects to the host, if its address is allowed.
@@ -231,20 +247,20 @@ pub(crate) fn is_this_machine(host: &Host<&str>) -> bool {
     }
 }
 
-async fn send<S>(stream: S, request: Request<String>) -> Result<WebhookAnswer, WebhookFailure>
+async fn send<S>(
+    stream: S,
+    request: Request<Full<Bytes>>,
+) -> Result<Response<Incoming>, WebhookFailure>
 where
     S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
 {
     let mut connection = http1::Builder::new();
     connection.max_buf_size(16 * 1024);
-    let (mut sender, connection) = connection.handshake(TokioIo::new(stream)).await?;
+    let (mut sender, connection) =
+        connection.handshake(TokioIo::new(stream)).await.map_err(WebhookFailure::of)?;
     // This task ends when the sender and the answer are dropped.
     tokio::spawn(connection);
-    let response = sender.send_request(request).await?;
-    let header = response.headers().get(header::RETRY_AFTER);
-    // A date comes from the clock of the other system, which tests cannot move.
-    let retry_after = header.and_then(|value| pause(value.to_str().ok()?, Clock::System.now()));
-    Ok(WebhookAnswer { status: response.status(), retry_after })
+    sender.send_request(request).await.map_err(WebhookFailure::of)
 }
 
 /// Reads `Retry-After`: seconds or a date (RFC 9110, section 10.2.3).
