@@ -102,6 +102,9 @@ fn missing() -> Vec<&'static str> {
     if on_path("prometheus").is_none() {
         packages.push("prometheus");
     }
+    if !Path::new("/usr/sbin/slapd").is_file() {
+        packages.push("slapd");
+    }
     packages
 }
 

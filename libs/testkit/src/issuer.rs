@@ -1,0 +1,232 @@
+use std::{
+    collections::HashMap,
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
+};
+
+use axum::{
+    Form, Json, Router,
+    extract::{Query, State},
+    http::StatusCode,
+    response::{IntoResponse, Redirect, Response},
+    routing::{get, post},
+};
+use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
+use kernel::{Clock, sha256};
+use ring::{
+    rand::SystemRandom,
+    signature::{ECDSA_P256_SHA256_FIXED_SIGNING, EcdsaKeyPair, KeyPair as _},
+};
+use serde_json::{Value, json};
+use tokio::net::TcpListener;
+use url::Url;
+
+type Parameters = HashMap<String, String>;
+
+/// A small provider of OpenID Connect. It signs in anybody at once, with the claims that a test has chosen.
+///
+/// Its tokens can be hostile. As Entra ID, it has the issuer of a tenant, and names people by `oid`.
+#[derive(Clone)]
+pub struct Issuer {
+    /// The issuer, as its tokens name it.
+    pub url: String,
+    clock: Clock,
+    state: Arc<Mutex<IssuerState>>,
+}
+
+/// The way in which a token is signed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Signature {
+    /// With the published key.
+    #[default]
+    Genuine,
+    /// With `alg: none`, and no signature.
+    None,
+    /// With a key that is not published, under the name of the published one.
+    OtherKey,
+    /// With HS256 and the client secret.
+    ClientSecret,
+}
+
+struct IssuerState {
+    key: EcdsaKeyPair,
+    /// The claims of the next tokens, beside or in place of the usual ones.
+    claims: Value,
+    signature: Signature,
+    is_away: bool,
+    /// The parameters of each request to sign in, and its ID token. Its index is its code.
+    requests: Vec<(Parameters, String)>,
+}
+
+impl Issuer {
+    /// The identifier of the only client.
+    pub const CLIENT_ID: &str = "usher-client";
+    /// Its secret.
+    pub const CLIENT_SECRET: &str = "a client~secret";
+    /// The path of the issuer that makes it a tenant of Entra ID.
+    pub const ENTRA: &str = "/0b0a8f0e-6a52-4c1d-9a57-3f1c0d7e2b11/v2.0";
+
+    /// Starts the provider on a free port. `path` is the end of its issuer.
+    pub async fn start(path: &str, clock: Clock) -> Self {
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+        let url = format!("http://{}{path}", listener.local_addr().expect("its address"));
+        let state = IssuerState {
+            key: new_key(),
+            claims: json!({}),
+            signature: Signature::Genuine,
+            is_away: false,
+            requests: Vec::new(),
+        };
+        let this = Self { url, clock, state: Arc::new(Mutex::new(state)) };
+        let routes = Router::new()
+            .route(&format!("{path}/.well-known/openid-configuration"), get(describe))
+            .route(&format!("{path}/keys"), get(keys))
+            .route(&format!("{path}/authorize"), get(authorise))
+            .route(&format!("{path}/token"), post(token))
+            .with_state(this.clone());
+        tokio::spawn(async move { axum::serve(listener, routes).await });
+        this
+    }
+
+    /// Chooses the claims of the next tokens, and their signature. `null` leaves a usual claim out.
+    pub fn answer_with(&self, claims: Value, signature: Signature) {
+        let mut state = self.lock();
+        state.claims = claims;
+        state.signature = signature;
+    }
+
+    /// Lets discovery and the token endpoint answer 503.
+    pub fn go_away(&self) {
+        self.lock().is_away = true;
+    }
+
+    /// Replaces the key.
+    pub fn rotate_key(&self) {
+        self.lock().key = new_key();
+    }
+
+    /// Returns a parameter of the last request to sign in.
+    pub fn parameter(&self, name: &str) -> Option<String> {
+        self.lock().requests.last()?.0.get(name).cloned()
+    }
+
+    /// Does what a browser does with the URL of a request to sign in. Returns the code and the state.
+    pub fn visit(&self, url: &str) -> (String, String) {
+        let request: Parameters =
+            Url::parse(url).expect("a URL").query_pairs().into_owned().collect();
+        let state = request["state"].clone();
+        (self.issue_code(request), state)
+    }
+
+    fn issue_code(&self, request: Parameters) -> String {
+        let token = self.write_token(&request["nonce"]);
+        let requests = &mut self.lock().requests;
+        requests.push((request, token));
+        (requests.len() - 1).to_string()
+    }
+
+    fn write_token(&self, nonce: &str) -> String {
+        let state = self.lock();
+        let now = self.clock.now().timestamp();
+        let mut claims = json!({"iss": self.url, "aud": Self::CLIENT_ID, "sub": "pairwise", "iat": now, "exp": now + 300, "auth_time": now, "nonce": nonce});
+        let all = claims.as_object_mut().expect("an object");
+        all.extend(state.claims.as_object().cloned().unwrap_or_default());
+        all.retain(|_, value| !value.is_null());
+        let algorithm = match state.signature {
+            Signature::None => "none",
+            Signature::ClientSecret => "HS256",
+            Signature::Genuine | Signature::OtherKey => "ES256",
+        };
+        let signed = [json!({"alg": algorithm, "kid": "key"}), claims]
+            .map(|it| URL_SAFE_NO_PAD.encode(it.to_string()))
+            .join(".");
+        let sign = |key: &EcdsaKeyPair| {
+            key.sign(&SystemRandom::new(), signed.as_bytes())
+                .expect("a signature")
+                .as_ref()
+                .to_vec()
+        };
+        let signature = match state.signature {
+            Signature::Genuine => sign(&state.key),
+            Signature::OtherKey => sign(&new_key()),
+            Signature::None => Vec::new(),
+            Signature::ClientSecret => ring::hmac::sign(
+                &ring::hmac::Key::new(ring::hmac::HMAC_SHA256, Self::CLIENT_SECRET.as_bytes()),
+                signed.as_bytes(),
+            )
+            .as_ref()
+            .to_vec(),
+        };
+        format!("{signed}.{}", URL_SAFE_NO_PAD.encode(signature))
+    }
+
+    fn lock(&self) -> MutexGuard<'_, IssuerState> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+fn new_key() -> EcdsaKeyPair {
+    let random = SystemRandom::new();
+    let key =
+        EcdsaKeyPair::generate_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, &random).expect("a key");
+    EcdsaKeyPair::from_pkcs8(&ECDSA_P256_SHA256_FIXED_SIGNING, key.as_ref(), &random)
+        .expect("a key")
+}
+
+async fn describe(State(issuer): State<Issuer>) -> Response {
+    if issuer.lock().is_away {
+        return StatusCode::SERVICE_UNAVAILABLE.into_response();
+    }
+    let url = &issuer.url;
+    let description = json!({
+        "issuer": url,
+        "authorization_endpoint": format!("{url}/authorize"),
+        "token_endpoint": format!("{url}/token"),
+        "jwks_uri": format!("{url}/keys"),
+        "response_types_supported": ["code"],
+        "subject_types_supported": ["pairwise"],
+        "token_endpoint_auth_methods_supported": ["client_secret_post"],
+        "id_token_signing_alg_values_supported": ["ES256", "HS256", "none"],
+    });
+    Json(description).into_response()
+}
+
+async fn keys(State(issuer): State<Issuer>) -> Json<Value> {
+    let state = issuer.lock();
+    let (x, y) = state.key.public_key().as_ref()[1..].split_at(32);
+    Json(
+        json!({"keys": [{"kty": "EC", "crv": "P-256", "kid": "key", "use": "sig", "x": URL_SAFE_NO_PAD.encode(x), "y": URL_SAFE_NO_PAD.encode(y)}]}),
+    )
+}
+
+async fn authorise(State(issuer): State<Issuer>, Query(request): Query<Parameters>) -> Redirect {
+    let mut back = Url::parse(&request["redirect_uri"]).expect("a redirect URL");
+    back.query_pairs_mut()
+        .append_pair("state", &request["state"])
+        .append_pair("code", &issuer.issue_code(request.clone()));
+    Redirect::to(back.as_str())
+}
+
+async fn token(State(issuer): State<Issuer>, Form(form): Form<Parameters>) -> Response {
+    let refuse =
+        |error: &str| (StatusCode::BAD_REQUEST, Json(json!({"error": error}))).into_response();
+    if issuer.lock().is_away {
+        return StatusCode::SERVICE_UNAVAILABLE.into_response();
+    }
+    if form["client_id"] != Issuer::CLIENT_ID || form["client_secret"] != Issuer::CLIENT_SECRET {
+        return refuse("invalid_client");
+    }
+    let challenge = URL_SAFE_NO_PAD.encode(sha256(form["code_verifier"].as_bytes()));
+    let request = form["code"]
+        .parse()
+        .ok()
+        .and_then(|index: usize| issuer.lock().requests.get(index).cloned());
+    match request.filter(|(it, _)| {
+        it["code_challenge"] == challenge && it["redirect_uri"] == form["redirect_uri"]
+    }) {
+        Some((_, token)) => {
+            Json(json!({"token_type": "Bearer", "access_token": "unused", "id_token": token}))
+                .into_response()
+        }
+        None => refuse("invalid_grant"),
+    }
+}
