@@ -76,4 +76,9 @@ impl organisation::v1::SignInPolicy {
     pub fn requires_phone(&self) -> bool {
         self.phone_number() == organisation::v1::PhoneNumberPolicy::Required
     }
+
+    /// Returns true if only people of a directory can be invited or added.
+    pub fn refuses_password_accounts(&self) -> bool {
+        self.password_accounts() == organisation::v1::PasswordAccountPolicy::Refused
+    }
 }

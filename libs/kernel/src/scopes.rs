@@ -1,7 +1,8 @@
 /// All scopes that a service account can have, in the order in which pages offer them.
-pub const SCOPES: [&str; 16] = [
+pub const SCOPES: [&str; 17] = [
     "users.read",
     "users.invite",
+    "users.suspend",
     "permissions.check",
     "templates.read",
     "templates.update",

@@ -171,6 +171,9 @@ pub(crate) async fn admit(
 /// Stores the addresses of a user, the dispute about them, and whether the person must choose a new password. The
 /// row must be locked.
 ///
+/// A person who must choose a new password is getting their account back. So it is separated from its directory: the
+/// thief may have joined it.
+///
 /// Errors: another account has one of the addresses.
 pub(crate) async fn set_addresses(
     tx: &Transaction,
@@ -191,6 +194,9 @@ pub(crate) async fn set_addresses(
         return Err(Error::EmailTaken);
     }
     changed?;
+    if user.must_change_password {
+        user::separate(tx, user::Column::Id.eq(user.id), now).await?;
+    }
     Ok(())
 }
 

@@ -6,7 +6,7 @@
 //! | State | Begins | Ends |
 //! |---|---|---|
 //! | waiting | when the earlier address undoes the change | after 24 hours: the earlier address gets the account |
-//! | undecided | when the present address objects, or an administrator suspends the account | when an administrator or an operator decides |
+//! | undecided | when the present address objects, an administrator suspends the account, or it has a directory | when an administrator or an operator decides |
 //!
 //! Until the end, nobody can sign in or choose a new password. Then the address that gets the account also gets a
 //! link for a new password. Each address gets a mail about what happens to it.
@@ -48,7 +48,9 @@ pub(crate) async fn begin(
 ) -> Result<Vec<Uuid>, Error> {
     find_invited_holder(tx, &former, user.id).await?;
     let now = identity.clock.now();
-    let is_undecided = user.is_disputed() && user.dispute_ends_at.is_none();
+    // A leaver must not get out of their directory, only because their closed mailbox cannot object.
+    let is_undecided =
+        user.is_disputed() && user.dispute_ends_at.is_none() || user.needs_directory();
     let after = user::Model {
         former_email: former.into(),
         dispute_ends_at: (!is_undecided).then_some(now + WAIT),

@@ -1,7 +1,9 @@
 //! Rules for passwords, scopes and redirect URLs, without I/O.
 
 pub(crate) mod client_scope;
+pub(crate) mod issuer;
 pub(crate) mod password;
 pub(crate) mod redirect;
 pub(crate) mod scope;
+pub(crate) mod search_query;
 pub(crate) mod user_code;

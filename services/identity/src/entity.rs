@@ -1,8 +1,10 @@
-//! The tables of the service: users, sessions, challenges, service accounts, and the keys of ID tokens.
+//! The tables of the service: users, sessions, challenges, directories, service accounts, and the keys of ID tokens.
 
 pub(crate) mod challenge;
 pub(crate) mod client_session;
 pub(crate) mod device_login;
+pub(crate) mod directory;
+pub(crate) mod directory_domain;
 pub(crate) mod factor;
 pub(crate) mod former_user;
 pub(crate) mod id_token_key;

@@ -55,6 +55,14 @@ pub(crate) enum Error {
     RegistrationClosed,
     ServiceAccountBuiltIn,
     PhonesUnsupported,
+    DirectoryNotFound,
+    DirectoryExists,
+    DirectoryDomainTaken(String),
+    TooManyDirectories,
+    DirectoryUnavailable,
+    DirectoryRequired,
+    DirectorySearchOff,
+    RecentSignInRequired,
     ClientInvalid,
     GrantInvalid,
     TokenInvalid,
@@ -265,6 +273,47 @@ impl From<Error> for Status {
                 FailedPrecondition,
                 "PHONES_UNSUPPORTED",
                 "this platform cannot send text messages; set USHER_SMS_URL",
+            ),
+            Error::DirectoryNotFound => {
+                refuse(NotFound, "DIRECTORY_NOT_FOUND", "there is no such directory")
+            }
+            Error::DirectoryExists => refuse(
+                AlreadyExists,
+                "DIRECTORY_EXISTS",
+                "another directory has this issuer; add the domains to that one",
+            ),
+            Error::DirectoryDomainTaken(domain) => refusal(
+                "identity.usher",
+                AlreadyExists,
+                "DIRECTORY_DOMAIN_TAKEN",
+                "another directory has this domain; remove it there first",
+                &[("domain", domain)],
+                None,
+            ),
+            Error::TooManyDirectories => refuse(
+                FailedPrecondition,
+                "TOO_MANY_DIRECTORIES",
+                "the platform has 100 directories; delete one first",
+            ),
+            Error::DirectoryUnavailable => refuse(
+                FailedPrecondition,
+                "DIRECTORY_UNAVAILABLE",
+                "the directory does not answer; try again later",
+            ),
+            Error::DirectoryRequired => refuse(
+                FailedPrecondition,
+                "DIRECTORY_REQUIRED",
+                "this person signs in at their directory, and has no password here",
+            ),
+            Error::DirectorySearchOff => refuse(
+                PermissionDenied,
+                "DIRECTORY_SEARCH_OFF",
+                "you cannot search a directory at this organisation; use whole addresses",
+            ),
+            Error::RecentSignInRequired => refuse(
+                FailedPrecondition,
+                "RECENT_SIGN_IN_REQUIRED",
+                "sign in again with a browser, and repeat this within five minutes",
             ),
             Error::ClientInvalid => refuse(
                 Unauthenticated,

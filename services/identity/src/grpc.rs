@@ -1,5 +1,6 @@
 mod challenges;
 mod device_logins;
+mod directories;
 mod factors;
 mod open_id;
 mod sessions;
@@ -7,6 +8,7 @@ mod sessions;
 use api::identity::v1::{
     challenge_service_server::ChallengeServiceServer,
     device_login_service_server::DeviceLoginServiceServer,
+    directory_service_server::DirectoryServiceServer,
     factor_service_server::FactorServiceServer,
     key_service_server::{KeyService, KeyServiceServer},
     open_id_service_server::OpenIdServiceServer,
@@ -37,6 +39,7 @@ pub(crate) fn routes(identity: Identity, limit: usize) -> Routes {
         .add_service(
             VerificationServiceServer::new(identity.clone()).max_decoding_message_size(limit),
         )
+        .add_service(DirectoryServiceServer::new(identity.clone()).max_decoding_message_size(limit))
         .add_service(FactorServiceServer::new(identity.clone()).max_decoding_message_size(limit))
         .add_service(OpenIdServiceServer::new(identity.clone()).max_decoding_message_size(limit))
         .add_service(KeyServiceServer::new(identity).max_decoding_message_size(limit))

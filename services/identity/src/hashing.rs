@@ -209,18 +209,32 @@ fn normalise(password: &SecretString) -> SecretString {
 }
 
 fn hash(memory: &mut Memory, password: &SecretString) -> Result<String, Error> {
-    let argon2 = argon2();
     let salt = Salt::generate();
-    let hash = compute(memory, &argon2, &normalise(password), &salt, Params::DEFAULT_OUTPUT_LEN)
-        .and_then(|hash| {
-            Ok(PasswordHash {
-                algorithm: Algorithm::Argon2id.ident(),
-                version: Some(Version::V0x13.into()),
-                params: ParamsString::try_from(argon2.params())?,
-                salt: Some(salt),
-                hash: Some(hash),
-            })
-        });
+    write_hash(
+        compute(memory, &argon2(), &normalise(password), &salt, Params::DEFAULT_OUTPUT_LEN),
+        salt,
+    )
+}
+
+/// Returns a hash that no password has. Checking a password against it takes the usual time.
+pub(crate) fn random_hash() -> Result<String, Error> {
+    write_hash(
+        Output::new(&rand::random::<[u8; Params::DEFAULT_OUTPUT_LEN]>()).map_err(Into::into),
+        Salt::generate(),
+    )
+}
+
+/// Writes a hash with today's parameters as a PHC string.
+fn write_hash(hash: password_hash::Result<Output>, salt: Salt) -> Result<String, Error> {
+    let hash = hash.and_then(|hash| {
+        Ok(PasswordHash {
+            algorithm: Algorithm::Argon2id.ident(),
+            version: Some(Version::V0x13.into()),
+            params: ParamsString::try_from(argon2().params())?,
+            salt: Some(salt),
+            hash: Some(hash),
+        })
+    });
     hash.map(|hash| hash.to_string()).map_err(|error| Error::Internal(error.to_string()))
 }
 

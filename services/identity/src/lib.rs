@@ -4,6 +4,7 @@
 //! - `sessions/`: sign-in, refresh, sign-out.
 //! - `gate/`: the proof that a person needs for a session.
 //! - `factors/`: second factors, and the challenges that ask for them.
+//! - `directories/`: people sign in at their employer, and inviters find them there.
 //! - `device_logins/`: a program signs a person in, who approves it in a browser.
 //! - `challenges/`: mailed links, such as for a new password.
 //! - `disputes/`: two mail addresses want the same account.
@@ -17,6 +18,7 @@ mod challenges;
 mod consumers;
 mod device;
 mod device_logins;
+mod directories;
 mod disputes;
 mod domain;
 mod encryption;
@@ -41,6 +43,7 @@ mod users;
 mod verifications;
 
 pub use challenges::recover::recover;
+pub use directories::check_all::check_all_directories;
 pub use factors::reset_at_once::reset_factors_at_once;
 pub use owner::create::Owner;
 
@@ -91,6 +94,9 @@ const PUBLIC: &[&str] = &[
     "/usher.identity.v1.FactorService/AnswerFactorChallenge",
     "/usher.identity.v1.FactorService/CompleteFactorChallenge",
     "/usher.identity.v1.FactorService/CancelFactorReset",
+    "/usher.identity.v1.DirectoryService/FindDirectory",
+    "/usher.identity.v1.DirectoryService/BeginDirectorySignIn",
+    "/usher.identity.v1.DirectoryService/FinishDirectorySignIn",
     "/usher.identity.v1.VerificationService/ConfirmRegistration",
     "/usher.identity.v1.UserService/EnrolUser",
     "/usher.identity.v1.ServiceAccountService/IssueServiceToken",
@@ -139,6 +145,7 @@ struct Identity {
     /// Verifies passkeys. `None` if the public URL has no host name.
     webauthn: Option<Arc<webauthn_rs::Webauthn>>,
     openid: Arc<openid::Provider>,
+    directories: Arc<directories::Connections>,
     hashing: Arc<Hashing>,
     peers: Peers,
     /// The URL of the gateway, with which links begin.
@@ -174,6 +181,7 @@ impl Identity {
             recovery_key: infra.seal_key("recovery-codes"),
             webauthn: factors::passkey::relying_party(&infra.settings.public_url).map(Arc::new),
             openid: Arc::new(openid::Provider::open(infra)),
+            directories: Arc::new(directories::Connections::open(infra)),
             hashing: Arc::new(Hashing::new(infra.settings.hashing_permits)),
             peers: infra.peers(NAME)?,
             public_url: infra.settings.public_url.clone(),
@@ -262,6 +270,8 @@ fn rotate_keys(identity: &Identity) -> Chore {
         Box::pin(async move {
             let rotated = openid::keys::rotate(&identity).await;
             rotated.map_err(|error| not_done("the keys of ID tokens stay", error))?;
+            let renewed = directories::secrets::encrypt_anew(&identity).await;
+            renewed.map_err(|error| not_done("directories need the earlier secret key", error))?;
             let renewed = factors::app::encrypt_anew(&identity).await;
             renewed
                 .map_err(|error| not_done("authenticator apps need the earlier secret key", error))

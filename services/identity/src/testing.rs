@@ -6,7 +6,8 @@ use api::identity::v1::{
     CreateSessionRequest, CreateSessionResponse, Device,
     challenge_service_client::ChallengeServiceClient,
     device_login_service_client::DeviceLoginServiceClient,
-    factor_service_client::FactorServiceClient, open_id_service_client::OpenIdServiceClient,
+    directory_service_client::DirectoryServiceClient, factor_service_client::FactorServiceClient,
+    open_id_service_client::OpenIdServiceClient,
     service_account_service_client::ServiceAccountServiceClient,
     session_service_client::SessionServiceClient, user_service_client::UserServiceClient,
     verification_service_client::VerificationServiceClient,
@@ -19,8 +20,10 @@ use testkit::{Bench, Connection, Served};
 use tonic::{Status, transport::Channel};
 use tonic_types::StatusExt as _;
 
+mod directories;
 mod organisations;
 
+pub(crate) use directories::{STAFF, staff};
 pub(crate) use organisations::FakeClient;
 
 /// The running service, and everything that a test needs around it.
@@ -162,6 +165,10 @@ impl Caller {
 
     pub(crate) fn device_logins(&self) -> DeviceLoginServiceClient<Connection> {
         DeviceLoginServiceClient::new(self.0.clone())
+    }
+
+    pub(crate) fn directories(&self) -> DirectoryServiceClient<Connection> {
+        DirectoryServiceClient::new(self.0.clone())
     }
 
     pub(crate) fn factors(&self) -> FactorServiceClient<Connection> {

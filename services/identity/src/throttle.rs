@@ -4,8 +4,28 @@ use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use cache::{Cache, Unavailable};
 use kernel::sha256;
 
+use crate::{Identity, error::Error, source::Source};
+
 const FIRST_PAUSE: Duration = Duration::from_secs(30);
 const LONGEST_PAUSE: Duration = Duration::from_secs(3_600);
+
+/// Counts a sign-in that anybody can begin, and that stores a row. A source gets 2,000 of each kind in an hour.
+pub(crate) async fn count_anonymous(
+    identity: &Identity,
+    kind: &str,
+    from: Source,
+) -> Result<(), Error> {
+    if from.is_in(&identity.unlimited_networks) {
+        return Ok(());
+    }
+    let throttle = Throttle::new(&format!("{kind} from {from}"), 2_000, Duration::from_secs(3_600));
+    match throttle.enter(&identity.cache).await {
+        Ok((_, Duration::ZERO)) => {}
+        Ok((_, retry_after)) => return Err(Error::TooManyAttempts { retry_after }),
+        Err(error) => tracing::warn!(%error, kind, "sign-ins are not counted"),
+    }
+    Ok(())
+}
 
 /// A counter of attempts in the cache, and the pauses that follow too many of them.
 ///

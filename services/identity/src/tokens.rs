@@ -35,7 +35,7 @@ impl Identity {
             true => (session::BROWSER, self.browser_expiry(now, now)),
             false => (1, now + PROGRAM_IDLE),
         };
-        let session = session::Model {
+        let mut session = session::Model {
             id: self.clock.new_id(),
             user_id,
             generation,
@@ -46,7 +46,10 @@ impl Identity {
             revoked_at: None,
             methods: proof.methods().to_string(),
             proved_at: proof.proved_at(),
+            authenticated_at: proof.term().and_then(|it| it.authenticated_at),
+            ends_at: proof.term().map(|it| it.ends_at),
         };
+        session.expires_at = session.limit(expires_at);
         let row = session.clone().into_active_model();
         session::Entity::insert(row).exec_without_returning(&**tx).await?;
         Ok(session)
@@ -75,11 +78,18 @@ impl Identity {
         let name = user.display_name.clone();
         let claims = Claims::person(user.id, session.id, email, name, self.clock.new_id());
         let acr = Methods::read(&session.methods).strength().acr().to_owned();
-        let access_token = self.signer.sign(Claims { acr, ..claims }, self.clock.now());
+        // Every token has the same lifetime. So the last ones of a session with a fixed end are dated back.
+        let now = self.clock.now();
+        let lifetime = Duration::seconds(LIFETIME_SECONDS);
+        let end = session.limit(now + lifetime);
+        let access_token = self.signer.sign(Claims { acr, ..claims }, end - lifetime);
         let sealed = Sealed { id: session.id, generation: session.generation };
         Ok(SessionTokens {
             access_token: access_token.map_err(|error| Error::Internal(error.to_string()))?,
-            expires_in: Some(prost_types::Duration { seconds: LIFETIME_SECONDS, nanos: 0 }),
+            expires_in: Some(prost_types::Duration {
+                seconds: (end - now).num_seconds(),
+                nanos: 0,
+            }),
             refresh_token: self.refresh_key.seal(sealed),
         })
     }
@@ -111,7 +121,7 @@ impl Identity {
         if session.generation != session::BROWSER || now < session.last_used_at + interval {
             return Ok(());
         }
-        let until = self.browser_expiry(session.created_at, now);
+        let until = session.limit(self.browser_expiry(session.created_at, now));
         session::Entity::update_many()
             .col_expr(session::Column::LastUsedAt, Expr::value(now))
             .col_expr(session::Column::ExpiresAt, Expr::value(until))

@@ -33,6 +33,9 @@ use crate::{Identity, entity::user, error::Error};
 /// The permission at the platform to manage the accounts of other people.
 const MANAGE: &str = "users.manage";
 
+/// The scope of a program that locks leavers out.
+const SUSPEND: &str = "users.suspend";
+
 /// Requires the permission `users.manage` at the platform. The organisation service knows who has it.
 pub(crate) async fn require_manager(identity: &Identity, caller: &Caller) -> Result<(), Error> {
     let may = identity.peers.allow(caller, Uuid::nil(), MANAGE).await;

@@ -60,6 +60,7 @@ const SOURCES: &[(&str, &str, &str)] = sources![
     "sign-in-code",
     "factors-changed",
     "factor-reset",
+    "directory-joined",
     "address-confirmation",
     "address-changed",
     "address-replaced",

@@ -19,7 +19,10 @@ mod tests;
 pub(crate) mod update;
 pub(crate) mod withdraw_access;
 
-use api::organisation::v1::ApplicationAccessChanged;
+use api::organisation::v1::{
+    ApplicationAccessChanged,
+    ApplicationRegistration::{Everybody, Nobody},
+};
 use kernel::{Fields, Malformed, Time, Uuid};
 use sea_orm::{ActiveValue::Set, ConnectionTrait, DbErr, EntityTrait as _};
 use service::{Event, Webhooks};
@@ -118,7 +121,7 @@ async fn require_api(
     if rights.allow(Permission::ApplicationsManage) { Ok(()) } else { Err(Error::ApiReserved) }
 }
 
-/// Checks that the caller may let everybody create an account, if a change does that. Ends the registration of an
+/// Checks that the caller may let more people create an account, if a change does that. Ends the registration of an
 /// application that stops being open.
 ///
 /// Every open application takes such accounts. So this needs `applications.manage` at the platform. `field` is the
@@ -133,10 +136,17 @@ async fn settle_registration(
 ) -> Result<(), Error> {
     let was_open = stored.is_some_and(|it| it.is_open);
     let is_open = row.is_open.try_as_ref().copied().unwrap_or(was_open);
-    let had_it = was_open && stored.is_some_and(|it| it.has_registration);
-    if row.has_registration.try_as_ref() != Some(&true) || had_it {
-        if !is_open || !had_it {
+    let before = stored.map_or(Nobody, application::Model::registration);
+    let is_wider =
+        match (row.has_registration.try_as_ref(), row.has_directory_registration.try_as_ref()) {
+            (Some(true), _) => before != Everybody,
+            (_, Some(true)) => before == Nobody,
+            _ => false,
+        };
+    if !is_wider {
+        if !is_open || before == Nobody {
             row.has_registration = Set(false);
+            row.has_directory_registration = Set(false);
         }
         return Ok(());
     }

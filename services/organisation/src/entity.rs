@@ -6,6 +6,7 @@ pub(crate) mod application;
 pub(crate) mod application_access;
 pub(crate) mod audit_chain;
 pub(crate) mod audit_record;
+pub(crate) mod directory;
 pub(crate) mod invitation;
 pub(crate) mod invitation_import;
 pub(crate) mod invitation_import_row;

@@ -72,6 +72,9 @@ pub(crate) enum Error {
     DomainNotAllowed {
         domain: String,
     },
+    PasswordAccountsRefused {
+        domain: String,
+    },
     TooManyInvitations {
         limit: &'static str,
         retry_after: Duration,
@@ -215,6 +218,7 @@ impl Error {
             Self::AccountUnusable => plain(FailedPrecondition, "ACCOUNT_UNUSABLE", "this account cannot sign in"),
             Self::AccountExists => plain(AlreadyExists, "ACCOUNT_EXISTS", "this address already has an account"),
             Self::DomainNotAllowed { domain } => with(FailedPrecondition, "DOMAIN_NOT_ALLOWED", "this organisation does not allow addresses of this mail domain", "domain", domain),
+            Self::PasswordAccountsRefused { domain } => with(FailedPrecondition, "PASSWORD_ACCOUNTS_REFUSED", "this organisation takes only people of a directory, and none has this mail domain", "domain", domain),
             Self::TooManyInvitations { limit, retry_after } => Some(Refusal {
                 retry_after: Some(*retry_after),
                 ..with(ResourceExhausted, "TOO_MANY_INVITATIONS", "too many invitations; try again later", "limit", limit)?

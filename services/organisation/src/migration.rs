@@ -43,6 +43,8 @@ pub(crate) async fn insert_initial_rows(database: &Database, now: Time) -> Resul
         is_factor_exception: false,
         phone_number: INHERIT,
         is_phone_exception: false,
+        password_accounts: INHERIT,
+        is_password_exception: false,
         id: PLATFORM,
         parent_id: None,
         depth: 0,

@@ -1,11 +1,7 @@
 use api::identity::v1::{CompleteSignUpRequest, CompleteSignUpResponse};
-use db::Transaction;
-use kernel::{DisplayName, Fields, Locale, Time, Uuid};
-use sea_orm::{
-    QuerySelect as _,
-    entity::prelude::*,
-    sea_query::{Expr, LockType, OnConflict},
-};
+
+use kernel::{DisplayName, Fields, Locale};
+use sea_orm::{entity::prelude::*, sea_query::Expr};
 
 use super::{find_by_token, parse_token, require_pending};
 use crate::{
@@ -64,7 +60,7 @@ pub(crate) async fn complete_sign_up(
     if !challenge::use_one(&tx, link.id, now).await? {
         return Err(Error::LinkUsed);
     }
-    let id = lock_or_create_user(&tx, &link.address, now).await?;
+    let id = activation::lock_or_create(&tx, &link.address, now).await?.id;
     user::Entity::update_many()
         .col_expr(user::Column::SignedUpWith, Expr::value(link.application_id))
         .col_expr(user::Column::SignedUpAt, Expr::value(now))
@@ -81,21 +77,11 @@ pub(crate) async fn complete_sign_up(
     let mut progress =
         Progress { goal: Goal::SignIn, ..Progress::of_link(rules, &user, &link.address, now) };
     progress.methods.add(Method::Password);
-    let Passage { tx, user, proof, ended: _ } =
+    let Passage { tx, user, proof, .. } =
         gate::pass(identity, tx, Challenge::new(identity, user, progress)).await?;
     let session = identity.begin_session(&tx, id, &device, &proof).await?;
     tx.commit().await?;
     let tokens = identity.tokens(&user, &session)?;
     let device_token = identity.new_device(id, device.is_browser);
     Ok(CompleteSignUpResponse { user: Some(user.into()), tokens: Some(tokens), device_token })
-}
-
-/// Locks the user who has an address. An address without one gets a user with the status `invited`.
-async fn lock_or_create_user(tx: &Transaction, email: &str, now: Time) -> Result<Uuid, Error> {
-    let taken = OnConflict::column(user::Column::Email).do_nothing().to_owned();
-    let insert = user::Entity::insert(activation::new_row(email, now)?).on_conflict(taken);
-    insert.exec_without_returning(&**tx).await?;
-    let holder =
-        user::Entity::find().filter(user::Column::Email.eq(email)).lock(LockType::NoKeyUpdate);
-    Ok(holder.one(&**tx).await?.ok_or(Error::UserNotFound)?.id)
 }

@@ -19,7 +19,7 @@ use crate::{
 /// It is for a lone administrator who has forgotten the password, while no mail can be sent. The service need
 /// not run. The link works once, for an hour.
 ///
-/// If two addresses want the account, the one that is named gets it.
+/// If two addresses want the account, the one that is named gets it. The account is separated from its directory.
 pub async fn recover(infra: &Infra, email: &str) -> anyhow::Result<String> {
     let email = EmailAddress::parse(email)?;
     let identity = Identity::open(infra, infra.database(NAME).await?)?;
@@ -50,6 +50,7 @@ pub async fn recover(infra: &Infra, email: &str) -> anyhow::Result<String> {
         ended.map_err(|error| anyhow!(Status::from(error).message().to_owned()))?;
     }
     let (id, now) = (identity.clock.new_id(), identity.clock.now());
+    user::separate(&tx, user::Column::Id.eq(user.id), now).await?;
     let link = challenge::Model {
         user_id: Some(user.id),
         ..challenge::Model::new(id, Purpose::Password, email.into(), now)

@@ -16,7 +16,7 @@ use crate::{
 ///
 /// The answer does not reveal whether there is such an account. So the work is the same in both
 /// cases: one challenge and one event. The mailer learns from [`crate::users::get_mail`] that an unknown
-/// address gets no mail.
+/// address gets no mail. An account of a directory gets none either.
 ///
 /// If the address must wait for its next mail ([`admit`]), the answer is the same, too. The last link still
 /// works in that time, so nobody is locked out. The recovery address of an account gets the link as well.
@@ -40,8 +40,9 @@ pub(crate) async fn request_password_reset(
         return Ok(RequestPasswordResetResponse {});
     }
     let holders = user::of_any_email(&email).all(identity.database.read()).await?;
-    let can_sign_in =
-        |user: &&user::Model| user.status == user::Status::Active && !user.is_disputed();
+    let can_sign_in = |user: &&user::Model| {
+        user.status == user::Status::Active && !user.is_disputed() && !user.needs_directory()
+    };
     let active = || holders.iter().filter(can_sign_in);
     let user = active().find(|user| user.email == email.as_str()).or(active().next());
 

@@ -57,7 +57,7 @@ pub(crate) async fn reset_password(
     let tx = identity.database.begin().await?;
     let challenge = password_link::lock(identity, &tx, &found, rules).await?;
     let challenge = challenge.resume(identity, &tx, &challenge_token).await?;
-    let Passage { tx, user, proof, mut ended } = gate::pass(identity, tx, challenge).await?;
+    let Passage { tx, user, proof, mut ended, .. } = gate::pass(identity, tx, challenge).await?;
     challenge::end_all(&tx, user.id, now).await?;
     user::set_password(&tx, user.id, hash, now).await?;
     ended.extend(identity.end_sessions(&tx, user.id, None).await?);
@@ -69,6 +69,7 @@ pub(crate) async fn reset_password(
     identity.mark_ended(&ended).await;
     let tokens = identity.tokens(&user, &session)?;
     let device_token = identity.new_device(user.id, device.is_browser);
-    let user = user::Model { updated_at: now, must_change_password: false, ..user };
+    let user =
+        user::Model { updated_at: now, must_change_password: false, has_password: true, ..user };
     Ok(ResetPasswordResponse { user: Some(user.into()), tokens: Some(tokens), device_token })
 }

@@ -35,7 +35,7 @@ pub(crate) struct Model {
     pub wrong_codes: i32,
     /// The address that the account gets when this undo link expires unused. Empty for all other links.
     pub replacement: String,
-    /// The [`crate::gate::Progress`] as JSON, or the change that a notice names. Empty for all other purposes.
+    /// The [`crate::gate::Progress`] as JSON, an encrypted visit to a directory, or the change that a notice names.
     pub state: String,
     /// The session that a second factor strengthens.
     pub session_id: Option<Uuid>,
@@ -70,6 +70,8 @@ pub(crate) enum Purpose {
     FactorNotice,
     /// A link that stops the removal of all factors.
     KeepFactors,
+    /// A sign-in at a directory, until the browser comes back.
+    Directory,
 }
 
 impl Purpose {
@@ -81,6 +83,7 @@ impl Purpose {
             Self::UndoEmail => Duration::days(7),
             Self::Code | Self::SignInCode => Duration::minutes(10),
             Self::SecondFactor => Duration::minutes(30),
+            Self::Directory => Duration::minutes(15),
             Self::FactorNotice | Self::KeepFactors => Duration::days(1),
             Self::Registration | Self::SignUp => Duration::hours(48),
         }
@@ -140,9 +143,11 @@ impl Model {
             Purpose::SignUp => proto::ChallengePurpose::SignUp,
             Purpose::KeepFactors => proto::ChallengePurpose::KeepFactors,
             // These have no link.
-            Purpose::Code | Purpose::SecondFactor | Purpose::SignInCode | Purpose::FactorNotice => {
-                proto::ChallengePurpose::Unspecified
-            }
+            Purpose::Code
+            | Purpose::Directory
+            | Purpose::SecondFactor
+            | Purpose::SignInCode
+            | Purpose::FactorNotice => proto::ChallengePurpose::Unspecified,
         }
     }
 
@@ -242,9 +247,11 @@ pub(crate) async fn use_where(tx: &Transaction, property: Expr, now: Time) -> Re
 
 /// Forgets challenges a week after they have expired.
 ///
-/// Those for a second factor go at once, because anybody can begin one.
+/// Those for a second factor or a directory go at once, because anybody can begin one.
 pub(crate) async fn prune(database: &Database, now: Time) -> Result<(), DbErr> {
-    let is_old = Column::ExpiresAt.lt(now - KEPT).or(Column::Purpose.eq(Purpose::SecondFactor));
+    let is_old = Column::ExpiresAt
+        .lt(now - KEPT)
+        .or(Column::Purpose.is_in([Purpose::SecondFactor, Purpose::Directory]));
     let over = Entity::find().filter(Column::ExpiresAt.lt(now)).filter(is_old);
     db::prune(database, Column::Id, over).await
 }

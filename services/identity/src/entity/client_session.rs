@@ -1,6 +1,7 @@
 use db::{Database, Transaction};
-use kernel::Time;
+use kernel::{Duration, Time};
 use sea_orm::{ExprTrait as _, QuerySelect as _, entity::prelude::*, sea_query::Expr};
+use service::LIFETIME_SECONDS;
 
 use super::session;
 use crate::domain::client_scope;
@@ -34,7 +35,7 @@ pub(crate) struct Model {
     pub redirect_url: String,
     /// The SHA-256 hash of the PKCE verifier, in base64url. Empty if the request had none.
     pub code_challenge: String,
-    /// The time at which the session of the person began.
+    /// The time at which the person has signed in, here or at their directory.
     pub signed_in_at: DateTimeUtc,
     /// The [`crate::gate::Methods`] of that session, when the code was issued.
     pub methods: String,
@@ -44,6 +45,8 @@ pub(crate) struct Model {
     /// The time at which the current refresh token was issued.
     pub refreshed_at: Option<DateTimeUtc>,
     pub expires_at: DateTimeUtc,
+    /// The latest end of all tokens, if the session began at a directory.
+    pub ends_at: Option<DateTimeUtc>,
     pub revoked_at: Option<DateTimeUtc>,
     /// The time at which Usher found that the person had lost their access. The application is told once.
     pub access_lost_at: Option<DateTimeUtc>,
@@ -82,6 +85,12 @@ impl Related<super::session::Entity> for Entity {
 impl ActiveModelBehavior for ActiveModel {}
 
 impl Model {
+    /// Returns the end of an access token or an ID token that is issued now.
+    pub(crate) fn token_end(&self, now: Time) -> Time {
+        let usual = now + Duration::seconds(LIFETIME_SECONDS);
+        self.ends_at.map_or(usual, |end| std::cmp::min(end, usual))
+    }
+
     /// Returns true if the person has granted this scope.
     pub(crate) fn has_scope(&self, scope: &str) -> bool {
         client_scope::has(&self.scope, scope)
@@ -140,7 +149,7 @@ pub(crate) async fn find_sid(
         .columns([Column::Sid, Column::OrganisationId, Column::AccessLostAt])
         .distinct()
         .filter(Column::SessionId.eq(session.id))
-        .filter(Column::SignedInAt.eq(session.created_at))
+        .filter(Column::SignedInAt.eq(session.signed_in_at()))
         .filter(Column::ApplicationId.eq(application));
     let earlier: Vec<(Uuid, Option<Uuid>, Option<Time>)> =
         earlier.into_tuple().all(connection).await?;

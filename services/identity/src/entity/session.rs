@@ -36,6 +36,10 @@ pub(crate) struct Model {
     pub methods: String,
     /// The time of the last proof. `None` if another session or a remembered browser stands for it.
     pub proved_at: Option<DateTimeUtc>,
+    /// The time at which the person has signed in at their directory, if that has said it. It can be long ago.
+    pub authenticated_at: Option<DateTimeUtc>,
+    /// The latest end of a session that began at a directory, and of all tokens from it.
+    pub ends_at: Option<DateTimeUtc>,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
@@ -44,6 +48,21 @@ pub(crate) enum Relation {}
 impl ActiveModelBehavior for ActiveModel {}
 
 impl Model {
+    /// Returns the time at which the person has signed in, here or at their directory.
+    pub(crate) fn signed_in_at(&self) -> Time {
+        self.authenticated_at.unwrap_or(self.created_at)
+    }
+
+    /// Returns true if the session began at a directory that has not said when the person signed in there.
+    pub(crate) fn has_unknown_age(&self) -> bool {
+        self.ends_at.is_some() && self.authenticated_at.is_none()
+    }
+
+    /// Returns this time, or the latest end of the session if that comes first.
+    pub(crate) fn limit(&self, time: Time) -> Time {
+        self.ends_at.map_or(time, |end| std::cmp::min(end, time))
+    }
+
     /// Returns true if the session has not ended.
     pub(crate) fn is_open(&self, now: Time) -> bool {
         self.revoked_at.is_none() && self.expires_at > now
@@ -69,6 +88,8 @@ pub(crate) fn of_service(id: Uuid, account: Uuid, now: Time) -> Model {
         revoked_at: None,
         methods: String::new(),
         proved_at: None,
+        authenticated_at: None,
+        ends_at: None,
     }
 }
 
@@ -118,6 +139,22 @@ pub(crate) async fn end_all(
         open(now).filter(Column::UserId.eq(user)).filter(Column::Id.ne(except.unwrap_or_default()));
     let ended = lock_and_end(tx, others, now).await?;
     client_session::revoke_all(tx, user, except, now).await?;
+    Ok(ended)
+}
+
+/// Ends the sessions of these users that began at a directory, as [`end_all`] does. Their rows must be locked.
+pub(crate) async fn end_of_directory(
+    tx: &Transaction,
+    users: &[Uuid],
+    now: Time,
+) -> Result<Vec<Uuid>, DbErr> {
+    let limited = open(now)
+        .filter(Column::UserId.is_in(users.iter().copied()))
+        .filter(Column::EndsAt.is_not_null());
+    let ended = lock_and_end(tx, limited, now).await?;
+    let of_users = client_session::Column::UserId.is_in(users.iter().copied());
+    client_session::revoke(&**tx, of_users.and(client_session::Column::EndsAt.is_not_null()), now)
+        .await?;
     Ok(ended)
 }
 

@@ -60,6 +60,12 @@ pub(crate) struct Model {
     pub reset_requested_at: Option<DateTimeUtc>,
     /// The time at which all factors go. `None` until a second administrator agrees.
     pub reset_due_at: Option<DateTimeUtc>,
+    /// The directory at which the person signs in.
+    pub directory_id: Option<Uuid>,
+    /// The person's identifier there. It counts only while `directory_id` is set.
+    pub directory_subject: String,
+    /// False if `password_hash` is random, because a directory has replaced the password.
+    pub has_password: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
@@ -94,6 +100,13 @@ impl Model {
         self.first_factor_at.is_some()
     }
 
+    /// Returns true if every session of the person must begin at their directory, because leavers are locked out there.
+    ///
+    /// The platform owner keeps their password, so that they can mend a directory that is away.
+    pub(crate) fn needs_directory(&self) -> bool {
+        self.directory_id.is_some() && !self.is_platform_owner
+    }
+
     /// Returns the dispute about the account for the API.
     pub(crate) fn dispute(&self) -> Option<proto::EmailDispute> {
         self.is_disputed().then(|| proto::EmailDispute {
@@ -119,6 +132,7 @@ pub(crate) async fn set_password(
     Entity::update_many()
         .col_expr(Column::PasswordHash, Expr::value(hash))
         .col_expr(Column::PasswordChangedAt, Expr::value(now))
+        .col_expr(Column::HasPassword, Expr::value(true))
         .col_expr(Column::MustChangePassword, Expr::value(false))
         .col_expr(Column::UpdatedAt, Expr::value(now))
         .filter(Column::Id.eq(id))
@@ -164,6 +178,29 @@ pub(crate) async fn set_status(
     Ok(Model { status, dispute_ends_at: None, updated_at: now, ..user })
 }
 
+/// Selects the account that has this identity in a directory.
+pub(crate) fn of_subject(directory: Uuid, subject: &str) -> Select<Entity> {
+    Entity::find()
+        .filter(Column::DirectoryId.eq(directory))
+        .filter(Column::DirectorySubject.eq(subject))
+}
+
+/// Separates the accounts with this property from their directory, and returns them. It locks their rows.
+pub(crate) async fn separate(
+    tx: &Transaction,
+    property: Expr,
+    now: Time,
+) -> Result<Vec<Model>, DbErr> {
+    Entity::update_many()
+        .col_expr(Column::DirectoryId, Expr::value(None::<Uuid>))
+        .col_expr(Column::DirectorySubject, Expr::value(""))
+        .col_expr(Column::UpdatedAt, Expr::value(now))
+        .filter(property)
+        .filter(Column::DirectoryId.is_not_null())
+        .exec_with_returning(&**tx)
+        .await
+}
+
 /// Selects the account that has this mail address.
 pub(crate) fn of_email(email: &EmailAddress) -> Select<Entity> {
     Entity::find().filter(Column::Email.eq(email.as_str()))
@@ -199,6 +236,8 @@ impl From<Model> for proto::User {
                 created_at: user.signed_up_at.map(api::timestamp),
             }),
             id: user.id.to_string(),
+            directory_id: user.directory_id.map(|id| id.to_string()).unwrap_or_default(),
+            has_password: Some(user.has_password && user.status != Status::Invited),
             email: user.email,
             display_name: user.display_name,
             status: status.into(),

@@ -29,11 +29,17 @@ pub(crate) async fn complete_challenge(
     if found.step(identity) != Step::Done {
         return Err(Error::StepWrong);
     }
-    let may_mail = may_mail_link(identity, &found.user, &device).await;
+    // A person who comes from their directory needs no password.
+    let needs_password = found.progress.arrival.is_none();
+    let may_mail = needs_password && may_mail_link(identity, &found.user, &device).await;
 
     let tx = identity.database.begin().await?;
     let challenge = Challenge::lock(identity, &tx, &challenge_token).await?;
-    let tx = require_usable(identity, tx, &challenge.user, may_mail).await?;
+    let tx = if needs_password {
+        require_usable(identity, tx, &challenge.user, may_mail).await?
+    } else {
+        tx
+    };
     let passage = gate::pass(identity, tx, challenge).await?;
     let remembered_token = match remember && device.is_browser {
         true => {
@@ -51,7 +57,7 @@ pub(crate) async fn complete_challenge(
             remembered_token,
         });
     };
-    let Passage { tx, user, proof, ended } = passage;
+    let Passage { tx, user, proof, ended, .. } = passage;
     strengthening::add_proof(&tx, session, &proof).await?;
     tx.commit().await?;
     identity.mark_ended(&ended).await;

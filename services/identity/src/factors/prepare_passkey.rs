@@ -1,5 +1,3 @@
-use std::time::Duration;
-
 use api::identity::v1::{PreparePasskeyRequest, PreparePasskeyResponse};
 
 use super::passkey;
@@ -9,7 +7,7 @@ use crate::{
     entity::factor,
     error::Error,
     gate::{Challenge, Progress, Step},
-    throttle::Throttle,
+    throttle::count_anonymous,
 };
 
 /// Returns the options with which a browser uses or creates a passkey. Without a challenge, it begins a sign-in.
@@ -38,25 +36,12 @@ pub(crate) async fn prepare_passkey(
 }
 
 /// Stores a challenge without a user. The passkey will name them.
-///
-/// Every sign-in page asks for one, and anybody can. So a source gets 2,000 an hour, unless it is an unlimited one.
 async fn begin_sign_in(
     identity: &Identity,
     device: &Device,
 ) -> Result<PreparePasskeyResponse, Error> {
     let (ceremony, options) = passkey::begin_use(identity, &[])?;
-    if !device.from.is_in(&identity.unlimited_networks) {
-        let throttle = Throttle::new(
-            &format!("passkeys from {}", device.from),
-            2_000,
-            Duration::from_secs(3_600),
-        );
-        match throttle.enter(&identity.cache).await {
-            Ok((_, Duration::ZERO)) => {}
-            Ok((_, retry_after)) => return Err(Error::TooManyAttempts { retry_after }),
-            Err(error) => tracing::warn!(%error, "sign-ins with a passkey are not counted"),
-        }
-    }
+    count_anonymous(identity, "passkeys", device.from).await?;
     let mut row = Challenge::new_row(identity);
     let progress = Progress { ceremony: Some(ceremony), ..Progress::default() };
     let tx = identity.database.begin().await?;

@@ -21,6 +21,7 @@ use crate::{
 mod authenticator;
 mod changing;
 mod codes;
+mod directories;
 mod gate;
 mod passkeys;
 mod resets;
@@ -66,8 +67,11 @@ struct WithApp {
 
 impl Stage {
     fn want(&self, factor: SignInFactor, phone: PhoneNumberPolicy) {
-        self.organisations().sign_in_policy =
-            SignInPolicy { sign_in_factor: factor.into(), phone_number: phone.into() };
+        self.organisations().sign_in_policy = SignInPolicy {
+            sign_in_factor: factor.into(),
+            phone_number: phone.into(),
+            ..Default::default()
+        };
     }
 
     fn want_factor(&self, factor: SignInFactor) {

@@ -104,7 +104,7 @@ impl Challenge {
         let progress = Self::progress_of(&row)?;
         let can_sign_in = |user: &user::Model| match user.status {
             user::Status::Active => true,
-            user::Status::Invited => progress.goal == Goal::UseLink,
+            user::Status::Invited => progress.goal == Goal::UseLink || progress.arrival.is_some(),
             user::Status::Suspended => false,
         };
         let user = user.filter(can_sign_in).ok_or(Error::ChallengeInvalid)?;

@@ -18,12 +18,16 @@ pub(crate) enum Method {
     RememberedCode,
     /// The person has used a strong factor in this browser before.
     RememberedStrong,
+    /// The person has signed in at their directory.
+    Directory,
+    /// The directory has asked for a second factor, and the platform owner trusts that.
+    DirectoryFactor,
 }
 
 /// Each method with its name in the database, its strength, and its value of `amr` (RFC 8176).
 ///
 /// A passkey may be synchronised between devices, so it counts as a software key.
-const METHODS: [(Method, &str, Strength, Option<&str>); 8] = [
+const METHODS: [(Method, &str, Strength, Option<&str>); 10] = [
     (Method::Password, "password", Strength::Password, Some("pwd")),
     (Method::Mail, "mail", Strength::Code, Some("otp")),
     (Method::Phone, "phone", Strength::Code, Some("sms")),
@@ -32,6 +36,8 @@ const METHODS: [(Method, &str, Strength, Option<&str>); 8] = [
     (Method::RecoveryCode, "recovery_code", Strength::Strong, Some("otp")),
     (Method::RememberedCode, "remembered_code", Strength::Code, None),
     (Method::RememberedStrong, "remembered_strong", Strength::Strong, None),
+    (Method::Directory, "directory", Strength::Password, None),
+    (Method::DirectoryFactor, "directory_factor", Strength::Strong, None),
 ];
 
 /// The methods that a session or a challenge has proved.
@@ -51,6 +57,11 @@ impl Methods {
 
     pub(crate) fn add(&mut self, method: Method) {
         self.0.insert(method);
+    }
+
+    /// Adds those of some methods that `other` has.
+    pub(crate) fn take_over(&mut self, other: &Self, methods: &[Method]) {
+        self.0.extend(methods.iter().filter(|it| other.has(**it)));
     }
 
     pub(crate) fn remove(&mut self, method: Method) {

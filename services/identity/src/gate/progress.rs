@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::{Method, Methods, Rules};
 use crate::{
     Identity,
+    directories::joining::Arrival,
     entity::{factor, user},
     factors::passkey::Ceremony,
 };
@@ -56,6 +57,8 @@ pub(crate) struct Progress {
     pub invited_phone: String,
     /// The factor that the person has set up, and its recovery codes. They count once the challenge has passed.
     pub new_factors: Vec<factor::Model>,
+    /// The sign-in at a directory with which the challenge began. The account is joined once the challenge has passed.
+    pub arrival: Option<Arrival>,
 }
 
 impl Progress {
@@ -91,6 +94,9 @@ impl Progress {
 
     fn present_factor(&self, user: &user::Model, uses_phone: bool) -> Option<Step> {
         let has = |method| self.methods.has(method);
+        if self.arrival.as_ref().is_some_and(|it| it.needs_code) && !has(Method::Mail) {
+            return Some(Step::Code(Method::Mail));
+        }
         if user.has_strong_factor() {
             return (self.methods.strength() < Strength::Strong).then_some(Step::Strong);
         }
@@ -100,18 +106,19 @@ impl Progress {
             Goal::SignIn | Goal::ChangePhone => true,
             Goal::Strengthen | Goal::Confirm | Goal::AddFactor => sets_up,
         };
-        if needs_password && !has(Method::Password) {
+        let lacks_password = needs_password && !has(Method::Password) && !has(Method::Directory);
+        if lacks_password && user.has_password {
             return Some(Step::Password);
         }
         // The mailbox does not stand in for a confirmed phone: it can also choose a new password.
         let channel =
             if uses_phone && user.is_phone_confirmed() { Method::Phone } else { Method::Mail };
-        if self.rules.strength > Strength::Password && !has(channel) && !has(Method::RememberedCode)
-        {
+        let has_code = has(channel) || has(Method::RememberedCode) || has(Method::DirectoryFactor);
+        if self.rules.strength > Strength::Password && !has_code {
             return Some(Step::Code(channel));
         }
-        // A stolen password must not set up its own factor.
-        (sets_up && !has(Method::Mail)).then_some(Step::Code(Method::Mail))
+        // A stolen password must not set up its own factor. For a person without a password, the code stands for it.
+        ((sets_up || lacks_password) && !has(Method::Mail)).then_some(Step::Code(Method::Mail))
     }
 
     fn phone_step(&self, user: &user::Model, uses_phone: bool) -> Option<Step> {

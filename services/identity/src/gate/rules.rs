@@ -6,6 +6,7 @@ use kernel::{Malformed, Strength, Uuid};
 use serde::{Deserialize, Serialize};
 use tonic::Code;
 
+use super::{Method, Methods};
 use crate::{Identity, entity::user, error::Error};
 
 /// The violation for an empty number under [`Rules::requires_phone`].
@@ -70,6 +71,13 @@ impl Rules {
             strength: self.strength.max(other.strength),
             requires_phone: self.requires_phone || other.requires_phone,
         }
+    }
+
+    /// Returns the rules for a person who has proved these methods. A directory's factor replaces a strong one here.
+    pub(crate) fn after(self, proved: &Methods) -> Self {
+        let highest =
+            if proved.has(Method::DirectoryFactor) { Strength::Code } else { Strength::Strong };
+        Self { strength: self.strength.min(highest), ..self }
     }
 
     /// Returns the strength that a session of this user needs. A person who has a strong factor always needs it.

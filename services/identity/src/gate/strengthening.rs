@@ -14,7 +14,10 @@ use crate::{
 };
 
 /// How long a proof is enough for a change of the factors.
-const RECENT: Duration = Duration::minutes(5);
+pub(crate) const RECENT: Duration = Duration::minutes(5);
+
+/// The methods that only the sign-in proves. A session keeps them, but they are as old as it is.
+const FIRST_METHODS: [Method; 3] = [Method::Password, Method::Directory, Method::DirectoryFactor];
 
 /// The most unanswered challenges of one kind that a session keeps. A program may repeat a refused call for ever.
 const MAX_UNANSWERED: usize = 20;
@@ -77,12 +80,13 @@ fn begin(
 ) -> Challenge {
     let now = identity.clock.now();
     let is_recent = |time: Time| now < time + RECENT;
-    let mut progress = Progress { goal, rules, ..Progress::default() };
+    let proved = Methods::read(&session.methods);
+    let mut progress = Progress { goal, rules: rules.after(&proved), ..Progress::default() };
     if session.proved_at.is_some_and(is_recent) {
         progress.proved_at = session.proved_at;
-        progress.methods = Methods::read(&session.methods);
-        if !is_recent(session.created_at) {
-            progress.methods.remove(Method::Password);
+        progress.methods = proved;
+        if !is_recent(session.signed_in_at()) {
+            FIRST_METHODS.into_iter().for_each(|it| progress.methods.remove(it));
         }
     }
     let mut challenge = Challenge::new(identity, user, progress);
@@ -129,11 +133,10 @@ pub(crate) async fn add_proof(tx: &Transaction, id: Uuid, proof: &Proof) -> Resu
         session::Entity::find_by_id(id).one(&**tx).await?.ok_or(Error::ChallengeInvalid)?;
     let earlier = Methods::read(&session.methods);
     let mut methods = proof.methods().clone();
-    if methods.strength() < earlier.strength().max(Strength::Code) {
+    let has_factor = methods.strength() >= Strength::Code;
+    methods.take_over(&earlier, &FIRST_METHODS);
+    if !has_factor || methods.strength() < earlier.strength() {
         return Ok(());
-    }
-    if earlier.has(Method::Password) {
-        methods.add(Method::Password);
     }
     session::Entity::update_many()
         .col_expr(session::Column::Methods, Expr::value(methods.to_string()))
@@ -149,9 +152,7 @@ pub(crate) async fn forget_factors(tx: &Transaction, id: Uuid) -> Result<(), Err
     let session = session::Entity::find_by_id(id).one(&**tx).await?.ok_or(Error::TokenInvalid)?;
     let mut methods = Methods::default();
     // A session that began with a passkey has proved no password.
-    if Methods::read(&session.methods).has(Method::Password) {
-        methods.add(Method::Password);
-    }
+    methods.take_over(&Methods::read(&session.methods), &FIRST_METHODS);
     let update = session::Entity::update_many()
         .col_expr(session::Column::Methods, Expr::value(methods.to_string()));
     update.filter(session::Column::Id.eq(id)).exec(&**tx).await?;

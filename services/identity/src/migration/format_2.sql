@@ -76,3 +76,45 @@ CREATE TABLE remembered_browsers (
 CREATE INDEX remembered_browsers_user ON remembered_browsers (user_id);
 -- Old rows are deleted every hour.
 CREATE INDEX remembered_browsers_created_at ON remembered_browsers (created_at);
+
+-- The providers of OpenID Connect at which people sign in, each perhaps with an LDAP server that finds them.
+CREATE TABLE directories (
+    id uuid NOT NULL PRIMARY KEY,
+    version integer NOT NULL,
+    display_name varchar(200) NOT NULL,
+    issuer varchar(500) NOT NULL UNIQUE,
+    client_id varchar(500) NOT NULL,
+    -- This and `ldap_password` are encrypted.
+    client_secret bytea NOT NULL,
+    trusts_mfa boolean NOT NULL,
+    ldap_url varchar(500) NOT NULL,
+    ldap_bind_name varchar(500) NOT NULL,
+    ldap_password bytea NOT NULL,
+    ldap_base varchar(500) NOT NULL,
+    ldap_filter text NOT NULL,
+    authorities text NOT NULL,
+    -- Identifiers, separated by spaces.
+    search_organisations text NOT NULL,
+    -- Whether the last token had the claim that vouches for an address. Null before the first sign-in.
+    has_address_claim boolean,
+    last_failure varchar(500) NOT NULL,
+    last_failure_at timestamptz,
+    created_at timestamptz NOT NULL
+);
+
+CREATE TABLE directory_domains (
+    domain varchar(254) NOT NULL PRIMARY KEY,
+    directory_id uuid NOT NULL REFERENCES directories (id) ON DELETE CASCADE
+);
+
+-- The person's identity in a directory. The subject counts only while the directory is set.
+ALTER TABLE users ADD COLUMN directory_id uuid REFERENCES directories (id) ON DELETE SET NULL;
+ALTER TABLE users ADD COLUMN directory_subject varchar(255) NOT NULL DEFAULT '';
+CREATE UNIQUE INDEX users_directory ON users (directory_id, directory_subject) WHERE directory_id IS NOT NULL;
+-- False if `password_hash` is random, because a directory has replaced the password.
+ALTER TABLE users ADD COLUMN has_password boolean NOT NULL DEFAULT true;
+
+-- For a sign-in at a directory: its time there, and the latest end of the session and its tokens.
+ALTER TABLE sessions ADD COLUMN authenticated_at timestamptz;
+ALTER TABLE sessions ADD COLUMN ends_at timestamptz;
+ALTER TABLE client_sessions ADD COLUMN ends_at timestamptz;

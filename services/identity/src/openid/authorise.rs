@@ -17,6 +17,7 @@ use super::{
 };
 use crate::{
     Identity,
+    directories::CLOCK_TOLERANCE,
     domain::{
         client_scope::{API, OFFLINE, has, without},
         redirect,
@@ -115,8 +116,15 @@ async fn find_session(
     let is_new = |since: Time| session.created_at >= since.max(now - NEW_FOR);
     let is_new = wanted.signed_in_since.is_some_and(is_new);
     // The sessions of programs can be older than those of browsers, but the tokens of applications cannot.
-    let max_age = wanted.max_age.unwrap_or(identity.session_life);
-    if now - session.created_at >= max_age && !is_new {
+    let age =
+        now - if wanted.max_age.is_some() { session.signed_in_at() } else { session.created_at };
+    // A directory can begin a new session here without asking the person anything.
+    let has_just_signed_in = is_new
+        && wanted
+            .signed_in_since
+            .is_some_and(|since| session.signed_in_at() >= since - CLOCK_TOLERANCE);
+    let is_too_old = age >= wanted.max_age.unwrap_or(identity.session_life) && !has_just_signed_in;
+    if is_too_old || wanted.max_age.is_some() && session.has_unknown_age() {
         return sign_in(true);
     }
     if !is_expected(identity, session.user_id, wanted).await? {
@@ -213,7 +221,8 @@ async fn admit(
         nonce: wanted.nonce,
         redirect_url: wanted.redirect_url,
         code_challenge: wanted.code_challenge,
-        signed_in_at: session.created_at,
+        signed_in_at: session.signed_in_at(),
+        ends_at: session.ends_at,
         methods: session.methods,
         created_at: now,
         generation: 0,

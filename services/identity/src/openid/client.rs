@@ -83,6 +83,19 @@ pub(crate) async fn find_registering(identity: &Identity, id: Uuid) -> Result<Ap
         .ok_or(Error::RegistrationClosed)
 }
 
+/// Returns true if people of a directory may create an account for an application.
+pub(crate) async fn registers_directory_people(
+    identity: &Identity,
+    id: Uuid,
+) -> Result<bool, Error> {
+    let client =
+        find(identity, GetClientRequest { client_id: id.to_string(), ..Default::default() })
+            .await?;
+    Ok(client.is_some_and(|it| {
+        it.has_registration() || it.application.registration() == ApplicationRegistration::Directory
+    }))
+}
+
 /// Returns the application that has this secret. An unknown application and a wrong secret get the same error.
 pub(super) async fn authenticate(
     identity: &Identity,

@@ -38,7 +38,11 @@ pub(crate) async fn introspect(
         (grant.session.refreshed_at, grant.session.expires_at, is_current)
     } else {
         let end = grant.access_expires_at();
-        (Some(end - Duration::seconds(LIFETIME_SECONDS)), end, identity.clock.now() < end)
+        (
+            Some(end - Duration::seconds(LIFETIME_SECONDS)),
+            grant.session.ends_at.map_or(end, |last| last.min(end)),
+            identity.clock.now() < end,
+        )
     };
     if !is_current {
         return Ok(IntrospectTokenResponse::default());

@@ -5,7 +5,6 @@ use api::{
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use kernel::{Duration, Fields, Malformed, Sealed, parse_id, sha256};
 use sea_orm::{ColumnTrait as _, ExprTrait as _};
-use service::LIFETIME_SECONDS;
 
 use super::{access_token, client, grant::Grant, id_token, keys};
 use crate::{
@@ -77,9 +76,13 @@ pub(crate) async fn issue_tokens(
         identity.prolong(&signed_in).await?;
     }
     let refresh = Sealed { id, generation: session.generation };
+    let now = identity.clock.now();
     Ok(IssueTokensResponse {
         access_token: access_token::write(identity, &key, &client, &session)?,
-        expires_in: Some(prost_types::Duration { seconds: LIFETIME_SECONDS, nanos: 0 }),
+        expires_in: Some(prost_types::Duration {
+            seconds: (session.token_end(now) - now).num_seconds(),
+            nanos: 0,
+        }),
         refresh_token: identity.openid.refresh_tokens.seal(refresh),
         id_token: id_token::write(identity, &key, &client, &session, user)?,
         sid: session.sid.to_string(),
@@ -106,9 +109,10 @@ async fn replace(
     session: Model,
 ) -> Result<Option<Model>, Error> {
     let now = identity.clock.now();
-    let expires_at = match session.has_scope(OFFLINE) {
-        true => now + OFFLINE_LIFE,
-        false => session.signed_in_at + identity.session_life,
+    let expires_at = match session.ends_at {
+        Some(end) => end,
+        None if session.has_scope(OFFLINE) => now + OFFLINE_LIFE,
+        None => session.signed_in_at + identity.session_life,
     };
     let generation = generation + 1;
     let next = Model { generation, refreshed_at: Some(now), expires_at, ..session };

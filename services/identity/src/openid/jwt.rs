@@ -4,20 +4,19 @@ use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use kernel::parse_id;
 use sea_orm::ActiveEnum as _;
 use serde_json::{Value, json};
-use service::LIFETIME_SECONDS;
 
 use super::keys::{self, Key};
 use crate::{Identity, entity::client_session, error::Error, gate::Methods};
 
-/// Returns the claims that the ID token and the access token of a sign-in share. Both are valid for ten minutes.
+/// Returns the claims that the ID token and the access token of a sign-in share. Both last ten minutes at most.
 pub(super) fn claims_of(identity: &Identity, session: &client_session::Model) -> Value {
-    let now = identity.clock.now().timestamp();
+    let now = identity.clock.now();
     let methods = Methods::read(&session.methods);
     let mut claims = json!({
         "iss": identity.public_url,
         "sub": session.user_id.to_string(),
-        "iat": now,
-        "exp": now + LIFETIME_SECONDS,
+        "iat": now.timestamp(),
+        "exp": session.token_end(now).timestamp(),
         "auth_time": session.signed_in_at.timestamp(),
         "acr": methods.strength().acr(),
         "amr": methods.amr(),

@@ -1,4 +1,4 @@
-//! The end of a sign-in, with a password or with a passkey.
+//! The end of a sign-in, with a password, a passkey or a directory.
 
 use api::identity::v1::{AccountMail, CreateSessionResponse};
 use db::Transaction;
@@ -58,16 +58,16 @@ pub(crate) fn known_device(
 
 /// Begins the session of a person who has passed the gate, and commits.
 ///
-/// Event: `identity.account.mail.v1`, if a browser is new.
+/// Event: `identity.account.mail.v1`, if a browser is new and the account is not.
 pub(crate) async fn admit(
     identity: &Identity,
     passage: Passage,
     device: Device,
 ) -> Result<CreateSessionResponse, Error> {
-    let Passage { tx, user, proof, ended } = passage;
+    let Passage { tx, user, proof, ended, is_new } = passage;
     let is_known = known_device(identity, &device, &user).is_some();
     let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
-    if device.is_browser && !is_known {
+    if device.is_browser && !is_known && !is_new {
         identity.publish_mail(&tx, AccountMail::NewDevice, session.id).await?;
     }
     tx.commit().await?;

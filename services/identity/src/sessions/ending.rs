@@ -41,6 +41,22 @@ impl Identity {
         Ok(ended)
     }
 
+    /// Ends the sessions of these users that began at a directory, and tells the applications.
+    ///
+    /// Event: `identity.session.logout.v1`, for each session and application.
+    pub(crate) async fn end_directory_sessions(
+        &self,
+        tx: &Transaction,
+        users: &[Uuid],
+    ) -> Result<Vec<Uuid>, DbErr> {
+        let mut ended = Vec::new();
+        for part in users.chunks(session::PART) {
+            ended.extend(session::end_of_directory(tx, part, self.clock.now()).await?);
+        }
+        self.tell_applications(tx, &ended).await?;
+        Ok(ended)
+    }
+
     /// Ends the sessions that have expired, if applications must learn that.
     ///
     /// Event: `identity.session.logout.v1`, for each session and application.

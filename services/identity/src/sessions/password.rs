@@ -1,5 +1,5 @@
 use db::Transaction;
-use kernel::{EmailAddress, Malformed, Time, Uuid};
+use kernel::{EmailAddress, Fields, Malformed, Time, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use secrecy::SecretString;
 use service::{Caller, CallerKind};
@@ -12,6 +12,7 @@ use crate::{
         user::{self, Status},
     },
     error::Error,
+    gate::strengthening::RECENT,
     source::Source,
 };
 
@@ -40,6 +41,36 @@ pub(crate) async fn lock_own(
 }
 
 impl Identity {
+    /// Requires the caller's password as [`Self::require_password`] does. A person without one needs a recent sign-in.
+    pub(crate) async fn require_presence(
+        &self,
+        caller: &Caller,
+        from: Source,
+        password: &str,
+    ) -> Result<Option<Time>, Error> {
+        if password.is_empty() {
+            let user = user::Entity::find_by_id(caller.subject).one(self.database.read()).await?;
+            if user.is_some_and(|it| !it.has_password) {
+                return Ok(self.require_recent_sign_in(caller).await?.password_changed_at);
+            }
+        }
+        self.require_password(caller, from, Fields::only("password", parse_current(password))?)
+            .await
+    }
+
+    /// Requires that the caller has signed in at this browser in the last five minutes. Returns their account.
+    pub(crate) async fn require_recent_sign_in(
+        &self,
+        caller: &Caller,
+    ) -> Result<user::Model, Error> {
+        let (session, user) =
+            self.find_signed_in(own_session(caller)?).await?.ok_or(Error::TokenInvalid)?;
+        // Any session can begin that of a program, so those do not count.
+        let is_recent = session.generation == session::BROWSER
+            && self.clock.now() < session.signed_in_at() + RECENT;
+        if is_recent { Ok(user) } else { Err(Error::RecentSignInRequired) }
+    }
+
     /// Requires the password of the signed-in caller, before a change that could let somebody else in.
     /// Returns the time at which it was chosen.
     ///

@@ -34,11 +34,12 @@ pub(crate) async fn refresh(
     }
 
     let now = identity.clock.now();
+    let until = signed_in.as_ref().map_or(now, |(session, _)| session.limit(now + PROGRAM_IDLE));
     let tx = identity.database.begin().await?;
     let rotated = session::Entity::update_many()
         .col_expr(session::Column::Generation, Expr::col(session::Column::Generation).add(1))
         .col_expr(session::Column::LastUsedAt, Expr::value(now))
-        .col_expr(session::Column::ExpiresAt, Expr::value(now + PROGRAM_IDLE))
+        .col_expr(session::Column::ExpiresAt, Expr::value(until))
         .filter(session::Column::Id.eq(sealed.id))
         .filter(session::Column::Generation.eq(sealed.generation))
         .filter(session::Column::RevokedAt.is_null())

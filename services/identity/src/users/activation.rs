@@ -2,7 +2,12 @@
 
 use db::Transaction;
 use kernel::{DisplayName, Locale, Time, Uuid, random_id};
-use sea_orm::{ActiveValue::Set, entity::prelude::*, sea_query::Expr};
+use sea_orm::{
+    ActiveValue::Set,
+    QuerySelect,
+    entity::prelude::*,
+    sea_query::{Expr, LockType, OnConflict},
+};
 
 use crate::{Identity, entity::user, error::Error};
 
@@ -20,6 +25,20 @@ pub(crate) fn new_row(email: &str, now: Time) -> Result<user::ActiveModel, Error
         invited_at: Set(now),
         ..Default::default()
     })
+}
+
+/// Locks the user who has an address. An address without one gets a user with the status `invited`.
+pub(crate) async fn lock_or_create(
+    tx: &Transaction,
+    email: &str,
+    now: Time,
+) -> Result<user::Model, Error> {
+    let taken = OnConflict::column(user::Column::Email).do_nothing().to_owned();
+    let insert = user::Entity::insert(new_row(email, now)?).on_conflict(taken);
+    insert.exec_without_returning(&**tx).await?;
+    let holder =
+        user::Entity::find().filter(user::Column::Email.eq(email)).lock(LockType::NoKeyUpdate);
+    holder.one(&**tx).await?.ok_or(Error::UserNotFound)
 }
 
 /// Changes the status of a user from `invited` to `active`, with one compare-and-set.

@@ -103,7 +103,7 @@ fn next_step(user: &Model, unused: &UnusedUser, now: Time) -> Step {
 }
 
 /// Asks the organisation service which of these users are not used anywhere.
-pub(super) async fn find_unused(
+pub(crate) async fn find_unused(
     identity: &Identity,
     users: impl IntoIterator<Item = Uuid>,
 ) -> Result<HashMap<Uuid, UnusedUser>, Error> {

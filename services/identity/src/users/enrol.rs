@@ -58,7 +58,7 @@ pub(crate) async fn enrol(
     let mut challenge = invitee.lock(identity, &tx, phone).await?;
     challenge.row.locale = locale.as_str().to_owned();
     let challenge = challenge.resume(identity, &tx, &challenge_token).await?;
-    let Passage { tx, user, proof, ended: _ } = gate::pass(identity, tx, challenge).await?;
+    let Passage { tx, user, proof, .. } = gate::pass(identity, tx, challenge).await?;
     let user = activate(identity, &tx, user.id, &name, hash, &locale).await?;
     let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
     tx.commit().await?;

@@ -15,7 +15,7 @@ use crate::{
     Identity,
     entity::{challenge, former_user, session, user},
     error::Error,
-    sessions::password::{lock_own, parse_current},
+    sessions::password::lock_own,
     source::Source,
 };
 
@@ -24,7 +24,8 @@ use crate::{
 /// The organisation service first ends all memberships, and refuses that for the last owner of an
 /// organisation. Repeating the call changes nothing.
 ///
-/// People can erase their own account with their password. Others need `users.manage` at the platform. Event:
+/// People can erase their own account with their password, or just after a sign-in at their directory.
+/// Others need `users.manage` at the platform. Event:
 /// `identity.user.changed.v1`.
 pub(crate) async fn erase(
     identity: &Identity,
@@ -38,8 +39,7 @@ pub(crate) async fn erase(
     let id = id.unwrap_or(caller.subject);
     let mut verified = None;
     if id == caller.subject && caller.is_person() {
-        let password = Fields::only("password", parse_current(&password))?;
-        verified = Some(identity.require_password(caller, from, password).await?);
+        verified = Some(identity.require_presence(caller, from, &password).await?);
     } else {
         require_manager(identity, caller).await?;
     }

@@ -48,6 +48,7 @@ pub(crate) async fn get_mail(
         AccountMail::SignInCode => sign_in_code(identity, subject).await?,
         AccountMail::FactorsChanged => factors_changed(identity, subject).await?,
         AccountMail::FactorReset => factor_reset(identity, subject).await?,
+        AccountMail::DirectoryJoined => directory_joined(identity, subject).await?,
         AccountMail::Unspecified => {
             return Err(Fields::rejected("mail", Malformed("a kind of mail")).into());
         }
@@ -148,6 +149,15 @@ async fn new_device(identity: &Identity, id: Uuid) -> Contents {
         ("link", page_link(identity, "account", &user)),
     ];
     Ok(Some(to_user(user, "new-device", variables)))
+}
+
+async fn directory_joined(identity: &Identity, id: Uuid) -> Contents {
+    let Some(user) = active_user(identity, Some(id)).await? else { return Ok(None) };
+    let variables = vec![
+        ("changed_at", stamp(user.updated_at)),
+        ("link", page_link(identity, "account", &user)),
+    ];
+    Ok(Some(to_user(user, "directory-joined", variables)))
 }
 
 async fn verification_code(identity: &Identity, id: Uuid) -> Contents {

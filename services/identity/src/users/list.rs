@@ -15,6 +15,8 @@ use crate::{
 ///
 /// A search for a text with `@` finds the account with exactly this address. Any other text finds the people
 /// whose names have words with these beginnings.
+///
+/// Needs `users.manage` at the platform. For an address, the scope `users.suspend` is enough.
 pub(crate) async fn list(
     identity: &Identity,
     caller: &Caller,
@@ -41,7 +43,9 @@ pub(crate) async fn list(
     let (Some(page), Some(status), Some(query)) = (page, status, query) else {
         return Err(Error::Invalid(fields));
     };
-    require_manager(identity, caller).await?;
+    if !(query.contains('@') && caller.has_scope(super::SUSPEND)) {
+        require_manager(identity, caller).await?;
+    }
 
     let mut found = user::Entity::find();
     if let Some(status) = status {

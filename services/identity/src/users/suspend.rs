@@ -17,7 +17,7 @@ use crate::{
 /// The sessions end in the same transaction, so resuming the account revives none. The
 /// organisation service then takes away all rights. The platform owner cannot be suspended.
 ///
-/// Needs `users.manage` at the platform. Event: `identity.user.changed.v1`.
+/// Needs `users.manage` at the platform, or the scope `users.suspend`. Event: `identity.user.changed.v1`.
 pub(crate) async fn suspend(
     identity: &Identity,
     caller: &Caller,
@@ -25,7 +25,9 @@ pub(crate) async fn suspend(
 ) -> Result<SuspendUserResponse, Error> {
     let SuspendUserRequest { id } = request;
     let id = Fields::only("id", parse_id(&id))?;
-    require_manager(identity, caller).await?;
+    if !caller.has_scope(super::SUSPEND) {
+        require_manager(identity, caller).await?;
+    }
 
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;

@@ -13,7 +13,7 @@ use crate::{
     error::Error,
     factors::changes::{self, Change},
     gate::{PHONE_REQUIRED, strengthening::require_recent_factor},
-    sessions::password::{lock_own, parse_current},
+    sessions::password::lock_own,
     source::Source,
 };
 
@@ -75,8 +75,7 @@ pub(crate) async fn update(
     }
     let mut verified = None;
     if is_own && (phone.is_some() || has("recovery_email")) {
-        let password = Fields::only("password", parse_current(&password))?;
-        verified = Some(identity.require_password(caller, from, password).await?);
+        verified = Some(identity.require_presence(caller, from, &password).await?);
     }
     if is_own && let Some(Some(number)) = &phone {
         let rules = require_recent_factor(identity, caller).await?;
@@ -117,6 +116,9 @@ pub(crate) async fn update(
         challenge::end_elsewhere(&tx, &after, now).await?;
     }
     if has("must_change_password") {
+        if wanted.must_change_password && before.needs_directory() {
+            return Err(Error::DirectoryRequired);
+        }
         after.must_change_password = wanted.must_change_password;
     }
     let mut ended = Vec::new();

@@ -31,6 +31,8 @@ pub(crate) enum Template {
     FactorsChanged,
     /// Administrators remove all second factors of an account. With a link to stop that.
     FactorReset,
+    /// An account that was in use was joined to a directory.
+    DirectoryJoined,
     /// A link that confirms another address of an account.
     AddressConfirmation,
     /// To the earlier address: the account has another one. With a link to undo that.
@@ -63,7 +65,7 @@ pub(crate) enum Template {
 
 impl Template {
     /// Every template.
-    pub(crate) const ALL: [Self; 27] = [
+    pub(crate) const ALL: [Self; 28] = [
         Self::InvitationNewUser,
         Self::InvitationExistingUser,
         Self::InvitationReminder,
@@ -77,6 +79,7 @@ impl Template {
         Self::SignInCode,
         Self::FactorsChanged,
         Self::FactorReset,
+        Self::DirectoryJoined,
         Self::AddressConfirmation,
         Self::AddressChanged,
         Self::AddressReplaced,
@@ -109,6 +112,7 @@ impl Template {
             Self::SignInCode => "sign-in-code",
             Self::FactorsChanged => "factors-changed",
             Self::FactorReset => "factor-reset",
+            Self::DirectoryJoined => "directory-joined",
             Self::AddressConfirmation => "address-confirmation",
             Self::AddressChanged => "address-changed",
             Self::AddressReplaced => "address-replaced",

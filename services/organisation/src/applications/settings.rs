@@ -106,9 +106,10 @@ impl Settings {
             }
             "registration" => {
                 let known = ApplicationRegistration::try_from(from.registration);
-                let known =
-                    fields.read(path, known.map_err(|_| Malformed("nobody or everybody")))?;
+                let known = fields
+                    .read(path, known.map_err(|_| Malformed("nobody, directory or everybody")))?;
                 row.has_registration = Set(known == ApplicationRegistration::Everybody);
+                row.has_directory_registration = Set(known == ApplicationRegistration::Directory);
             }
             "id_token_claims" => row.has_id_token_claims = Set(from.id_token_claims),
             "jwt_access_tokens" => row.has_jwt_access_tokens = Set(from.jwt_access_tokens),

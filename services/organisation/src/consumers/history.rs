@@ -1,5 +1,5 @@
 use api::{
-    identity::v1::{ServiceAccountChange, ServiceAccountChanged},
+    identity::v1::{DirectoryChanged, ServiceAccountChange, ServiceAccountChanged},
     notification::v1::{SenderChanged, TemplateChanged},
 };
 use bus::Queue;
@@ -11,7 +11,7 @@ use service::{Consumer, Message, Refusal, batch::Batched};
 use crate::{
     Organisations,
     audit::write::{RemoteAction, record_remote_action},
-    entity::{audit_record::ActorKind, organisation::PLATFORM},
+    entity::{audit_record::ActorKind, directory, organisation::PLATFORM},
     memberships::changes,
 };
 
@@ -21,6 +21,7 @@ const SENDER_UPDATED: &str = "notification.sender.updated.v1";
 const SENDER_DELETED: &str = "notification.sender.deleted.v1";
 
 const SERVICE_ACCOUNT_CHANGED: &str = "identity.service_account.changed.v1";
+const DIRECTORY_CHANGED: &str = "identity.directory.changed.v1";
 
 /// The action of a platform owner who has deleted a service account.
 const ACCOUNT_DELETED: &str = "service_accounts.delete";
@@ -33,12 +34,13 @@ const QUEUE: Queue = Queue {
         SENDER_UPDATED,
         SENDER_DELETED,
         SERVICE_ACCOUNT_CHANGED,
+        DIRECTORY_CHANGED,
     ],
     concurrency: 32,
 };
 
 /// Returns the consumer that writes changes at other services into the audit history: of mail templates, of
-/// senders and of service accounts.
+/// senders, of service accounts and of directories.
 ///
 /// Those services have no audit history of their own. The record has the time of the event.
 pub(crate) fn consumer(service: Organisations) -> Consumer {
@@ -49,8 +51,8 @@ pub(crate) fn consumer(service: Organisations) -> Consumer {
 }
 
 async fn handle(service: &Organisations, message: Message) -> Result<(), Refusal> {
-    let action = decode(&message).ok_or_else(Refusal::unreadable)?;
-    let recorded = service.remote_events.run(RemoteEvent { id: message.id, action }, service).await;
+    let event = decode(&message).ok_or_else(Refusal::unreadable)?;
+    let recorded = service.remote_events.run(event, service).await;
     recorded.map_err(|error| Refusal::Retry(error.to_string()))
 }
 
@@ -59,6 +61,8 @@ async fn handle(service: &Organisations, message: Message) -> Result<(), Refusal
 pub(crate) struct RemoteEvent {
     id: Uuid,
     action: RemoteAction,
+    /// The new state of the directory that was changed.
+    directory: Option<directory::Model>,
 }
 
 impl Batched for RemoteEvent {
@@ -82,31 +86,62 @@ impl Batched for RemoteEvent {
 }
 
 /// Writes the audit records, once for each event. A deleted service account also leaves all organisations.
+/// The domains of a directory are copied.
 async fn record(service: &Organisations, events: Vec<RemoteEvent>) -> Result<(), DbErr> {
     // Only the end of memberships is recorded under this action. Each event has its own.
     let change = service.begin_as_usher(ACCOUNT_DELETED).await?;
     let ids = events.iter().map(|event| event.id).collect();
     let mut new = db::inbox::claim_all(change.tx(), QUEUE.name, ids, change.now).await?;
-    for RemoteEvent { action, .. } in events.into_iter().filter(|event| new.remove(&event.id)) {
+    for RemoteEvent { action, directory, .. } in
+        events.into_iter().filter(|event| new.remove(&event.id))
+    {
         if action.action == ACCOUNT_DELETED
             && let Some(account) = action.target.1
         {
             changes::end_all(&change, account).await?;
+        }
+        if let Some(copy) = directory {
+            directory::remember(&*change, copy).await?;
         }
         record_remote_action(service, change.tx(), action).await?;
     }
     change.commit_as_usher().await
 }
 
-fn decode(message: &Message) -> Option<RemoteAction> {
-    match message.routing_key.as_str() {
+fn decode(message: &Message) -> Option<RemoteEvent> {
+    let action = match message.routing_key.as_str() {
         TEMPLATE_UPDATED => template_action("templates.update", message),
         TEMPLATE_DELETED => template_action("templates.delete", message),
         SENDER_UPDATED => sender_action("senders.update", message),
         SENDER_DELETED => sender_action("senders.delete", message),
         SERVICE_ACCOUNT_CHANGED => service_account_action(message),
+        DIRECTORY_CHANGED => return directory_event(message),
         _ => None,
-    }
+    };
+    Some(RemoteEvent { id: message.id, action: action?, directory: None })
+}
+
+fn directory_event(message: &Message) -> Option<RemoteEvent> {
+    let DirectoryChanged { directory_id, version, domains, actor_id, fields } =
+        DirectoryChanged::decode(message.payload.as_slice()).ok()?;
+    let (id, actor) = parse_ids(&directory_id, &actor_id).ok()?;
+    let action = RemoteAction {
+        actor: (actor, ActorKind::Person),
+        action: match version {
+            1 => "directories.create",
+            _ if domains.is_empty() => "directories.delete",
+            _ => "directories.update",
+        },
+        at: message.time,
+        organisation: PLATFORM,
+        target: ("directory", Some(id)),
+        details: fields.iter().take(20).map(|field| format!("field={field}")).collect(),
+    };
+    Some(RemoteEvent {
+        id: message.id,
+        action,
+        directory: Some(directory::Model { id, version, domains: domains.join(" ") }),
+    })
 }
 
 fn template_action(action: &'static str, message: &Message) -> Option<RemoteAction> {
@@ -199,6 +234,7 @@ mod tests {
         the_audit_history_shows_who_changed_a_service_account,
         a_deleted_service_account_leaves_all_organisations,
         a_malformed_event_is_rejected,
+        a_late_event_does_not_bring_the_domains_of_a_directory_back,
         each_event_of_a_batch_is_recorded_once,
     );
 
@@ -244,10 +280,38 @@ mod tests {
         assert_eq!((found.target_id, found.actor_id), (account, owner.id.to_string()));
     }
 
+    async fn a_late_event_does_not_bring_the_domains_of_a_directory_back(bench: Bench) {
+        let stage = Stage::set(bench).await;
+        let id = Uuid::from_u128(9).to_string();
+        for (version, domains, stored) in
+            [(1, "a.example", "a.example"), (3, "", ""), (2, "b.example", "")]
+        {
+            let domains = domains.split_whitespace().map(str::to_owned).collect();
+            let event = DirectoryChanged {
+                directory_id: id.clone(),
+                version,
+                domains,
+                actor_id: id.clone(),
+                fields: Vec::new(),
+            };
+            handle(&stage.service, message(&stage, DIRECTORY_CHANGED, event.encode_to_vec()))
+                .await
+                .unwrap();
+            assert_eq!(
+                directory::domains(stage.service.database.read()).await.unwrap().join(" "),
+                stored
+            );
+        }
+        for action in ["directories.create", "directories.update", "directories.delete"] {
+            assert_eq!(stage.history(action, &id).await, 1, "{action}");
+        }
+    }
+
     async fn each_event_of_a_batch_is_recorded_once(bench: Bench) {
         let stage = Stage::set(bench).await;
         let (owner, root) = stage.root("ABC").await;
         let event = |id, action| RemoteEvent {
+            directory: None,
             id: Uuid::from_u128(id),
             action: RemoteAction {
                 actor: (owner.id, ActorKind::Person),

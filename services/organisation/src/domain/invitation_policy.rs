@@ -19,12 +19,28 @@ pub(crate) struct NodePolicy {
 
 /// The rules for invitations to an organisation: its own settings and those of all organisations above it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct InvitationPolicy(Vec<NodePolicy>);
+pub(crate) struct InvitationPolicy {
+    nodes: Vec<NodePolicy>,
+    /// The domains of all directories, if password accounts are refused.
+    directory_domains: Option<Vec<String>>,
+}
 
 impl InvitationPolicy {
     /// Combines the settings of an organisation and of those above it, the nearest first.
     pub(crate) fn of(nodes: impl IntoIterator<Item = NodePolicy>) -> Self {
-        Self(nodes.into_iter().collect())
+        Self { nodes: nodes.into_iter().collect(), directory_domains: None }
+    }
+
+    /// Refuses password accounts: a new person's address must be at one of these domains.
+    pub(crate) fn only_for_directories(self, domains: Vec<String>) -> Self {
+        Self { directory_domains: Some(domains), ..self }
+    }
+
+    /// Returns true if password accounts are refused, and no directory has the domain of an address.
+    pub(crate) fn lacks_directory(&self, email: &EmailAddress) -> bool {
+        self.directory_domains
+            .as_ref()
+            .is_some_and(|domains| !domains.iter().any(|it| it == email.domain()))
     }
 
     /// Returns the mail domain of an address if it is not allowed.
@@ -39,7 +55,7 @@ impl InvitationPolicy {
     /// Returns the mail domains that every organisation allows. `None` means that all domains are allowed.
     pub(crate) fn allowed_domains(&self) -> Option<Vec<&str>> {
         let mut lists =
-            self.0.iter().map(|node| &node.allowed_domains).filter(|list| !list.is_empty());
+            self.nodes.iter().map(|node| &node.allowed_domains).filter(|list| !list.is_empty());
         let nearest = lists.next()?;
         let others: Vec<_> = lists.collect();
         let common = nearest.iter().filter(|domain| others.iter().all(|it| it.contains(domain)));
@@ -48,23 +64,23 @@ impl InvitationPolicy {
 
     /// Returns true if an acceptance needs an approval. One organisation that requires it is enough.
     pub(crate) fn approval_required(&self) -> bool {
-        self.0.iter().any(|node| node.approval_required)
+        self.nodes.iter().any(|node| node.approval_required)
     }
 
     /// Returns the fields that an invitation must have. One organisation that requires a field is enough.
     pub(crate) fn required_fields(&self) -> impl Iterator<Item = &'static str> {
-        let required = || self.0.iter().flat_map(|node| &node.required_fields);
+        let required = || self.nodes.iter().flat_map(|node| &node.required_fields);
         REQUIRABLE_FIELDS.into_iter().filter(move |field| required().any(|it| it == field))
     }
 
     /// Returns true if an address that has an account is refused. The nearest setting decides.
     pub(crate) fn refuses_accounts(&self) -> bool {
-        self.0.iter().find_map(|node| node.refuses_accounts).unwrap_or(false)
+        self.nodes.iter().find_map(|node| node.refuses_accounts).unwrap_or(false)
     }
 
     /// Returns the time for which links work, if an organisation sets it. The nearest setting decides.
     pub(crate) fn life(&self) -> Option<Duration> {
-        self.0.iter().find_map(|node| node.life)
+        self.nodes.iter().find_map(|node| node.life)
     }
 }
 

@@ -5,7 +5,7 @@ use kernel::Strength;
 /// The level of a setting that leaves the decision to the organisation above.
 pub(crate) const INHERIT: i32 = 0;
 
-/// The level that asks for nothing: no second factor, or an optional phone number. A higher level is stricter.
+/// The level that asks for nothing: no second factor, an optional phone number, or any account. Higher is stricter.
 const LOOSEST: i32 = 1;
 
 /// One rule for sign-in, as one organisation has set it.
@@ -43,6 +43,7 @@ impl Setting {
 pub(crate) struct Settings {
     pub factor: Setting,
     pub phone: Setting,
+    pub passwords: Setting,
 }
 
 /// The levels of the rules that apply to an organisation or a person.
@@ -50,23 +51,37 @@ pub(crate) struct Settings {
 pub(crate) struct SignInPolicy {
     pub factor: i32,
     pub phone: i32,
+    pub passwords: i32,
 }
 
 impl Default for SignInPolicy {
     fn default() -> Self {
-        Self { factor: LOOSEST, phone: LOOSEST }
+        Self { factor: LOOSEST, phone: LOOSEST, passwords: LOOSEST }
     }
 }
 
 impl SignInPolicy {
     /// Returns the rules of an organisation that inherits these and has its own settings.
     pub(crate) fn below(self, own: Settings) -> Self {
-        Self { factor: own.factor.apply_to(self.factor), phone: own.phone.apply_to(self.phone) }
+        Self {
+            factor: own.factor.apply_to(self.factor),
+            phone: own.phone.apply_to(self.phone),
+            passwords: own.passwords.apply_to(self.passwords),
+        }
     }
 
     /// Returns the rules of a person who belongs to both organisations.
     pub(crate) fn strictest(self, other: Self) -> Self {
-        Self { factor: self.factor.max(other.factor), phone: self.phone.max(other.phone) }
+        Self {
+            factor: self.factor.max(other.factor),
+            phone: self.phone.max(other.phone),
+            passwords: self.passwords.max(other.passwords),
+        }
+    }
+
+    /// Returns true if only people of a directory can be invited or added.
+    pub(crate) fn refuses_password_accounts(self) -> bool {
+        self.passwords > LOOSEST
     }
 
     /// Returns the strength that a session needs.
@@ -87,7 +102,7 @@ mod tests {
     fn level(settings: &[(i32, bool)]) -> i32 {
         let settings = settings.iter().map(|&(level, is_exception)| {
             let setting = Setting { level, is_exception };
-            Settings { factor: setting, phone: setting }
+            Settings { factor: setting, phone: setting, passwords: setting }
         });
         settings.fold(SignInPolicy::default(), SignInPolicy::below).factor
     }

@@ -57,6 +57,8 @@ pub(crate) struct Model {
     pub api_application_id: Option<Uuid>,
     /// True if everybody can create an account on its sign-in page. Only an open application allows that.
     pub has_registration: bool,
+    /// True if people of a directory can create an account. It is false while everybody can.
+    pub has_directory_registration: bool,
     pub version: i32,
     pub created_at: DateTimeUtc,
     pub updated_at: DateTimeUtc,
@@ -103,6 +105,18 @@ impl Related<organisation::Entity> for Entity {
 impl ActiveModelBehavior for ActiveModel {}
 
 impl Model {
+    /// Returns the people who can create an account.
+    pub(crate) fn registration(&self) -> proto::ApplicationRegistration {
+        // An organisation service before 0.2.0 closes an application without ending its registration.
+        if self.is_open && self.has_registration {
+            proto::ApplicationRegistration::Everybody
+        } else if self.is_open && self.has_directory_registration {
+            proto::ApplicationRegistration::Directory
+        } else {
+            proto::ApplicationRegistration::Nobody
+        }
+    }
+
     /// The page at which people enter the application: where it starts a sign-in, or else the start page of its
     /// site. `None` for an application on people's devices.
     pub(crate) fn entrance_url(&self, issuer: &str) -> Option<String> {
@@ -176,11 +190,7 @@ impl Model {
     /// Converts the application to its protobuf form.
     pub(crate) fn into_proto(self, default_role: String, now: Time) -> proto::Application {
         let earlier_ends_at = self.earlier_client_secret_expires_at.filter(|end| *end > now);
-        // An organisation service before 0.2.0 closes an application without ending its registration.
-        let registration = match self.has_registration && self.is_open {
-            true => proto::ApplicationRegistration::Everybody,
-            false => proto::ApplicationRegistration::Nobody,
-        };
+        let registration = self.registration();
         proto::Application {
             id: self.id.to_string(),
             organisation_id: self.organisation_id.to_string(),

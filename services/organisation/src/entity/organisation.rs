@@ -10,10 +10,11 @@ use sea_orm::{
     sea_query::{LockType, SelectStatement},
 };
 
-use super::{ancestor, sign_in_policy};
+use super::{ancestor, directory, sign_in_policy};
 use crate::domain::{
     invitation_policy::{InvitationPolicy, NodePolicy},
     rights::Denied,
+    sign_in_policy::SignInPolicy,
 };
 
 /// The platform: the node above all roots. Rights held there apply everywhere.
@@ -57,6 +58,8 @@ pub(crate) struct Model {
     pub is_factor_exception: bool,
     pub phone_number: i32,
     pub is_phone_exception: bool,
+    pub password_accounts: i32,
+    pub is_password_exception: bool,
     /// The text for links that do not work. Empty inherits it.
     pub help_text: String,
     /// The colour, such as `#1f4f8f`. Empty inherits it.
@@ -225,15 +228,17 @@ pub(crate) async fn chain(
     connection: &impl ConnectionTrait,
     id: Uuid,
 ) -> Result<Vec<Model>, DbErr> {
+    up_to_platform(id).filter(Column::Id.ne(PLATFORM)).all(connection).await
+}
+
+/// Selects an organisation, those above it and the platform, the nearest first.
+fn up_to_platform(id: Uuid) -> Select<Entity> {
     let to_ancestor =
         Entity::belongs_to(ancestor::Entity).from(Column::Id).to(ancestor::Column::AncestorId);
     Entity::find()
         .join(JoinType::InnerJoin, to_ancestor.into())
         .filter(ancestor::Column::OrganisationId.eq(id))
-        .filter(Column::Id.ne(PLATFORM))
         .order_by_asc(ancestor::Column::Distance)
-        .all(connection)
-        .await
 }
 
 /// Returns the [`chain`] of each of many organisations, with two queries. The chain of the platform contains
@@ -327,7 +332,19 @@ pub(crate) async fn invitation_policy(
     connection: &impl ConnectionTrait,
     id: Uuid,
 ) -> Result<InvitationPolicy, DbErr> {
-    Ok(InvitationPolicy::of(chain(connection, id).await?.into_iter().map(NodePolicy::from)))
+    let nodes = up_to_platform(id).all(connection).await?;
+    let sign_in = nodes
+        .iter()
+        .rev()
+        .map(sign_in_policy::settings)
+        .fold(SignInPolicy::default(), SignInPolicy::below);
+    let policy = InvitationPolicy::of(
+        nodes.into_iter().filter(|it| it.id != PLATFORM).map(NodePolicy::from),
+    );
+    Ok(match sign_in.refuses_password_accounts() {
+        true => policy.only_for_directories(directory::domains(connection).await?),
+        false => policy,
+    })
 }
 
 /// Locks an organisation's row until the transaction ends.

@@ -59,19 +59,37 @@ async fn find_strictest(
             Column::IsFactorException,
             Column::PhoneNumber,
             Column::IsPhoneException,
+            Column::PasswordAccounts,
+            Column::IsPasswordException,
         ])
         .join(JoinType::InnerJoin, to_ancestor.into())
         .filter(rows)
-        .filter(Column::SignInFactor.ne(INHERIT).or(Column::PhoneNumber.ne(INHERIT)))
+        .filter(
+            Column::SignInFactor
+                .ne(INHERIT)
+                .or(Column::PhoneNumber.ne(INHERIT))
+                .or(Column::PasswordAccounts.ne(INHERIT)),
+        )
         .order_by_desc(ancestor::Column::Distance);
-    let found: Vec<(Uuid, i32, bool, i32, bool)> = found.into_tuple().all(connection).await?;
+    let found: Vec<(Uuid, i32, bool, i32, bool, i32, bool)> =
+        found.into_tuple().all(connection).await?;
 
     let mut policies = HashMap::<_, SignInPolicy>::new();
-    for (id, factor, is_factor_exception, phone, is_phone_exception) in found {
+    for (
+        id,
+        factor,
+        is_factor_exception,
+        phone,
+        is_phone_exception,
+        passwords,
+        is_password_exception,
+    ) in found
+    {
         let policy = policies.entry(id).or_default();
         *policy = policy.below(Settings {
             factor: Setting { level: factor, is_exception: is_factor_exception },
             phone: Setting { level: phone, is_exception: is_phone_exception },
+            passwords: Setting { level: passwords, is_exception: is_password_exception },
         });
     }
     Ok(policies.into_values().fold(SignInPolicy::default(), SignInPolicy::strictest))
@@ -82,12 +100,18 @@ pub(crate) fn settings(of: &organisation::Model) -> Settings {
     Settings {
         factor: Setting { level: of.sign_in_factor, is_exception: of.is_factor_exception },
         phone: Setting { level: of.phone_number, is_exception: of.is_phone_exception },
+        passwords: Setting { level: of.password_accounts, is_exception: of.is_password_exception },
     }
 }
 
 /// Returns the organisation's own rules for the API.
 pub(super) fn own(of: &organisation::Model) -> proto::SignInPolicy {
-    SignInPolicy { factor: of.sign_in_factor, phone: of.phone_number }.into()
+    SignInPolicy {
+        factor: of.sign_in_factor,
+        phone: of.phone_number,
+        passwords: of.password_accounts,
+    }
+    .into()
 }
 
 /// Returns the level of a value of the API. Its values follow `UNSPECIFIED` in the order of the levels.
@@ -97,6 +121,10 @@ pub(crate) fn level_of(value: i32) -> i32 {
 
 impl From<SignInPolicy> for proto::SignInPolicy {
     fn from(policy: SignInPolicy) -> Self {
-        Self { sign_in_factor: policy.factor + 1, phone_number: policy.phone + 1 }
+        Self {
+            sign_in_factor: policy.factor + 1,
+            phone_number: policy.phone + 1,
+            password_accounts: policy.passwords + 1,
+        }
     }
 }

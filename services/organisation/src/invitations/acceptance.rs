@@ -295,10 +295,15 @@ impl Facts {
 }
 
 /// Checks that the organisation and all organisations above it allow the address's domain.
+///
+/// The rule about password accounts counts for new offers and members. So [`Facts`] leaves it out.
 pub(crate) fn require_domain(policy: &InvitationPolicy, email: &str) -> Result<(), Error> {
     let email = EmailAddress::parse(email).map_err(|error| Error::Internal(error.to_string()))?;
     match policy.refused_domain(&email) {
         Some(domain) => Err(Error::DomainNotAllowed { domain: domain.to_owned() }),
+        None if policy.lacks_directory(&email) => {
+            Err(Error::PasswordAccountsRefused { domain: email.domain().to_owned() })
+        }
         None => Ok(()),
     }
 }

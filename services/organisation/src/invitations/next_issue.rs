@@ -41,6 +41,8 @@ pub(super) async fn begin<'a>(
 ) -> Result<(Change<'a>, Model), Error> {
     let id = found.id;
     let now = change.now;
+    // An invitation that has expired is a new offer.
+    let has_expired = found.state_at(now) == State::Expired;
     settlement::expire_due(&change, &[(found.organisation_id, &found.email)]).await?;
     let policy = organisation::invitation_policy(&*change, found.organisation_id).await?;
     let expires_at = now + policy.life().unwrap_or(service.link_life);
@@ -83,6 +85,9 @@ pub(super) async fn begin<'a>(
     let offer = std::slice::from_ref(&found);
     if let Some(Err(error)) = acceptance::evaluate(&*change, offer, &inviters, now).await?.pop() {
         return Err(error);
+    }
+    if has_expired {
+        acceptance::require_domain(&policy, &found.email)?;
     }
     let event = InvitationReissued {
         invitation_id: found.id.to_string(),

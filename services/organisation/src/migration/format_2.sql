@@ -75,3 +75,17 @@ ALTER TABLE organisations ADD COLUMN is_phone_exception boolean NOT NULL DEFAULT
 
 -- E.164; empty if the inviter has named none.
 ALTER TABLE invitations ADD COLUMN phone varchar(16) NOT NULL DEFAULT '';
+
+-- The rule for password accounts, as a level like those for sign-in.
+ALTER TABLE organisations ADD COLUMN password_accounts integer NOT NULL DEFAULT 0;
+ALTER TABLE organisations ADD COLUMN is_password_exception boolean NOT NULL DEFAULT false;
+
+-- True if people of a directory can create an account. It is false while everybody can.
+ALTER TABLE applications ADD COLUMN has_directory_registration boolean NOT NULL DEFAULT false;
+
+-- A copy of the domains of the identity service's directories, separated by spaces. A deleted directory has none.
+CREATE TABLE directories (
+    id uuid NOT NULL PRIMARY KEY,
+    version integer NOT NULL,
+    domains text NOT NULL
+);

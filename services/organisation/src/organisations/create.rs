@@ -111,6 +111,8 @@ pub(crate) async fn create(
         is_factor_exception: false,
         phone_number: INHERIT,
         is_phone_exception: false,
+        password_accounts: INHERIT,
+        is_password_exception: false,
         help_text: String::new(),
         colour: String::new(),
         time_zone: String::new(),

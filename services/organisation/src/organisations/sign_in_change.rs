@@ -1,4 +1,6 @@
-use api::organisation::v1::{self as proto, PhoneNumberPolicy, SignInFactor};
+use api::organisation::v1::{
+    self as proto, PasswordAccountPolicy, PhoneNumberPolicy, SignInFactor,
+};
 use kernel::{Fields, Malformed, Mask};
 use sea_orm::{ConnectionTrait, Value};
 
@@ -15,12 +17,13 @@ use crate::{
 pub(super) struct SignInChange {
     factor: Option<i32>,
     phone: Option<i32>,
+    passwords: Option<i32>,
 }
 
 impl SignInChange {
     /// Reads the fields that the mask names.
     pub(super) fn read(fields: &mut Fields, mask: &Mask, wanted: proto::SignInPolicy) -> Self {
-        let proto::SignInPolicy { sign_in_factor, phone_number } = wanted;
+        let proto::SignInPolicy { sign_in_factor, phone_number, password_accounts } = wanted;
         let mut read = |field: &str, value: Result<i32, Malformed>| {
             let path = format!("sign_in_policy.{field}");
             let is_named = mask.has("sign_in_policy") || mask.has(&path);
@@ -30,9 +33,12 @@ impl SignInChange {
             SignInFactor::try_from(sign_in_factor).map_err(|_| Malformed("a SignInFactor"));
         let phone =
             PhoneNumberPolicy::try_from(phone_number).map_err(|_| Malformed("a PhoneNumberPolicy"));
+        let passwords = PasswordAccountPolicy::try_from(password_accounts)
+            .map_err(|_| Malformed("a PasswordAccountPolicy"));
         Self {
             factor: read("sign_in_factor", factor.map(i32::from)),
             phone: read("phone_number", phone.map(i32::from)),
+            passwords: read("password_accounts", passwords.map(i32::from)),
         }
     }
 
@@ -47,7 +53,7 @@ impl SignInChange {
         rights: &Rights,
     ) -> Result<Vec<(Column, Value)>, Error> {
         let mut columns = Vec::new();
-        if self.factor.is_none() && self.phone.is_none() {
+        if self.factor.is_none() && self.phone.is_none() && self.passwords.is_none() {
             return Ok(columns);
         }
         let may_loosen = rights.allow_to_loosen();
@@ -67,6 +73,13 @@ impl SignInChange {
                 present.phone,
                 inherited.phone,
                 [Column::PhoneNumber, Column::IsPhoneException],
+            ),
+            (
+                "password_accounts",
+                self.passwords,
+                present.passwords,
+                inherited.passwords,
+                [Column::PasswordAccounts, Column::IsPasswordException],
             ),
         ];
         for (field, wanted, present, inherited, [level, is_exception]) in rules {

@@ -40,6 +40,7 @@ const PATHS: &[&str] = &[
     "sign_in_policy",
     "sign_in_policy.sign_in_factor",
     "sign_in_policy.phone_number",
+    "sign_in_policy.password_accounts",
     "appearance",
     "appearance.colour",
     "appearance.time_zone",

@@ -36,6 +36,7 @@ pub(crate) fn application_row(
         has_jwt_access_tokens: false,
         api_application_id: None,
         has_registration: false,
+        has_directory_registration: false,
         version: 1,
         created_at: now,
         updated_at: now,

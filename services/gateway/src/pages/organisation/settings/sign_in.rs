@@ -25,7 +25,7 @@ struct SignInRules {
     errors: Errors,
 }
 
-/// One of the two rules, as the form shows it.
+/// One of the rules, as the form shows it.
 struct Rule {
     /// The name of its field.
     field: &'static str,
@@ -39,6 +39,7 @@ struct Rule {
 
 const FACTORS: &[&str] = &["inherit", "none", "code", "strong"];
 const PHONES: &[&str] = &["inherit", "optional", "required"];
+const PASSWORDS: &[&str] = &["inherit", "allowed", "refused"];
 
 impl SignInRules {
     async fn read(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
@@ -48,7 +49,7 @@ impl SignInRules {
         Ok(Self { head, chosen, is_saved: false, errors: Errors::default() })
     }
 
-    fn rules(&self) -> [Rule; 2] {
+    fn rules(&self) -> [Rule; 3] {
         let inherited = self.head.organisation.inherited_sign_in_policy.unwrap_or_default();
         [
             Rule {
@@ -64,6 +65,13 @@ impl SignInRules {
                 values: PHONES,
                 chosen: self.chosen.phone_number,
                 inherited: inherited.phone_number,
+            },
+            Rule {
+                field: "password_accounts",
+                message: "sign-in-rule-passwords",
+                values: PASSWORDS,
+                chosen: self.chosen.password_accounts,
+                inherited: inherited.password_accounts,
             },
         ]
     }
@@ -98,6 +106,7 @@ fn shown(organisation: &Organisation) -> SignInPolicy {
     SignInPolicy {
         sign_in_factor: shown(own.sign_in_factor, effective.sign_in_factor),
         phone_number: shown(own.phone_number, effective.phone_number),
+        password_accounts: shown(own.password_accounts, effective.password_accounts),
     }
 }
 
@@ -134,6 +143,7 @@ pub(super) async fn change(
     let chosen = SignInPolicy {
         sign_in_factor: number("sign_in_factor", FACTORS)?,
         phone_number: number("phone_number", PHONES)?,
+        password_accounts: number("password_accounts", PASSWORDS)?,
     };
     // A manager from above makes an exception of each value that they save. So only changed ones are saved.
     let before = SignInRules::read(&gateway, &person, &id).await?;

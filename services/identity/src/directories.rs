@@ -1,0 +1,153 @@
+//! Directories: people sign in at their employer, and inviters find them there.
+//!
+//! | File | Content |
+//! |---|---|
+//! | `provider`, `claims` | OpenID Connect as a client, and the person in a verified token |
+//! | `visit` | a sign-in while the browser is at the directory |
+//! | `choice`, `joining` | which account a person of a directory gets, and what that changes |
+//! | `ldap` | the search |
+//! | `settings`, `secrets`, `findings` | the fields of a directory, its encrypted ones, and its tests |
+
+pub(crate) mod begin_sign_in;
+pub(crate) mod check;
+pub(crate) mod check_all;
+mod choice;
+mod claims;
+pub(crate) mod create;
+pub(crate) mod delete;
+mod failure;
+pub(crate) mod find;
+mod findings;
+pub(crate) mod finish_sign_in;
+pub(crate) mod get;
+pub(crate) mod joining;
+mod ldap;
+pub(crate) mod list;
+mod provider;
+pub(crate) mod remove_identity;
+pub(crate) mod search;
+pub(crate) mod secrets;
+mod settings;
+pub(crate) mod update;
+mod visit;
+
+use std::sync::Arc;
+
+use api::identity::v1::{Directory, DirectoryChanged};
+use db::{DbErr, Transaction};
+use kernel::{Duration, Fields, SealKey, Uuid, parse_id};
+use openidconnect::core::CoreProviderMetadata;
+use sea_orm::EntityTrait;
+use service::{Caller, Event, Infra, Webhooks};
+
+use crate::{Identity, entity::directory, error::Error, users::require_owner};
+
+/// The most directories of a platform.
+const MAX_DIRECTORIES: u64 = 100;
+
+/// The difference that is tolerated between the clock of a directory and ours.
+pub(crate) const CLOCK_TOLERANCE: Duration = Duration::minutes(1);
+
+/// The keys and the client with which Usher talks to directories.
+pub(crate) struct Connections {
+    http: Webhooks,
+    /// The endpoints and keys of each issuer, for a minute.
+    metadata: moka::future::Cache<String, Arc<CoreProviderMetadata>>,
+    /// Encrypts client secrets, LDAP passwords and visits.
+    secret_key: SealKey,
+    /// Seals the `state` of sign-ins.
+    state_key: SealKey,
+    /// Derives their nonces and PKCE verifiers.
+    nonce_key: SealKey,
+}
+
+impl Connections {
+    pub(crate) fn open(infra: &Infra) -> Self {
+        Self {
+            http: Webhooks::for_directories(&infra.settings),
+            metadata: moka::future::Cache::builder()
+                .max_capacity(MAX_DIRECTORIES)
+                .time_to_live(std::time::Duration::from_secs(60))
+                .build(),
+            secret_key: infra.seal_key("directory-secret"),
+            state_key: infra.seal_key("directory-state"),
+            nonce_key: infra.seal_key("directory-nonce"),
+        }
+    }
+}
+
+/// Returns the directory of a request, if the caller is the platform owner.
+async fn find_for_owner(
+    identity: &Identity,
+    caller: &Caller,
+    id: &str,
+) -> Result<directory::Model, Error> {
+    let id = Fields::only("id", parse_id(id))?;
+    require_owner(identity, caller).await?;
+    directory::Entity::find_by_id(id)
+        .one(identity.database.read())
+        .await?
+        .ok_or(Error::DirectoryNotFound)
+}
+
+/// Returns the URL to which a directory sends people back. Each has its own, so that no answer passes for another's.
+fn redirect_url(identity: &Identity, directory: Uuid) -> String {
+    format!("{}/directories/{directory}/return", identity.public_url)
+}
+
+/// Converts a directory for the API, without its secrets.
+fn describe(identity: &Identity, row: directory::Model, domains: Vec<String>) -> Directory {
+    Directory {
+        id: row.id.to_string(),
+        display_name: row.display_name,
+        issuer: row.issuer,
+        client_id: row.client_id,
+        client_secret: String::new(),
+        domains,
+        trusts_mfa: row.trusts_mfa,
+        ldap_url: row.ldap_url,
+        ldap_bind_name: row.ldap_bind_name,
+        ldap_password: String::new(),
+        ldap_base: row.ldap_base,
+        ldap_filter: row.ldap_filter,
+        authorities: row.authorities,
+        search_organisation_ids: row
+            .search_organisations
+            .split_whitespace()
+            .map(str::to_owned)
+            .collect(),
+        redirect_url: redirect_url(identity, row.id),
+        last_failure: row.last_failure,
+        last_failure_at: row.last_failure_at.map(api::timestamp),
+        created_at: Some(api::timestamp(row.created_at)),
+    }
+}
+
+/// Tells other services the domains of a directory after a change.
+///
+/// Event: `identity.directory.changed.v1`.
+async fn publish_change(
+    identity: &Identity,
+    tx: &Transaction,
+    by: &Caller,
+    row: &directory::Model,
+    domains: &[String],
+    fields: Vec<String>,
+) -> Result<(), DbErr> {
+    let event = DirectoryChanged {
+        directory_id: row.id.to_string(),
+        version: row.version,
+        domains: domains.to_vec(),
+        actor_id: by.subject.to_string(),
+        fields,
+    };
+    service::publish(
+        tx,
+        &identity.clock,
+        [Event::required("identity.directory.changed.v1", row.id, &event)],
+    )
+    .await
+}
+
+#[cfg(test)]
+mod tests;

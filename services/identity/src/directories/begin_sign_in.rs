@@ -1,0 +1,114 @@
+use api::identity::v1::{
+    BeginDirectorySignInRequest, BeginDirectorySignInResponse,
+    begin_directory_sign_in_request::Person,
+};
+use kernel::{EmailAddress, Fields, Locale, Malformed, parse_id};
+use service::Caller;
+
+use super::{provider::Provider, visit::Visit};
+use crate::{
+    Identity, challenges::parse_token, device::Device, entity::directory, error::Error,
+    gate::strengthening::require_recent_factor, sessions::own_session, throttle::count_anonymous,
+    users::invitee,
+};
+
+/// The length of the secret that ties a sign-in to its browser.
+const BROWSER_TOKEN_LENGTH: usize = 43;
+
+/// Returns the URL at which a person signs in at the directory of their address's domain.
+///
+/// For a typed address, the answer does not depend on accounts. A person who connects their account must have signed in
+/// a moment ago: otherwise a stolen session could join it to a stranger, and remove its password.
+pub(crate) async fn begin_sign_in(
+    identity: &Identity,
+    caller: Option<Caller>,
+    device: Device,
+    request: BeginDirectorySignInRequest,
+) -> Result<BeginDirectorySignInResponse, Error> {
+    let BeginDirectorySignInRequest {
+        person,
+        browser_token,
+        return_state,
+        application_id,
+        prompt_login,
+        max_age,
+        locale,
+        device: _,
+    } = request;
+    let mut fields = Fields::default();
+    let person = fields.read(
+        "person",
+        person
+            .filter(|it| *it != Person::Connect(false))
+            .ok_or(Malformed("email, link_token or connect")),
+    );
+    let application = fields.read_optional("application_id", &application_id, parse_id);
+    let locale = fields.read("locale", Locale::parse(&locale));
+    let max_age =
+        max_age.map(|it| u32::try_from(it.seconds).map_err(|_| Malformed("zero or more seconds")));
+    let max_age = fields.read("max_age", max_age.transpose());
+    if return_state.len() > 32_000 {
+        fields.reject("return_state", Malformed("at most 32,000 bytes"));
+    }
+    let (Some(person), Some(application), Some(locale), Some(max_age), true) =
+        (person, application, locale, max_age, fields.violations().is_empty())
+    else {
+        return Err(Error::Invalid(fields));
+    };
+    let mut visit = Visit {
+        id: identity.clock.new_id(),
+        application,
+        prompt_login,
+        // Only `max_age` obliges the directory to say when the person has signed in.
+        max_age: if prompt_login { Some(0) } else { max_age },
+        began_at: identity.clock.now().timestamp(),
+        locale: locale.into(),
+        return_state,
+        ..Visit::default()
+    };
+    let mut connecting = None;
+    let email = match person {
+        Person::Email(email) => email,
+        Person::LinkToken(token) => {
+            visit.link_token = Fields::only("link_token", parse_token(token))?;
+            invitee::find(identity, visit.link_token.clone()).await?.email
+        }
+        Person::Connect(_) => {
+            let caller = caller.ok_or(Error::TokenInvalid)?;
+            let user =
+                identity.find_signed_in(own_session(&caller)?).await?.ok_or(Error::TokenInvalid)?.1;
+            visit.session = caller.session;
+            // Another person may be signed in to the directory at this browser.
+            visit.prompt_login = true;
+            connecting = Some((caller, user.directory_id));
+            user.email
+        }
+    };
+    let email = Fields::only("email", EmailAddress::parse(&email))?;
+    let row = directory::of_address(identity.database.read(), &email)
+        .await?
+        .ok_or(Error::DirectoryNotFound)?;
+    if let Some((caller, _)) = connecting.filter(|(_, joined)| *joined != Some(row.id)) {
+        identity.require_recent_sign_in(&caller).await?;
+        require_recent_factor(identity, &caller).await?;
+    }
+    count_anonymous(identity, "directories", device.from).await?;
+
+    visit.directory = row.id;
+    let provider = Provider::discover(identity, &row).await;
+    let url = match provider.and_then(|it| it.sign_in_url(&visit, email.as_str())) {
+        Ok(url) => url,
+        Err(failure) => {
+            failure.report(identity, row.id).await;
+            return Err(Error::DirectoryUnavailable);
+        }
+    };
+    // A browser keeps its secret, so that two tabs can sign in at once.
+    let browser_token = Some(browser_token)
+        .filter(|it| it.len() == BROWSER_TOKEN_LENGTH)
+        .or_else(kernel::random_secret);
+    let browser_token = browser_token
+        .ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))?;
+    visit.store(identity, &browser_token).await?;
+    Ok(BeginDirectorySignInResponse { url, browser_token })
+}

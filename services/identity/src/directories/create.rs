@@ -1,0 +1,62 @@
+use api::identity::v1::{CreateDirectoryRequest, CreateDirectoryResponse};
+use kernel::{Fields, Mask};
+use sea_orm::{EntityTrait, IntoActiveModel, PaginatorTrait, sea_query::OnConflict};
+use service::Caller;
+
+use super::{
+    MAX_DIRECTORIES, describe, publish_change,
+    settings::{CHANGEABLE, Settings, parse_issuer},
+};
+use crate::{
+    Identity,
+    entity::{directory, user},
+    error::Error,
+    users::require_owner,
+};
+
+/// Creates a directory. Only the platform owner may do this, because it can sign in to every account at its domains.
+///
+/// The directory is not called: it may learn of Usher only afterwards. Event: `identity.directory.changed.v1`.
+pub(crate) async fn create(
+    identity: &Identity,
+    caller: &Caller,
+    request: CreateDirectoryRequest,
+) -> Result<CreateDirectoryResponse, Error> {
+    let CreateDirectoryRequest { directory } = request;
+    let wanted = directory.unwrap_or_default();
+    require_owner(identity, caller).await?;
+    let mut fields = Fields::default();
+    let row = directory::Model {
+        id: identity.clock.new_id(),
+        version: 1,
+        issuer: fields
+            .read("directory.issuer", parse_issuer(identity, wanted.issuer.trim()))
+            .unwrap_or_default(),
+        created_at: identity.clock.now(),
+        ..Default::default()
+    };
+    let mut settings = Settings { row, domains: Vec::new() };
+    settings.apply(identity, &wanted, &Mask::of(&CHANGEABLE), &mut fields)?;
+    if !fields.violations().is_empty() {
+        return Err(Error::Invalid(fields));
+    }
+
+    let tx = identity.database.begin().await?;
+    // There is one owner, so this lock lets one call count at a time.
+    user::lock(&tx, caller.subject).await?;
+    if directory::Entity::find().count(&*tx).await? >= MAX_DIRECTORIES {
+        return Err(Error::TooManyDirectories);
+    }
+    let taken = OnConflict::column(directory::Column::Issuer).do_nothing().to_owned();
+    let insert =
+        directory::Entity::insert(settings.row.clone().into_active_model()).on_conflict(taken);
+    if insert.exec_without_returning(&*tx).await? == 0 {
+        return Err(Error::DirectoryExists);
+    }
+    settings.save_domains(&tx).await?;
+    publish_change(identity, &tx, caller, &settings.row, &settings.domains, Vec::new()).await?;
+    tx.commit().await?;
+    Ok(CreateDirectoryResponse {
+        directory: Some(describe(identity, settings.row, settings.domains)),
+    })
+}

@@ -1,0 +1,41 @@
+use api::identity::v1::{DeleteDirectoryRequest, DeleteDirectoryResponse};
+use kernel::{Fields, parse_id};
+use sea_orm::{ColumnTrait, EntityTrait};
+use service::Caller;
+
+use super::publish_change;
+use crate::{
+    Identity,
+    entity::{directory, user},
+    error::Error,
+    users::require_owner,
+};
+
+/// Deletes a directory, and ends the sessions that began there. Only the platform owner may do this.
+///
+/// The accounts stay, and their people can ask for a password. Event: `identity.directory.changed.v1`.
+pub(crate) async fn delete(
+    identity: &Identity,
+    caller: &Caller,
+    request: DeleteDirectoryRequest,
+) -> Result<DeleteDirectoryResponse, Error> {
+    let DeleteDirectoryRequest { id } = request;
+    let id = Fields::only("id", parse_id(&id))?;
+    require_owner(identity, caller).await?;
+
+    let tx = identity.database.begin().await?;
+    let Some(mut row) = directory::lock(&tx, id).await? else {
+        return Ok(DeleteDirectoryResponse {});
+    };
+    let people =
+        user::separate(&tx, user::Column::DirectoryId.eq(id), identity.clock.now()).await?;
+    let ended = identity
+        .end_directory_sessions(&tx, &Vec::from_iter(people.iter().map(|it| it.id)))
+        .await?;
+    directory::Entity::delete_by_id(id).exec(&*tx).await?;
+    row.version += 1;
+    publish_change(identity, &tx, caller, &row, &[], Vec::new()).await?;
+    tx.commit().await?;
+    identity.mark_ended(&ended).await;
+    Ok(DeleteDirectoryResponse {})
+}

@@ -1,0 +1,50 @@
+use std::{error::Error as StdError, iter};
+
+use api::identity::v1::DirectoryFailure;
+use kernel::Uuid;
+
+use crate::{Identity, entity::directory};
+
+/// A failed sign-in at a directory.
+#[derive(Clone, Debug)]
+pub(super) struct Failure {
+    /// The cause as the person may learn it.
+    pub cause: DirectoryFailure,
+    /// The exact reason, for the operator. It names no person, and has no secret.
+    pub reason: String,
+}
+
+impl Failure {
+    /// Creates a failure. A directory can choose parts of the reason, so it is cut to one short line.
+    pub(super) fn new(cause: DirectoryFailure, reason: impl AsRef<str>) -> Self {
+        Self {
+            cause,
+            reason: reason.as_ref().chars().filter(|it| !it.is_control()).take(400).collect(),
+        }
+    }
+
+    /// Creates the failure of a step, with the error and all its causes.
+    pub(super) fn of(
+        cause: DirectoryFailure,
+        step: &str,
+        error: &(dyn StdError + 'static),
+    ) -> Self {
+        let causes = iter::successors(Some(error), |it| (*it).source()).map(ToString::to_string);
+        Self::new(cause, format!("{step}: {}", Vec::from_iter(causes).join(": ")))
+    }
+
+    /// Writes the reason into the log, and into the directory's row for its page and for `usher doctor`.
+    pub(super) async fn report(&self, identity: &Identity, directory: Uuid) {
+        tracing::warn!(%directory, reason = self.reason, "a sign-in at a directory has failed");
+        if let Err(error) = directory::set_failure(
+            &identity.database,
+            directory,
+            &self.reason,
+            identity.clock.now(),
+        )
+        .await
+        {
+            tracing::warn!(%error, "the reason is not stored");
+        }
+    }
+}

@@ -1,0 +1,98 @@
+//! The tests of a directory, for `usher doctor` and for its page.
+
+use api::identity::v1::DirectoryFinding;
+
+use super::{ldap, provider::Provider};
+use crate::{Identity, domain::issuer::IssuerKind, entity::directory};
+
+/// Tests the provider, Usher's client there, the claims of the last sign-in, and the search.
+pub(super) async fn examine(identity: &Identity, row: &directory::Model) -> Vec<DirectoryFinding> {
+    let (mut findings, search) = tokio::join!(sign_in(identity, row), search(identity, row));
+    findings.push(claims(row));
+    findings.extend(search);
+    findings
+}
+
+async fn sign_in(identity: &Identity, row: &directory::Model) -> Vec<DirectoryFinding> {
+    let provider = match Provider::discover_anew(identity, row).await {
+        Ok(provider) => provider,
+        Err(failure) => {
+            return vec![bad(
+                "provider",
+                failure.reason,
+                "start the directory, let the identity service reach it, or name its authority in authorities",
+            )];
+        }
+    };
+    let client = match provider.try_client().await {
+        Ok(()) => good("client", "the directory does not refuse the client secret"),
+        Err(failure) => bad(
+            "client",
+            failure.reason,
+            "correct client_id and client_secret; secrets of Entra ID expire",
+        ),
+    };
+    vec![good("provider", "the provider answers, and publishes its keys"), client]
+}
+
+fn claims(row: &directory::Model) -> DirectoryFinding {
+    let kind = IssuerKind::of(&row.issuer).unwrap_or(IssuerKind::Standard);
+    let claim = kind.address_claim();
+    let failure = row.last_failure_at.map(|at| {
+        format!(
+            "; a sign-in last failed at {}: {}",
+            at.format("%Y-%m-%d %H:%M UTC"),
+            row.last_failure
+        )
+    });
+    let failure = failure.unwrap_or_default();
+    let hint = match kind {
+        IssuerKind::Entra => {
+            "add the optional claims email and xms_edov to the ID token of the app registration"
+        }
+        _ => "let the directory send email and email_verified for the scope email",
+    };
+    match row.has_address_claim {
+        Some(true) => good("claims", format!("the last token had {claim}{failure}")),
+        Some(false) => bad(
+            "claims",
+            format!(
+                "the last token had no {claim}, so only links and passwords can join accounts{failure}"
+            ),
+            hint,
+        ),
+        None => good("claims", format!("no token has arrived yet; it will need {claim}{failure}")),
+    }
+}
+
+async fn search(identity: &Identity, row: &directory::Model) -> Option<DirectoryFinding> {
+    if row.ldap_url.is_empty() {
+        return None;
+    }
+    Some(match ldap::find_people(identity, row, &[]).await {
+        Ok(found) if found.people.is_empty() => bad(
+            "search",
+            "the LDAP server shows no person with an address at the domains",
+            "correct ldap_base or ldap_filter, or let the account read the attribute mail",
+        ),
+        Ok(_) => good("search", "the LDAP server answers, and finds people"),
+        Err(reason) => bad(
+            "search",
+            reason,
+            "start the LDAP server, or correct the fields that begin with ldap_",
+        ),
+    })
+}
+
+fn good(check: &str, message: impl Into<String>) -> DirectoryFinding {
+    DirectoryFinding {
+        check: check.to_owned(),
+        ok: true,
+        message: message.into(),
+        hint: String::new(),
+    }
+}
+
+fn bad(check: &str, message: impl Into<String>, hint: &str) -> DirectoryFinding {
+    DirectoryFinding { ok: false, hint: hint.to_owned(), ..good(check, message) }
+}

@@ -1,0 +1,267 @@
+//! OpenID Connect as a client: the code flow with PKCE.
+
+use std::{sync::Arc, time::Duration};
+
+use api::identity::v1::DirectoryFailure::{AnswerInvalid, Unavailable};
+use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
+use futures::future::BoxFuture;
+use openidconnect::{
+    AsyncHttpClient, AuthType, AuthorizationCode, ClaimsVerificationError, ClientId, ClientSecret,
+    CsrfToken, EndpointMaybeSet, EndpointNotSet, EndpointSet, HttpRequest, HttpResponse, IssuerUrl,
+    Nonce, OAuth2TokenResponse as _, PkceCodeChallenge, PkceCodeVerifier, RedirectUrl,
+    RequestTokenError, Scope, SubjectIdentifier, TokenResponse as _,
+    core::{
+        CoreAuthPrompt, CoreAuthenticationFlow, CoreClient, CoreClientAuthMethod, CoreIdToken,
+        CoreIdTokenVerifier, CoreProviderMetadata, CoreTokenResponse, CoreUserInfoClaims,
+    },
+};
+use secrecy::ExposeSecret as _;
+use serde_json::Value;
+use service::{WebhookFailure, Webhooks};
+
+use super::{
+    CLOCK_TOLERANCE, claims::Claims, failure::Failure, redirect_url, secrets, visit::Visit,
+};
+use crate::{Identity, domain::issuer::IssuerKind, entity::directory};
+
+/// The time limit for one request to a provider.
+const PATIENCE: Duration = Duration::from_secs(4);
+
+type Client = CoreClient<
+    EndpointSet,
+    EndpointNotSet,
+    EndpointNotSet,
+    EndpointNotSet,
+    EndpointMaybeSet,
+    EndpointMaybeSet,
+>;
+
+/// The provider of a directory, with its endpoints and keys.
+pub(super) struct Provider<'a> {
+    identity: &'a Identity,
+    row: &'a directory::Model,
+    metadata: Arc<CoreProviderMetadata>,
+}
+
+impl<'a> Provider<'a> {
+    /// Reads the provider's description and keys, unless that was done in the last minute. Simultaneous calls share it.
+    pub(super) async fn discover(
+        identity: &'a Identity,
+        row: &'a directory::Model,
+    ) -> Result<Self, Failure> {
+        let http = Http::of(identity, row);
+        let read = async {
+            let issuer = IssuerUrl::new(row.issuer.clone())
+                .map_err(|error| Failure::of(Unavailable, "the issuer", &error))?;
+            let metadata = CoreProviderMetadata::discover_async(issuer, &http)
+                .await
+                .map_err(|error| Failure::of(Unavailable, "discovery", &error))?;
+            http.client.check(metadata.authorization_endpoint().url()).map_err(|why| {
+                Failure::new(Unavailable, format!("authorization_endpoint: {why}"))
+            })?;
+            Ok::<_, Failure>(Arc::new(metadata))
+        };
+        let metadata = identity.directories.metadata.try_get_with_by_ref(&row.issuer, read).await;
+        Ok(Self { identity, row, metadata: metadata.map_err(Arc::unwrap_or_clone)? })
+    }
+
+    /// Reads the provider's description and keys, also if that was just done.
+    pub(super) async fn discover_anew(
+        identity: &'a Identity,
+        row: &'a directory::Model,
+    ) -> Result<Self, Failure> {
+        identity.directories.metadata.invalidate(&row.issuer).await;
+        Self::discover(identity, row).await
+    }
+
+    /// Returns the URL at which the person signs in. `hint` is the address that the provider may suggest.
+    pub(super) fn sign_in_url(&self, visit: &Visit, hint: &str) -> Result<String, Failure> {
+        let state = CsrfToken::new(visit.state(self.identity));
+        let nonce = Nonce::new(visit.nonce(self.identity));
+        let verifier = PkceCodeVerifier::new(visit.verifier(self.identity));
+        let client = self.client()?;
+        let mut request = client
+            .authorize_url(CoreAuthenticationFlow::AuthorizationCode, || state, || nonce)
+            .add_scopes(["email", "profile"].map(|it| Scope::new(it.to_owned())))
+            .set_pkce_challenge(PkceCodeChallenge::from_code_verifier_sha256(&verifier))
+            .add_extra_param("login_hint", hint);
+        if visit.prompt_login {
+            request = request.add_prompt(CoreAuthPrompt::Login);
+        }
+        if let Some(seconds) = visit.max_age {
+            request = request.set_max_age(Duration::from_secs(seconds.into()));
+        }
+        Ok(request.url().0.into())
+    }
+
+    /// Exchanges the code for an ID token, verifies that, and returns the person.
+    ///
+    /// If the token has no address, the provider's userinfo is asked for it.
+    pub(super) async fn identify(&self, visit: &Visit, code: String) -> Result<Claims, Failure> {
+        let kind = IssuerKind::of(&self.row.issuer)
+            .map_err(|error| Failure::new(AnswerInvalid, error.0))?;
+        let tokens = self.exchange(code, visit.verifier(self.identity)).await?.map_err(refused)?;
+        let token = tokens
+            .id_token()
+            .ok_or_else(|| Failure::new(AnswerInvalid, "the token endpoint sent no ID token"))?;
+        let nonce = Nonce::new(visit.nonce(self.identity));
+        let verified = match self.verify(token, &nonce) {
+            // The provider may have a new key.
+            Err(ClaimsVerificationError::SignatureVerification(_)) => {
+                Self::discover_anew(self.identity, self.row).await?.verify(token, &nonce)
+            }
+            verified => verified,
+        };
+        let subject =
+            verified.map_err(|error| Failure::of(AnswerInvalid, "the ID token", &error))?;
+        let mut claims = payload(&token.to_string())
+            .ok_or_else(|| Failure::new(AnswerInvalid, "the ID token is no JSON"))?;
+        if claims["email"].is_null() && kind != IssuerKind::Entra {
+            self.add_user_info(&mut claims, &tokens, subject).await?;
+        }
+        Claims::read(kind, &claims)
+    }
+
+    /// Sends a made-up code. A provider that knows the client refuses the code, and not the client.
+    pub(super) async fn try_client(&self) -> Result<(), Failure> {
+        match self.exchange("usher-doctor".to_owned(), "0".repeat(43)).await? {
+            Err(error) if error != "invalid_grant" => Err(refused(error)),
+            _ => Ok(()),
+        }
+    }
+
+    /// Calls the token endpoint. Its inner error is the code with which the endpoint has refused.
+    ///
+    /// The description of a refusal is left out, because it can name the person.
+    async fn exchange(
+        &self,
+        code: String,
+        verifier: String,
+    ) -> Result<Result<CoreTokenResponse, String>, Failure> {
+        let client = self.client()?;
+        let request = client
+            .exchange_code(AuthorizationCode::new(code))
+            .map_err(|error| Failure::of(Unavailable, "discovery", &error))?;
+        match request
+            .set_pkce_verifier(PkceCodeVerifier::new(verifier))
+            .request_async(&self.http())
+            .await
+        {
+            Ok(tokens) => Ok(Ok(tokens)),
+            Err(RequestTokenError::ServerResponse(refusal)) => Ok(Err(refusal.error().to_string())),
+            Err(RequestTokenError::Parse(error, _)) => Err(Failure::new(
+                AnswerInvalid,
+                format!("the answer of the token endpoint is malformed at {}", error.path()),
+            )),
+            Err(error) => Err(Failure::of(Unavailable, "the token endpoint", &error)),
+        }
+    }
+
+    /// Verifies signature, issuer, audience, end and nonce. Only the published keys count, never the client secret.
+    fn verify(
+        &self,
+        token: &CoreIdToken,
+        nonce: &Nonce,
+    ) -> Result<SubjectIdentifier, ClaimsVerificationError> {
+        let now = self.identity.clock.now();
+        let verifier = CoreIdTokenVerifier::new_public_client(
+            ClientId::new(self.row.client_id.clone()),
+            self.metadata.issuer().clone(),
+            self.metadata.jwks().clone(),
+        )
+        .set_allowed_algs(self.metadata.id_token_signing_alg_values_supported().clone())
+        .set_time_fn(move || now - CLOCK_TOLERANCE);
+        Ok(token.claims(&verifier, nonce)?.subject().clone())
+    }
+
+    async fn add_user_info(
+        &self,
+        claims: &mut Value,
+        tokens: &CoreTokenResponse,
+        subject: SubjectIdentifier,
+    ) -> Result<(), Failure> {
+        let client = self.client()?;
+        let Ok(request) = client.user_info(tokens.access_token().clone(), Some(subject)) else {
+            return Ok(());
+        };
+        let info: CoreUserInfoClaims = request
+            .request_async(&self.http())
+            .await
+            .map_err(|error| Failure::new(AnswerInvalid, format!("userinfo: {error}")))?;
+        let info = serde_json::to_value(info).unwrap_or_default();
+        // The address and its verdict must come from the same place.
+        for name in ["email", "email_verified"] {
+            claims[name] = info[name].clone();
+        }
+        for name in
+            ["name", "given_name", "family_name"].into_iter().filter(|name| !info[name].is_null())
+        {
+            claims[name] = info[name].clone();
+        }
+        Ok(())
+    }
+
+    fn client(&self) -> Result<Client, Failure> {
+        let secret = secrets::decrypt(self.identity, self.row.id, &self.row.client_secret)
+            .map_err(|why| Failure::new(Unavailable, why))?;
+        let redirect = RedirectUrl::new(redirect_url(self.identity, self.row.id))
+            .map_err(|error| Failure::of(Unavailable, "public_url", &error))?;
+        let methods = self.metadata.token_endpoint_auth_methods_supported();
+        // Providers disagree on how a secret is encoded in the header, so the body is preferred.
+        let takes_body =
+            methods.is_some_and(|it| it.contains(&CoreClientAuthMethod::ClientSecretPost));
+        let client = CoreClient::from_provider_metadata(
+            (*self.metadata).clone(),
+            ClientId::new(self.row.client_id.clone()),
+            Some(ClientSecret::new(secret.expose_secret().to_owned())),
+        );
+        Ok(client.set_redirect_uri(redirect).set_auth_type(if takes_body {
+            AuthType::RequestBody
+        } else {
+            AuthType::BasicAuth
+        }))
+    }
+
+    fn http(&self) -> Http<'a> {
+        Http::of(self.identity, self.row)
+    }
+}
+
+fn refused(error: String) -> Failure {
+    Failure::new(AnswerInvalid, format!("the token endpoint refuses with {error}"))
+}
+
+/// Returns all claims of a token that was verified. The library has types only for the standard ones.
+fn payload(token: &str) -> Option<Value> {
+    serde_json::from_slice(&URL_SAFE_NO_PAD.decode(token.split('.').nth(1)?).ok()?)
+        .ok()
+        .filter(Value::is_object)
+}
+
+/// Our HTTP client, for the library.
+struct Http<'a> {
+    client: &'a Webhooks,
+    authorities: &'a str,
+}
+
+impl<'a> Http<'a> {
+    fn of(identity: &'a Identity, row: &'a directory::Model) -> Self {
+        Self { client: &identity.directories.http, authorities: &row.authorities }
+    }
+}
+
+impl<'c> AsyncHttpClient<'c> for Http<'_> {
+    type Error = WebhookFailure;
+    type Future = BoxFuture<'c, Result<HttpResponse, WebhookFailure>>;
+
+    fn call(&'c self, request: HttpRequest) -> Self::Future {
+        let late = |_| {
+            Err(WebhookFailure::Unreachable(format!("no answer within {} s", PATIENCE.as_secs())))
+        };
+        Box::pin(async move {
+            tokio::time::timeout(PATIENCE, self.client.fetch(request, self.authorities))
+                .await
+                .unwrap_or_else(late)
+        })
+    }
+}

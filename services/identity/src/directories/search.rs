@@ -1,0 +1,76 @@
+use std::time::Duration;
+
+use api::identity::v1::{SearchDirectoriesRequest, SearchDirectoriesResponse};
+use futures::future::join_all;
+use kernel::{Fields, fold, parse_id};
+use sea_orm::{ColumnTrait, EntityTrait, QueryFilter};
+use service::Caller;
+
+use super::ldap::{self, MAX_PEOPLE};
+use crate::{Identity, domain::search_query::SearchQuery, entity::directory, error::Error};
+
+/// The most searches of one caller in an hour, and in a day.
+const LIMITS: [(u64, Duration); 2] =
+    [(60, Duration::from_secs(3_600)), (200, Duration::from_secs(86_400))];
+
+/// Finds people in the directories that an organisation may search. Needs `invitations.create` there.
+///
+/// The limits keep an inviter from listing all staff. An empty query only asks whether the caller can search.
+pub(crate) async fn search(
+    identity: &Identity,
+    caller: &Caller,
+    request: SearchDirectoriesRequest,
+) -> Result<SearchDirectoriesResponse, Error> {
+    let SearchDirectoriesRequest { organisation_id, query } = request;
+    let organisation = Fields::only("organisation_id", parse_id(&organisation_id))?;
+    let searchable = directory::Column::SearchOrganisations.contains(organisation.to_string());
+    let directories =
+        directory::Entity::find().filter(searchable).all(identity.database.read()).await?;
+    let enabled = !directories.is_empty()
+        && identity
+            .peers
+            .allow(caller, organisation, "invitations.create")
+            .await
+            .map_err(|status| Error::Peer(Box::new(status)))?;
+    let mut answer = SearchDirectoriesResponse { enabled, ..Default::default() };
+    if query.is_empty() {
+        return Ok(answer);
+    }
+    if !enabled {
+        return Err(Error::DirectorySearchOff);
+    }
+    let query = Fields::only("query", SearchQuery::parse(&query))?;
+    count(identity, caller).await?;
+
+    let results =
+        join_all(directories.iter().map(|row| ldap::find_people(identity, row, query.words())))
+            .await;
+    for (row, result) in directories.iter().zip(results) {
+        let found = result.map_err(|reason| {
+            tracing::warn!(directory = %row.id, reason, "a search in a directory has failed");
+            Error::DirectoryUnavailable
+        })?;
+        answer.people.extend(found.people);
+        answer.has_more |= found.has_more || answer.people.len() > MAX_PEOPLE;
+    }
+    answer.people.sort_by_cached_key(|it| (fold(&it.display_name), it.email.clone()));
+    answer.people.truncate(MAX_PEOPLE);
+    Ok(answer)
+}
+
+/// Counts a search. If the cache is down, nobody searches: whole addresses can still be invited.
+async fn count(identity: &Identity, caller: &Caller) -> Result<(), Error> {
+    let unavailable = |error: cache::Unavailable| {
+        tracing::warn!(%error, "searches in directories cannot be counted");
+        Error::DirectoryUnavailable
+    };
+    for (limit, window) in LIMITS {
+        let key = format!("usher:searches:{}:{}", window.as_secs(), caller.subject);
+        if identity.cache.count(&key, window).await.map_err(unavailable)? > limit {
+            return Err(Error::TooManyAttempts {
+                retry_after: identity.cache.remaining(&key).await.map_err(unavailable)?,
+            });
+        }
+    }
+    Ok(())
+}

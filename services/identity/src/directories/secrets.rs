@@ -1,0 +1,56 @@
+//! The client secrets and LDAP passwords of directories. The database has them encrypted.
+
+use kernel::Uuid;
+use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, sea_query::Expr};
+use secrecy::SecretString;
+
+use crate::{
+    Identity, encryption,
+    entity::directory::{self, Column},
+    error::Error,
+};
+
+/// Encrypts a secret of a directory.
+pub(super) fn encrypt(
+    identity: &Identity,
+    directory: Uuid,
+    secret: &str,
+) -> Result<Vec<u8>, Error> {
+    encryption::encrypt(&identity.directories.secret_key, directory, secret.into())
+}
+
+/// Decrypts a secret of a directory.
+///
+/// Errors: the reason for the operator.
+pub(super) fn decrypt(
+    identity: &Identity,
+    directory: Uuid,
+    encrypted: &[u8],
+) -> Result<SecretString, &'static str> {
+    let secret = encryption::decrypt(&identity.directories.secret_key, directory, encrypted);
+    let secret = secret.and_then(|it| String::from_utf8(it).ok());
+    secret.map(Into::into).ok_or("a secret was saved with another secret_key; enter it again")
+}
+
+/// Encrypts the secrets of all directories with the current secret key, if an earlier one has encrypted them.
+pub(crate) async fn encrypt_anew(identity: &Identity) -> Result<(), Error> {
+    let key = &identity.directories.secret_key;
+    if !key.has_earlier() {
+        return Ok(());
+    }
+    for row in directory::all(identity.database.read()).await? {
+        for (column, stored) in
+            [(Column::ClientSecret, row.client_secret), (Column::LdapPassword, row.ldap_password)]
+        {
+            let Some(renewed) = encryption::renew(key, row.id, &stored)? else { continue };
+            let update = directory::Entity::update_many().col_expr(column, Expr::value(renewed));
+            // The owner may have entered another secret since.
+            update
+                .filter(Column::Id.eq(row.id))
+                .filter(column.eq(stored))
+                .exec(identity.database.write())
+                .await?;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,216 @@
+//! Reads and checks the fields of a directory, for a new one and for a change.
+
+use std::collections::BTreeSet;
+
+use api::identity::v1::Directory;
+use db::Transaction;
+use kernel::{DisplayName, Fields, MailDomain, Malformed, Mask, parse_id};
+use sea_orm::{ColumnTrait, EntityTrait, IntoActiveModel, QueryFilter, sea_query::OnConflict};
+use url::Url;
+
+use super::{ldap, secrets};
+use crate::{
+    Identity,
+    domain::issuer::IssuerKind,
+    entity::{
+        directory,
+        directory_domain::{self, Column},
+    },
+    error::Error,
+};
+
+/// The fields that can be changed.
+pub(super) const CHANGEABLE: [&str; 12] = [
+    "display_name",
+    "client_id",
+    "client_secret",
+    "domains",
+    "trusts_mfa",
+    "ldap_url",
+    "ldap_bind_name",
+    "ldap_password",
+    "ldap_base",
+    "ldap_filter",
+    "authorities",
+    "search_organisation_ids",
+];
+
+/// The most domains of a directory, and the most organisations that search it.
+const MAX_ITEMS: usize = 100;
+
+/// A directory with its domains.
+#[derive(Default)]
+pub(super) struct Settings {
+    pub row: directory::Model,
+    pub domains: Vec<String>,
+}
+
+impl Settings {
+    /// Takes over the fields that the mask names, and notes every wrong one.
+    pub(super) fn apply(
+        &mut self,
+        identity: &Identity,
+        wanted: &Directory,
+        mask: &Mask,
+        fields: &mut Fields,
+    ) -> Result<(), Error> {
+        let row = &mut self.row;
+        let earlier_url = row.ldap_url.clone();
+        let texts: [(&str, &str, &mut String, Parser); 7] = [
+            ("display_name", &wanted.display_name, &mut row.display_name, |it| {
+                DisplayName::parse(it).map(String::from)
+            }),
+            ("client_id", &wanted.client_id, &mut row.client_id, parse_required),
+            ("ldap_url", &wanted.ldap_url, &mut row.ldap_url, ldap::parse_url),
+            ("ldap_bind_name", &wanted.ldap_bind_name, &mut row.ldap_bind_name, parse_line),
+            ("ldap_base", &wanted.ldap_base, &mut row.ldap_base, parse_line),
+            ("ldap_filter", &wanted.ldap_filter, &mut row.ldap_filter, ldap::parse_filter),
+            ("authorities", &wanted.authorities, &mut row.authorities, parse_authorities),
+        ];
+        for (name, text, stored, parse) in texts.into_iter().filter(|(name, ..)| mask.has(name)) {
+            *stored = fields
+                .read(format!("directory.{name}"), parse(text.trim()))
+                .unwrap_or_else(|| text.to_owned());
+        }
+        if mask.has("trusts_mfa") {
+            row.trusts_mfa = wanted.trusts_mfa;
+        }
+        if mask.has("client_secret") {
+            let secret =
+                fields.read("directory.client_secret", parse_required(wanted.client_secret.trim()));
+            row.client_secret = secrets::encrypt(identity, row.id, &secret.unwrap_or_default())?;
+        }
+        // Otherwise a thief of the owner's session could send the stored password to a server of their own.
+        if mask.has("ldap_password") || row.ldap_url != earlier_url {
+            row.ldap_password.clear();
+        }
+        if mask.has("ldap_password") && !wanted.ldap_password.is_empty() && !row.ldap_url.is_empty()
+        {
+            fields.read("directory.ldap_password", parse_line(&wanted.ldap_password));
+            row.ldap_password = secrets::encrypt(identity, row.id, &wanted.ldap_password)?;
+        }
+        if mask.has("domains") {
+            let parse = |text: &str| MailDomain::parse(text).map(|it| it.as_str().to_owned());
+            self.domains = read_list(fields, "directory.domains", &wanted.domains, parse);
+            if wanted.domains.is_empty() {
+                fields.reject("directory.domains", Malformed("at least one domain"));
+            }
+        }
+        if mask.has("search_organisation_ids") {
+            let parse = |text: &str| parse_id(text).map(|id| id.to_string());
+            row.search_organisations = read_list(
+                fields,
+                "directory.search_organisation_ids",
+                &wanted.search_organisation_ids,
+                parse,
+            )
+            .join(" ");
+        }
+        require_whole_search(row, fields);
+        Ok(())
+    }
+
+    /// Stores the domains in place of the earlier ones.
+    ///
+    /// Errors: another directory has one of them.
+    pub(super) async fn save_domains(&self, tx: &Transaction) -> Result<(), Error> {
+        let id = self.row.id;
+        directory_domain::Entity::delete_many()
+            .filter(Column::DirectoryId.eq(id))
+            .exec(&**tx)
+            .await?;
+        let rows = self.domains.iter().map(|domain| {
+            directory_domain::Model { domain: domain.clone(), directory_id: id }.into_active_model()
+        });
+        let taken = OnConflict::column(Column::Domain).do_nothing().to_owned();
+        directory_domain::Entity::insert_many(rows)
+            .on_conflict(taken)
+            .exec_without_returning(&**tx)
+            .await?;
+        let stored = directory_domain::of(&**tx, id).await?;
+        match self.domains.iter().find(|domain| !stored.contains(domain)) {
+            Some(domain) => Err(Error::DirectoryDomainTaken(domain.clone())),
+            None => Ok(()),
+        }
+    }
+}
+
+type Parser = fn(&str) -> Result<String, Malformed>;
+
+/// Parses an issuer. It stays as it is, because tokens must name exactly this text.
+pub(super) fn parse_issuer(identity: &Identity, text: &str) -> Result<String, Malformed> {
+    let is_plain = |url: &Url| {
+        url.query().is_none() && url.fragment().is_none() && !url.authority().contains('@')
+    };
+    let url = Url::parse(text)
+        .ok()
+        .filter(|url| is_plain(url) && identity.directories.http.check(url).is_ok());
+    if url.is_none()
+        || text.len() > 500
+        || !text.bytes().all(|it| it.is_ascii_graphic())
+        || text.contains("/.well-known/")
+    {
+        return Err(Malformed(
+            "an https URL, without a query and without /.well-known/openid-configuration",
+        ));
+    }
+    IssuerKind::of(text).map(|_| text.to_owned())
+}
+
+/// Notes the fields that a search lacks. An empty password would make the bind anonymous.
+fn require_whole_search(row: &directory::Model, fields: &mut Fields) {
+    if row.ldap_url.is_empty() {
+        if !row.search_organisations.is_empty() {
+            fields.reject(
+                "directory.ldap_url",
+                Malformed("a server, because organisations may search"),
+            );
+        }
+        return;
+    }
+    let parts = [
+        ("ldap_bind_name", row.ldap_bind_name.is_empty()),
+        ("ldap_password", row.ldap_password.is_empty()),
+        ("ldap_base", row.ldap_base.is_empty()),
+    ];
+    for (name, _) in parts.into_iter().filter(|(_, is_missing)| *is_missing) {
+        fields.reject(format!("directory.{name}"), Malformed("a value for this ldap_url"));
+    }
+}
+
+/// Reads a list. The result is sorted, and has no duplicates.
+fn read_list(fields: &mut Fields, name: &str, texts: &[String], parse: Parser) -> Vec<String> {
+    if texts.len() > MAX_ITEMS {
+        fields.reject(name, Malformed("at most 100"));
+        return Vec::new();
+    }
+    let read =
+        |(index, text): (usize, &String)| fields.read(format!("{name}[{index}]"), parse(text));
+    BTreeSet::from_iter(texts.iter().enumerate().filter_map(read)).into_iter().collect()
+}
+
+fn parse_line(text: &str) -> Result<String, Malformed> {
+    let fits = text.len() <= 500 && !text.contains(char::is_control);
+    if fits { Ok(text.to_owned()) } else { Err(Malformed("one line of at most 500 characters")) }
+}
+
+fn parse_required(text: &str) -> Result<String, Malformed> {
+    if text.is_empty() {
+        Err(Malformed("the value that the directory has given to Usher"))
+    } else {
+        parse_line(text)
+    }
+}
+
+/// Parses certificates. A text with a private key is refused, because answers show it.
+fn parse_authorities(text: &str) -> Result<String, Malformed> {
+    let fits = text.len() <= 32_000
+        && !text.contains("PRIVATE KEY")
+        && !text.contains('\0')
+        && (text.is_empty() || service::tls_client(text).is_ok());
+    if fits {
+        Ok(text.to_owned())
+    } else {
+        Err(Malformed("certificates in PEM, of at most 32,000 characters"))
+    }
+}

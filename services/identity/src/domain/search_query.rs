@@ -1,0 +1,28 @@
+use kernel::Malformed;
+
+/// The parts of a name, a user name or an address by which a directory is searched.
+pub(crate) struct SearchQuery(Vec<String>);
+
+impl SearchQuery {
+    /// Reads up to five words of at most 100 characters in all. One needs three letters or digits.
+    pub(crate) fn parse(text: &str) -> Result<Self, Malformed> {
+        let words = Vec::from_iter(
+            text.split(|c: char| c.is_whitespace() || c == ',').filter(|it| !it.is_empty()),
+        );
+        let is_long = |word: &&str| word.chars().filter(|c| c.is_alphanumeric()).count() >= 3;
+        if words.len() > 5
+            || text.chars().count() > 100
+            || !words.iter().any(is_long)
+            || words.iter().any(|it| it.contains(char::is_control))
+        {
+            return Err(Malformed(
+                "up to five words and 100 characters, with a word of three letters or digits",
+            ));
+        }
+        Ok(Self(words.into_iter().map(str::to_owned).collect()))
+    }
+
+    pub(crate) fn words(&self) -> &[String] {
+        &self.0
+    }
+}

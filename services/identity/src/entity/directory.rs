@@ -1,0 +1,83 @@
+use db::{Database, Transaction};
+use kernel::{EmailAddress, Time};
+use sea_orm::{QueryOrder, QuerySelect, QueryTrait, entity::prelude::*, sea_query::LockType};
+
+use super::directory_domain;
+
+/// A provider of OpenID Connect at which people sign in. `Directory` in the proto describes the fields.
+#[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
+#[sea_orm(table_name = "directories")]
+pub(crate) struct Model {
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub id: Uuid,
+    pub version: i32,
+    pub display_name: String,
+    pub issuer: String,
+    pub client_id: String,
+    /// Encrypted.
+    pub client_secret: Vec<u8>,
+    pub trusts_mfa: bool,
+    pub ldap_url: String,
+    pub ldap_bind_name: String,
+    /// Encrypted. Empty if there is none.
+    pub ldap_password: Vec<u8>,
+    pub ldap_base: String,
+    pub ldap_filter: String,
+    pub authorities: String,
+    /// Identifiers, separated by spaces.
+    pub search_organisations: String,
+    /// True if the last token had the claim that vouches for an address. `None` before the first sign-in.
+    pub has_address_claim: Option<bool>,
+    pub last_failure: String,
+    pub last_failure_at: Option<DateTimeUtc>,
+    pub created_at: DateTimeUtc,
+}
+
+#[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
+pub(crate) enum Relation {}
+
+impl ActiveModelBehavior for ActiveModel {}
+
+/// Returns all directories, in the order of their creation.
+pub(crate) async fn all(connection: &impl ConnectionTrait) -> Result<Vec<Model>, DbErr> {
+    Entity::find().order_by_asc(Column::Id).all(connection).await
+}
+
+/// Returns the directory that has the domain of an address.
+pub(crate) async fn of_address(
+    connection: &impl ConnectionTrait,
+    email: &EmailAddress,
+) -> Result<Option<Model>, DbErr> {
+    let owner = directory_domain::Entity::find_by_id(email.domain())
+        .select_only()
+        .column(directory_domain::Column::DirectoryId);
+    Entity::find().filter(Column::Id.in_subquery(owner.into_query())).one(connection).await
+}
+
+/// Returns a directory, and locks it. Until the end of the transaction, no account is joined to it.
+pub(crate) async fn lock(tx: &Transaction, id: Uuid) -> Result<Option<Model>, DbErr> {
+    Entity::find_by_id(id).lock(LockType::Update).one(&**tx).await
+}
+
+/// Stores the reason of a failed sign-in, for the operator.
+pub(crate) async fn set_failure(
+    database: &Database,
+    id: Uuid,
+    reason: &str,
+    now: Time,
+) -> Result<(), DbErr> {
+    let update = Entity::update_many()
+        .col_expr(Column::LastFailure, Expr::value(reason))
+        .col_expr(Column::LastFailureAt, Expr::value(now));
+    update.filter(Column::Id.eq(id)).exec(database.write()).await.map(drop)
+}
+
+/// Stores whether a token had the claim that vouches for an address.
+pub(crate) async fn set_address_claim(
+    database: &Database,
+    id: Uuid,
+    is_present: bool,
+) -> Result<(), DbErr> {
+    let update = Entity::update_many().col_expr(Column::HasAddressClaim, Expr::value(is_present));
+    update.filter(Column::Id.eq(id)).exec(database.write()).await.map(drop)
+}

@@ -1,0 +1,24 @@
+use sea_orm::{QueryOrder, entity::prelude::*};
+
+/// A mail domain for whose addresses a directory is trusted.
+#[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
+#[sea_orm(table_name = "directory_domains")]
+pub(crate) struct Model {
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub domain: String,
+    pub directory_id: Uuid,
+}
+
+#[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
+pub(crate) enum Relation {}
+
+impl ActiveModelBehavior for ActiveModel {}
+
+/// Returns the domains of a directory, sorted.
+pub(crate) async fn of(
+    connection: &impl ConnectionTrait,
+    directory: Uuid,
+) -> Result<Vec<String>, DbErr> {
+    let own = Entity::find().filter(Column::DirectoryId.eq(directory)).order_by_asc(Column::Domain);
+    Ok(own.all(connection).await?.into_iter().map(|it| it.domain).collect())
+}

@@ -1,0 +1,103 @@
+//! The steps of a sign-in at a directory.
+
+use api::identity::v1::{begin_directory_sign_in_request::Person, *};
+use sea_orm::{EntityTrait, IntoActiveModel};
+use serde_json::{Value, json};
+use testkit::{Issuer, Signature};
+use tonic::Status;
+
+use super::{Caller, OWNER, Stage};
+use crate::entity::user;
+
+/// The mail address and the password of a person at the directory's domain.
+pub(crate) const STAFF: (&str, &str) = ("ada@staff.example", OWNER.1);
+
+/// Returns the claims with which a directory vouches for that address.
+pub(crate) fn staff() -> Value {
+    json!({"sub": "ada", "email": STAFF.0, "email_verified": true})
+}
+
+impl Stage {
+    pub(crate) async fn owner(&self) -> Caller {
+        self.caller(&self.sign_in(OWNER).await.unwrap().tokens.unwrap().access_token)
+    }
+
+    /// Creates a directory for the domain of [`STAFF`], and an account with that address and password.
+    pub(crate) async fn with_directory(&self, trusts_mfa: bool) -> (Issuer, Directory) {
+        let issuer = Issuer::start("", self.bench.infra.clock.clone()).await;
+        let directory = Directory {
+            display_name: "Staff".to_owned(),
+            issuer: issuer.url.clone(),
+            client_id: Issuer::CLIENT_ID.to_owned(),
+            client_secret: Issuer::CLIENT_SECRET.to_owned(),
+            domains: vec!["staff.example".to_owned()],
+            trusts_mfa,
+            ..Default::default()
+        };
+        let created = self
+            .owner()
+            .await
+            .directories()
+            .create_directory(CreateDirectoryRequest { directory: Some(directory) })
+            .await;
+        let owner = user::Entity::find().one(self.database.read()).await.unwrap().unwrap();
+        let ada = user::Model {
+            id: self.new_id(),
+            email: STAFF.0.to_owned(),
+            is_platform_owner: false,
+            ..owner
+        };
+        user::Entity::insert(ada.into_active_model())
+            .exec_without_returning(self.database.write())
+            .await
+            .unwrap();
+        (issuer, created.unwrap().into_inner().directory.unwrap())
+    }
+
+    /// Sends a browser to a directory. Returns the request with which it comes back.
+    pub(crate) async fn visit(&self, issuer: &Issuer) -> FinishDirectorySignInRequest {
+        let request = BeginDirectorySignInRequest {
+            person: Some(Person::Email(STAFF.0.to_owned())),
+            ..Default::default()
+        };
+        let begun = self
+            .person()
+            .directories()
+            .begin_directory_sign_in(request)
+            .await
+            .unwrap()
+            .into_inner();
+        let (code, state) = issuer.visit(&begun.url);
+        FinishDirectorySignInRequest {
+            directory_id: issuer
+                .parameter("redirect_uri")
+                .unwrap()
+                .rsplit('/')
+                .nth(1)
+                .unwrap()
+                .to_owned(),
+            browser_token: begun.browser_token,
+            code,
+            state,
+            device: Some(Device { is_browser: true, ..Default::default() }),
+            ..Default::default()
+        }
+    }
+
+    pub(crate) async fn come_back(
+        &self,
+        request: FinishDirectorySignInRequest,
+    ) -> Result<FinishDirectorySignInResponse, Status> {
+        Ok(self.person().directories().finish_directory_sign_in(request).await?.into_inner())
+    }
+
+    /// Signs in the person with these claims.
+    pub(crate) async fn sign_in_at(
+        &self,
+        issuer: &Issuer,
+        claims: Value,
+    ) -> FinishDirectorySignInResponse {
+        issuer.answer_with(claims, Signature::Genuine);
+        self.come_back(self.visit(issuer).await).await.unwrap()
+    }
+}
