@@ -13,6 +13,7 @@ mod answer;
 mod applications;
 mod audit;
 mod call;
+mod directories;
 mod factors;
 mod invitation_imports;
 mod invitations;
@@ -41,6 +42,7 @@ pub(crate) fn routes() -> Routes<Gateway> {
         .merge(me::routes())
         .merge(users::routes())
         .merge(factors::routes())
+        .merge(directories::routes())
         .merge(verifications::routes())
         .merge(service_accounts::routes())
         .merge(organisations::routes())

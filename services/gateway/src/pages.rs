@@ -5,6 +5,7 @@ mod account;
 mod answers;
 mod challenge;
 mod device;
+mod directory;
 mod head;
 mod home;
 mod invitation;
@@ -41,6 +42,7 @@ pub(crate) fn routes() -> Router<Gateway> {
         .merge(language_switch::routes())
         .merge(search::routes())
         .merge(sign_in::routes())
+        .merge(directory::routes())
         .merge(sign_up::routes())
         .merge(second_factor::routes())
         .merge(keep_factors::routes())

@@ -63,7 +63,7 @@ fn about_create() -> Operation {
         .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
         .refuses(404, &["MEMBERSHIP_NOT_FOUND"])
         .refuses(409, &["ACCESS_REQUEST_PENDING", "ALREADY_GRANTED", "MEMBER_REQUIRED"])
-        .refuses(409, &["ORGANISATION_ARCHIVED", "DOMAIN_NOT_ALLOWED"])
+        .refuses(409, &["ORGANISATION_ARCHIVED", "DOMAIN_NOT_ALLOWED", "PASSWORD_ACCOUNTS_REFUSED"])
 }
 
 /// `GET /api/access-requests`: lists the access requests of an organisation and of those below it.
@@ -136,7 +136,7 @@ fn about_update() -> Operation {
         .refuses(403, &["REQUESTER_REQUIRED", "ROLE_NOT_INVITABLE"])
         .refuses(404, &["ACCESS_REQUEST_NOT_FOUND", "ORGANISATION_NOT_FOUND"])
         .refuses(409, &["ACCESS_REQUEST_SETTLED", "MEMBER_REQUIRED", "ORGANISATION_ARCHIVED"])
-        .refuses(409, &["DOMAIN_NOT_ALLOWED"])
+        .refuses(409, &["DOMAIN_NOT_ALLOWED", "PASSWORD_ACCOUNTS_REFUSED"])
 }
 
 /// `GET /api/me/access-requests`: lists the caller's own access requests.

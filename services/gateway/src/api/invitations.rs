@@ -81,7 +81,7 @@ fn about_create() -> Operation {
         .refuses(403, &["CALLBACK_NOT_REGISTERED"])
         .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
         .refuses(409, &["INVITATION_PENDING", "ALREADY_MEMBER", "ACCOUNT_EXISTS"])
-        .refuses(409, &["DOMAIN_NOT_ALLOWED", "ORGANISATION_ARCHIVED"])
+        .refuses(409, &["DOMAIN_NOT_ALLOWED", "PASSWORD_ACCOUNTS_REFUSED", "ORGANISATION_ARCHIVED"])
         .refuses(409, &["APPLICATION_WITHOUT_REDIRECT"])
         .refuses(429, &["TOO_MANY_INVITATIONS"])
 }
@@ -196,6 +196,7 @@ fn about_reissue() -> Operation {
         .refuses(404, &["INVITATION_NOT_FOUND", "ROLE_NOT_FOUND"])
         .refuses(409, &["INVITATION_ACCEPTED", "INVITATION_REVOKED", "INVITATION_DECLINED"])
         .refuses(409, &["INVITATION_PENDING", "ORGANISATION_ARCHIVED", "DOMAIN_NOT_ALLOWED"])
+        .refuses(409, &["PASSWORD_ACCOUNTS_REFUSED"])
         .refuses(409, &["MEMBERSHIP_SUSPENDED", "INVITER_LOST_RIGHT"])
         .refuses(429, &["TOO_MANY_INVITATIONS"])
 }

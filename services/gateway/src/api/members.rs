@@ -47,6 +47,7 @@ fn about_create() -> Operation {
         .refuses(404, &["ORGANISATION_NOT_FOUND", "USER_NOT_FOUND"])
         .refuses(409, &["ALREADY_MEMBER", "ACCOUNT_UNUSABLE", "ORGANISATION_ARCHIVED"])
         .refuses(409, &["APPROVAL_REQUIRED", "INVITATION_REQUIRED", "DOMAIN_NOT_ALLOWED"])
+        .refuses(409, &["PASSWORD_ACCOUNTS_REFUSED"])
         .refuses(429, &["TOO_MANY_INVITATIONS"])
 }
 

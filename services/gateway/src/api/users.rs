@@ -84,7 +84,7 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("Change, suspend or resume an account", 200).refuses(409, &["PHONE_CONFIRMED", "SECOND_FACTOR_REQUIRED"]).body(changeable()).body([Field::one_of("status", &STATUSES, "Suspends or resumes the account; send no other field with it."), Field::text("email", "The address that gets the account, if two want it (`email_dispute`); send no other field with it.")]).body_example(json!({"display_name": "Ada Lovelace", "locale": "en-GB"})).answers::<User>().refuses(401, &["CREDENTIALS_INVALID"]).refuses(403, &["PERMISSION_MISSING"]).refuses(404, &["USER_NOT_FOUND"]).refuses(409, &["PLATFORM_OWNER", "USER_NOT_ENROLLED", "EMAIL_TAKEN"]).refuses(429, &["TOO_MANY_ATTEMPTS"])
+    Operation::new("Change, suspend or resume an account", 200).refuses(409, &["PHONE_CONFIRMED", "SECOND_FACTOR_REQUIRED", "DIRECTORY_REQUIRED"]).body(changeable()).body([Field::one_of("status", &STATUSES, "Suspends or resumes the account; send no other field with it."), Field::text("email", "The address that gets the account, if two want it (`email_dispute`); send no other field with it.")]).body_example(json!({"display_name": "Ada Lovelace", "locale": "en-GB"})).answers::<User>().refuses(401, &["CREDENTIALS_INVALID"]).refuses(403, &["PERMISSION_MISSING"]).refuses(404, &["USER_NOT_FOUND"]).refuses(409, &["PLATFORM_OWNER", "USER_NOT_ENROLLED", "EMAIL_TAKEN"]).refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 
 /// `DELETE /api/users/{id}`: removes the account of another person for good.

@@ -2,8 +2,10 @@ use std::{sync::Arc, time::Duration};
 
 use api::{
     identity::v1::{
+        FindDirectoryRequest, FindDirectoryResponse,
         challenge_service_client::ChallengeServiceClient,
         device_login_service_client::DeviceLoginServiceClient,
+        directory_service_client::DirectoryServiceClient,
         factor_service_client::FactorServiceClient, key_service_client::KeyServiceClient,
         open_id_service_client::OpenIdServiceClient,
         service_account_service_client::ServiceAccountServiceClient,
@@ -28,7 +30,7 @@ use api::{
 };
 use ipnet::IpNet;
 use kernel::{Clock, Uuid};
-use service::{Auth, Peer, Peers};
+use service::{Auth, Peer, Peers, deadline};
 use tonic::Status;
 
 /// The longest time that a page waits for a part that it can do without, such as its look or its menu.
@@ -74,6 +76,17 @@ impl Gateway {
         Ok(self.permissions(who).check_permission(request).await?.into_inner().allowed)
     }
 
+    /// Says which directory has the domain of an address. Without an answer in time, there is none: passwords still work.
+    pub async fn find_directory(&self, email: &str) -> FindDirectoryResponse {
+        let request = FindDirectoryRequest { email: email.to_owned() };
+        let found = deadline::within(
+            OPTIONAL_CALL_TIME,
+            self.directories(Auth::Anonymous).find_directory(request),
+        )
+        .await;
+        found.and_then(Result::ok).map(tonic::Response::into_inner).unwrap_or_default()
+    }
+
     pub fn sessions(&self, auth: Auth) -> SessionServiceClient<Peer> {
         SessionServiceClient::new(self.peers.identity(auth))
     }
@@ -84,6 +97,10 @@ impl Gateway {
 
     pub fn factors(&self, auth: Auth) -> FactorServiceClient<Peer> {
         FactorServiceClient::new(self.peers.identity(auth))
+    }
+
+    pub fn directories(&self, auth: Auth) -> DirectoryServiceClient<Peer> {
+        DirectoryServiceClient::new(self.peers.identity(auth))
     }
 
     pub fn challenges(&self, auth: Auth) -> ChallengeServiceClient<Peer> {

@@ -1,4 +1,4 @@
-//! The cookies of a session, of a device and of second factors.
+//! The cookies of a session, of a device, of second factors and of directories.
 
 use axum::{
     http::{
@@ -30,6 +30,11 @@ pub(crate) fn challenge_name(gateway: &Gateway) -> &'static str {
 /// Returns the name of the cookie that stands for a second factor in a remembered browser.
 pub(crate) fn remembered_name(gateway: &Gateway) -> &'static str {
     if gateway.is_https { "__Host-usher_remembered" } else { "usher_remembered" }
+}
+
+/// Returns the name of the cookie that ties a sign-in at a directory to this browser.
+pub(crate) fn directory_name(gateway: &Gateway) -> &'static str {
+    if gateway.is_https { "__Host-usher_directory" } else { "usher_directory" }
 }
 
 /// Sets a cookie for this many seconds. Zero deletes it.

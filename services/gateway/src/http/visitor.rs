@@ -25,6 +25,8 @@ pub(crate) struct Visitor {
     pub remembered_token: String,
     /// The token of the challenge that the person has answered last in this browser. May be empty.
     pub challenge_token: String,
+    /// The secret of this browser for sign-ins at a directory. May be empty.
+    pub directory_token: String,
 }
 
 impl Visitor {
@@ -61,6 +63,7 @@ impl FromRequestParts<Gateway> for Visitor {
             device_token: cookie(cookies::device_name(at)),
             remembered_token: cookie(cookies::remembered_name(at)),
             challenge_token: cookie(cookies::challenge_name(at)),
+            directory_token: cookie(cookies::directory_name(at)),
             device_name: device_name(&parts.headers),
         })
     }

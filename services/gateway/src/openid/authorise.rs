@@ -1,6 +1,6 @@
 use api::identity::v1::{
-    AuthorisationError, AuthoriseRequest, ConfirmationNeeded, SignInNeeded,
-    authorise_response::Next,
+    AuthorisationError, AuthoriseRequest, BeginDirectorySignInRequest, ConfirmationNeeded,
+    SignInNeeded, authorise_response::Next,
 };
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
@@ -238,6 +238,19 @@ pub(crate) fn suggested_address(next: &str) -> Option<String> {
     }
     let wants_password = prompts(&request, "login") || !request.text("max_age").is_empty();
     user().filter(|_| wants_password && asks_again(next)).map(|user| user.email)
+}
+
+/// Returns the parts of an application's request that a directory must know, if the page `next` is such a request.
+pub(crate) fn demands_on_directory(next: &str) -> BeginDirectorySignInRequest {
+    let Some(request) = Parameters::of_path(next, PATH) else { return Default::default() };
+    BeginDirectorySignInRequest {
+        application_id: kernel::parse_id(request.text("client_id"))
+            .map(|id| id.to_string())
+            .unwrap_or_default(),
+        prompt_login: prompts(&request, "login"),
+        max_age: translate(&request).max_age,
+        ..Default::default()
+    }
 }
 
 /// Returns true if the parameter `prompt` has this value.

@@ -1,6 +1,7 @@
 //! The pages of one's own account.
 
 mod addresses;
+mod directory;
 mod erase;
 mod factors;
 mod mails;
@@ -47,6 +48,7 @@ pub(super) fn routes() -> Router<Gateway> {
         .route("/account/recovery-address", get(show).post(addresses::request_recovery))
         .route("/account/phone", get(show).post(phone::change))
         .route("/account/factors", get(show).post(factors::change))
+        .route("/account/directory", get(show).post(directory::connect))
         .route("/account/sessions", get(show).post(sessions::revoke))
         .route("/account/waiting-address", get(show).post(waiting_address::change))
         .route("/account/mails", get(show).post(mails::allow))
@@ -58,6 +60,8 @@ pub(super) fn routes() -> Router<Gateway> {
 #[template(path = "account/show.html")]
 struct Account {
     user: User,
+    /// The name of the directory that has the domain of the address. Empty if there is none.
+    directory: String,
     /// The typed new addresses.
     typed: [String; 2],
     /// The phone number in its form.
@@ -122,13 +126,15 @@ impl Account {
                 .join(", "),
         });
         let user = top::user().unwrap_or_default();
-        let (factors, changes, suppression) = tokio::join!(
+        let (directory, factors, changes, suppression) = tokio::join!(
+            gateway.find_directory(&user.email),
             list_factors(gateway, person, ""),
             email_changes(gateway, person, ""),
             mails::suppression(gateway, person, &user.email)
         );
         Ok(Self {
             phone: user.phone.clone(),
+            directory: directory.display_name,
             user,
             changes,
             factors,
@@ -151,12 +157,17 @@ impl Account {
 
     /// Returns true if a change of the phone number needs a second factor, and so has its own page.
     fn guards_phone(&self) -> bool {
-        self.factors.as_ref().is_some_and(|it| {
-            !it.factors.is_empty()
-                || it
-                    .sign_in_policy
-                    .is_some_and(|policy| policy.sign_in_factor() > SignInFactor::None)
-        })
+        !self.has_password()
+            || self.factors.as_ref().is_some_and(|it| {
+                !it.factors.is_empty()
+                    || it
+                        .sign_in_policy
+                        .is_some_and(|policy| policy.sign_in_factor() > SignInFactor::None)
+            })
+    }
+
+    fn has_password(&self) -> bool {
+        self.user.has_password != Some(false)
     }
 
     fn has_remembered_browsers(&self) -> bool {
@@ -205,6 +216,9 @@ async fn show(
 ) -> Result<Response, Problem> {
     let mut account = Account::read(&gateway, &person, Errors::default()).await?;
     account.notice = (!query.text("saved").is_empty()).then(|| say("account-saved"));
+    if !query.text("erase").is_empty() {
+        account.notice = Some(say("erase-once-more"));
+    }
     Ok(account.page())
 }
 

@@ -43,7 +43,7 @@ static TABS: [Tab; 7] = [
 pub(super) const OWNER_ALONE: &str = "service_accounts.manage";
 
 /// The tabs of the platform. The first one that a person may use is where they begin.
-static PLATFORM_TABS: [Tab; 9] = [
+static PLATFORM_TABS: [Tab; 10] = [
     Tab { name: "users", path: "/platform/users", permissions: &["users.manage"] },
     Tab {
         name: "requests",
@@ -66,6 +66,7 @@ static PLATFORM_TABS: [Tab; 9] = [
         path: "/platform/service-accounts",
         permissions: &[OWNER_ALONE],
     },
+    Tab { name: "directories", path: "/platform/directories", permissions: &[OWNER_ALONE] },
     Tab { name: "deliveries", path: "/platform/deliveries", permissions: &["operations.manage"] },
     Tab {
         name: "settings",
@@ -153,6 +154,7 @@ impl Head {
             "applications" if self.may("applications.manage") => {
                 action(format!("/organisations/{id}/applications/new"), "application-add")
             }
+            "directories" => action("/platform/directories/new".to_owned(), "directory-new"),
             "service-accounts" => {
                 action("/platform/service-accounts/new".to_owned(), "account-new")
             }

@@ -5,6 +5,7 @@
 
 mod accept;
 mod decline;
+mod directory;
 mod enrol;
 mod error;
 mod forms;
@@ -18,6 +19,7 @@ mod terms;
 use axum::{Router, routing::get};
 
 pub(super) use {
+    directory::{join_from_directory, token_in},
     error::{DeadEnd, LinkError},
     link::{Link, LinkToken},
     terms::terms,
@@ -32,6 +34,7 @@ pub(super) fn routes() -> Router<Gateway> {
         .route("/invitations/{token}", get(open::open))
         .route("/invitations/{token}/enrol", get(open::show_form).post(enrol::enrol))
         .route("/invitations/{token}/accept", get(open::show_form).post(accept::accept))
+        .route("/invitations/{token}/directory", get(open::open).post(directory::lead))
         .route("/invitations/{token}/renew", get(open::open).post(renew::renew))
         .route("/invitations/{token}/decline", get(open::open).post(decline::decline))
 }

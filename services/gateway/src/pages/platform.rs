@@ -5,6 +5,9 @@
 
 mod deliveries;
 mod delivery;
+mod directories;
+mod directory;
+mod organisation_field;
 mod programs;
 mod service_account;
 mod service_accounts;
@@ -41,6 +44,8 @@ pub(super) fn routes() -> Router<Gateway> {
             "/platform/service-accounts/{id}",
             get(service_account::show).post(service_account::change),
         )
+        .route("/platform/directories", get(directories::list))
+        .route("/platform/directories/{id}", get(directory::show).post(directory::change))
         .route("/platform/deliveries", get(deliveries::list))
         .route("/platform/deliveries/{id}", get(delivery::show).post(delivery::resend))
         .route("/platform/suppressions", get(suppressions::list).post(suppressions::remove))

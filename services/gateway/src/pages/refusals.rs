@@ -14,6 +14,7 @@ pub(super) const SIGN_IN: &[Row] = &[
     ("TOO_MANY_ATTEMPTS", "password", "too-many-attempts"),
     ("BUSY", "password", "sign-in-busy"),
     ("PASSKEY_INVALID", "email", "passkey-unknown"),
+    ("DIRECTORY_REQUIRED", "email", "directory-required"),
     ("CHALLENGE_INVALID", "email", "passkey-failure"),
     ("CHALLENGE_STEP_WRONG", "email", "passkey-failure"),
 ];
@@ -52,6 +53,48 @@ pub(super) const OWN_FACTORS: &[Row] = &[
 pub(super) const SIGN_IN_POLICY: &[Row] = &[
     ("SIGN_IN_POLICY_LOOSER sign_in_factor", "sign_in_factor", "sign-in-rule-looser"),
     ("SIGN_IN_POLICY_LOOSER phone_number", "phone_number", "sign-in-rule-looser"),
+    ("SIGN_IN_POLICY_LOOSER password_accounts", "password_accounts", "sign-in-rule-looser"),
+];
+
+/// Going to a directory from the sign-in page.
+pub(super) const TO_DIRECTORY: &[Row] = &[
+    ("email", "email", "wrong-address"),
+    ("DIRECTORY_NOT_FOUND", "email", "directory-none"),
+    ("DIRECTORY_UNAVAILABLE", "email", "directory-away"),
+    ("TOO_MANY_ATTEMPTS", "email", "too-many-attempts"),
+];
+
+/// Connecting one's own account to a directory.
+pub(super) const CONNECT_DIRECTORY: &[Row] = &[
+    ("RECENT_SIGN_IN_REQUIRED", "directory", "directory-sign-in-again"),
+    ("DIRECTORY_NOT_FOUND", "directory", "directory-none"),
+    ("DIRECTORY_UNAVAILABLE", "directory", "directory-away"),
+];
+
+/// Searching the directories on the invitation form.
+pub(super) const DIRECTORY_SEARCH: &[Row] = &[
+    ("query", "email", "invite-search-short"),
+    ("DIRECTORY_UNAVAILABLE", "email", "invite-search-away"),
+    ("TOO_MANY_ATTEMPTS", "email", "invite-search-too-many"),
+];
+
+/// Creating or changing a directory.
+pub(super) const DIRECTORY: &[Row] = &[
+    ("directory.display_name", "display_name", "create-wrong-name"),
+    ("directory.issuer", "issuer", "directory-issuer.wrong"),
+    ("directory.client_id", "client_id", "directory-enter"),
+    ("directory.client_secret", "client_secret", "directory-enter"),
+    ("directory.domains", "domains", "directory-domains.wrong"),
+    ("directory.ldap_url", "ldap_url", "directory-ldap-url.wrong"),
+    ("directory.ldap_bind_name", "ldap_bind_name", "directory-enter"),
+    ("directory.ldap_password", "ldap_password", "directory-ldap-password.wrong"),
+    ("directory.ldap_base", "ldap_base", "directory-enter"),
+    ("directory.ldap_filter", "ldap_filter", "directory-ldap-filter.wrong"),
+    ("directory.authorities", "authorities", "directory-authorities.wrong"),
+    ("directory.search_organisation_ids", "organisation", "directory-organisation.wrong"),
+    ("DIRECTORY_EXISTS", "issuer", "directory-issuer.taken"),
+    ("TOO_MANY_DIRECTORIES", "issuer", "directory-too-many"),
+    ("DIRECTORY_DOMAIN_TAKEN", "domains", "directory-domains.taken"),
 ];
 
 /// Asking for a new password.
@@ -108,6 +151,7 @@ pub(super) const PHONE: &[Row] = &[("user.phone", "phone", "phone-wrong")];
 pub(super) const ERASE_ACCOUNT: &[Row] = &[
     ("LAST_OWNER", "erase_password", "erase-last-owner"),
     ("PLATFORM_OWNER", "erase_password", "erase-platform-owner"),
+    ("RECENT_SIGN_IN_REQUIRED", "erase_password", "directory-sign-in-again"),
 ];
 
 /// Creating an organisation.
@@ -174,6 +218,7 @@ pub(super) const INVITED_ADDRESS: &[Row] = &[
     ("INVITATION_PENDING", "email", "invite-pending"),
     ("ACCOUNT_EXISTS", "email", "invite-account-exists"),
     ("DOMAIN_NOT_ALLOWED", "email", "invite-domain"),
+    ("PASSWORD_ACCOUNTS_REFUSED", "email", "directory-only"),
     ("MEMBERSHIP_SUSPENDED", "email", "invite-suspended"),
     ("TOO_MANY_INVITATIONS", "email", "invite-too-many"),
 ];
@@ -229,6 +274,7 @@ pub(super) const MEMBER: &[Row] = &[
     ("APPROVAL_REQUIRED", "roles", "member-needs-approval"),
     ("ACCESS_REQUEST_PENDING", "roles", "member-asked-already"),
     ("DOMAIN_NOT_ALLOWED", "roles", "access-ask-domain"),
+    ("PASSWORD_ACCOUNTS_REFUSED", "roles", "directory-only"),
     ("ALREADY_GRANTED", "roles", "member-changed"),
     ("MEMBER_REQUIRED", "roles", "member-changed"),
     ("REQUEST_ID_REUSED", "roles", "member-changed"),
@@ -272,6 +318,7 @@ pub(super) const ACCESS_REQUEST: &[Row] = &[
     ("ALREADY_GRANTED", "choice", "access-ask-granted"),
     ("MEMBER_REQUIRED", "choice", "access-ask-member"),
     ("DOMAIN_NOT_ALLOWED", "choice", "access-ask-domain"),
+    ("PASSWORD_ACCOUNTS_REFUSED", "choice", "directory-only"),
 ];
 
 /// Deciding on an access request.
@@ -285,6 +332,7 @@ pub(super) const DECISION: &[Row] = &[
     ("ROLE_NOT_FOUND", "reason", "request-gone"),
     ("APPLICATION_NOT_FOUND", "reason", "request-gone"),
     ("DOMAIN_NOT_ALLOWED", "reason", "request-domain"),
+    ("PASSWORD_ACCOUNTS_REFUSED", "reason", "directory-only"),
     ("INVALID_ARGUMENT", "reason", "reason-long"),
 ];
 
@@ -325,6 +373,7 @@ pub(super) const APPLICATION_ACCESS: &[Row] = &[
     ("INVITATION_PENDING", "access", "invite-pending"),
     ("ALREADY_MEMBER", "access", "invite-member"),
     ("DOMAIN_NOT_ALLOWED", "access", "invite-domain"),
+    ("PASSWORD_ACCOUNTS_REFUSED", "access", "directory-only"),
     ("MEMBERSHIP_SUSPENDED", "access", "invite-suspended"),
     ("TOO_MANY_INVITATIONS", "access", "invite-too-many"),
 ];

@@ -1,5 +1,6 @@
 //! The sign-in page for people who come without an invitation's link.
 
+use api::identity::v1::begin_directory_sign_in_request::Person;
 use axum::{
     Extension, Router,
     extract::State,
@@ -8,7 +9,10 @@ use axum::{
     routing::{get, post},
 };
 
-use super::second_factor::{Onward, lead, sign_in_with_passkey};
+use super::{
+    directory,
+    second_factor::{Onward, lead, sign_in_with_passkey},
+};
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
     openid::{application_of, asks_again, suggested_address},
@@ -46,8 +50,10 @@ async fn show(
     if let Some(Extension(WeakSession(token))) = weak.filter(|_| !asks_again(next)) {
         return redirect(&gateway, &token, next);
     }
-    let application = application_of(&gateway, next).await;
+    let (application, directories) =
+        tokio::join!(application_of(&gateway, next), gateway.find_directory(""));
     SignInForm {
+        has_directories: directories.has_directories,
         email: suggested_address(next).unwrap_or_default(),
         next: next.to_owned(),
         has_registration: application.as_ref().is_some_and(|it| it.has_registration),
@@ -61,6 +67,8 @@ async fn show(
 
 /// `POST /sign-in`: signs a person in with a password or a passkey, or leads to their second factor. An earlier
 /// session of the browser ends.
+///
+/// Without a password, an address at the domain of a directory leads there (303). Any other one leads on to the password.
 ///
 /// Errors: 422 with the form for an empty field or a wrong password; 429 or 503 with the form and the waiting
 /// time.
@@ -83,6 +91,11 @@ async fn sign_in(
     let email = form.text("email").trim();
     let password = form.text("password");
     let next = local_path(form.text("next"));
+    if (password.is_empty() || form.text("way") == "directory")
+        && let Some(answer) = choose_way(&gateway, &visitor, &form).await?
+    {
+        return Ok(answer);
+    }
     let mut errors = Errors::default();
     if email.is_empty() {
         errors.add("email", say("enter-address"));
@@ -107,6 +120,48 @@ async fn sign_in(
     };
     let onward = (status, [(LOCATION, next.to_owned())]).into_response();
     Ok(session.keep(&gateway, earlier, onward).await)
+}
+
+/// Leads to the directory of the typed address, or to the password. `None` if the form has asked for that already.
+async fn choose_way(
+    gateway: &Gateway,
+    visitor: &Visitor,
+    form: &Form,
+) -> Result<Option<Response>, Problem> {
+    let email = form.text("email").trim();
+    let is_first_step = form.text("step") == "address";
+    if form.text("way") != "password"
+        && (is_first_step || !email.is_empty() || form.text("way") == "directory")
+    {
+        let person = Person::Email(email.to_owned());
+        match directory::lead(
+            gateway,
+            gateway.peers.own().await?,
+            visitor,
+            person,
+            &Onward::of(form),
+        )
+        .await
+        {
+            Ok(redirect) => return Ok(Some(redirect)),
+            Err(problem)
+                if form.text("way") == "directory"
+                    || problem.reason == "DIRECTORY_UNAVAILABLE"
+                    || is_first_step && problem.reason != "DIRECTORY_NOT_FOUND" =>
+            {
+                return show_again(problem, refusals::TO_DIRECTORY, |errors| {
+                    form_again(gateway, errors.status(), form, errors)
+                })
+                .map(Some);
+            }
+            Err(_) => {}
+        }
+    }
+    if !is_first_step {
+        return Ok(None);
+    }
+    application_of(gateway, form.text("next")).await;
+    Ok(Some(SignInForm { wants_password: true, ..read_form(gateway, form) }.show(StatusCode::OK)))
 }
 
 /// `POST /sign-out`: ends the session at the identity service and deletes the cookie.
@@ -145,6 +200,10 @@ async fn refused(
 }
 
 fn form_again(gateway: &Gateway, status: StatusCode, typed: &Form, errors: Errors) -> Response {
+    SignInForm { errors, ..read_form(gateway, typed) }.show(status)
+}
+
+fn read_form(gateway: &Gateway, typed: &Form) -> SignInForm {
     let email = typed.text("email").trim();
     let next = local_path(typed.text("next"));
     // The name comes from our own page, because forms of other sites are refused.
@@ -157,7 +216,8 @@ fn form_again(gateway: &Gateway, status: StatusCode, typed: &Form, errors: Error
         is_needed: asks_again(next),
         kept: typed.kept(),
         has_passkeys: gateway.has_passkeys,
-        errors,
+        has_directories: !typed.text("step").is_empty(),
+        wants_password: typed.text("step") == "password",
+        errors: Errors::default(),
     }
-    .show(status)
 }

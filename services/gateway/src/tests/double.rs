@@ -4,6 +4,7 @@
 
 mod delivery_service;
 mod device_login_service;
+mod directory_service;
 mod factor_service;
 mod identity_service;
 mod invitation_service;
@@ -21,6 +22,7 @@ use api::{
     identity::v1::{
         self as identity, challenge_service_server::ChallengeServiceServer,
         device_login_service_server::DeviceLoginServiceServer,
+        directory_service_server::DirectoryServiceServer,
         factor_service_server::FactorServiceServer, open_id_service_server::OpenIdServiceServer,
         service_account_service_server::ServiceAccountServiceServer,
         session_service_server::SessionServiceServer, user_service_server::UserServiceServer,
@@ -205,6 +207,7 @@ impl Double {
             .add_service(ServiceAccountServiceServer::new(world.clone()))
             .add_service(VerificationServiceServer::new(world.clone()))
             .add_service(FactorServiceServer::new(world.clone()))
+            .add_service(DirectoryServiceServer::new(world.clone()))
             .add_service(OpenIdServiceServer::new(world.clone()))
             .add_service(InvitationServiceServer::new(world.clone()))
             .add_service(InvitationImportServiceServer::new(world.clone()))

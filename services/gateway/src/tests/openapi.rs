@@ -342,6 +342,7 @@ async fn every_change_documents_its_request_headers() {
             "/api/permission-checks",
             "/api/users",
             "/api/me",
+            "/api/directories",
             "/api/service-accounts",
             "/api/forgotten-password",
             "/api/organisations/{id}/mail-",

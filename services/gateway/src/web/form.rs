@@ -69,7 +69,10 @@ impl Form {
 
     /// Returns the fields under the names by which the sign-in page keeps them.
     fn to_keep(&self) -> Vec<(String, String)> {
-        let typed = self.fields.iter().filter(|(name, _)| !name.contains("password"));
+        let is_secret = |name: &str| {
+            name.contains("password") && name != "password_accounts" || name == "client_secret"
+        };
+        let typed = self.fields.iter().filter(|(name, _)| !is_secret(name));
         typed.map(|(name, text)| (format!("{KEPT}{name}"), text.clone())).collect()
     }
 
@@ -164,6 +167,7 @@ impl FromRequest<Gateway> for Submitted {
                 next: local_path(&path).to_owned(),
                 kept: form.to_keep(),
                 has_passkeys: at.has_passkeys,
+                has_directories: at.find_directory("").await.has_directories,
                 ..Default::default()
             };
             return Err(sign_in.show(StatusCode::OK));

@@ -20,10 +20,18 @@ pub(crate) struct SignInForm {
     /// The typed text of a form whose session had ended.
     pub kept: Vec<(String, String)>,
     pub has_passkeys: bool,
+    /// True if the platform has directories. Then the page asks for the address first.
+    pub has_directories: bool,
+    /// True if the person has gone on to their password.
+    pub wants_password: bool,
     pub errors: Errors,
 }
 
 impl SignInForm {
+    fn asks_for_password(&self) -> bool {
+        self.wants_password || !self.has_directories
+    }
+
     /// Shows the page. Its form can end at the application.
     pub fn show(self, status: StatusCode) -> Response {
         let has_passkeys = self.has_passkeys;

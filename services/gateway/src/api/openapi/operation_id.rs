@@ -42,6 +42,15 @@ pub(super) fn of(method: &HttpMethod, path: &str) -> Option<&'static str> {
         (Post, "/api/users/{id}/factor-reset") => "requestFactorReset",
         (Delete, "/api/users/{id}/factor-reset") => "cancelFactorReset",
 
+        (Post, "/api/directories") => "createDirectory",
+        (Get, "/api/directories") => "listDirectories",
+        (Get, "/api/directories/{id}") => "getDirectory",
+        (Patch, "/api/directories/{id}") => "updateDirectory",
+        (Delete, "/api/directories/{id}") => "deleteDirectory",
+        (Get, "/api/directories/{id}/findings") => "checkDirectory",
+        (Delete, "/api/users/{id}/directory") => "removeDirectoryIdentity",
+        (Get, "/api/organisations/{id}/directory-people") => "searchDirectories",
+
         (Post, "/api/verification-codes") => "sendVerificationCode",
         (Post, "/api/verification-codes/check") => "checkVerificationCode",
         (Post, "/api/registrations") => "createRegistration",

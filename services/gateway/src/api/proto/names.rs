@@ -26,6 +26,8 @@ pub(crate) fn of_message(message: &MessageDescriptor) -> &str {
     match message.name() {
         "RenewRecoveryCodesResponse" => "RecoveryCodes",
         "BatchCheckPermissionsResponse" => "PermissionCheckResults",
+        "CheckDirectoryResponse" => "DirectoryFindings",
+        "SearchDirectoriesResponse" => "DirectoryPeople",
         "CreateApplicationResponse" => "CreatedApplication",
         "CreateServiceAccountResponse" | "RotateServiceAccountSecretResponse" => "NewSecret",
         "DisposeUnusedUsersResponse" => "Disposal",
@@ -148,7 +150,7 @@ pub(crate) fn is_nullable(field: &FieldDescriptor) -> bool {
         ],
         "Role" => &["organisation_id", "application_id", "given_below"],
         "Template" => &["organisation_id", "application_id"],
-        "User" => &["email_dispute"],
+        "User" => &["email_dispute", "directory_id"],
         _ => &[],
     };
     names.contains(&name)
@@ -171,6 +173,7 @@ pub(crate) enum Form {
 pub(crate) fn form(field: &FieldDescriptor) -> Form {
     match key(field) {
         ("AccessRequest", "may_reopen")
+        | ("Directory", "client_secret" | "ldap_password")
         | ("GetSenderResponse", "organisation_id")
         | ("Invitation", "may_reissue" | "may_update")
         | ("InvitationImport", "inviter_display_name")
@@ -189,7 +192,9 @@ pub(crate) fn form(field: &FieldDescriptor) -> Form {
         | ("OwnInvitation", "invitation") => Form::Flat,
         ("InvitationImport", "skipped_lines") => Form::Only("line"),
         ("Invitation", "roles") => Form::AlsoJoined("role"),
-        ("Application", "for_organisations_below") => Form::TrueIfMissing,
+        ("Application", "for_organisations_below") | ("User", "has_password") => {
+            Form::TrueIfMissing
+        }
         _ => Form::Plain,
     }
 }

@@ -1,19 +1,22 @@
-use api::identity::v1::EraseUserRequest;
+use api::identity::v1::{EraseUserRequest, begin_directory_sign_in_request::Person};
 use axum::{extract::State, http::StatusCode, response::Response};
 
 use super::show_with;
 use crate::{
-    http::{clients::Gateway, problem::Problem},
-    pages::refusals,
+    http::{clients::Gateway, problem::Problem, visitor::Visitor},
+    pages::{directory, refusals, second_factor::Onward},
     web::{form::Submitted, notice::notice, session::forget_session, top::set_user},
 };
 
 /// `POST /account/erase`: erases the own account, and says goodbye.
 ///
+/// A person without a password may have to sign in at their directory first (303).
+///
 /// Errors: 422 with the page for a wrong password, or if somebody else must first become the owner of an
 /// organisation.
 pub(super) async fn erase(
     State(gateway): State<Gateway>,
+    visitor: Visitor,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let request =
@@ -22,6 +25,18 @@ pub(super) async fn erase(
         set_user(None);
         return Ok(forget_session(&gateway, notice(StatusCode::OK, "erased", None)));
     };
+    if refusal.is("RECENT_SIGN_IN_REQUIRED")
+        && let Ok(redirect) = directory::lead(
+            &gateway,
+            person.clone(),
+            &visitor,
+            Person::Connect(true),
+            &Onward::to("/account?erase=1"),
+        )
+        .await
+    {
+        return Ok(redirect);
+    }
     let rows = [refusals::ERASE_ACCOUNT, &refusals::password("erase_password")].concat();
     show_with(&gateway, &person, refusal.explain(&rows)?).await
 }

@@ -51,7 +51,9 @@ impl DeadEnd {
             "LINK_REVOKED" | "INVITATION_REVOKED" => Self::Revoked,
             "INVITATION_DECLINED" => Self::Declined,
             "INVITER_LOST_RIGHT" | "INVITATION_SUPERSEDED" => Self::Withdrawn,
-            "ORGANISATION_ARCHIVED" | "DOMAIN_NOT_ALLOWED" => Self::Closed,
+            "ORGANISATION_ARCHIVED" | "DOMAIN_NOT_ALLOWED" | "PASSWORD_ACCOUNTS_REFUSED" => {
+                Self::Closed
+            }
             "ACCOUNT_UNUSABLE" => Self::AccountUnusable,
             "MEMBERSHIP_SUSPENDED" => Self::Suspended,
             _ => return None,

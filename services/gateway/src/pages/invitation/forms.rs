@@ -33,6 +33,12 @@ struct AcceptForm {
 }
 
 #[derive(Template)]
+#[template(path = "invitation/directory.html")]
+struct DirectoryForm {
+    link: Link,
+}
+
+#[derive(Template)]
 #[template(path = "invitation/other_person.html")]
 struct OtherPerson {
     link: Link,
@@ -52,6 +58,11 @@ pub(super) fn other_person(link: &Link, person: String) -> Response {
 /// The buttons for an invitee who is signed in.
 pub(super) fn acceptance(link: &Link) -> Response {
     form(StatusCode::OK, link, AcceptForm { link: link.clone() })
+}
+
+/// The button that leads to the directory.
+pub(super) fn directory(link: &Link) -> Response {
+    allow_redirects(page(StatusCode::OK, DirectoryForm { link: link.clone() }))
 }
 
 /// The enrolment form, for a person without a password. It never contains a typed password.

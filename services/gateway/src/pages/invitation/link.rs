@@ -58,8 +58,14 @@ pub(in crate::pages) struct Link {
     pub account_email: String,
     /// The approval, the beginning and the end of the offered membership, each as a sentence.
     pub terms: Vec<String>,
-    /// True if the invitee already has a password.
+    /// True if the invitee's account is in use.
     pub is_enrolled: bool,
+    /// The name of the directory that has the domain of the invited address. Empty if there is none.
+    pub directory: String,
+    /// True if the invitee may use a password instead of that directory.
+    pub offers_password: bool,
+    /// True if the organisation refuses password accounts, and the invitee has not joined that directory yet.
+    pub must_join_directory: bool,
     /// True if the invitation has been accepted, perhaps a moment ago by the same form.
     pub is_accepted: bool,
     /// The rules for sign-in at the organisation.
@@ -123,7 +129,10 @@ impl Link {
             return Err(end.into());
         }
         let is_accepted = invitation.state() == InvitationState::Accepted;
-        let invitee = invitee(gateway, &invitation).await.map_err(own_call_problem)?;
+        let (invitee, directory) =
+            tokio::join!(invitee(gateway, &invitation), gateway.find_directory(&invitation.email));
+        let invitee = invitee.map_err(own_call_problem)?;
+        let policy = answer.sign_in_policy.unwrap_or_default();
         let is_enrolled = match invitee.status() {
             UserStatus::Invited if is_accepted => return Err(DeadEnd::Used.into()),
             UserStatus::Invited => false,
@@ -143,7 +152,13 @@ impl Link {
             redirect_url: Some(answer.redirect_url).filter(|url| is_for_browsers(url)),
             is_enrolled,
             is_accepted,
-            policy: answer.sign_in_policy.unwrap_or_default(),
+            policy,
+            must_join_directory: policy.refuses_password_accounts()
+                && !directory.display_name.is_empty()
+                && invitee.directory_id.is_empty(),
+            directory: directory.display_name,
+            offers_password: !policy.refuses_password_accounts()
+                && (invitee.directory_id.is_empty() || invitee.is_platform_owner),
             is_proved: false,
         })
     }

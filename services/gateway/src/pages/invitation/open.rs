@@ -6,7 +6,7 @@ use super::{
     link::{Link, LinkToken},
 };
 use crate::{
-    http::{clients::Gateway, visitor::Visitor},
+    http::{clients::Gateway, input::Query, visitor::Visitor},
     web::{errors::Errors, session::Session},
 };
 
@@ -27,13 +27,13 @@ pub(super) async fn open(
     link.follow_challenge(&gateway, visitor).await;
     Ok(match link.other_person() {
         Some(person) => forms::other_person(&link, person),
-        None => form(&link),
+        None => form(&link, false),
     })
 }
 
 /// `GET /invitations/{token}/accept` and `/enrol`: shows the form, also if somebody else is signed in.
 ///
-/// Browsers ask for these paths when people reload the page or go back.
+/// Browsers ask for these paths when people reload the page or go back. `?way=password` leaves a directory out.
 ///
 /// Errors: as for [`open`].
 pub(super) async fn show_form(
@@ -41,16 +41,20 @@ pub(super) async fn show_form(
     token: LinkToken,
     visitor: Visitor,
     _: Session,
+    mut query: Query,
 ) -> Result<Response, LinkError> {
     let mut link = Link::read(&gateway, token).await?;
     link.follow_challenge(&gateway, visitor).await;
-    Ok(form(&link))
+    Ok(form(&link, query.text("way") == "password"))
 }
 
-/// The button for a signed-in invitee, the sign-in form for one with a password, or the enrolment form.
-fn form(link: &Link) -> Response {
-    if link.is_signed_in() {
+/// The button for a signed-in invitee, that for their directory, the sign-in form, or the enrolment form.
+fn form(link: &Link, wants_password: bool) -> Response {
+    let uses_password = link.offers_password && (wants_password || link.is_proved);
+    if link.is_signed_in() && !link.must_join_directory {
         forms::acceptance(link)
+    } else if !link.directory.is_empty() && !uses_password {
+        forms::directory(link)
     } else if link.is_enrolled {
         forms::sign_in(StatusCode::OK, link, Errors::default())
     } else {

@@ -138,8 +138,8 @@ struct Typed {
     logout_urls: String,
     initiate_login_url: String,
     backchannel_logout_url: String,
-    /// True if everybody can create an account. `None` if the form does not say it.
-    has_registration: Option<bool>,
+    /// The people who can create an account. `Unspecified` if the form does not say it.
+    registration: ApplicationRegistration,
     id_token_claims: bool,
     jwt_access_tokens: bool,
     /// The application that JWT access tokens are for; empty for this one. `None` if the form does not say it.
@@ -147,6 +147,13 @@ struct Typed {
     /// What the application may ask people for. Only the settings have this field.
     scopes: Vec<String>,
 }
+
+/// The people who can create an account, each with their value in the form and its message.
+const REGISTRATIONS: [(ApplicationRegistration, &str, &str); 3] = [
+    (ApplicationRegistration::Nobody, "no", "application-registration-no"),
+    (ApplicationRegistration::Directory, "directory", "application-registration-directory"),
+    (ApplicationRegistration::Everybody, "yes", "application-registration-yes"),
+];
 
 impl Typed {
     fn read(form: &Form) -> Self {
@@ -162,7 +169,11 @@ impl Typed {
             logout_urls: form.text("logout_urls").to_owned(),
             initiate_login_url: form.text("initiate_login_url").trim().to_owned(),
             backchannel_logout_url: form.text("backchannel_logout_url").trim().to_owned(),
-            has_registration: read_yes_or_no(form, "registration"),
+            registration: REGISTRATIONS
+                .into_iter()
+                .find(|(_, value, _)| *value == form.text("registration"))
+                .map(|(it, ..)| it)
+                .unwrap_or_default(),
             id_token_claims: is_ticked("id_token_claims"),
             jwt_access_tokens: is_ticked("jwt_access_tokens"),
             api_application_id: form.texts("api_application_id").next().map(str::to_owned),
@@ -183,9 +194,7 @@ impl Typed {
             logout_urls: application.logout_urls.join("\n"),
             initiate_login_url: application.initiate_login_url.clone(),
             backchannel_logout_url: application.backchannel_logout_url.clone(),
-            has_registration: Some(
-                application.registration() == ApplicationRegistration::Everybody,
-            ),
+            registration: application.registration().max(ApplicationRegistration::Nobody),
             id_token_claims: application.id_token_claims,
             jwt_access_tokens: application.jwt_access_tokens,
             api_application_id: Some(application.api_application_id.clone()),
@@ -195,11 +204,16 @@ impl Typed {
 
     /// Switching *open* off ends the registration, so the form then asks for none.
     fn registration(&self) -> ApplicationRegistration {
-        match self.has_registration {
-            None => ApplicationRegistration::Unspecified,
-            Some(true) if self.open => ApplicationRegistration::Everybody,
-            Some(_) => ApplicationRegistration::Nobody,
+        if self.open {
+            self.registration
+        } else {
+            self.registration.min(ApplicationRegistration::Nobody)
         }
+    }
+
+    /// Returns the choices for the registration: the value in the form, its words, and whether it is chosen.
+    fn registrations(&self) -> [(&'static str, String, bool); 3] {
+        REGISTRATIONS.map(|(it, value, message)| (value, say(message), it == self.registration))
     }
 
     fn has_api(&self, application: &Application) -> bool {

@@ -79,6 +79,7 @@ fn row_in_words(row: &InvitationImportRow) -> String {
         ("ACCOUNT_EXISTS", _) => say("import-wrong-account"),
         ("ACCOUNT_UNUSABLE", _) => say("import-wrong-locked"),
         ("DOMAIN_NOT_ALLOWED", _) => say_with("import-wrong-domain", "domain", domain),
+        ("PASSWORD_ACCOUNTS_REFUSED", _) => say_with("directory-only", "domain", domain),
         ("GRANT_CEILING_EXCEEDED", _) => say("import-wrong-ceiling"),
         ("TOO_MANY_INVITATIONS", _) => say("import-wrong-mails"),
         _ => say_with("import-wrong-other", "detail", &row.message),

@@ -6,6 +6,7 @@ mod name;
 pub(super) mod offers;
 mod recipients;
 pub(super) mod results;
+mod search;
 
 use api::organisation::v1::{Application, ListRolesRequest, Role};
 use askama::Template;
@@ -22,6 +23,7 @@ use self::{
     offers::{Offers, is_default},
     recipients::{Recipient, read_recipients},
     results::{Results, invite},
+    search::Search,
 };
 use super::invitations::{mail_in_words, until_in_words, valid_until};
 use crate::{
@@ -33,6 +35,7 @@ use crate::{
     markup_with,
     pages::{
         head::{Head, name_or_address},
+        refusals,
         rights::{list_roles, role_names},
     },
     say, say_count, say_with,
@@ -57,6 +60,7 @@ struct Invite {
     /// The roles that the person may give in the application of the form.
     application_roles: Vec<Role>,
     typed: TypedInvitation,
+    search: Search,
     results: Results,
     has_mailbox: bool,
     errors: Errors,
@@ -67,6 +71,8 @@ struct Invite {
 struct TypedInvitation {
     /// One or more addresses, perhaps with names.
     email: String,
+    /// The people who were ticked in the results of a search, as the field for addresses accepts them.
+    chosen: Vec<String>,
     first_name: String,
     last_name: String,
     institution: String,
@@ -95,6 +101,7 @@ impl TypedInvitation {
         let text = |name: &str| form.text(name).trim().to_owned();
         Self {
             email: text("email"),
+            chosen: form.texts("chosen").take(MAX_PEOPLE).map(str::to_owned).collect(),
             first_name: text("first_name"),
             last_name: text("last_name"),
             institution: text("institution"),
@@ -152,9 +159,10 @@ impl Invite {
         organisation: &str,
         typed: TypedInvitation,
     ) -> Result<Self, Problem> {
-        let (head, offers) = tokio::try_join!(
+        let (head, offers, search) = tokio::try_join!(
             Head::read(gateway, person, organisation, "invitations"),
             Offers::read(gateway, person, organisation),
+            async { Ok(Search::offer(gateway, person, organisation).await) },
         )?;
         let (results, errors) = Default::default();
         let request = ListRolesRequest {
@@ -173,6 +181,7 @@ impl Invite {
             offers,
             application_roles,
             typed,
+            search,
             results,
             has_mailbox: gateway.has_mailbox,
             errors,
@@ -316,6 +325,8 @@ pub(super) async fn show(
 ///
 /// The button `for_application=choose` only shows the form again, with the roles of the chosen application.
 ///
+/// Where a directory can be searched, any text but addresses shows the form again, with the people who were found.
+///
 /// Errors: 422 if something must be corrected. Then the form has the people who were not invited, and the
 /// page also says who was. Other errors have their own page.
 pub(super) async fn create(
@@ -327,6 +338,14 @@ pub(super) async fn create(
     if form.text("for_application") == "choose" {
         let content = Invite::read(&gateway, &person, &organisation, typed).await?;
         return Ok(page(StatusCode::OK, content.tick_default()));
+    }
+    if let Some(outcome) = search::run(&gateway, &person, &organisation, &form, &mut typed).await {
+        let mut content = Invite::read(&gateway, &person, &organisation, typed).await?;
+        match outcome {
+            Ok(found) => content.search = found,
+            Err(refusal) => content.errors = refusal.explain(refusals::DIRECTORY_SEARCH)?,
+        }
+        return Ok(page(content.errors.status(), content));
     }
     let send = async {
         let recipients = read_recipients(&typed.email);

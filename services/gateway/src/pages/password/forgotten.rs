@@ -26,6 +26,8 @@ struct Forgotten {
 struct Sent {
     email: String,
     has_mailbox: bool,
+    /// The name of the directory that has the domain. Empty if there is none.
+    directory: String,
 }
 
 /// `GET /forgotten-password?next=`: asks for the address of the account.
@@ -58,7 +60,9 @@ pub(super) async fn send(
         return Ok(page(StatusCode::OK, Forgotten { email, next, errors }));
     }
     let Err(status) = gateway.request_password_reset(&visitor, &email, &next).await else {
-        let mut sent = page(StatusCode::OK, Sent { email, has_mailbox: gateway.has_mailbox });
+        let directory = gateway.find_directory(&email).await.display_name;
+        let mut sent =
+            page(StatusCode::OK, Sent { email, has_mailbox: gateway.has_mailbox, directory });
         if application.is_some() {
             mark_browser(&gateway, &mut sent, &next);
         }
@@ -82,5 +86,8 @@ pub(super) async fn send_to_invitee(
     let link = Link::read(&gateway, token).await?;
     let email = link.invitation.email.clone();
     gateway.request_password_reset(&visitor, &link.account_email, "/").await?;
-    Ok(page(StatusCode::OK, Sent { email, has_mailbox: gateway.has_mailbox }))
+    Ok(page(
+        StatusCode::OK,
+        Sent { email, has_mailbox: gateway.has_mailbox, directory: link.directory },
+    ))
 }

@@ -2,8 +2,9 @@ use api::{
     identity::v1::{
         CancelEmailChangeRequest, CancelFactorResetRequest, Challenge, ChallengePurpose,
         DecideEmailDisputeRequest, EraseUserRequest, GetUserRequest, ListFactorsResponse,
-        ReplaceEmailRequest, RequestFactorResetRequest, ResumeUserRequest,
-        RevokeUserSessionsRequest, SuspendUserRequest, UpdateUserRequest, User, UserStatus,
+        RemoveDirectoryIdentityRequest, ReplaceEmailRequest, RequestFactorResetRequest,
+        ResumeUserRequest, RevokeUserSessionsRequest, SuspendUserRequest, UpdateUserRequest, User,
+        UserStatus,
     },
     organisation::v1::{ListSubjectMembershipsRequest, Membership},
 };
@@ -228,6 +229,11 @@ async fn apply(gateway: &Gateway, person: &Auth, id: &str, action: &str) -> Resu
             let request = CancelFactorResetRequest { user_id: id, link_token: String::new() };
             gateway.factors(person.clone()).cancel_factor_reset(request).await.map(drop)
         }
+        "separate" => gateway
+            .directories(person.clone())
+            .remove_directory_identity(RemoveDirectoryIdentityRequest { user_id: id })
+            .await
+            .map(drop),
         "erase" => {
             users.erase_user(EraseUserRequest { id, password: String::new() }).await.map(|_| ())
         }

@@ -1,8 +1,8 @@
 use std::{collections::BTreeSet, slice::from_ref};
 
 use api::organisation::v1::{
-    Application, ListRolesRequest, RemoveApplicationRequest, Role, RotateCallbackSecretRequest,
-    RotateClientSecretRequest, UpdateApplicationRequest,
+    Application, ApplicationRegistration, ListRolesRequest, RemoveApplicationRequest, Role,
+    RotateCallbackSecretRequest, RotateClientSecretRequest, UpdateApplicationRequest,
 };
 use askama::Template;
 use axum::{
@@ -157,13 +157,14 @@ impl Settings {
             BTreeSet::from_iter(&typed.scopes) != BTreeSet::from_iter(&stored.scopes);
         let scopes: Vec<_> = stored.scopes.iter().map(|it| say(&message(it))).collect();
         let role = &self.place.application.default_role;
-        let is_registration_changed =
-            typed.has_registration.is_some() && typed.has_registration != stored.has_registration;
-        let registration = if stored.has_registration == Some(true) {
-            "application-registration-yes"
-        } else {
-            "application-registration-no"
-        };
+        let is_registration_changed = ![ApplicationRegistration::Unspecified, stored.registration]
+            .contains(&typed.registration);
+        let registration: String = stored
+            .registrations()
+            .into_iter()
+            .filter(|(.., is_chosen)| *is_chosen)
+            .map(|(_, words, _)| words)
+            .collect();
         let is_api_changed = typed.api_application_id.is_some()
             && typed.api_application_id != stored.api_application_id;
         let api = self.others.iter().find(|other| stored.has_api(other));
@@ -201,7 +202,7 @@ impl Settings {
                 tick("application-jwt", typed.jwt_access_tokens, stored.jwt_access_tokens),
             ),
             ("api_application_id", is_api_changed.then(|| now(&api))),
-            ("registration", is_registration_changed.then(|| now(&say(registration)))),
+            ("registration", is_registration_changed.then(|| now(&registration))),
             ("scopes", are_scopes_changed.then(|| now(&scopes.join(", ")))),
             (
                 "default_role",
@@ -323,7 +324,7 @@ fn update(id: String, typed: &Typed, form: &Form) -> UpdateApplicationRequest {
     if typed.api_application_id.is_some() {
         fields.extend(["id_token_claims", "jwt_access_tokens", "api_application_id"]);
     }
-    if typed.has_registration.is_some() {
+    if typed.registration != ApplicationRegistration::Unspecified {
         fields.push("registration");
     }
     let paths = fields.into_iter().map(str::to_owned).collect();

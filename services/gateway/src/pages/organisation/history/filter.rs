@@ -12,7 +12,7 @@ use crate::{
 };
 
 /// The kinds of action: the value of `kind`, which begins the actions, and the words for people.
-const KINDS: [(&str, &str); 9] = [
+const KINDS: [(&str, &str); 10] = [
     ("members", "members"),
     ("invitations", "invitations"),
     ("access_requests", "requests"),
@@ -22,6 +22,7 @@ const KINDS: [(&str, &str); 9] = [
     ("templates", "history-kind-templates"),
     ("senders", "history-kind-senders"),
     ("service_accounts", "history-kind-service-accounts"),
+    ("directories", "directories"),
 ];
 
 /// The chosen filter, as the form shows it.

@@ -21,6 +21,7 @@ pub(super) async fn read_earlier(
     // Programs and files may name a person without a first and a last name.
     let has_parts = !earlier.first_name.is_empty() || !earlier.last_name.is_empty();
     Ok(TypedInvitation {
+        chosen: Vec::new(),
         email: earlier.email,
         first_name: if has_parts { earlier.first_name } else { earlier.display_name },
         last_name: earlier.last_name,

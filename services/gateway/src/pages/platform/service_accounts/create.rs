@@ -1,21 +1,16 @@
-use api::{
-    identity::v1::CreateServiceAccountRequest,
-    organisation::v1::{ListOrganisationsRequest, Organisation},
-};
+use api::identity::v1::CreateServiceAccountRequest;
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
 use kernel::SCOPES;
-use service::Auth;
 
 use super::NewSecret;
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{
         head::{Head, OWNER_ALONE},
-        platform::{head, programs::scope_in_words},
+        platform::{head, organisation_field::find_organisation, programs::scope_in_words},
         refusals,
     },
-    say,
     web::{
         errors::Errors,
         form::{Form, Submitted},
@@ -98,38 +93,4 @@ pub(in crate::pages::platform) async fn create(
     };
     let head = head(&gateway, &person, "service-accounts").await?;
     Ok(page(errors.status(), NewAccount { head, typed, errors }))
-}
-
-/// Returns the identifier of the organisation with this name or identifier. Empty for an empty name.
-///
-/// Returns `None`, and adds an error, if it is not certain that exactly one organisation has the name.
-async fn find_organisation(
-    gateway: &Gateway,
-    person: &Auth,
-    name: &str,
-    errors: &mut Errors,
-) -> Result<Option<String>, Problem> {
-    if name.is_empty() || kernel::parse_id(name).is_ok() {
-        return Ok(Some(name.to_owned()));
-    }
-    let request = ListOrganisationsRequest {
-        recursive: true,
-        query: name.to_owned(),
-        page_size: 100,
-        ..Default::default()
-    };
-    let found = gateway.organisations(person.clone()).list_organisations(request).await?;
-    let found = found.into_inner().organisations;
-    // After a full page, there may be others with this name.
-    let is_full = found.len() >= 100;
-    let same = |it: &Organisation| it.display_name.to_lowercase() == name.to_lowercase();
-    let mut named: Vec<_> = found.into_iter().filter(same).map(|it| it.id).collect();
-    if named.len() > 1 || is_full {
-        errors.add("organisation", say("account-several-organisations"));
-        return Ok(None);
-    }
-    if named.is_empty() {
-        errors.add("organisation", say("organisations-not-found"));
-    }
-    Ok(named.pop())
 }

@@ -1,0 +1,35 @@
+use api::identity::v1::begin_directory_sign_in_request::Person;
+use axum::{extract::State, response::Response};
+
+use super::show_with;
+use crate::{
+    http::{clients::Gateway, problem::Problem, visitor::Visitor},
+    pages::{
+        directory, refusals,
+        second_factor::{Onward, lead},
+    },
+    web::{form::Submitted, refusal::Refusal, second_factor::challenge_of},
+};
+
+/// `POST /account/directory`: leads to the directory (303), which the account is joined to afterwards.
+///
+/// Errors: 422 with the page if the person must sign in again first, or if the directory is away.
+pub(super) async fn connect(
+    State(gateway): State<Gateway>,
+    visitor: Visitor,
+    Submitted { person, form }: Submitted,
+) -> Result<Response, Problem> {
+    let onward = Onward::to("/account?saved=1");
+    match form
+        .submit(directory::lead(&gateway, person.clone(), &visitor, Person::Connect(true), &onward))
+        .await
+    {
+        Ok(redirect) => Ok(redirect),
+        Err(Refusal::Service(ref problem)) if let Some(token) = challenge_of(problem) => {
+            lead(&gateway, &token, Onward::to("/account")).await
+        }
+        Err(refusal) => {
+            show_with(&gateway, &person, refusal.explain(refusals::CONNECT_DIRECTORY)?).await
+        }
+    }
+}

@@ -1,0 +1,194 @@
+//! The way to a directory, and back from it.
+
+use api::identity::v1::{
+    BeginDirectorySignInRequest, Device, DirectoryFailure, FinishDirectorySignInRequest,
+    begin_directory_sign_in_request::Person,
+};
+use askama::Template;
+use axum::{
+    Router,
+    extract::{Path, State},
+    http::StatusCode,
+    response::{IntoResponse, Redirect, Response},
+    routing::get,
+};
+use service::Auth;
+use url::form_urlencoded;
+
+use super::{
+    invitation,
+    second_factor::{self, Onward},
+};
+use crate::{
+    http::{
+        clients::Gateway, cookies, headers::allow_redirects, input::Query, problem::Problem,
+        visitor::Visitor,
+    },
+    openid::{application_of, demands_on_directory},
+    say_with,
+    web::{
+        language,
+        layout::page,
+        notice::notice,
+        session::{NewSession, Session, sign_in_path},
+    },
+};
+
+/// The size limit of the text that the identity service keeps during a sign-in.
+const MAX_RETURN_STATE: usize = 32_000;
+
+pub(super) fn routes() -> Router<Gateway> {
+    Router::new().route("/directories/{id}/return", get(come_back))
+}
+
+#[derive(Template)]
+#[template(path = "directory/failed.html")]
+struct Failed {
+    why: String,
+    /// The page on which the person can begin again.
+    again: String,
+    /// True if the person may have an account that they can connect.
+    can_connect: bool,
+}
+
+/// The button that sends a kept form on.
+#[derive(Template)]
+#[template(path = "directory/kept.html")]
+struct KeptForm {
+    onward: Onward,
+}
+
+/// Leads a person to their directory (303). `auth` is the gateway's own, or that of a person who connects.
+pub(super) async fn lead(
+    gateway: &Gateway,
+    auth: Auth,
+    visitor: &Visitor,
+    person: Person,
+    onward: &Onward,
+) -> Result<Response, Problem> {
+    let request = BeginDirectorySignInRequest {
+        // Only the gateway may name an IP address.
+        device: if person == Person::Connect(true) {
+            Some(Device::default())
+        } else {
+            visitor.browser()
+        },
+        person: Some(person),
+        browser_token: visitor.directory_token.clone(),
+        return_state: write(onward),
+        locale: language::tag().to_owned(),
+        ..demands_on_directory(&onward.next)
+    };
+    let begun = gateway.directories(auth).begin_directory_sign_in(request).await?.into_inner();
+    let mut answer = Redirect::to(&begun.url).into_response();
+    cookies::set(
+        gateway,
+        &mut answer,
+        cookies::directory_name(gateway),
+        &begun.browser_token,
+        15 * 60,
+    );
+    Ok(answer)
+}
+
+/// Says why a sign-in at a directory has failed, and leads back to where it began.
+pub(super) fn failed(failure: DirectoryFailure, directory: &str, next: &str) -> Response {
+    let (status, message) = match failure {
+        DirectoryFailure::Unavailable => (StatusCode::SERVICE_UNAVAILABLE, "unavailable"),
+        DirectoryFailure::AnswerInvalid | DirectoryFailure::Unspecified => {
+            (StatusCode::FORBIDDEN, "invalid")
+        }
+        DirectoryFailure::Denied => (StatusCode::FORBIDDEN, "denied"),
+        DirectoryFailure::AddressUnverified => (StatusCode::FORBIDDEN, "unverified"),
+        DirectoryFailure::NoAccount => (StatusCode::FORBIDDEN, "no-account"),
+        DirectoryFailure::AddressReused => (StatusCode::FORBIDDEN, "reused"),
+        DirectoryFailure::OtherPerson => (StatusCode::FORBIDDEN, "other-person"),
+        DirectoryFailure::AccountUnusable => (StatusCode::FORBIDDEN, "unusable"),
+    };
+    let content = Failed {
+        why: say_with(&format!("directory-failed.{message}"), "directory", directory),
+        again: if invitation::token_in(next).is_some() {
+            next.to_owned()
+        } else {
+            sign_in_path(next)
+        },
+        can_connect: failure == DirectoryFailure::AddressUnverified,
+    };
+    page(status, content)
+}
+
+/// `GET /directories/{id}/return`: signs in a person who comes back from their directory, and leads on (303).
+///
+/// If they came from an invitation, it is accepted. A second factor may come first.
+///
+/// Errors: 403 or 503 with the reason; 410 if the sign-in is over, or began in another browser.
+async fn come_back(
+    State(gateway): State<Gateway>,
+    Path(directory_id): Path<String>,
+    visitor: Visitor,
+    earlier: Session,
+    mut query: Query,
+) -> Result<Response, Problem> {
+    let request = FinishDirectorySignInRequest {
+        directory_id,
+        browser_token: visitor.directory_token.clone(),
+        state: query.text("state"),
+        code: query.text("code"),
+        iss: query.text("iss"),
+        error: query.text("error"),
+        device: visitor.browser(),
+    };
+    let own = gateway.peers.own().await?;
+    let answer = match gateway
+        .directories(own)
+        .finish_directory_sign_in(request)
+        .await
+        .map_err(Problem::from)
+    {
+        Ok(answer) => answer.into_inner(),
+        Err(problem) if problem.reason != "CHALLENGE_INVALID" => return Err(problem),
+        // The person has reloaded the page.
+        Err(_) if earlier.0.is_some() => return Ok(Redirect::to("/").into_response()),
+        Err(_) => return Ok(notice(StatusCode::GONE, "directory-over", Some("/sign-in"))),
+    };
+    let onward = read(&answer.return_state);
+    if answer.tokens.is_none() {
+        application_of(&gateway, &onward.next).await;
+        return match answer.challenge_token.as_str() {
+            "" => Ok(failed(answer.failure(), &answer.directory_display_name, &onward.next)),
+            token => second_factor::lead(&gateway, token, onward).await,
+        };
+    }
+    // A device keeps its token only for the person who has signed in there last.
+    let is_same_person = answer.device_token == visitor.device_token;
+    let session = NewSession::new(answer.tokens, answer.device_token, answer.user)?;
+    let response = match invitation::token_in(&onward.next).filter(|_| !onward.kept.is_empty()) {
+        Some(token) => {
+            return Ok(invitation::join_from_directory(&gateway, token, session, earlier)
+                .await
+                .into_response());
+        }
+        None if is_same_person && !onward.kept.is_empty() => {
+            allow_redirects(page(StatusCode::OK, KeptForm { onward }))
+        }
+        None => Redirect::to(&onward.next).into_response(),
+    };
+    Ok(session.keep(&gateway, earlier, response).await)
+}
+
+/// Writes the way on as one text. A kept form that is too large is left out.
+fn write(onward: &Onward) -> String {
+    let with = |kept: &[(String, String)]| {
+        form_urlencoded::Serializer::new(String::new())
+            .append_pair("next", &onward.next)
+            .extend_pairs(kept)
+            .finish()
+    };
+    Some(with(&onward.kept)).filter(|it| it.len() <= MAX_RETURN_STATE).unwrap_or_else(|| with(&[]))
+}
+
+fn read(return_state: &str) -> Onward {
+    let mut pairs = form_urlencoded::parse(return_state.as_bytes()).into_owned();
+    let next = pairs.next().unwrap_or_default().1;
+    Onward { kept: pairs.collect(), ..Onward::to(&next) }
+}

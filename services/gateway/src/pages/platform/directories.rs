@@ -1,0 +1,29 @@
+use api::identity::v1::{Directory, ListDirectoriesRequest};
+use askama::Template;
+use axum::{extract::State, http::StatusCode, response::Response};
+
+use super::head;
+use crate::{
+    http::{clients::Gateway, problem::Problem},
+    pages::head::Head,
+    web::{layout::page, session::SignedIn},
+};
+
+#[derive(Template)]
+#[template(path = "platform/directories.html")]
+struct Directories {
+    head: Head,
+    directories: Vec<Directory>,
+}
+
+/// `GET /platform/directories`: lists the directories.
+///
+/// Errors: 303 to the sign-in page without a session; 403 or 404 for everybody but the platform owner.
+pub(super) async fn list(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+) -> Result<Response, Problem> {
+    let head = head(&gateway, &person, "directories").await?;
+    let listed = gateway.directories(person).list_directories(ListDirectoriesRequest {}).await?;
+    Ok(page(StatusCode::OK, Directories { head, directories: listed.into_inner().directories }))
+}

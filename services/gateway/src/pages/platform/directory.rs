@@ -1,0 +1,244 @@
+use api::{
+    identity::v1::{
+        CheckDirectoryRequest, CreateDirectoryRequest, DeleteDirectoryRequest, Directory,
+        DirectoryFinding, GetDirectoryRequest, UpdateDirectoryRequest,
+    },
+    organisation::v1::GetOrganisationRequest,
+};
+use askama::Template;
+use axum::{
+    extract::{Path, State},
+    http::StatusCode,
+    response::{IntoResponse, Redirect, Response},
+};
+use futures::future::join_all;
+use prost_types::FieldMask;
+use service::Auth;
+
+use super::{head, organisation_field::find_organisation};
+use crate::{
+    http::{clients::Gateway, input::Query, problem::Problem},
+    pages::{
+        head::{Head, OWNER_ALONE},
+        refusals,
+    },
+    web::{
+        errors::Errors,
+        form::{Form, Submitted},
+        layout::page,
+        refusal::Refusal,
+        session::SignedIn,
+    },
+};
+
+/// The identifier in the path of the form for a new directory.
+const NEW: &str = "new";
+
+/// The fields that the form always saves. An empty secret keeps the stored one.
+const FIELDS: [&str; 10] = [
+    "display_name",
+    "client_id",
+    "domains",
+    "trusts_mfa",
+    "ldap_url",
+    "ldap_bind_name",
+    "ldap_base",
+    "ldap_filter",
+    "authorities",
+    "search_organisation_ids",
+];
+
+#[derive(Template)]
+#[template(path = "platform/directory.html")]
+struct OneDirectory {
+    head: Head,
+    /// The stored directory. `None` for a new one.
+    stored: Option<Directory>,
+    /// The values in the form.
+    shown: Directory,
+    /// The identifier and the name of each organisation that may search.
+    organisations: Vec<(String, String)>,
+    /// The typed name of a further organisation.
+    organisation: String,
+    findings: Vec<DirectoryFinding>,
+    is_saved: bool,
+    errors: Errors,
+}
+
+impl OneDirectory {
+    async fn read(
+        gateway: &Gateway,
+        person: &Auth,
+        id: &str,
+        typed: Option<Directory>,
+    ) -> Result<Self, Problem> {
+        let head = head(gateway, person, "directories").await?;
+        head.require(OWNER_ALONE)?;
+        let stored = match id {
+            NEW => None,
+            id => {
+                gateway
+                    .directories(person.clone())
+                    .get_directory(GetDirectoryRequest { id: id.to_owned() })
+                    .await?
+                    .into_inner()
+                    .directory
+            }
+        };
+        let shown = typed.or_else(|| stored.clone()).unwrap_or_default();
+        let named = async |id: &String| {
+            let found = gateway
+                .organisations(person.clone())
+                .get_organisation(GetOrganisationRequest { id: id.clone() })
+                .await;
+            let name = found
+                .ok()
+                .and_then(|it| it.into_inner().organisation)
+                .map_or_else(|| id.clone(), |it| it.display_name);
+            (id.clone(), name)
+        };
+        let organisations =
+            join_all(shown.search_organisation_ids.iter().take(100).map(named)).await;
+        Ok(Self {
+            head,
+            stored,
+            shown,
+            organisations,
+            organisation: String::new(),
+            findings: Vec::new(),
+            is_saved: false,
+            errors: Errors::default(),
+        })
+    }
+
+    fn path(&self) -> String {
+        format!("/platform/directories/{}", self.stored.as_ref().map_or(NEW, |it| &it.id))
+    }
+
+    /// Returns true if a field of the search has a text or an error.
+    fn has_search(&self) -> bool {
+        !self.shown.ldap_url.is_empty()
+            || self
+                .errors
+                .all()
+                .any(|(field, _)| field.starts_with("ldap_") || field == "organisation")
+    }
+}
+
+/// `GET /platform/directories/{id}?saved=`: shows the form of a directory, or with `new` an empty one.
+///
+/// Errors: 303 to the sign-in page without a session; 403 or 404 for everybody but the platform owner.
+pub(super) async fn show(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+    Path(id): Path<String>,
+    mut query: Query,
+) -> Result<Response, Problem> {
+    let is_saved = !query.text("saved").is_empty();
+    Ok(page(
+        StatusCode::OK,
+        OneDirectory { is_saved, ..OneDirectory::read(&gateway, &person, &id, None).await? },
+    ))
+}
+
+/// `POST /platform/directories/{id}`: saves or deletes a directory (303), or tests it and shows the findings.
+///
+/// Errors: 422 with the form, the typed text without the secrets, and all errors.
+pub(super) async fn change(
+    State(gateway): State<Gateway>,
+    Path(id): Path<String>,
+    Submitted { person, form }: Submitted,
+) -> Result<Response, Problem> {
+    let mut directories = gateway.directories(person.clone());
+    let action = form.text("action");
+    let change = async {
+        let next = match action {
+            "check" => {
+                let findings = directories
+                    .check_directory(CheckDirectoryRequest { id: id.clone() })
+                    .await?
+                    .into_inner()
+                    .findings;
+                return Ok(page(
+                    StatusCode::OK,
+                    OneDirectory {
+                        findings,
+                        ..OneDirectory::read(&gateway, &person, &id, None).await?
+                    },
+                ));
+            }
+            "delete" => {
+                directories.delete_directory(DeleteDirectoryRequest { id: id.clone() }).await?;
+                "/platform/directories".to_owned()
+            }
+            _ => format!(
+                "/platform/directories/{}?saved=1",
+                save(&gateway, &person, &id, &form).await?
+            ),
+        };
+        Ok::<_, Refusal>(Redirect::to(&next).into_response())
+    };
+    let errors = match form.submit(change).await {
+        Ok(response) => return Ok(response),
+        Err(refusal) => refusal.explain(refusals::DIRECTORY)?,
+    };
+    let content =
+        OneDirectory::read(&gateway, &person, &id, action.is_empty().then(|| read(&form))).await?;
+    Ok(page(
+        errors.status(),
+        OneDirectory { organisation: form.text("organisation").to_owned(), errors, ..content },
+    ))
+}
+
+/// Creates or changes a directory, and returns its identifier.
+async fn save(gateway: &Gateway, person: &Auth, id: &str, form: &Form) -> Result<String, Refusal> {
+    let mut errors = Errors::default();
+    let added = find_organisation(gateway, person, form.text("organisation").trim(), &mut errors)
+        .await?
+        .ok_or(errors)?;
+    let mut typed = Directory { id: id.to_owned(), ..read(form) };
+    typed.search_organisation_ids.extend(Some(added).filter(|it| !it.is_empty()));
+    let mut directories = gateway.directories(person.clone());
+    let saved = if id == NEW {
+        directories
+            .create_directory(CreateDirectoryRequest { directory: Some(typed) })
+            .await?
+            .into_inner()
+            .directory
+    } else {
+        let secrets = ["client_secret", "ldap_password"]
+            .into_iter()
+            .filter(|name| !form.text(name).is_empty());
+        let paths = FIELDS.into_iter().chain(secrets).map(str::to_owned).collect();
+        let request = UpdateDirectoryRequest {
+            directory: Some(typed),
+            update_mask: Some(FieldMask { paths }),
+        };
+        directories.update_directory(request).await?.into_inner().directory
+    };
+    Ok(saved.unwrap_or_default().id)
+}
+
+fn read(form: &Form) -> Directory {
+    let text = |name: &str| form.text(name).trim().to_owned();
+    let domains = form
+        .text("domains")
+        .split(|c: char| c.is_whitespace() || c == ',')
+        .filter(|it| !it.is_empty());
+    Directory {
+        display_name: text("display_name"),
+        issuer: text("issuer"),
+        client_id: text("client_id"),
+        client_secret: text("client_secret"),
+        domains: domains.map(|it| it.trim_start_matches('@').to_owned()).collect(),
+        trusts_mfa: !text("trusts_mfa").is_empty(),
+        ldap_url: text("ldap_url"),
+        ldap_bind_name: text("ldap_bind_name"),
+        ldap_password: form.text("ldap_password").to_owned(),
+        ldap_base: text("ldap_base"),
+        ldap_filter: text("ldap_filter"),
+        authorities: text("authorities").replace("\r\n", "\n"),
+        search_organisation_ids: form.texts("organisations").map(str::to_owned).collect(),
+        ..Default::default()
+    }
+}
