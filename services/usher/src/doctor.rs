@@ -3,6 +3,7 @@
 //! The checks run at the same time, and change nothing. None of them waits for a server for long.
 
 mod certificates;
+mod directories;
 mod finding;
 mod secrets;
 mod servers;
@@ -122,15 +123,17 @@ async fn examine(
             return findings;
         }
     };
-    let (tables, broker, cache, mail, services, process) = tokio::join!(
+    let (tables, broker, cache, mail, services, process, directories) = tokio::join!(
         tables::check(&infra.settings),
         servers::broker(&infra),
         servers::cache(&infra),
         servers::mail(&infra, mail_to),
         servers::services(infra.settings.role, &peers),
         servers::process(management),
+        directories::check(&infra),
     );
     findings.extend(tables.into_iter().chain(broker).chain(cache).chain(mail));
     findings.extend(services.into_iter().chain(process));
+    findings.extend(directories);
     findings
 }

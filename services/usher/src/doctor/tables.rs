@@ -1,6 +1,6 @@
 use db::{
     Database, DatabaseUrl, DbErr,
-    migration::{MigrationError, plan},
+    migration::{MigrationError, Tables, plan},
 };
 use kernel::{Clock, Duration, Time};
 use sea_orm::{ConnectionTrait as _, Statement};
@@ -45,6 +45,11 @@ pub(super) async fn check(settings: &Settings) -> Vec<Finding> {
         findings.push(clocks(&settings.database_url).await);
     }
     findings
+}
+
+/// Returns true if the tables of a service can be read, and have the format of this version.
+pub(super) async fn are_current(settings: &Settings, tables: &Tables) -> bool {
+    matches!(within(plan(&settings.database_url, tables)).await, Ok(Ok(plan)) if plan.from == Some(plan.to))
 }
 
 /// The difference at which services refuse each other's new tokens.

@@ -48,7 +48,11 @@ pub(super) fn one(
             &WithSecrets { application: gateway::command_json(&application), secrets },
         )?);
     }
-    let has_registration = application.registration() == ApplicationRegistration::Everybody;
+    let registration = match application.registration() {
+        ApplicationRegistration::Everybody => "everybody",
+        ApplicationRegistration::Directory => "directory",
+        ApplicationRegistration::Nobody | ApplicationRegistration::Unspecified => "nobody",
+    };
     let values = [
         ("client ID", application.id),
         ("name", application.display_name),
@@ -72,7 +76,7 @@ pub(super) fn one(
         ("ID token claims", yes_or_no(application.id_token_claims).to_owned()),
         ("JWT access tokens", yes_or_no(application.jwt_access_tokens).to_owned()),
         ("API application", application.api_application_id),
-        ("registration", if has_registration { "everybody" } else { "nobody" }.to_owned()),
+        ("registration", registration.to_owned()),
         ("old secret ends", moment(application.earlier_client_secret_expires_at)),
         ("created", moment(application.created_at)),
         ("changed", moment(application.updated_at)),

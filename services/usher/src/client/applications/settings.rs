@@ -49,8 +49,8 @@ pub struct Settings {
     /// Application of the same organisation that JWT access tokens are for. Empty means the application itself.
     #[arg(long, value_name = "ID")]
     api_application: Option<String>,
-    /// Who can create an account on the sign-in page. everybody needs an open application.
-    #[arg(long, value_parser = ["nobody", "everybody"])]
+    /// Who can create an account on the sign-in page. All but nobody need an open application.
+    #[arg(long, value_parser = ["nobody", "directory", "everybody"])]
     registration: Option<String>,
 }
 
@@ -199,6 +199,7 @@ fn registration(word: Option<&str>) -> ApplicationRegistration {
     match word {
         None => ApplicationRegistration::Unspecified,
         Some("everybody") => ApplicationRegistration::Everybody,
+        Some("directory") => ApplicationRegistration::Directory,
         Some(_) => ApplicationRegistration::Nobody,
     }
 }

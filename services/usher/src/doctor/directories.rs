@@ -1,0 +1,31 @@
+use api::identity::v1::DirectoryFinding;
+use service::{Infra, Role};
+
+use super::{finding::Finding, tables};
+
+/// Tests each directory. Only the identity service talks to them.
+pub(super) async fn check(infra: &Infra) -> Vec<Finding> {
+    let is_identity = matches!(infra.settings.role, Role::Identity | Role::AllInOne);
+    // Tables in another format have their own finding.
+    if !is_identity || !tables::are_current(&infra.settings, &identity::TABLES).await {
+        return Vec::new();
+    }
+    let directories = match identity::check_all_directories(infra).await {
+        Ok(directories) => directories,
+        Err(error) => {
+            return vec![Finding::bad("directories", error, "read the log of the database")];
+        }
+    };
+    let mut all = Vec::new();
+    for (name, findings) in directories {
+        for DirectoryFinding { check, ok, message, hint } in findings {
+            all.push(Finding {
+                check: format!("directory {check}"),
+                ok,
+                message: format!("{name}: {message}"),
+                hint,
+            });
+        }
+    }
+    all
+}
