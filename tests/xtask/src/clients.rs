@@ -33,48 +33,27 @@ pub fn run(name: Option<&str>, interruption: &Interruption) -> Result<ExitCode> 
         for_cargo: &[],
         for_tests: &for_tests,
         rabbitmq: None,
-        clients: Some(Clients::provide()?),
+        tools: &provide()?,
     };
     test::run_plan(&plan, interruption)
 }
 
-/// The clients that `cargo xtask test` does not install.
-pub(crate) struct Clients {
-    /// The program oauth2-proxy.
-    oauth2_proxy: PathBuf,
-    /// The folders of Authlib and of the packages that it works with, as Python's search path.
-    authlib: PathBuf,
-    /// The script of oidc-client-ts, a client for browsers.
-    oidc_client_ts: PathBuf,
-    /// The module of jose, which checks tokens in Node.js.
-    jose: PathBuf,
-}
-
-impl Clients {
-    /// Finds the clients, and first installs them if they are missing.
-    fn provide() -> Result<Self> {
-        let python_folders = [
-            from_pypi("authlib", "1.10.0")?,
-            from_pypi("flask", "3.1.3")?,
-            from_pypi("requests", "2.34.2")?,
-        ];
-        Ok(Self {
-            oauth2_proxy: from_conda_forge("oauth2-proxy", "7.15.1")?,
-            authlib: env::join_paths(python_folders)?.into(),
-            oidc_client_ts: from_npm("oidc-client-ts", "3.5.0", "dist/browser/oidc-client-ts.js")?,
-            jose: from_npm("jose", "6.3.1", "dist/webapi/index.js")?,
-        })
-    }
-
-    /// Returns the environment variables from which the tests know the clients.
-    pub(crate) fn environment(&self) -> [(&'static str, &PathBuf); 4] {
-        [
-            ("USHER_TEST_OAUTH2_PROXY", &self.oauth2_proxy),
-            ("USHER_TEST_AUTHLIB", &self.authlib),
-            ("USHER_TEST_OIDC_CLIENT_TS", &self.oidc_client_ts),
-            ("USHER_TEST_JOSE", &self.jose),
-        ]
-    }
+/// Finds the clients, and first installs them if they are missing. Returns the variables from which the tests know them.
+fn provide() -> Result<[(&'static str, PathBuf); 4]> {
+    let python_folders = [
+        from_pypi("authlib", "1.10.0")?,
+        from_pypi("flask", "3.1.3")?,
+        from_pypi("requests", "2.34.2")?,
+    ];
+    Ok([
+        ("USHER_TEST_OAUTH2_PROXY", from_conda_forge("oauth2-proxy", "7.15.1")?),
+        ("USHER_TEST_AUTHLIB", env::join_paths(python_folders)?.into()),
+        (
+            "USHER_TEST_OIDC_CLIENT_TS",
+            from_npm("oidc-client-ts", "3.5.0", "dist/browser/oidc-client-ts.js")?,
+        ),
+        ("USHER_TEST_JOSE", from_npm("jose", "6.3.1", "dist/webapi/index.js")?),
+    ])
 }
 
 /// Returns the program of a package from conda-forge, and first installs the package if it is missing.

@@ -3,6 +3,7 @@
 pub mod browser;
 pub mod clients;
 pub mod cluster;
+pub mod directories;
 pub mod group;
 pub mod image;
 pub mod interruption;

@@ -3,8 +3,8 @@
 use std::{env, process::ExitCode};
 
 use xtask::{
-    clients, cluster, image, interruption::Interruption, package, program, progress, release,
-    servers, test,
+    clients, cluster, directories, image, interruption::Interruption, package, program, progress,
+    release, servers, test,
 };
 
 const HELP: &str = "\
@@ -14,6 +14,7 @@ Usage:
   cargo xtask test [--] [ARGS...]   Run the tests, with real servers.
   cargo xtask servers               Only start the servers, and keep them running.
   cargo xtask clients [NAME]        Run clients of other makers against Usher.
+  cargo xtask directories           Let staff sign in at a real Keycloak, and find them in LDAP.
   cargo xtask bench [ARGS...]       Measure the speed of Usher, with a release build.
   cargo xtask faults [ARGS...]      Kill services and cut networks, and count lost mails.
   cargo xtask cluster               Install Usher on a real Kubernetes, and disturb it.
@@ -23,8 +24,8 @@ Usage:
   cargo xtask help                  Show this text.
 
 `test` starts its own PostgreSQL, RabbitMQ and Redis, and stops them at the end. If one of
-them is not installed, it installs it with apt-get. The same holds for Chromium. From npm and
-PyPI it installs axe, which finds barriers on pages, and two clients of OpenID Connect. It
+them is not installed, it installs it with apt-get. The same holds for Chromium and slapd. From
+npm and PyPI it installs axe, which finds barriers on pages, and two clients of OpenID Connect. It
 builds all tests and `usher`, and runs the tests. At the end it prints the slowest test binaries
 and `N passed, N failed`.
 
@@ -45,7 +46,7 @@ run tests again and again, without waiting for the servers to start:
 
   cargo test --workspace --test contract
 
-Add `-- --skip clients::` for the tests of pages: those tests need `cargo xtask clients`.
+Add `-- --skip clients:: --skip keycloak::` for the tests of pages: those have their own commands.
 
 `--rabbitmq PATH` directly after `test` or `servers` uses another RabbitMQ than the installed one.
 PATH is its script `rabbitmq-server`, as in the folder `sbin` of a downloaded RabbitMQ:
@@ -58,6 +59,9 @@ TypeScript and Java call Usher. The two clients of `test` run, too. It needs mic
 and Maven. With NAME, only the tests with that text in their name run:
 
   cargo xtask clients oauth2_proxy
+
+`directories` runs flow 2 of source 001 in a browser, with Keycloak in front of slapd. It needs
+Java 17 and Maven, and downloads Keycloak from Maven Central.
 
 `bench` starts the same servers, and prints its report on standard output. `cargo xtask bench
 --help` lists the measurements.
@@ -100,6 +104,7 @@ Environment variables of the tests:
   USHER_TEST_AUTHLIB                   the folders of Authlib, Flask and Requests, for Python
   USHER_TEST_OIDC_CLIENT_TS            the script of oidc-client-ts, a client for browsers
   USHER_TEST_JOSE                      the module of jose, which checks tokens in Node.js
+  USHER_TEST_KEYCLOAK                  the zip file of Keycloak; only `directories` sets it
   USHER_TEST_PICTURES                  a folder; the tests of pages write a picture of each there
   USHER_TEST_ROUNDS                    how often tests repeat concurrent calls
 ";
@@ -131,6 +136,7 @@ fn main() -> ExitCode {
         ["servers"] => servers::run(None, &interruption),
         ["clients"] => clients::run(None, &interruption),
         ["clients", name] => clients::run(Some(name), &interruption),
+        ["directories"] => directories::run(&interruption),
         ["bench", rest @ ..] => program::bench(rest, &interruption),
         ["faults", rest @ ..] => program::faults(rest, &interruption),
         ["cluster"] => cluster::run(None, &interruption),

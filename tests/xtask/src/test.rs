@@ -8,6 +8,7 @@ use std::{
     env,
     io::{self, BufRead, BufReader, Read, Write},
     iter,
+    path::PathBuf,
     process::{Command, ExitCode, ExitStatus, Stdio},
     sync::{Mutex, PoisonError, mpsc},
     thread,
@@ -15,20 +16,20 @@ use std::{
 };
 
 use anyhow::{Context, Result, anyhow, ensure};
+use binary::{Binary, Schedule};
+use report::{Report, Row};
 use rustix::process::Signal;
+use totals::Totals;
 
 use crate::{
     browser::Browser,
-    clients::{self, Clients},
+    clients, directories,
     group::Group,
     interruption::Interruption,
     programs::Programs,
     progress::{say, step},
     servers::{Servers, Storage},
 };
-use binary::{Binary, Schedule};
-use report::{Report, Row};
-use totals::Totals;
 
 /// Builds and runs the tests with private servers, and prints a report.
 ///
@@ -45,7 +46,7 @@ pub fn run(
     interruption: &Interruption,
 ) -> Result<ExitCode> {
     let (for_cargo, for_tests) = split(arguments);
-    let plan = Plan { targets: &["--tests"], for_cargo, for_tests, rabbitmq, clients: None };
+    let plan = Plan { targets: &["--tests"], for_cargo, for_tests, rabbitmq, tools: &[] };
     run_plan(&plan, interruption)
 }
 
@@ -57,8 +58,8 @@ pub(crate) struct Plan<'a> {
     pub for_tests: &'a [&'a str],
     /// The start script of a RabbitMQ to use instead of the installed one.
     pub rabbitmq: Option<&'a str>,
-    /// The clients of `cargo xtask clients`. Without them, their tests are left out.
-    pub clients: Option<Clients>,
+    /// The variables with the tools of `cargo xtask clients` or `directories`. Without any, their tests are left out.
+    pub tools: &'a [(&'static str, PathBuf)],
 }
 
 /// Builds and runs the tests of a plan with private servers, and prints a report.
@@ -192,10 +193,9 @@ impl Suite<'_> {
             // Tests kill processes, not machines. So their files need not be synced to a disk.
             .env("FAULT_OFF", "fsync")
             .env("TMPDIR", self.servers.folder()?);
-        if let Some(clients) = &self.plan.clients {
-            command.envs(clients.environment());
-        } else if binary.has_browser_tests() {
-            command.args(["--skip", clients::TESTS]);
+        command.envs(self.plan.tools.iter().cloned());
+        if self.plan.tools.is_empty() && binary.has_browser_tests() {
+            command.args(["--skip", clients::TESTS, "--skip", directories::TESTS]);
         }
         if binary.schedule() != Schedule::Usual {
             // Most of these tests crash a process and wait until its leases end. This makes leases shorter.

@@ -16,8 +16,9 @@ use service::RawSettings;
 use stories::{Client, PASSWORD, Platform, stopped_clock};
 use testkit::{SmtpSink, eventually, with_token};
 
-/// The templates without a link, and those whose links `source_001`, `sign_up` and the browser's `factors` open.
-const WITHOUT_LINKS: [&str; 10] = [
+/// The templates without a link, and those whose links `source_001`, `sign_up`, `directories` and the browser open.
+const WITHOUT_LINKS: [&str; 11] = [
+    "directory-joined",
     "sign-in-code",
     "factors-changed",
     "factor-reset",

@@ -7,6 +7,7 @@ mod command;
 mod crawl;
 mod dashboards;
 mod delivery;
+mod directories;
 mod doctor;
 mod every_rpc;
 mod import;

@@ -1,0 +1,129 @@
+//! Source 001, flow 2, with a real Keycloak. `cargo xtask directories` runs this; `cargo xtask test` only compiles it.
+
+use std::{
+    fs,
+    process::{Command, Stdio},
+    time::Duration,
+};
+
+use serde_json::{Value, json};
+use stories::{Platform, free_address};
+use tempfile::TempDir;
+use testkit::{LdapPerson, LdapServer};
+use tokio::{
+    process::Child,
+    time::{interval, timeout},
+};
+
+use crate::{
+    browser::{Browser, variable},
+    directory::{DEVELOPMENT, GRACE, Provider, flow_2, go_on, staff},
+};
+
+const SECRET: &str = "the secret of Usher at Keycloak";
+
+/// A private Keycloak in front of an LDAP server. It ends when this is dropped.
+struct Keycloak {
+    issuer: String,
+    _process: Child,
+    _folder: TempDir,
+}
+
+impl Keycloak {
+    async fn start(usher: &str, ldap: &LdapServer) -> Self {
+        let folder = tempfile::tempdir().expect("a folder");
+        let unpacked = Command::new("jar")
+            .args(["xf", &variable("USHER_TEST_KEYCLOAK")])
+            .current_dir(&folder)
+            .status();
+        assert!(unpacked.expect("Java's jar").success());
+        let home = fs::read_dir(&folder)
+            .expect("a folder")
+            .next()
+            .expect("Keycloak")
+            .expect("its folder")
+            .path();
+        fs::create_dir_all(home.join("data/import")).expect("a folder");
+        fs::write(home.join("data/import/staff-realm.json"), realm(usher, ldap).to_string())
+            .expect("a file");
+        let address = free_address();
+        let (host, port) = address.split_once(':').expect("a port");
+        let mut process = tokio::process::Command::new("bash")
+            .arg(home.join("bin/kc.sh"))
+            .args(["start-dev", "--import-realm", "--http-host", host, "--http-port", port])
+            .stdin(Stdio::null())
+            .kill_on_drop(true)
+            .spawn()
+            .expect("Keycloak");
+        let issuer = format!("http://localhost:{port}/realms/staff");
+        let ready = async {
+            let mut ticks = interval(Duration::from_millis(500));
+            while !reqwest::get(&issuer).await.is_ok_and(|it| it.status().is_success()) {
+                assert_eq!(process.try_wait().expect("its state"), None, "Keycloak has ended");
+                ticks.tick().await;
+            }
+        };
+        timeout(Duration::from_secs(300), ready)
+            .await
+            .expect("Keycloak starts within five minutes");
+        Self { issuer, _process: process, _folder: folder }
+    }
+}
+
+/// Returns a realm with the people of the LDAP server, and two more who claim the address of one of them.
+fn realm(usher: &str, ldap: &LdapServer) -> Value {
+    let mapper = |(own, attribute): (&str, &str)| json!({"name": own, "providerId": "user-attribute-ldap-mapper", "config": {"user.model.attribute": [own], "ldap.attribute": [attribute], "read.only": ["true"]}});
+    let mappers =
+        [("username", "uid"), ("email", "mail"), ("firstName", "givenName"), ("lastName", "sn")]
+            .map(mapper);
+    let federation = json!({
+        "connectionUrl": [ldap.url], "authType": ["simple"], "bindDn": [LdapServer::BIND_NAME], "bindCredential": [LdapServer::PASSWORD],
+        "usersDn": [LdapServer::BASE], "userObjectClasses": ["inetOrgPerson"], "vendor": ["other"], "editMode": ["READ_ONLY"],
+        "usernameLDAPAttribute": ["uid"], "rdnLDAPAttribute": ["uid"], "uuidLDAPAttribute": ["entryUUID"], "trustEmail": ["true"],
+    });
+    let claimant = |name: &str, is_verified: bool| json!({"username": name, "enabled": true, "email": GRACE, "emailVerified": is_verified, "firstName": "Eve", "lastName": "Example", "credentials": [{"type": "password", "value": LdapServer::PASSWORD}]});
+    json!({
+        "realm": "staff",
+        "enabled": true,
+        "loginWithEmailAllowed": false,
+        "duplicateEmailsAllowed": true,
+        "clients": [{"clientId": "usher", "secret": SECRET, "redirectUris": [format!("{usher}/directories/*")], "attributes": {"pkce.code.challenge.method": "S256"}}],
+        "users": [claimant("unverified", false), claimant("successor", true)],
+        "components": {"org.keycloak.storage.UserStorageProvider": [{"name": "ldap", "providerId": "ldap", "config": federation, "subComponents": {"org.keycloak.storage.ldap.mappers.LDAPStorageMapper": mappers}}]},
+    })
+}
+
+impl Provider for Keycloak {
+    fn client(&self) -> [&str; 3] {
+        [&self.issuer, "usher", SECRET]
+    }
+
+    /// The realm has the URL already.
+    async fn register(&self, _: &str) {}
+
+    async fn sign_in(&self, browser: &Browser, person: &LdapPerson) {
+        browser.sees("Sign in to your account").await;
+        browser.fill("username", &person.uid).await;
+        browser.fill("password", LdapServer::PASSWORD).await;
+        browser.press("Sign In").await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn source_001_flow_2_with_keycloak_in_front_of_slapd() {
+    let ldap = LdapServer::start(&staff()).await;
+    let platform = Platform::on_real_servers_with(DEVELOPMENT).await;
+    let keycloak = Keycloak::start(&platform.anonymous().url(""), &ldap).await;
+    flow_2(&platform, &keycloak, &ldap).await;
+
+    for (uid, sentence) in [
+        ("unverified", "has not confirmed that your mail address"),
+        ("successor", "belongs to another person in NICS"),
+    ] {
+        let browser = Browser::start("en").await;
+        browser.open(&platform.anonymous().url("/sign-in")).await;
+        go_on(&browser, GRACE, "Continue").await;
+        keycloak.sign_in(&browser, &LdapPerson::new(uid, "Eve Example", GRACE)).await;
+        browser.sees(sentence).await;
+    }
+}

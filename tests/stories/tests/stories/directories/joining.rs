@@ -1,0 +1,266 @@
+//! The ways in which an account comes to its directory, and away from it.
+
+use std::collections::BTreeSet;
+
+use kernel::Duration;
+
+use super::*;
+use crate::openid::scene::ADA;
+
+impl Staff {
+    /// Asks for a new password for [`GRACE`]. Returns the link, if one is mailed.
+    async fn forget_password(&self) -> Option<String> {
+        let platform = &self.scene.platform;
+        let links = async |email| {
+            let mails = platform.texts_mailed_to(email).await.join(" ");
+            Vec::from_iter(BTreeSet::from_iter(
+                mails
+                    .split_whitespace()
+                    .filter(|it| it.contains("/new-password/"))
+                    .map(str::to_owned),
+            ))
+        };
+        let before = [links(GRACE).await.len(), links(ADA).await.len()];
+        // Mails keep their order. So after Ada's, none for Grace is on its way.
+        for email in [GRACE, ADA] {
+            platform
+                .anonymous()
+                .post("/api/forgotten-password", &json!({"email": email}))
+                .await
+                .expect(204);
+        }
+        eventually("Ada's mail", async || (links(ADA).await.len() > before[1]).then_some(())).await;
+        links(GRACE).await.split_off(before[0]).pop()
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_link_of_an_invitation_stands_for_a_verified_address() {
+    let staff = Staff::set().await;
+    let link = staff.invite().await;
+    let mut browser = staff.browser();
+    let page = browser.open(&link).await;
+    assert_says(&page, 200, "Sign in with Entra and accept");
+    assert_says(&browser.open(&format!("{link}/accept?way=password")).await, 200, "new-password");
+
+    // A colleague is still signed in to the directory at this browser.
+    let accept = format!("{link}/directory");
+    staff.entra.answer_with(vouched("alan", "alan@staff.example"), Signature::Genuine);
+    assert_says(&browser.submit(&accept, &[]).await, 403, "with another address");
+    staff.entra.answer_with(grace_with(json!({"xms_edov": null})), Signature::Genuine);
+    assert_says(&staff.browser().go_on(GRACE, "/").await, 403, "open the link in the invitation");
+    assert_says(&browser.submit(&accept, &[]).await, 200, "Welcome");
+
+    let members = staff
+        .scene
+        .owner
+        .get(&format!("/api/organisations/{}/members?query=grace", staff.scene.trust))
+        .await
+        .expect(200);
+    assert_eq!(members["members"][0]["display_name"], "Grace Hopper");
+    assert_eq!(staff.forget_password().await, None);
+    assert_eq!(
+        staff.scene.platform.texts_mailed_to(GRACE).await.len(),
+        1,
+        "the invitation is the only mail"
+    );
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_revoked_invitation_lets_nobody_in() {
+    let staff = Staff::set().await;
+    let id = staff.scene.owner.invite(&staff.scene.trust, GRACE, "user").await;
+    staff.scene.owner.set_state(&id, "revoked").await.expect(200);
+    assert_says(&staff.sign_in(vouched("grace", GRACE)).await.1, 403, "Ask for an invitation");
+    staff.scene.owner.invite(&staff.scene.trust, GRACE, "user").await;
+    assert_says(&staff.sign_in(vouched("grace", GRACE)).await.1, 200, "Grace Hopper");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn t23_without_a_verified_address_the_old_account_signs_in_first() {
+    let mut staff = Staff::set().await;
+    let grace = staff.with_password().await;
+    let (mut browser, page) = staff.sign_in(grace_with(json!({"xms_edov": null}))).await;
+    assert_says(&page, 403, "sign in with its password, and connect it");
+    assert_says(&browser.sign_in_with_password(GRACE).await, 200, "Connect Entra");
+    staff.scene.pass(Duration::minutes(5)).await;
+    assert_says(
+        &browser.submit("/account/directory", &[]).await,
+        422,
+        "sign out and sign in again",
+    );
+
+    browser.sign_in_with_password(GRACE).await;
+    staff.entra.answer_with(vouched("alan", "alan@staff.example"), Signature::Genuine);
+    assert_says(&browser.submit("/account/directory", &[]).await, 403, "with another address");
+    staff.entra.answer_with(
+        json!({"oid": "mallory", "email": "mallory@staff.example"}),
+        Signature::Genuine,
+    );
+    assert_says(&browser.submit("/account/directory", &[]).await, 403, "with another address");
+    staff
+        .entra
+        .answer_with(json!({"oid": "grace", "preferred_username": GRACE}), Signature::Genuine);
+    assert_says(
+        &browser.submit("/account/directory", &[]).await,
+        200,
+        "You sign in with your work account",
+    );
+    assert_eq!(staff.entra.parameter("prompt").as_deref(), Some("login"));
+    assert_eq!(staff.user(&grace).await["has_password"], false);
+    assert!(staff.sign_in(json!({"oid": "grace"})).await.0.is_signed_in().await);
+    let notice = async || {
+        staff
+            .scene
+            .platform
+            .texts_mailed_to(GRACE)
+            .await
+            .into_iter()
+            .find(|it| it.contains("connected to your work account"))
+    };
+    let notice = eventually("the notice", notice).await;
+    assert_says(
+        &browser
+            .open(notice.split_whitespace().find(|it| it.starts_with("http")).expect("a link"))
+            .await,
+        200,
+        GRACE,
+    );
+
+    // Deleting the account needs a new sign-in there.
+    staff.scene.pass(Duration::minutes(5)).await;
+    assert_says(&browser.submit("/account/erase", &[]).await, 200, "You have signed in again");
+    browser.submit("/account/erase", &[]).await;
+    assert_eq!(staff.user(&grace).await["status"], "disposed");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_forgotten_password_works_again_without_the_directory() {
+    for removes_directory in [false, true] {
+        let staff = Staff::set().await;
+        let grace = staff.with_password().await;
+        let form = [
+            ("password", "a wholly different phrase"),
+            ("password_again", "a wholly different phrase"),
+        ];
+        let earlier = staff.forget_password().await.expect("a link");
+        let (mut browser, _) = staff.sign_in(vouched("grace", GRACE)).await;
+        assert_eq!(staff.browser().submit(&earlier, &form).await.status, 410);
+        assert_eq!(staff.forget_password().await, None);
+
+        let path = if removes_directory {
+            staff.path.clone()
+        } else {
+            format!("/api/users/{grace}/directory")
+        };
+        staff.scene.owner.delete(&path).await.expect(204);
+        assert!(!browser.is_signed_in().await);
+        browser.submit(&staff.forget_password().await.expect("a link"), &form).await;
+        assert!(browser.is_signed_in().await);
+        assert_eq!(staff.user(&grace).await["has_password"], true);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_program_suspends_a_leaver_at_once() {
+    let staff = Staff::set().await;
+    staff.with_password().await;
+    let (mut browser, _) = staff.sign_in(vouched("grace", GRACE)).await;
+    let token = staff.scene.platform.service_token("leavers", &["users.suspend"]).await;
+    let program = staff.scene.owner.with_token(&token);
+    let found = program.get(&format!("/api/users?query={GRACE}")).await.expect(200);
+    let path = format!("/api/users/{}", found["users"][0]["id"].as_str().expect("an id"));
+    program.patch(&path, &json!({"status": "suspended"})).await.expect(200);
+    assert!(!browser.is_signed_in().await);
+    assert_says(&staff.sign_in(vouched("grace", GRACE)).await.1, 403, "suspended");
+    program.patch(&path, &json!({"status": "active"})).await.expect(403);
+    program.get("/api/users?query=grace").await.expect(403);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_thief_who_has_joined_an_account_loses_it_with_its_address() {
+    let mut staff = Staff::set().await;
+    let thief = staff.scene.platform.anonymous().sign_in(ADA, PASSWORD).await;
+    thief.post("/api/me/email", &json!({"email": GRACE, "password": PASSWORD})).await.expect(204);
+    let confirmation = staff.scene.platform.link_mailed_to(GRACE).await;
+    let mut browser = staff.browser();
+    browser.sign_in_with_password(ADA).await;
+    browser.submit(&confirmation, &[]).await;
+    assert!(staff.sign_in(vouched("thief", GRACE)).await.0.is_signed_in().await);
+
+    let mails = async || staff.scene.platform.texts_mailed_to(ADA).await.join(" ");
+    let undo = eventually("the link", async || {
+        mails().await.split_whitespace().find(|it| it.contains("/undo-address/")).map(str::to_owned)
+    })
+    .await;
+    staff.browser().submit(&undo, &[]).await;
+    staff.scene.pass(Duration::hours(25)).await;
+    // It may as well be a leaver with their private address, so an administrator must decide.
+    assert_eq!(
+        staff.user(&staff.scene.ada).await["email_dispute"],
+        json!({"former_email": ADA, "ends_at": null})
+    );
+    staff
+        .scene
+        .owner
+        .patch(&format!("/api/users/{}", staff.scene.ada), &json!({"email": ADA}))
+        .await
+        .expect(200);
+    assert_says(&staff.sign_in(vouched("thief", GRACE)).await.1, 403, "Ask for an invitation");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_typed_form_survives_the_way_to_the_directory() {
+    let mut staff = Staff::set().await;
+    staff.with_password().await;
+    let (mut browser, _) = staff.sign_in(vouched("grace", GRACE)).await;
+    staff.scene.pass(Duration::hours(12)).await;
+    assert_says(
+        &browser.submit("/account", &[("display_name", "Amazing Grace")]).await,
+        200,
+        "value=\"address\"",
+    );
+    let form = [
+        ("step", "address"),
+        ("email", GRACE),
+        ("next", "/account"),
+        ("kept.display_name", "Amazing Grace"),
+    ];
+    assert_says(&browser.submit("/sign-in", &form).await, 200, "Amazing Grace");
+    assert!(!staff.browser().submit("/sign-in", &form).await.body.contains("Amazing Grace"));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn t23_a_link_alone_does_not_take_an_account_that_is_in_use() {
+    let staff = Staff::set().await;
+    let grace = staff.with_password().await;
+    let link = staff.invite_again(GRACE).await;
+    staff.entra.answer_with(grace_with(json!({"xms_edov": null})), Signature::Genuine);
+    let mut browser = staff.browser();
+    assert_says(&browser.submit(&format!("{link}/directory"), &[]).await, 200, "Enter a code");
+    assert_eq!(staff.user(&grace).await["has_password"], true);
+    let code = staff.scene.platform.nth_code_to(GRACE, 1).await;
+    browser.submit("/second-factor", &[("answer", "code"), ("code", &code)]).await;
+    assert_eq!(staff.user(&grace).await["has_password"], false);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_renamed_person_gets_the_invitation_to_their_new_address() {
+    let staff = Staff::set().await;
+    let grace = staff.with_password().await;
+    staff.sign_in(vouched("grace", GRACE)).await;
+    let accept = format!("{}/directory", staff.invite_again("hopper@staff.example").await);
+    let mut browser = staff.browser();
+    staff.entra.answer_with(
+        grace_with(json!({"email": "hopper@staff.example", "xms_edov": false})),
+        Signature::Genuine,
+    );
+    assert_says(&browser.submit(&accept, &[]).await, 403, "with another address");
+    staff.entra.answer_with(vouched("grace", "hopper@staff.example"), Signature::Genuine);
+    assert_eq!(browser.submit(&accept, &[]).await.status, 200);
+    assert!(browser.is_signed_in().await);
+    let path = format!("/api/organisation-invitations?organisation_id={}", staff.scene.school);
+    let is_hers =
+        async || staff.scene.owner.get(&path).await.expect(200).to_string().contains(&grace);
+    eventually("her invitation", async || is_hers().await.then_some(())).await;
+}
