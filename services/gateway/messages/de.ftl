@@ -110,6 +110,7 @@ directory-away = Der Anmeldedienst Ihrer Organisation antwortet nicht. Versuchen
 directory-required = Melden Sie sich zuerst mit Ihrem Arbeitskonto an. Ein Passkey allein genügt dafür nicht.
 directory-sign-in-again = Melden Sie sich zu Ihrer Sicherheit ab und wieder an. Tun Sie dies dann innerhalb von fünf Minuten.
 directory-only = Diese Organisation nimmt nur Personen auf, die sich mit einem Arbeitskonto anmelden. Adressen bei { $domain } haben hier keines.
+directory-not-connected = Ihr Konto wurde nicht verbunden
 directory-over = Diese Anmeldung ist vorbei
     .about = Sie hat länger als 15 Minuten gedauert, wurde schon beendet oder in einem anderen Browser begonnen.
     .next = Noch einmal anmelden
@@ -281,8 +282,8 @@ welcome-later =
         [one] der Rolle
        *[other] den Rollen
     } <strong>{ $roles }</strong>.
-welcome-next-now = Sie können diese Seite schließen und sich bei Ihrer Anwendung mit <strong>{ $email }</strong> und Ihrem Passwort anmelden.
-welcome-next-later = Sie können diese Seite schließen. Ab dann können Sie sich bei Ihrer Anwendung mit <strong>{ $email }</strong> und Ihrem Passwort anmelden.
+welcome-next-now = Sie können diese Seite schließen und sich bei Ihrer Anwendung mit <strong>{ $email }</strong> anmelden.
+welcome-next-later = Sie können diese Seite schließen. Ab dann können Sie sich bei Ihrer Anwendung mit <strong>{ $email }</strong> anmelden.
 welcome-onward = { $organisation } öffnen
 
 ## An invitation that cannot be accepted
@@ -292,7 +293,7 @@ end-invalid = Dieser Link ist ungültig
     .next = Öffnen Sie den Link in der neuesten E-Mail, die Sie haben. Falls das nicht hilft, bitten Sie um eine neue Einladung.
 end-used = Diese Einladung wurde angenommen
     .why = Der Link funktioniert nur einmal, und er wurde bereits benutzt.
-    .next = Melden Sie sich mit Ihrer Adresse und Ihrem Passwort an.
+    .next = Melden Sie sich mit Ihrer Adresse an.
     .application = Zur Anwendung
 end-expired = Diese Einladung ist abgelaufen
     .why = Zu Ihrer Sicherheit kann eine Einladung nur eine begrenzte Zeit lang angenommen werden.
@@ -1080,6 +1081,7 @@ history-try-applications-remove = eine Anwendung entfernen
 history-try-applications-rotate-callback-secret = einen neuen Schlüssel für eine Anwendung erzeugen
 history-try-applications-rotate-client-secret = einen neuen Schlüssel erzeugen, mit dem eine Anwendung Menschen anmeldet
 history-try-applications-get-client = nachsehen, wie man sich bei einer Anwendung anmeldet
+history-try-applications-get-person-access = den Zugang einer Person zu einer Anwendung nachsehen
 history-try-applications-find-lost-access = nachsehen, wer den Zugang zu einer Anwendung verloren hat
 history-try-applications-grant-access = Zugang zu einer Anwendung geben
 history-try-applications-withdraw-access = jemandem den Zugang zu einer Anwendung nehmen
@@ -1433,6 +1435,9 @@ application-urls = Weiterleitungs-URL
 application-urls-hint = Dorthin kehren Personen nach der Anmeldung zurück, etwa https://payroll.example.com/callback. Mehrere: eine je Zeile. Eine API braucht keine.
 application-hosts = Server für Rückmeldungen (freiwillig)
 application-hosts-hint = Die meisten Programme brauchen keinen. Einer je Zeile, etwa hooks.example.com. Usher teilt der Anwendung dort mit, was aus einer Einladung wurde (ein Webhook).
+application-access-url = Adresse, die von geändertem Zugang erfährt (freiwillig)
+application-access-url-hint = Usher ruft sie auf, wenn eine Person Zugang oder eine Rolle erhält oder verliert. Ihr Server muss bei den Servern für Rückmeldungen stehen.
+application-access-url-wrong = Geben Sie eine https-Adresse ein, deren Server bei den Servern für Rückmeldungen steht, oder lassen Sie das Feld leer.
 application-assign = Eine Einladung gibt Zugang
 application-assign-hint = Wer eine Einladung für diese Anwendung annimmt, kann sie sofort benutzen.
 application-default-role = Standardrolle
@@ -1653,6 +1658,7 @@ directory-organisation = Eine Organisation suchen lassen
     .hint = Geben Sie ihren Namen ein. Alle, die dort einladen dürfen, finden dann alle Mitarbeitenden. Organisationen darunter nicht.
     .wrong = Höchstens 100 Organisationen können suchen.
 directory-too-many = Die Plattform hat 100 Verzeichnisse. Löschen Sie zuerst eines.
+directory-changed = Dieses Verzeichnis wurde geändert, nachdem Sie die Seite geöffnet haben. Öffnen Sie es erneut, und wiederholen Sie Ihre Änderung.
 directory-redirect-url = Redirect-URL, beim Verzeichnis einzutragen
 directory-last-failure = Letzte gescheiterte Anmeldung
 directory-check = Verzeichnis testen

@@ -110,6 +110,7 @@ directory-away = The sign-in service of your organisation does not answer. Try a
 directory-required = Sign in with your work account first. A passkey alone is not enough for it.
 directory-sign-in-again = For your safety, sign out and sign in again. Then do this within five minutes.
 directory-only = This organisation takes only people who sign in with a work account. Addresses at { $domain } have none here.
+directory-not-connected = Your account was not connected
 directory-over = This sign-in is over
     .about = It took longer than 15 minutes, was finished before, or began in another browser.
     .next = Sign in again
@@ -281,8 +282,8 @@ welcome-later =
         [one] the role
        *[other] the roles
     } <strong>{ $roles }</strong>.
-welcome-next-now = You can close this page, and sign in at your application with <strong>{ $email }</strong> and your password.
-welcome-next-later = You can close this page. From then on, sign in at your application with <strong>{ $email }</strong> and your password.
+welcome-next-now = You can close this page, and sign in at your application with <strong>{ $email }</strong>.
+welcome-next-later = You can close this page. From then on, sign in at your application with <strong>{ $email }</strong>.
 welcome-onward = Go to { $organisation }
 
 ## An invitation that cannot be accepted
@@ -292,7 +293,7 @@ end-invalid = This link is not valid
     .next = Open the link in the newest mail that you have. If that does not help, ask the person who invited you to send the invitation again.
 end-used = This invitation has been accepted
     .why = The link works only once, and it has been used.
-    .next = Sign in with your address and your password.
+    .next = Sign in with your address.
     .application = Go to the application
 end-expired = This invitation has expired
     .why = For your safety, an invitation can be accepted only for a limited time.
@@ -1080,6 +1081,7 @@ history-try-applications-remove = remove an application
 history-try-applications-rotate-callback-secret = make a new secret for an application
 history-try-applications-rotate-client-secret = make a new secret with which an application signs people in
 history-try-applications-get-client = look up how people sign in to an application
+history-try-applications-get-person-access = look up a person's access to an application
 history-try-applications-find-lost-access = look up who has lost their access to an application
 history-try-applications-grant-access = give access to an application
 history-try-applications-withdraw-access = end somebody's access to an application
@@ -1433,6 +1435,9 @@ application-urls = Redirect URL
 application-urls-hint = People come back there after signing in, such as https://payroll.example.com/callback. Several: one on each line. An API needs none.
 application-hosts = Hosts for callbacks (optional)
 application-hosts-hint = Most programs need none. One on each line, such as hooks.example.com. Usher tells the application there what became of an invitation (a webhook).
+application-access-url = Address that learns of changed access (optional)
+application-access-url-hint = Usher calls it when a person gets or loses access or a role. Its host must be among the hosts for callbacks.
+application-access-url-wrong = Enter an https address whose host is among the hosts for callbacks, or leave this empty.
 application-assign = An invitation gives access
 application-assign-hint = People who accept an invitation for this application can use it at once.
 application-default-role = Default role
@@ -1653,6 +1658,7 @@ directory-organisation = Let an organisation search
     .hint = Enter its name. Everybody who may invite there can then find all staff. Organisations below it cannot.
     .wrong = At most 100 organisations can search.
 directory-too-many = The platform has 100 directories. Delete one first.
+directory-changed = This directory was changed after you opened the page. Open it again, and repeat your change.
 directory-redirect-url = Redirect URL, to register at the directory
 directory-last-failure = Last failed sign-in
 directory-check = Test the directory

@@ -117,6 +117,7 @@ fn describe(identity: &Identity, row: directory::Model, domains: Vec<String>) ->
             .map(str::to_owned)
             .collect(),
         redirect_url: redirect_url(identity, row.id),
+        etag: db::etag(row.version),
         last_failure: row.last_failure,
         last_failure_at: row.last_failure_at.map(api::timestamp),
         created_at: Some(api::timestamp(row.created_at)),

@@ -56,6 +56,7 @@ pub(crate) enum Error {
     ServiceAccountBuiltIn,
     PhonesUnsupported,
     DirectoryNotFound,
+    EtagMismatch,
     DirectoryExists,
     DirectoryDomainTaken(String),
     TooManyDirectories,
@@ -273,6 +274,11 @@ impl From<Error> for Status {
                 FailedPrecondition,
                 "PHONES_UNSUPPORTED",
                 "this platform cannot send text messages; set USHER_SMS_URL",
+            ),
+            Error::EtagMismatch => refuse(
+                tonic::Code::Aborted,
+                "ETAG_MISMATCH",
+                "it was changed since you read it; read it again",
             ),
             Error::DirectoryNotFound => {
                 refuse(NotFound, "DIRECTORY_NOT_FOUND", "there is no such directory")

@@ -48,7 +48,7 @@ fn about_create() -> Operation {
         .required(&["display_name", "issuer", "client_id", "client_secret", "domains"])
         .body_example(json!({"display_name": "Staff", "issuer": "https://id.example.com/realms/staff", "client_id": "usher", "client_secret": "SECRET", "domains": ["example.com"]}))
         .answers::<Directory>()
-        .with_location("/api/directories/{id}")
+        .with_location("/api/directories/{id}").with_etag()
         .refuses(403, &["SCOPE_MISSING"])
         .refuses(409, &["DIRECTORY_EXISTS", "DIRECTORY_DOMAIN_TAKEN", "TOO_MANY_DIRECTORIES"])
 }
@@ -62,6 +62,7 @@ async fn get(mut call: Call) -> Reply {
 fn about_get() -> Operation {
     Operation::new("Read a directory", 200)
         .answers::<Directory>()
+        .with_etag()
         .refuses(403, &["SCOPE_MISSING"])
         .refuses(404, &["DIRECTORY_NOT_FOUND"])
 }
@@ -74,9 +75,12 @@ async fn update(mut call: Call) -> Reply {
 
 fn about_update() -> Operation {
     Operation::new("Change a directory", 200)
+        .conditional()
         .body(changeable())
+        .body([Field::etag()])
         .body_example(json!({"trusts_mfa": true}))
         .answers::<Directory>()
+        .with_etag()
         .refuses(403, &["SCOPE_MISSING"])
         .refuses(404, &["DIRECTORY_NOT_FOUND"])
         .refuses(409, &["DIRECTORY_DOMAIN_TAKEN"])

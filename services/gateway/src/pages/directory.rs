@@ -34,6 +34,9 @@ use crate::{
     },
 };
 
+/// The page after an account was connected to its directory.
+pub(super) const CONNECTED: &str = "/account?saved=1";
+
 /// The size limit of the text that the identity service keeps during a sign-in.
 const MAX_RETURN_STATE: usize = 32_000;
 
@@ -49,6 +52,8 @@ struct Failed {
     again: String,
     /// True if the person may have an account that they can connect.
     can_connect: bool,
+    /// True if the person is signed in, and wanted to connect their account.
+    is_connecting: bool,
 }
 
 /// The button that sends a kept form on.
@@ -105,14 +110,18 @@ pub(super) fn failed(failure: DirectoryFailure, directory: &str, next: &str) -> 
         DirectoryFailure::OtherPerson => (StatusCode::FORBIDDEN, "other-person"),
         DirectoryFailure::AccountUnusable => (StatusCode::FORBIDDEN, "unusable"),
     };
+    let is_connecting = next == CONNECTED;
     let content = Failed {
+        is_connecting,
         why: say_with(&format!("directory-failed.{message}"), "directory", directory),
-        again: if invitation::token_in(next).is_some() {
+        again: if is_connecting {
+            "/account".to_owned()
+        } else if invitation::token_in(next).is_some() {
             next.to_owned()
         } else {
             sign_in_path(next)
         },
-        can_connect: failure == DirectoryFailure::AddressUnverified,
+        can_connect: !is_connecting && failure == DirectoryFailure::AddressUnverified,
     };
     page(status, content)
 }

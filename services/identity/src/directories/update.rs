@@ -32,6 +32,9 @@ pub(crate) async fn update(
 
     let tx = identity.database.begin().await?;
     let row = directory::lock(&tx, id).await?.ok_or(Error::DirectoryNotFound)?;
+    if !db::etag_matches(&wanted.etag, row.version) {
+        return Err(Error::EtagMismatch);
+    }
     let mut settings = Settings { row, domains: directory_domain::of(&*tx, id).await? };
     settings.apply(identity, &wanted, &mask, &mut fields)?;
     if !fields.violations().is_empty() {

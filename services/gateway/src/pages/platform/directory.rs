@@ -226,6 +226,7 @@ fn read(form: &Form) -> Directory {
         .split(|c: char| c.is_whitespace() || c == ',')
         .filter(|it| !it.is_empty());
     Directory {
+        etag: text("etag"),
         display_name: text("display_name"),
         issuer: text("issuer"),
         client_id: text("client_id"),

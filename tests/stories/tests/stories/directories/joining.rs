@@ -2,35 +2,49 @@
 
 use std::collections::BTreeSet;
 
+use api::organisation::v1::{
+    ListInvitationsRequest, invitation_service_client::InvitationServiceClient,
+};
 use kernel::Duration;
 
 use super::*;
 use crate::openid::scene::ADA;
 
 impl Staff {
-    /// Asks for a new password for [`GRACE`]. Returns the link, if one is mailed.
-    async fn forget_password(&self) -> Option<String> {
-        let platform = &self.scene.platform;
-        let links = async |email| {
-            let mails = platform.texts_mailed_to(email).await.join(" ");
-            Vec::from_iter(BTreeSet::from_iter(
-                mails
-                    .split_whitespace()
-                    .filter(|it| it.contains("/new-password/"))
-                    .map(str::to_owned),
-            ))
-        };
-        let before = [links(GRACE).await.len(), links(ADA).await.len()];
-        // Mails keep their order. So after Ada's, none for Grace is on its way.
-        for email in [GRACE, ADA] {
-            platform
-                .anonymous()
-                .post("/api/forgotten-password", &json!({"email": email}))
-                .await
-                .expect(204);
-        }
-        eventually("Ada's mail", async || (links(ADA).await.len() > before[1]).then_some(())).await;
-        links(GRACE).await.split_off(before[0]).pop()
+    async fn password_links(&self, email: &str) -> BTreeSet<String> {
+        let mails = self.scene.platform.texts_mailed_to(email).await.join(" ");
+        mails
+            .split_whitespace()
+            .filter(|it| it.contains("/new-password/"))
+            .map(str::to_owned)
+            .collect()
+    }
+
+    async fn ask_for_password(&self, email: &str) {
+        self.scene
+            .platform
+            .anonymous()
+            .post("/api/forgotten-password", &json!({"email": email}))
+            .await
+            .expect(204);
+    }
+
+    /// Asks for a new password, and returns the mailed link.
+    async fn forget_password(&self, email: &str) -> String {
+        let before = self.password_links(email).await;
+        self.ask_for_password(email).await;
+        eventually("the link", async || {
+            self.password_links(email).await.difference(&before).next().cloned()
+        })
+        .await
+    }
+
+    /// Asserts that [`GRACE`] gets no link for a password. Ada asks later, and gets hers.
+    async fn assert_no_password_link(&self) {
+        let before = self.password_links(GRACE).await;
+        self.ask_for_password(GRACE).await;
+        self.forget_password(ADA).await;
+        assert_eq!(self.password_links(GRACE).await, before);
     }
 }
 
@@ -58,7 +72,7 @@ async fn the_link_of_an_invitation_stands_for_a_verified_address() {
         .await
         .expect(200);
     assert_eq!(members["members"][0]["display_name"], "Grace Hopper");
-    assert_eq!(staff.forget_password().await, None);
+    staff.assert_no_password_link().await;
     assert_eq!(
         staff.scene.platform.texts_mailed_to(GRACE).await.len(),
         1,
@@ -97,7 +111,11 @@ async fn t23_without_a_verified_address_the_old_account_signs_in_first() {
         json!({"oid": "mallory", "email": "mallory@staff.example"}),
         Signature::Genuine,
     );
-    assert_says(&browser.submit("/account/directory", &[]).await, 403, "with another address");
+    assert_says(
+        &browser.submit("/account/directory", &[]).await,
+        403,
+        "Your account was not connected",
+    );
     staff
         .entra
         .answer_with(json!({"oid": "grace", "preferred_username": GRACE}), Signature::Genuine);
@@ -143,10 +161,10 @@ async fn a_forgotten_password_works_again_without_the_directory() {
             ("password", "a wholly different phrase"),
             ("password_again", "a wholly different phrase"),
         ];
-        let earlier = staff.forget_password().await.expect("a link");
+        let earlier = staff.forget_password(GRACE).await;
         let (mut browser, _) = staff.sign_in(vouched("grace", GRACE)).await;
         assert_eq!(staff.browser().submit(&earlier, &form).await.status, 410);
-        assert_eq!(staff.forget_password().await, None);
+        staff.assert_no_password_link().await;
 
         let path = if removes_directory {
             staff.path.clone()
@@ -155,7 +173,7 @@ async fn a_forgotten_password_works_again_without_the_directory() {
         };
         staff.scene.owner.delete(&path).await.expect(204);
         assert!(!browser.is_signed_in().await);
-        browser.submit(&staff.forget_password().await.expect("a link"), &form).await;
+        browser.submit(&staff.forget_password(GRACE).await, &form).await;
         assert!(browser.is_signed_in().await);
         assert_eq!(staff.user(&grace).await["has_password"], true);
     }
@@ -259,8 +277,46 @@ async fn a_renamed_person_gets_the_invitation_to_their_new_address() {
     staff.entra.answer_with(vouched("grace", "hopper@staff.example"), Signature::Genuine);
     assert_eq!(browser.submit(&accept, &[]).await.status, 200);
     assert!(browser.is_signed_in().await);
-    let path = format!("/api/organisation-invitations?organisation_id={}", staff.scene.school);
-    let is_hers =
-        async || staff.scene.owner.get(&path).await.expect(200).to_string().contains(&grace);
-    eventually("her invitation", async || is_hers().await.then_some(())).await;
+    // The organisation service learns of the new address from an event.
+    let token = staff.scene.owner.token();
+    let request = ListInvitationsRequest {
+        organisation_id: staff.scene.school.clone(),
+        ..Default::default()
+    };
+    eventually("her invitation", async || {
+        let mut invitations = InvitationServiceClient::new(staff.scene.platform.organisation());
+        let listed =
+            invitations.list_invitations(testkit::with_token(token, request.clone())).await;
+        listed
+            .expect("a list")
+            .into_inner()
+            .invitations
+            .into_iter()
+            .find(|it| it.invitee_id == grace)
+    })
+    .await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_stale_form_does_not_overwrite_a_directory() {
+    let staff = Staff::set().await;
+    let owner = &staff.scene.owner;
+    let etag = owner.get(&staff.path).await.expect(200)["etag"].clone();
+    let cookie =
+        staff.scene.platform.anonymous().sign_in_at_the_page(stories::OWNER, PASSWORD).await;
+    let page = staff.path.replace("/api/", "/platform/");
+    let etag_text = etag.as_str().expect("an etag");
+    assert!(owner.open_with_cookie(&page, &cookie).await.contains("name=\"etag\""));
+    let change = json!({"etag": etag, "domains": ["staff.example", "added.example"]});
+    owner.patch(&staff.path, &change).await.expect(200);
+    assert_eq!(owner.patch(&staff.path, &change).await.reason(), "ETAG_MISMATCH");
+    let form = [
+        ("etag", etag_text),
+        ("display_name", "Entra"),
+        ("client_id", "c"),
+        ("domains", "staff.example"),
+    ];
+    let stale = owner.submit_with_cookie(&owner.url(&page), &form, &cookie).await;
+    assert!(stale.page.contains("was changed after you opened the page"), "{}", stale.page);
+    assert!(owner.get(&staff.path).await.expect(200).to_string().contains("added.example"));
 }

@@ -1,0 +1,70 @@
+//! The locks of organisations and trees.
+
+use kernel::Uuid;
+use sea_orm::{
+    DatabaseTransaction, QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::LockType,
+};
+
+use super::{Column, Entity, Model, PLATFORM};
+use crate::entity::ancestor;
+
+/// Locks an organisation's row until the transaction ends.
+///
+/// Every change that takes an owner away from a root must call it. If two owners leave at the same time, the
+/// second then sees that they are the last one.
+pub(crate) async fn lock_organisation(
+    tx: &DatabaseTransaction,
+    id: Uuid,
+) -> Result<Option<Model>, DbErr> {
+    Entity::find_by_id(id).lock(LockType::NoKeyUpdate).one(tx).await
+}
+
+/// Locks the roles of a tree until the transaction ends. `organisation` can be any organisation in the tree.
+///
+/// Calls that give or request roles share the lock, and read the roles afterwards. Calls that delete a role or
+/// replace a built-in one need it exclusively. So nobody gets a role that has just been replaced.
+///
+/// Take it before the locks of organisations, invitations, access requests and memberships. Otherwise an
+/// acceptance and the deletion of the offered role could wait for each other.
+pub(crate) async fn lock_roles(
+    tx: &DatabaseTransaction,
+    organisation: Uuid,
+    exclusive: bool,
+) -> Result<(), DbErr> {
+    let lock = if exclusive { LockType::NoKeyUpdate } else { LockType::Share };
+    let above = ancestor::Entity::find()
+        .select_only()
+        .column(ancestor::Column::AncestorId)
+        .filter(ancestor::Column::OrganisationId.eq(organisation))
+        .into_query();
+    let root = Entity::find()
+        .select_only()
+        .column(Column::Id)
+        .filter(Column::Id.in_subquery(above))
+        .filter(Column::Depth.eq(1));
+    // Nothing else locks this row of the root. Its row in `organisations` is locked by everything that refers
+    // to it.
+    let row = ancestor::Entity::find()
+        .filter(ancestor::Column::OrganisationId.in_subquery(root.clone().into_query()))
+        .filter(ancestor::Column::Distance.eq(0))
+        .lock(lock);
+    // A call that waited for a move to another root finds no row (`ancestor::renew_root`). Then it locks the
+    // row of the new root.
+    while row.clone().one(tx).await?.is_none() {
+        // The platform and unknown organisations have no root.
+        if root.clone().into_tuple::<Uuid>().one(tx).await?.is_none() {
+            break;
+        }
+    }
+    Ok(())
+}
+
+/// Locks the shape of the tree until the transaction ends.
+///
+/// Calls that create an organisation or a role, or set a default role, share the lock. Calls that move,
+/// archive or restore an organisation, or delete a role, need it exclusively. So nobody creates an
+/// organisation below one that is being moved, for example.
+pub(crate) async fn lock_tree(tx: &DatabaseTransaction, exclusive: bool) -> Result<(), DbErr> {
+    let lock = if exclusive { LockType::Update } else { LockType::Share };
+    Entity::find_by_id(PLATFORM).lock(lock).one(tx).await.map(|_| ())
+}
