@@ -1,11 +1,15 @@
 //! Applications, and the access that users have to them.
 
+pub(crate) mod access_calls;
+pub(crate) mod callback;
 pub(crate) mod callback_url;
 pub(crate) mod create;
 pub(crate) mod find_lost_access;
 pub(crate) mod get;
 pub(crate) mod get_client;
+pub(crate) mod get_person_access;
 pub(crate) mod grant_access;
+mod held;
 mod invited;
 pub(crate) mod list;
 pub(crate) mod list_access;
@@ -228,7 +232,7 @@ pub(crate) async fn find_visible_to(
     Ok(sees.then_some((found, rights)))
 }
 
-/// Announces an event about the access of a subject at an organisation to an application.
+/// Announces an event about the access of a subject at an organisation to an application. Calls its access URL.
 pub(crate) async fn announce_access(
     change: &Change<'_>,
     key: &'static str,
@@ -239,5 +243,6 @@ pub(crate) async fn announce_access(
         organisation_id: organisation.to_string(),
         subject_id: subject.to_string(),
     };
-    change.publish([Event::optional(key, application, &event)]).await
+    change.publish([Event::optional(key, application, &event)]).await?;
+    access_calls::about_access(change, subject, application).await
 }

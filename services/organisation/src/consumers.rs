@@ -1,5 +1,6 @@
 //! Consumers of events from other services, and of this service's own events. Each file has one consumer.
 
+pub(crate) mod access_callback;
 pub(crate) mod delivery_changed;
 pub(crate) mod history;
 pub(crate) mod invitation_callback;

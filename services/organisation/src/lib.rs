@@ -167,6 +167,7 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
         consumers::history::consumer(organisations.clone()),
         consumers::user_changed::consumer(organisations.clone()),
         consumers::invitation_callback::consumer(organisations.clone()),
+        consumers::access_callback::consumer(organisations.clone()),
     ];
     module.chores = vec![
         forget_yesterday(database.clone(), infra.clock.clone()),

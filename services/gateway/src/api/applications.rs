@@ -2,10 +2,11 @@
 
 use api::organisation::v1::{
     Application, ApplicationAccess, CreateApplicationRequest, CreateApplicationResponse,
-    GrantApplicationAccessRequest, ListApplicationAccessRequest, ListApplicationAccessResponse,
-    ListApplicationsRequest, ListApplicationsResponse, ListOwnApplicationsRequest,
-    ListOwnApplicationsResponse, RotateCallbackSecretResponse, RotateClientSecretRequest,
-    RotateClientSecretResponse, application_service_client::ApplicationServiceClient,
+    GetPersonAccessRequest, GetPersonAccessResponse, GrantApplicationAccessRequest,
+    ListApplicationAccessRequest, ListApplicationAccessResponse, ListApplicationsRequest,
+    ListApplicationsResponse, ListOwnApplicationsRequest, ListOwnApplicationsResponse,
+    RotateCallbackSecretResponse, RotateClientSecretRequest, RotateClientSecretResponse,
+    application_service_client::ApplicationServiceClient,
 };
 use service::Peer;
 
@@ -46,6 +47,11 @@ pub(super) fn routes() -> Routes<Gateway> {
             "/api/organisations/{id}/applications/{application_id}/access/{user_id}",
             withdraw_access,
             about_withdraw_access(),
+        )
+        .get(
+            "/api/applications/{application_id}/access/{user_id}",
+            get_person_access,
+            about_get_person_access(),
         )
         .get("/api/me/applications", list_own, about_list_own())
         .tagged("applications")
@@ -192,6 +198,20 @@ fn about_list_access() -> Operation {
         .answers::<ListApplicationAccessResponse>()
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+}
+
+/// `GET /api/applications/{application_id}/access/{user_id}`: returns the claims of a person without their token.
+async fn get_person_access(mut call: Call) -> Reply {
+    let response = service(&call).get_person_access(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_get_person_access() -> Operation {
+    Operation::new("Get the access of a person at all their organisations", 200)
+        .query(Field::all::<GetPersonAccessRequest>(&["application_id", "user_id"]))
+        .answers::<GetPersonAccessResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["APPLICATION_NOT_FOUND", "ACCESS_NOT_FOUND"])
 }
 
 /// `PUT /api/organisations/{id}/applications/{application_id}/access/{user_id}`: gives a member access to an

@@ -43,6 +43,9 @@ struct UserInfo {
     /// The organisations on whose behalf the person may use the application. Empty if there are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     organisations: Option<Vec<Organisation>>,
+    /// True if `organisations` leaves some out. Otherwise it is absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    more_organisations: Option<bool>,
 }
 
 /// An organisation, with the person's roles and permissions in the application.
@@ -115,6 +118,7 @@ impl From<GetUserInfoResponse> for UserInfo {
             roles,
             has_roles,
             phone_number_verified,
+            has_more_organisations,
         } = answer;
         let organisations = organisations.into_iter().map(Organisation::from).collect();
         Self {
@@ -129,6 +133,7 @@ impl From<GetUserInfoResponse> for UserInfo {
             preferred_username,
             roles: has_roles.then_some(roles),
             organisations: has_organisations.then_some(organisations),
+            more_organisations: has_more_organisations.then_some(true),
         }
     }
 }

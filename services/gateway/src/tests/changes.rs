@@ -281,6 +281,7 @@ async fn an_application_is_created_and_changed_and_members_get_access() {
         "callback_hosts":["t.example"],"default_role":"reader","assign_on_invite":true,
         "public":true,"open":true,"organisation_needed":true,"logout_urls":["https://t.example/y"],
         "initiate_login_url":"https://t.example/z","id_token_algorithm":"ES256",
+        "access_url":"https://t.example/access",
         "backchannel_logout_url":"https://t.example/out","scopes":["email"],
         "for_organisations_below":false,"id_token_claims":true,"jwt_access_tokens":true,
         "api_application_id":"a2"}"#;
@@ -304,6 +305,7 @@ async fn an_application_is_created_and_changed_and_members_get_access() {
         initiate_login_url: "https://t.example/z".to_owned(),
         id_token_algorithm: "ES256".to_owned(),
         backchannel_logout_url: "https://t.example/out".to_owned(),
+        access_url: "https://t.example/access".to_owned(),
         scopes: vec!["email".to_owned()],
         for_organisations_below: Some(false),
         id_token_claims: true,

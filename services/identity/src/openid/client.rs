@@ -22,6 +22,8 @@ pub(super) struct Client {
     pub id: Uuid,
     pub application: Application,
     pub access: Vec<ClientAccess>,
+    /// True if `access` leaves organisations out.
+    pub has_more_access: bool,
     /// The flat claim `roles`.
     pub roles: Vec<String>,
     /// The rules for the person's sign-in.
@@ -43,12 +45,27 @@ pub(super) async fn find(
         Err(status) if status.code() == Code::NotFound => return Ok(None),
         Err(status) => return Err(Error::Peer(Box::new(status))),
     };
-    let GetClientResponse { application, authenticated, access, roles, sign_in_policy } = answer;
+    let GetClientResponse {
+        application,
+        authenticated,
+        access,
+        roles,
+        sign_in_policy,
+        has_more_access,
+    } = answer;
     let rules = sign_in_policy.unwrap_or_default().into();
     let application = application.unwrap_or_default();
     let id = parse_id(&application.id)
         .map_err(|_| Error::Internal("an application without an identifier".to_owned()))?;
-    Ok(Some(Client { id, application, access, roles, rules, is_authenticated: authenticated }))
+    Ok(Some(Client {
+        id,
+        application,
+        access,
+        has_more_access,
+        roles,
+        rules,
+        is_authenticated: authenticated,
+    }))
 }
 
 /// Reads the application of a sign-in, and the access that the person has to it now.

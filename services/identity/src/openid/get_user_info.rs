@@ -23,6 +23,7 @@ pub(crate) async fn get_user_info(
         if session.has_scope("organisations") {
             known.organisations = client.organisations();
             known.has_organisations = true;
+            known.has_more_organisations = client.has_more_access;
         }
     }
     Ok(known)

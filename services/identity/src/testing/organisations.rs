@@ -155,6 +155,7 @@ impl ApplicationService for FakeOrganisations {
             is_there && !user_id.is_empty()
         };
         Ok(Response::new(GetClientResponse {
+            has_more_access: false,
             sign_in_policy: None,
             application: Some(client.application),
             authenticated: client_secret == client.secret,

@@ -7,7 +7,7 @@ use service::Event;
 
 use super::{
     OWN_API, lock_api, new_client_secret, require_api, require_callable,
-    settings::{FIELDS, Settings},
+    settings::{FIELDS, Settings, check_access_host},
     settle_registration,
 };
 use crate::{
@@ -42,6 +42,7 @@ pub(crate) async fn create(
     let organisation = fields.read("organisation_id", parse_id(&request.organisation_id));
     let public = request.public;
     let mut settings = Settings::read(&mut fields, "", &Mask::of(FIELDS), &with_defaults(request));
+    check_access_host(&mut fields, "access_url", &settings.row, None);
     let (Some(organisation), Some(key), []) =
         (organisation, settings.default_role, fields.violations())
     else {
@@ -116,6 +117,7 @@ fn with_defaults(request: CreateApplicationRequest) -> Application {
         initiate_login_url,
         id_token_algorithm,
         backchannel_logout_url,
+        access_url,
         mut scopes,
         for_organisations_below,
         id_token_claims,
@@ -141,6 +143,7 @@ fn with_defaults(request: CreateApplicationRequest) -> Application {
         initiate_login_url,
         id_token_algorithm,
         backchannel_logout_url,
+        access_url,
         scopes,
         for_organisations_below,
         id_token_claims,

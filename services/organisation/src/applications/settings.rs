@@ -7,9 +7,10 @@ use kernel::{DisplayName, Fields, Malformed, Mask, parse_id};
 use sea_orm::ActiveValue::Set;
 use url::{Host, Url};
 
+use super::callback_url::CallbackUrl;
 use crate::{
     domain::{client_scope, role::RoleKey},
-    entity::application::{ActiveModel, IdTokenAlgorithm},
+    entity::application::{ActiveModel, IdTokenAlgorithm, Model},
 };
 
 /// The fields of an application that callers set.
@@ -31,6 +32,7 @@ pub(super) const FIELDS: &[&str] = &[
     "jwt_access_tokens",
     "api_application_id",
     "registration",
+    "access_url",
 ];
 
 /// The maximum of entries in a list, such as the redirect URLs.
@@ -94,6 +96,10 @@ impl Settings {
                 let url = fields.read_optional(path, &from.backchannel_logout_url, parse_url)?;
                 row.backchannel_logout_url = Set(url.unwrap_or_default());
             }
+            "access_url" => {
+                let url = fields.read_optional(path, &from.access_url, parse_url)?;
+                row.access_url = Set(url.unwrap_or_default());
+            }
             "id_token_algorithm" => {
                 row.id_token_algorithm =
                     Set(fields.read(path, parse_algorithm(&from.id_token_algorithm))?);
@@ -120,6 +126,24 @@ impl Settings {
             _ => unreachable!("{field} is in FIELDS, and needs an arm here"),
         }
         Some(())
+    }
+}
+
+/// Notes a violation of `field` if the host of the access URL is not among the callback hosts after a change.
+///
+/// `stored` is the application before the change, if it exists.
+pub(super) fn check_access_host(
+    fields: &mut Fields,
+    field: &str,
+    row: &ActiveModel,
+    stored: Option<&Model>,
+) {
+    let url = row.access_url.try_as_ref().or(stored.map(|it| &it.access_url));
+    let hosts = row.callback_hosts.try_as_ref().or(stored.map(|it| &it.callback_hosts));
+    if let (Some(Ok(url)), Some(hosts)) = (url.map(|url| CallbackUrl::parse(url)), hosts)
+        && !hosts.lines().any(|host| host == url.host())
+    {
+        fields.reject(field, Malformed("a URL whose host is one of callback_hosts"));
     }
 }
 

@@ -8,8 +8,8 @@ use sea_orm::{
 use service::Event;
 
 use super::{
-    OWN_API, find_managed, lock_api, require_api, require_callable,
-    settings::{FIELDS, Settings},
+    OWN_API, access_calls, find_managed, lock_api, require_api, require_callable,
+    settings::{FIELDS, Settings, check_access_host},
     settle_registration,
 };
 use crate::{
@@ -57,6 +57,7 @@ pub(crate) async fn update(
     if !lock_api(&change, &settings.row, found.organisation_id).await? {
         fields.reject("application.api_application_id", OWN_API);
     }
+    check_access_host(&mut fields, "application.access_url", &settings.row, Some(&found));
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
     }
@@ -72,8 +73,9 @@ pub(crate) async fn update(
         settle_registration(service, call, &change, &mut settings.row, Some(&found), field).await?;
     }
     require_callable(&service.webhooks, &settings.row, Some(&found))?;
-    // The rights that these changes need depend on the settings that were read.
-    let is_guarded = mask.has("scopes") || decides_registration;
+    // The checks of these changes depend on the settings that were read.
+    let is_guarded = decides_registration
+        || ["scopes", "access_url", "callback_hosts"].into_iter().any(|it| mask.has(it));
     let version = (!application.etag.is_empty() || is_guarded).then_some(found.version);
     let update = application::Entity::update_many()
         .set(settings.row)
@@ -91,6 +93,12 @@ pub(crate) async fn update(
         organisation_id: changed.organisation_id.to_string(),
     };
     change.publish([Event::optional("organisation.application.updated.v1", id, &event)]).await?;
+    if changed.access_url != found.access_url
+        || changed.default_role_id != found.default_role_id
+        || changed.for_organisations_below != found.for_organisations_below
+    {
+        access_calls::about_application(&change, id).await?;
+    }
     let record = Record::of("application", id, changed.organisation_id);
     change.record(record.detail(mask.to_string())).await?;
     let default = role::by_id(&*change, [changed.default_role_id]).await?.to_string();

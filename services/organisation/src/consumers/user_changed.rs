@@ -10,6 +10,7 @@ use service::{Consumer, Message, Refusal};
 
 use crate::{
     Organisations,
+    applications::access_calls,
     audit::write::{RemoteAction, record_remote_action},
     entity::{audit_record::ActorKind, organisation::PLATFORM, person},
     invitations::settlement,
@@ -21,6 +22,10 @@ const QUEUE: Queue =
 
 /// The action of a person or an administrator who has erased an account.
 const ERASED: &str = "users.erase";
+
+/// The actions that can change the claims of a person.
+const CHANGE_CLAIMS: [&str; 4] =
+    ["users.update", "users.change_email", "users.suspend", "users.resume"];
 
 /// Returns the consumer that follows changes of accounts.
 ///
@@ -109,6 +114,9 @@ async fn follow(
         person::remember(&**tx, id, &user.email, &user.display_name, as_of).await?;
         let is_suspended = user.status() == UserStatus::Suspended;
         person::suspend(&**tx, id, is_suspended, as_of).await?;
+        if CHANGE_CLAIMS.contains(&action.action) {
+            access_calls::about_person(&change, id).await?;
+        }
         if let Some(heir) = replaced_by {
             settlement::pass_on(tx, id, heir).await?;
         }
@@ -127,12 +135,13 @@ async fn follow(
 #[cfg(test)]
 mod tests {
     use api::organisation::v1::{
-        AcceptInvitationRequest, GetInvitationRequest, GetMembershipRequest, MembershipState,
+        AcceptInvitationRequest, CreateApplicationRequest, GetInvitationRequest,
+        GetMembershipRequest, GrantApplicationAccessRequest, MembershipState,
         ReissueInvitationRequest,
     };
     use kernel::Duration;
     use sea_orm::EntityTrait as _;
-    use testkit::Bench;
+    use testkit::{Bench, HttpSink, eventually};
 
     use super::*;
     use crate::{
@@ -143,6 +152,7 @@ mod tests {
     testkit::on_both_databases!(
         a_suspended_account_has_no_rights_anywhere,
         an_older_event_changes_nothing,
+        a_suspension_calls_the_applications_of_the_person,
         a_removed_account_leaves_no_name_and_no_membership,
         invitations_go_to_the_user_who_has_taken_the_address,
     );
@@ -197,6 +207,33 @@ mod tests {
         for organisation in [&root, &school] {
             assert!(stage.allows(&ada, organisation, "members.read").await);
         }
+    }
+
+    async fn a_suspension_calls_the_applications_of_the_person(mut bench: Bench) {
+        let (sink, access_url) = HttpSink::start(&[]).await;
+        std::sync::Arc::make_mut(&mut bench.infra.settings).callback_private_networks = true;
+        let stage = Stage::set(bench).await;
+        let (owner, organisation_id) = stage.root("ABC").await;
+        let ada = stage.member("ada@example.com", &organisation_id, &["user"]).await;
+        let request = CreateApplicationRequest {
+            organisation_id: organisation_id.clone(),
+            display_name: "TIS".to_owned(),
+            callback_hosts: vec![access_url.split('/').nth(2).unwrap().to_owned()],
+            access_url,
+            ..Default::default()
+        };
+        let created = owner.applications().create_application(request).await.unwrap();
+        let application_id = created.into_inner().application.unwrap().id;
+        let request = GrantApplicationAccessRequest {
+            application_id,
+            organisation_id,
+            user_id: ada.id.to_string(),
+            ..Default::default()
+        };
+        owner.applications().grant_application_access(request).await.unwrap();
+        set_status(&stage, &ada, UserStatus::Suspended, UserChange::Suspended).await;
+        let second = eventually("the second call", async || sink.got().into_iter().nth(1)).await;
+        assert!(second.body.contains(&ada.id.to_string()));
     }
 
     async fn an_older_event_changes_nothing(bench: Bench) {

@@ -39,6 +39,8 @@ pub(crate) struct Model {
     pub initiate_login_url: String,
     /// The URL that learns when the session of a person has ended. It may be empty.
     pub backchannel_logout_url: String,
+    /// The URL that learns when the access of people has changed. It may be empty.
+    pub access_url: String,
     pub id_token_algorithm: IdTokenAlgorithm,
     /// What the application may ask people for, one on each line. See [`crate::domain::client_scope`].
     pub scopes: String,
@@ -208,6 +210,7 @@ impl Model {
             logout_urls: self.logout_urls.lines().map(str::to_owned).collect(),
             initiate_login_url: self.initiate_login_url,
             backchannel_logout_url: self.backchannel_logout_url,
+            access_url: self.access_url,
             id_token_algorithm: self.id_token_algorithm.to_value(),
             scopes: self.scopes.lines().map(str::to_owned).collect(),
             earlier_client_secret_expires_at: earlier_ends_at.map(api::timestamp),

@@ -80,6 +80,18 @@ impl ApplicationService for Organisations {
         }
     }
 
+    async fn get_person_access(
+        &self,
+        request: Request<GetPersonAccessRequest>,
+    ) -> Answer<GetPersonAccessResponse> {
+        let (call, request) = Call::read(request, "applications.get_person_access")?;
+        match slices::get_person_access::get_person_access(self, &call, request).await {
+            // This is an answer to a caller with the permission, and no refusal for the history.
+            Err(Error::AccessNotFound) => Err(Error::AccessNotFound.into()),
+            outcome => self.answer(&call, ready(outcome)).await,
+        }
+    }
+
     async fn find_lost_access(
         &self,
         request: Request<FindLostAccessRequest>,

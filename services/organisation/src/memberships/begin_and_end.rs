@@ -10,6 +10,7 @@ use super::changes;
 use crate::{
     Organisations,
     access_requests::leaving,
+    applications::access_calls,
     audit::write::Record,
     change::Change,
     entity::membership::{self, Column, Model, State},
@@ -86,6 +87,7 @@ async fn begin(change: &Change<'_>, row: &Model) -> Result<(), DbErr> {
 /// permanent owner.
 async fn end(change: &Change<'_>, row: &Model) -> Result<(), DbErr> {
     let (subject, organisation) = (row.subject_id, row.organisation_id);
+    access_calls::about_member(change, subject, organisation).await?;
     membership::Entity::delete_by_id((subject, organisation)).exec(&**change).await?;
     leaving::withdraw_of_former_member(change, subject, organisation).await?;
     let key = "organisation.membership.ended.v1";

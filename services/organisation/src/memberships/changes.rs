@@ -11,6 +11,7 @@ use service::Event;
 
 use crate::{
     access_requests::leaving,
+    applications::access_calls,
     audit::write::Record,
     change::Change,
     domain::role::Roles,
@@ -75,6 +76,7 @@ pub(crate) async fn lock_and_check_owner(
 pub(crate) async fn end(change: &Change<'_>, found: &Model, roles: &Roles) -> Result<bool, DbErr> {
     let subject = found.subject_id;
     let organisation = found.organisation_id;
+    access_calls::about_member(change, subject, organisation).await?;
     Entity::delete_by_id((subject, organisation)).exec(&**change).await?;
     // An earlier removal must not bring back a membership from before this one.
     removal::Entity::delete_by_id((subject, organisation)).exec(&**change).await?;
@@ -102,7 +104,7 @@ pub(crate) async fn end_all(change: &Change<'_>, subject: Uuid) -> Result<Vec<Uu
     Ok(ownerless)
 }
 
-/// Announces an event about a membership.
+/// Announces an event about a membership. Calls the member's applications at their access URLs.
 pub(crate) async fn announce(
     change: &Change<'_>,
     key: &'static str,
@@ -113,6 +115,10 @@ pub(crate) async fn announce(
         organisation_id: organisation.to_string(),
         subject_id: subject.to_string(),
     };
+    // A new member has no access yet.
+    if key != "organisation.membership.created.v1" {
+        access_calls::about_member(change, subject, organisation).await?;
+    }
     change.publish([Event::optional(key, organisation, &event)]).await
 }
 

@@ -11,7 +11,7 @@ use sea_orm::{
 use super::changes;
 use crate::{
     Organisations,
-    applications::announce_access,
+    applications::{access_calls, announce_access},
     audit::write::Record,
     change::Change,
     domain::{rights::Grant, span::Span},
@@ -55,7 +55,7 @@ impl Recipient {
         span: Span,
     ) -> Result<(), DbErr> {
         let (subject, organisation, now) = (self.subject, self.organisation, change.now);
-        let joins = remove_ended(&**change, subject, organisation, now).await?;
+        let joins = remove_ended(change, subject, organisation).await?;
         let new =
             NewMembership { id: service.clock.new_id(), is_service_account: false, span, now };
         add_roles(&**change, subject, organisation, roles, new).await?;
@@ -98,18 +98,24 @@ impl Recipient {
 ///
 /// Returns true if the subject has no membership now.
 async fn remove_ended(
-    tx: &impl ConnectionTrait,
+    change: &Change<'_>,
     subject: Uuid,
     organisation: Uuid,
-    now: Time,
 ) -> Result<bool, DbErr> {
+    let Some(found) = Entity::find_by_id((subject, organisation)).one(&**change).await? else {
+        return Ok(true);
+    };
+    if found.expires_at.is_none_or(|end| end > change.now) {
+        return Ok(false);
+    }
+    access_calls::about_member(change, subject, organisation).await?;
     Entity::delete_many()
         .filter(Column::SubjectId.eq(subject))
         .filter(Column::OrganisationId.eq(organisation))
-        .filter(Column::ExpiresAt.lte(now))
-        .exec(tx)
+        .filter(Column::ExpiresAt.lte(change.now))
+        .exec(&**change)
         .await?;
-    Ok(Entity::find_by_id((subject, organisation)).one(tx).await?.is_none())
+    Ok(Entity::find_by_id((subject, organisation)).one(&**change).await?.is_none())
 }
 
 /// Adds roles to a subject's membership, or creates one.

@@ -89,3 +89,6 @@ CREATE TABLE directories (
     version integer NOT NULL,
     domains text NOT NULL
 );
+
+-- The URL that is called when the access of people has changed; empty for none.
+ALTER TABLE applications ADD COLUMN access_url text NOT NULL DEFAULT '';

@@ -15,6 +15,7 @@ use super::{
 };
 use crate::{
     Organisations,
+    applications::access_calls,
     audit::write::Record,
     call::Call,
     change::Change,
@@ -121,6 +122,10 @@ pub(crate) async fn update(
     }
     columns.extend(sign_in.columns(&*change, &found, &rights).await?);
     let only_this = (!expected.is_empty()).then_some(found.version);
+    let is_renamed = name.as_ref().is_some_and(|it| it.as_str() != found.display_name);
+    if is_renamed || external_id.as_ref().is_some_and(|it| *it != found.external_id) {
+        access_calls::about_organisation(&change, id).await?;
+    }
     write(&change, id, only_this, name, external_id, policy, columns).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.updated.v1", id, &event)]).await?;

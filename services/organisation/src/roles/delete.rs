@@ -7,6 +7,7 @@ use super::{VisibleRole, usage};
 use crate::{
     Organisations,
     access_requests::lifecycle::{self, Decision},
+    applications::access_calls,
     audit::write::Record,
     call::Call,
     change::Change,
@@ -84,6 +85,9 @@ pub(crate) async fn delete(
     role::Entity::delete_by_id(id).exec(&*change).await?;
     let event = RoleChanged { role_id: id.to_string() };
     change.publish([Event::optional("organisation.role.deleted.v1", id, &event)]).await?;
+    if found.role.is_application_role {
+        access_calls::about_application(&change, found.role.owner_id).await?;
+    }
     change.record(record).await?;
     change.commit(DeleteRoleResponse {}).await
 }

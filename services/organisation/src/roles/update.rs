@@ -6,6 +6,7 @@ use service::Event;
 use super::{VisibleRole, definition};
 use crate::{
     Organisations,
+    applications::access_calls,
     audit::write::Record,
     call::Call,
     domain::{
@@ -91,6 +92,9 @@ pub(crate) async fn update(
     }
     let event = RoleChanged { role_id: id.to_string() };
     change.publish([Event::optional("organisation.role.updated.v1", id, &event)]).await?;
+    if changed.is_application_role {
+        access_calls::about_application(&change, changed.owner_id).await?;
+    }
     change.record(record(&found, &changed)).await?;
     let answer = VisibleRole { role: changed, ..found }.into_proto();
     change.commit(UpdateRoleResponse { role: Some(answer) }).await

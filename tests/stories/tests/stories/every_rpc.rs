@@ -350,6 +350,7 @@ fn plausible_request(method: &MethodDescriptor, organisation: &str, invitation: 
         "permission" => "organisations.read",
         "action" => "invitations.create",
         "order_by" => "created_at",
+        "access_url" => "",
         "initiate_login_url" | "backchannel_logout_url" => "https://shop.example/login",
         "id_token_algorithm" => "RS256",
         _ => "A plausible text",

@@ -93,6 +93,7 @@ fn text(name: &str) -> &'static str {
         "redirect_url" => "https://timetable.example.com/welcome",
         "logout_url" => "https://timetable.example.com/goodbye",
         "initiate_login_url" => "https://timetable.example.com/login",
+        "access_url" => "https://hooks.example.com/access",
         "backchannel_logout_url" => "https://timetable.example.com/logout",
         "id_token_algorithm" => "RS256",
         "callback_url" => "https://example.com/callback",

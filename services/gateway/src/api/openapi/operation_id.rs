@@ -28,6 +28,7 @@ pub(super) fn of(method: &HttpMethod, path: &str) -> Option<&'static str> {
         (Get, "/api/me/memberships") => "listOwnMemberships",
         (Get, "/api/me/invitations") => "listOwnInvitations",
         (Get, "/api/me/access-requests") => "listOwnAccessRequests",
+        (Get, "/api/applications/{application_id}/access/{user_id}") => "getPersonAccess",
         (Get, "/api/me/applications") => "listOwnApplications",
 
         (Post, "/api/factor-challenges") => "beginFactorChallenge",

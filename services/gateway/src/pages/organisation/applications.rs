@@ -138,6 +138,8 @@ struct Typed {
     logout_urls: String,
     initiate_login_url: String,
     backchannel_logout_url: String,
+    /// `None` if the form does not have the field.
+    access_url: Option<String>,
     /// The people who can create an account. `Unspecified` if the form does not say it.
     registration: ApplicationRegistration,
     id_token_claims: bool,
@@ -169,6 +171,7 @@ impl Typed {
             logout_urls: form.text("logout_urls").to_owned(),
             initiate_login_url: form.text("initiate_login_url").trim().to_owned(),
             backchannel_logout_url: form.text("backchannel_logout_url").trim().to_owned(),
+            access_url: form.texts("access_url").next().map(|url| url.trim().to_owned()),
             registration: REGISTRATIONS
                 .into_iter()
                 .find(|(_, value, _)| *value == form.text("registration"))
@@ -194,6 +197,7 @@ impl Typed {
             logout_urls: application.logout_urls.join("\n"),
             initiate_login_url: application.initiate_login_url.clone(),
             backchannel_logout_url: application.backchannel_logout_url.clone(),
+            access_url: Some(application.access_url.clone()),
             registration: application.registration().max(ApplicationRegistration::Nobody),
             id_token_claims: application.id_token_claims,
             jwt_access_tokens: application.jwt_access_tokens,
@@ -214,6 +218,10 @@ impl Typed {
     /// Returns the choices for the registration: the value in the form, its words, and whether it is chosen.
     fn registrations(&self) -> [(&'static str, String, bool); 3] {
         REGISTRATIONS.map(|(it, value, message)| (value, say(message), it == self.registration))
+    }
+
+    fn access_url(&self) -> &str {
+        self.access_url.as_deref().unwrap_or_default()
     }
 
     fn has_api(&self, application: &Application) -> bool {
@@ -240,6 +248,10 @@ impl Typed {
                 "logout_urls" => &self.logout_urls,
                 "initiate_login_url" => &self.initiate_login_url,
                 "backchannel_logout_url" => &self.backchannel_logout_url,
+                "access_url" => {
+                    errors.add("access_url", say("application-access-url-wrong"));
+                    continue;
+                }
                 "api_application_id" => {
                     errors.add("api_application_id", say("application-api-gone"));
                     continue;

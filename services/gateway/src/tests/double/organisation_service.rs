@@ -266,6 +266,8 @@ answering!(InvitationImportService as services {
 });
 
 answering!(ApplicationService as services {
+    get_person_access(GetPersonAccessRequest) -> GetPersonAccessResponse =
+        GetPersonAccessResponse::default();
     list_own_applications(ListOwnApplicationsRequest) -> ListOwnApplicationsResponse =
         ListOwnApplicationsResponse::default();
     create_application(CreateApplicationRequest) -> CreateApplicationResponse =

@@ -1,5 +1,5 @@
 use api::organisation::v1::{
-    ArchiveOrganisationRequest, CreateApplicationRequest, CreateOrganisationRequest,
+    ArchiveOrganisationRequest, ClientAccess, CreateApplicationRequest, CreateOrganisationRequest,
     CreateRoleRequest, SuspendMembershipRequest,
 };
 use kernel::Duration;
@@ -8,7 +8,11 @@ use testkit::Bench;
 use super::*;
 use crate::{
     applications::tests::{add_role, create, get_client, grant, is_authenticated, new},
-    entity::{audit_record, person},
+    entity::{
+        audit_record,
+        membership::{self, Column as Membership},
+        person,
+    },
     testing::{Account, Stage, reason},
 };
 
@@ -18,7 +22,6 @@ testkit::on_both_databases!(
     t12_only_an_active_member_has_access,
     an_open_application_closes_while_its_organisation_is_archived,
     access_is_listed_in_the_order_of_the_organisations_names,
-    the_own_organisation_is_among_the_first_hundred,
     access_has_the_external_identifier_and_the_permissions_of_all_roles,
 );
 
@@ -177,28 +180,6 @@ async fn access_is_listed_in_the_order_of_the_organisations_names(bench: Bench) 
     ] {
         assert_eq!(access(&stage, &application, &ada, only_at).await, expected, "{only_at}");
     }
-}
-
-async fn the_own_organisation_is_among_the_first_hundred(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("Zeta Holdings").await;
-    let application = create(&owner, &root).await.id;
-    let ada = stage.person("ada@example.com");
-    let mut organisations = vec![root.clone()];
-    for number in 0..MAX_ORGANISATIONS {
-        organisations.push(stage.organisation(&owner, &format!("School {number}"), &root).await);
-    }
-    for at in &organisations {
-        stage.grant(&ada, at.parse().unwrap(), &["user"]).await;
-        owner
-            .applications()
-            .grant_application_access(grant(&application, at, &ada, &[]))
-            .await
-            .unwrap();
-    }
-    let access = access(&stage, &application, &ada, "").await;
-    assert_eq!(access.len(), 100);
-    assert_eq!(access[99], "Zeta Holdings: user");
 }
 
 async fn access_has_the_external_identifier_and_the_permissions_of_all_roles(bench: Bench) {

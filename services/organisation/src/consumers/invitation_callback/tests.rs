@@ -1,13 +1,17 @@
 use std::sync::Arc;
 
 use api::organisation::v1::{AcceptInvitationRequest, RevokeInvitationRequest};
+use base64::{Engine as _, engine::general_purpose::STANDARD};
 use db::outbox;
 use kernel::{Duration, SealKey};
+use ring::hmac;
 use sea_orm::{IntoActiveModel as _, entity::prelude::*, sea_query::Expr};
+use service::WebhookFailure;
 use testkit::{Bench, HttpSink, eventually};
 
 use super::*;
 use crate::{
+    applications::callback::sign,
     domain::role::BuiltIn,
     testing::{Account, Stage, application_row},
 };

@@ -61,6 +61,7 @@ pub(super) fn one(
         ("logout URLs", application.logout_urls.join(" ")),
         ("login URL", application.initiate_login_url),
         ("back-channel URL", application.backchannel_logout_url),
+        ("access URL", application.access_url),
         ("callback hosts", application.callback_hosts.join(" ")),
         ("algorithm", application.id_token_algorithm),
         ("scopes", application.scopes.join(" ")),

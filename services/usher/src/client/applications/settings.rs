@@ -25,6 +25,9 @@ pub struct Settings {
     /// option several times.
     #[arg(long, value_name = "HOST")]
     callback_host: Vec<String>,
+    /// Address that is called when the access of people has changed. Its host must be a callback host.
+    #[arg(long, value_name = "URL")]
+    access_url: Option<String>,
     /// Algorithm that signs ID tokens. A new application gets RS256 without this option.
     #[arg(long, value_parser = ["RS256", "ES256"])]
     algorithm: Option<String>,
@@ -113,6 +116,7 @@ impl NewApplication {
             logout_urls: settings.logout_url,
             initiate_login_url: settings.initiate_login_url.unwrap_or_default(),
             backchannel_logout_url: settings.backchannel_logout_url.unwrap_or_default(),
+            access_url: settings.access_url.unwrap_or_default(),
             callback_hosts: settings.callback_host,
             id_token_algorithm: settings.algorithm.unwrap_or_default(),
             scopes: settings.scope,
@@ -145,6 +149,7 @@ impl Changes {
             ("logout_urls", !settings.logout_url.is_empty()),
             ("initiate_login_url", settings.initiate_login_url.is_some()),
             ("backchannel_logout_url", settings.backchannel_logout_url.is_some()),
+            ("access_url", settings.access_url.is_some()),
             ("callback_hosts", !settings.callback_host.is_empty()),
             ("id_token_algorithm", settings.algorithm.is_some()),
             ("scopes", !settings.scope.is_empty()),
@@ -172,6 +177,7 @@ impl Changes {
             logout_urls: without_empty(settings.logout_url),
             initiate_login_url: settings.initiate_login_url.unwrap_or_default(),
             backchannel_logout_url: settings.backchannel_logout_url.unwrap_or_default(),
+            access_url: settings.access_url.unwrap_or_default(),
             callback_hosts: without_empty(settings.callback_host),
             id_token_algorithm: settings.algorithm.unwrap_or_default(),
             scopes: without_empty(settings.scope),

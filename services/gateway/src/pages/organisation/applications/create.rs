@@ -90,6 +90,7 @@ pub(super) async fn create(
         // The default is what every application understands.
         id_token_algorithm: String::new(),
         backchannel_logout_url: typed.backchannel_logout_url.clone(),
+        access_url: typed.access_url().to_owned(),
         // The settings can change these defaults.
         scopes: Vec::new(),
         registration: ApplicationRegistration::Unspecified.into(),

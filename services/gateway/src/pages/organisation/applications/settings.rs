@@ -187,6 +187,10 @@ impl Settings {
                 ),
             ),
             ("for_organisations_below", is_below_changed.then(|| now(&say(below)))),
+            (
+                "access_url",
+                typed.access_url.as_ref().and_then(|url| text(url, stored.access_url())),
+            ),
             ("logout_urls", text(&typed.logout_urls, &stored.logout_urls)),
             ("initiate_login_url", text(&typed.initiate_login_url, &stored.initiate_login_url)),
             (
@@ -321,6 +325,9 @@ fn update(id: String, typed: &Typed, form: &Form) -> UpdateApplicationRequest {
     if typed.for_organisations_below.is_some() {
         fields.push("for_organisations_below");
     }
+    if typed.access_url.is_some() {
+        fields.push("access_url");
+    }
     if typed.api_application_id.is_some() {
         fields.extend(["id_token_claims", "jwt_access_tokens", "api_application_id"]);
     }
@@ -342,6 +349,7 @@ fn update(id: String, typed: &Typed, form: &Form) -> UpdateApplicationRequest {
             logout_urls: lines(&typed.logout_urls),
             initiate_login_url: typed.initiate_login_url.clone(),
             backchannel_logout_url: typed.backchannel_logout_url.clone(),
+            access_url: typed.access_url().to_owned(),
             id_token_claims: typed.id_token_claims,
             jwt_access_tokens: typed.jwt_access_tokens,
             api_application_id: typed.api_application_id.clone().unwrap_or_default(),

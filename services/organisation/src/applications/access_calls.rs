@@ -1,0 +1,89 @@
+//! Decides which applications are called at their access URL. The events are part of the change that causes them.
+
+use api::organisation::v1::AccessChanged;
+use kernel::Uuid;
+use sea_orm::{
+    ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::Expr,
+};
+use service::Event;
+
+use crate::{
+    change::Change,
+    entity::{
+        ancestor,
+        application::{self, Column},
+        application_access::{self, Column as Access},
+    },
+};
+
+/// The `type` in the body of a call.
+pub(crate) const TYPE: &str = "access.changed";
+
+/// Calls an application about one person.
+pub(super) async fn about_access(
+    change: &Change<'_>,
+    subject: Uuid,
+    application: Uuid,
+) -> Result<(), DbErr> {
+    publish(change, Column::Id.eq(application), Some(subject)).await
+}
+
+/// Calls the applications to which a member has access at an organisation. Call it before the access is deleted.
+pub(crate) async fn about_member(
+    change: &Change<'_>,
+    subject: Uuid,
+    organisation: Uuid,
+) -> Result<(), DbErr> {
+    let held = Access::SubjectId.eq(subject).and(Access::OrganisationId.eq(organisation));
+    publish(change, with_access(held), Some(subject)).await
+}
+
+/// Calls all applications to which a person has access.
+pub(crate) async fn about_person(change: &Change<'_>, subject: Uuid) -> Result<(), DbErr> {
+    publish(change, with_access(Access::SubjectId.eq(subject)), Some(subject)).await
+}
+
+/// Tells an application to compare everybody.
+pub(crate) async fn about_application(change: &Change<'_>, application: Uuid) -> Result<(), DbErr> {
+    publish(change, Column::Id.eq(application), None).await
+}
+
+/// Tells the applications that people use at an organisation to compare everybody.
+pub(crate) async fn about_organisation(
+    change: &Change<'_>,
+    organisation: Uuid,
+) -> Result<(), DbErr> {
+    publish(change, with_access(Access::OrganisationId.eq(organisation)), None).await
+}
+
+/// Tells the applications that people use at an organisation, or below it, to compare everybody.
+pub(crate) async fn about_subtree(change: &Change<'_>, organisation: Uuid) -> Result<(), DbErr> {
+    let inside = Access::OrganisationId.in_subquery(ancestor::subtree(organisation));
+    publish(change, with_access(inside), None).await
+}
+
+fn with_access(condition: Expr) -> Expr {
+    let held = application_access::Entity::find().select_only().column(Access::ApplicationId);
+    Column::Id.in_subquery(held.filter(condition).into_query())
+}
+
+/// Publishes an event for each of these applications that has an access URL.
+async fn publish(
+    change: &Change<'_>,
+    applications: Expr,
+    subject: Option<Uuid>,
+) -> Result<(), DbErr> {
+    let called = application::Entity::find()
+        .select_only()
+        .column(Column::Id)
+        .filter(applications)
+        .filter(Column::AccessUrl.ne(""));
+    let user_id = subject.map(|id| id.to_string()).unwrap_or_default();
+    for id in called.into_tuple::<Uuid>().all(&**change).await? {
+        let event = AccessChanged { application_id: id.to_string(), user_id: user_id.clone() };
+        change
+            .publish([Event::required("organisation.application.callback.v1", id, &event)])
+            .await?;
+    }
+    Ok(())
+}

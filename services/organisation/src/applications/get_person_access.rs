@@ -1,0 +1,72 @@
+use api::organisation::v1::{GetPersonAccessRequest, GetPersonAccessResponse};
+use db::PageRequest;
+use kernel::{Fields, parse_id};
+use sea_orm::EntityTrait as _;
+
+use super::{find_visible_to, held};
+use crate::{
+    Organisations,
+    call::Call,
+    domain::{permission::Permission, rights::Denied},
+    entity::{application, organisation::Column, person, role},
+    error::Error,
+};
+
+/// Returns the claims that a token of an application would have for a person, one page of organisations at a time.
+///
+/// Needs `members.read` at the application's organisation.
+pub(crate) async fn get_person_access(
+    service: &Organisations,
+    call: &Call,
+    request: GetPersonAccessRequest,
+) -> Result<GetPersonAccessResponse, Error> {
+    let GetPersonAccessRequest { application_id, user_id, page_size, page_token } = request;
+    let mut fields = Fields::default();
+    let application = fields.read("application_id", parse_id(&application_id));
+    let user = fields.read("user_id", parse_id(&user_id));
+    let page = PageRequest::parse_large(&mut fields, page_size, &page_token);
+    let (Some(application), Some(user), Some(page)) = (application, user, page) else {
+        return Err(Error::Invalid(fields));
+    };
+
+    let database = service.database.read();
+    let now = service.clock.now();
+    let found = application::Entity::find_by_id(application).one(database).await?;
+    let found = found.ok_or(Error::ApplicationNotFound)?;
+    // An archived organisation gives no rights, but its back ends must learn that nobody has access now.
+    if !call
+        .rights(database, found.organisation_id, now)
+        .await?
+        .allow_from(0, Permission::MembersRead)
+    {
+        let visible = find_visible_to(database, application, call, now).await?;
+        return Err(visible.map_or(Error::ApplicationNotFound, |_| {
+            Denied::Missing(Permission::MembersRead).into()
+        }));
+    }
+    let all = held::organisations(&found, user, now);
+    // An identifier never changes, so no organisation moves to a page that was read already.
+    let at = page.apply(all.clone(), None::<Column>, Column::Id);
+    let mut access = held::access_at(database, &found, user, at).await?;
+    // A later page can be empty. Its token must not reveal the name of a stranger.
+    if access.is_empty() && (page.after.is_none() || all.one(database).await?.is_none()) {
+        return Err(Error::AccessNotFound);
+    }
+    access.sort_by(|a, b| a.organisation_id.cmp(&b.organisation_id));
+    let page = page.cut(access, |it| parse_id(&it.organisation_id).unwrap_or_default());
+    let own = held::own_access(database, &found, user, now).await?;
+    let default = role::Entity::find_by_id(found.default_role_id).one(database).await?;
+    let person = person::Entity::find_by_id(user).one(database).await?;
+    let (email, display_name) = person.map(|it| (it.email, it.display_name)).unwrap_or_default();
+    Ok(GetPersonAccessResponse {
+        user_id: user.to_string(),
+        email,
+        display_name,
+        roles: held::flat_roles(&found, &own, default.as_ref()),
+        organisations: page.rows,
+        next_page_token: page.next_page_token,
+    })
+}
+
+#[cfg(test)]
+mod tests;

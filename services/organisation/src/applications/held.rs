@@ -1,0 +1,132 @@
+//! The access that a person has to an application now. Tokens and back ends both get it from here.
+
+use std::collections::BTreeSet;
+
+use api::organisation::v1::ClientAccess;
+use kernel::{Time, Uuid};
+use sea_orm::{
+    ConnectionTrait, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*,
+};
+
+use crate::entity::{
+    ancestor, application,
+    application_access::{self, Column as Access},
+    membership::{self, Column as Membership},
+    organisation::{self, Column as Organisation},
+    role,
+};
+
+/// Selects the organisations at which a person has access to an application.
+///
+/// Only active memberships count, at organisations that are not archived and can still use the application.
+pub(super) fn organisations(
+    application: &application::Model,
+    user: Uuid,
+    now: Time,
+) -> Select<organisation::Entity> {
+    let granted_at = granted(application, user).select_only().column(Access::OrganisationId);
+    let member_at = membership::Entity::find()
+        .select_only()
+        .column(Membership::OrganisationId)
+        .filter(Membership::SubjectId.eq(user))
+        .filter(membership::is_active(now));
+    let only = (!application.for_organisations_below).then_some(application.organisation_id);
+    organisation::Entity::find()
+        .filter(Organisation::Id.in_subquery(granted_at.into_query()))
+        .filter(Organisation::Id.in_subquery(member_at.into_query()))
+        .filter(Organisation::Id.in_subquery(ancestor::subtree(application.organisation_id)))
+        .filter(Organisation::ArchivedBy.is_null())
+        .apply_if(only, |rows, id| rows.filter(Organisation::Id.eq(id)))
+}
+
+fn granted(application: &application::Model, user: Uuid) -> Select<application_access::Entity> {
+    application_access::Entity::find()
+        .filter(Access::SubjectId.eq(user))
+        .filter(Access::ApplicationId.eq(application.id))
+}
+
+/// Returns the access of a person at some of their [`organisations`], in the order of the names.
+pub(super) async fn access_at(
+    connection: &impl ConnectionTrait,
+    application: &application::Model,
+    user: Uuid,
+    at: Select<organisation::Entity>,
+) -> Result<Vec<ClientAccess>, DbErr> {
+    let to_organisation = application_access::Entity::belongs_to(organisation::Entity)
+        .from(Access::OrganisationId)
+        .to(Organisation::Id);
+    let rows = granted(application, user)
+        .select_only()
+        .column(Access::OrganisationId)
+        .column(Organisation::DisplayName)
+        .column(Organisation::ExternalId)
+        .column(role::Column::Key)
+        .column(role::Column::ApplicationPermissions)
+        .join(JoinType::InnerJoin, to_organisation.into())
+        .join(JoinType::InnerJoin, application_access::Relation::Role.def())
+        .filter(
+            Access::OrganisationId
+                .in_subquery(at.select_only().column(Organisation::Id).into_query()),
+        )
+        .order_by_asc(Organisation::SearchName)
+        .order_by_asc(Organisation::Id);
+    Ok(group(rows.into_tuple().all(connection).await?))
+}
+
+/// Returns the access of a person at the application's own organisation: one entry, or none.
+pub(super) async fn own_access(
+    connection: &impl ConnectionTrait,
+    application: &application::Model,
+    user: Uuid,
+    now: Time,
+) -> Result<Vec<ClientAccess>, DbErr> {
+    let own = organisations(application, user, now)
+        .filter(Organisation::Id.eq(application.organisation_id));
+    access_at(connection, application, user, own).await
+}
+
+/// Returns the roles of a person with access, for an application that does not look at organisations.
+///
+/// A school's `admin` must not be an `admin` of the whole application. So only the roles at its own organisation
+/// count, and the default role if every organisation could give it.
+pub(super) fn flat_roles(
+    application: &application::Model,
+    access: &[ClientAccess],
+    default: Option<&role::Model>,
+) -> Vec<String> {
+    let own = application.organisation_id.to_string();
+    let held = access.iter().filter(|it| it.organisation_id == own).flat_map(|it| &it.roles);
+    let default = default.filter(|role| role.given_below != Some(false)).map(|role| &role.key);
+    held.chain(default).cloned().collect::<BTreeSet<_>>().into_iter().collect()
+}
+
+/// A role of the person, with its permissions, and the organisation: its identifier, name and external
+/// identifier.
+type Row = (Uuid, String, String, String, String);
+
+/// Groups the roles at each organisation, and sorts them and their permissions.
+fn group(rows: Vec<Row>) -> Vec<ClientAccess> {
+    let mut access = Vec::<ClientAccess>::new();
+    for (organisation, name, external_id, role, permissions) in rows {
+        let organisation_id = organisation.to_string();
+        if access.last().is_none_or(|last| last.organisation_id != organisation_id) {
+            access.push(ClientAccess {
+                organisation_id,
+                organisation_display_name: name,
+                organisation_external_id: external_id,
+                ..Default::default()
+            });
+        }
+        if let Some(last) = access.last_mut() {
+            last.roles.push(role);
+            last.permissions.extend(permissions.split_whitespace().map(str::to_owned));
+        }
+    }
+    for at in &mut access {
+        at.roles.sort();
+        at.permissions.sort();
+        at.permissions.dedup();
+    }
+    access
+}

@@ -1,0 +1,224 @@
+use std::sync::Arc;
+
+use api::organisation::v1::*;
+use kernel::Duration;
+use prost_types::FieldMask;
+use serde_json::Value;
+use testkit::{Bench, HttpRequest, HttpSink, eventually};
+
+use crate::testing::{Account, Stage, violations};
+
+testkit::on_both_databases!(
+    each_change_of_a_person_calls_the_application,
+    a_change_for_many_people_asks_for_a_comparison,
+    the_end_of_a_membership_calls_the_application,
+    the_host_of_the_access_url_stays_a_callback_host,
+);
+
+/// An application with an access URL, to which Ada has access at a trust.
+struct Scene {
+    stage: Stage,
+    owner: Account,
+    ada: Account,
+    trust: String,
+    application: Application,
+    sink: HttpSink,
+    seen: usize,
+}
+
+fn mask(path: &str) -> Option<FieldMask> {
+    Some(FieldMask { paths: vec![path.to_owned()] })
+}
+
+impl Scene {
+    async fn set(mut bench: Bench) -> Self {
+        let (sink, access_url) = HttpSink::start(&[]).await;
+        Arc::make_mut(&mut bench.infra.settings).callback_private_networks = true;
+        let stage = Stage::set(bench).await;
+        let (owner, root) = stage.root("HEE").await;
+        let request = CreateApplicationRequest {
+            organisation_id: root.clone(),
+            display_name: "TIS".to_owned(),
+            callback_hosts: vec![access_url.split('/').nth(2).unwrap().to_owned()],
+            access_url,
+            ..Default::default()
+        };
+        let created = owner.applications().create_application(request).await.unwrap();
+        let application = created.into_inner().application.unwrap();
+        let trust = stage.organisation(&owner, "Trust", &root).await;
+        let ada = stage.member("ada@example.com", &trust, &["user"]).await;
+        let mut scene = Self { stage, owner, ada, trust, application, sink, seen: 0 };
+        scene.grant().await;
+        scene
+    }
+
+    async fn grant(&mut self) {
+        let request = GrantApplicationAccessRequest {
+            application_id: self.application.id.clone(),
+            organisation_id: self.trust.clone(),
+            user_id: self.ada.id.to_string(),
+            ..Default::default()
+        };
+        self.owner.applications().grant_application_access(request).await.unwrap();
+        self.is_called_about_ada().await;
+    }
+
+    /// Waits for the next call, and returns the person whom it names.
+    async fn next_call(&mut self) -> Value {
+        let got: HttpRequest =
+            eventually("a call", async || self.sink.got().into_iter().nth(self.seen)).await;
+        self.seen += 1;
+        assert!(got.header("webhook-signature").starts_with("v1,"));
+        let mut body: Value = serde_json::from_str(&got.body).unwrap();
+        assert_eq!(body["type"], "access.changed");
+        let data = body["data"].as_object_mut().unwrap();
+        let user = data.remove("user_id").unwrap_or_default();
+        assert_eq!(
+            body["data"],
+            serde_json::json!({ "application_id": self.application.id }),
+            "it has no roles"
+        );
+        user
+    }
+
+    async fn is_called_about_ada(&mut self) {
+        assert_eq!(self.next_call().await, self.ada.id.to_string());
+    }
+
+    async fn is_told_to_compare(&mut self) {
+        assert_eq!(self.next_call().await, Value::Null);
+    }
+
+    async fn update(&self, path: &str, application: Application) -> Result<(), tonic::Status> {
+        let application = Some(Application { id: self.application.id.clone(), ..application });
+        let request =
+            UpdateApplicationRequest { application, update_mask: mask(path), ..Default::default() };
+        self.owner.applications().update_application(request).await.map(drop)
+    }
+}
+
+async fn each_change_of_a_person_calls_the_application(bench: Bench) {
+    let mut scene = Scene::set(bench).await;
+    let organisation_id = scene.trust.clone();
+    let user_id = scene.ada.id.to_string();
+    let mut memberships = scene.owner.memberships();
+    let request = SuspendMembershipRequest {
+        organisation_id: organisation_id.clone(),
+        user_id: user_id.clone(),
+        ..Default::default()
+    };
+    memberships.suspend_membership(request).await.unwrap();
+    scene.is_called_about_ada().await;
+    let request = ResumeMembershipRequest {
+        organisation_id: organisation_id.clone(),
+        user_id: user_id.clone(),
+        ..Default::default()
+    };
+    memberships.resume_membership(request).await.unwrap();
+    scene.is_called_about_ada().await;
+    let request = WithdrawApplicationAccessRequest {
+        application_id: scene.application.id.clone(),
+        organisation_id: organisation_id.clone(),
+        user_id: user_id.clone(),
+        ..Default::default()
+    };
+    scene.owner.applications().withdraw_application_access(request).await.unwrap();
+    scene.is_called_about_ada().await;
+    scene.grant().await;
+    let request = RemoveMembershipRequest { organisation_id, user_id, ..Default::default() };
+    memberships.remove_membership(request).await.unwrap();
+    scene.is_called_about_ada().await;
+}
+
+async fn a_change_for_many_people_asks_for_a_comparison(bench: Bench) {
+    let mut scene = Scene::set(bench).await;
+    let mut organisations = scene.owner.organisations();
+    for path in ["external_id", "display_name"] {
+        let organisation = Organisation {
+            id: scene.trust.clone(),
+            external_id: "RF4".to_owned(),
+            display_name: "Barking".to_owned(),
+            ..Default::default()
+        };
+        let request = UpdateOrganisationRequest {
+            organisation: Some(organisation),
+            update_mask: mask(path),
+            ..Default::default()
+        };
+        organisations.update_organisation(request).await.unwrap();
+        scene.is_told_to_compare().await;
+    }
+    let request = ArchiveOrganisationRequest { id: scene.trust.clone(), ..Default::default() };
+    organisations.archive_organisation(request).await.unwrap();
+    scene.is_told_to_compare().await;
+    let request = RestoreOrganisationRequest { id: scene.trust.clone(), ..Default::default() };
+    organisations.restore_organisation(request).await.unwrap();
+    scene.is_told_to_compare().await;
+
+    let mut roles = scene.owner.roles();
+    let request = CreateRoleRequest {
+        application_id: scene.application.id.clone(),
+        key: "clerk".to_owned(),
+        ..Default::default()
+    };
+    let id = roles.create_role(request).await.unwrap().into_inner().role.unwrap().id;
+    let role =
+        Role { id: id.clone(), permissions: vec!["people.read".to_owned()], ..Default::default() };
+    let request = UpdateRoleRequest {
+        role: Some(role),
+        update_mask: mask("permissions"),
+        ..Default::default()
+    };
+    roles.update_role(request).await.unwrap();
+    scene.is_told_to_compare().await;
+    roles.delete_role(DeleteRoleRequest { id, ..Default::default() }).await.unwrap();
+    scene.is_told_to_compare().await;
+
+    let closed = Application { for_organisations_below: Some(false), ..Default::default() };
+    scene.update("for_organisations_below", closed).await.unwrap();
+    scene.is_told_to_compare().await;
+}
+
+async fn the_end_of_a_membership_calls_the_application(bench: Bench) {
+    let mut scene = Scene::set(bench).await;
+    let membership = Membership {
+        organisation_id: scene.trust.clone(),
+        user_id: scene.ada.id.to_string(),
+        expires_at: Some(api::timestamp(scene.stage.now() + Duration::minutes(1))),
+        ..Default::default()
+    };
+    let request = UpdateMembershipRequest {
+        membership: Some(membership),
+        update_mask: mask("expires_at"),
+        ..Default::default()
+    };
+    scene.owner.memberships().update_membership(request).await.unwrap();
+    scene.is_called_about_ada().await;
+    scene.stage.pass(Duration::minutes(2));
+    scene.is_called_about_ada().await;
+}
+
+async fn the_host_of_the_access_url_stays_a_callback_host(bench: Bench) {
+    let scene = Scene::set(bench).await;
+    let elsewhere =
+        Application { access_url: "https://other.example/access".to_owned(), ..Default::default() };
+    for path in ["access_url", "callback_hosts"] {
+        assert_eq!(
+            violations(scene.update(path, elsewhere.clone()).await),
+            ["application.access_url"]
+        );
+    }
+    let request = CreateApplicationRequest {
+        organisation_id: scene.trust.clone(),
+        display_name: "Rota".to_owned(),
+        access_url: elsewhere.access_url,
+        ..Default::default()
+    };
+    assert_eq!(
+        violations(scene.owner.applications().create_application(request).await),
+        ["access_url"]
+    );
+    for path in ["access_url", "callback_hosts"] {
+        scene.update(path, Application::default()).await.unwrap();
+    }
+}
