@@ -37,6 +37,8 @@ pub enum Role {
     Mailer,
     /// `usher serve gateway`.
     Gateway,
+    /// `usher serve keycloak`.
+    Keycloak,
 }
 
 impl Role {
@@ -50,6 +52,7 @@ impl Role {
             Self::Notification => "notification",
             Self::Mailer => "mailer",
             Self::Gateway => "gateway",
+            Self::Keycloak => "keycloak",
         }
     }
 
@@ -60,14 +63,17 @@ impl Role {
             Self::Notification => (50053, 9466),
             Self::Mailer => (0, 9467),
             Self::Gateway => (8080, 9468),
+            Self::Keycloak => (8081, 9469),
             Self::AllInOne | Self::Migrate => (8080, 9464),
         }
     }
 
     pub(crate) fn reads(self, setting: &Setting) -> bool {
         match self {
-            // Its services call each other without TLS, on this machine.
-            Self::AllInOne => !setting.name.starts_with("tls_"),
+            // Its services call each other without TLS, on this machine. It has no Keycloak service.
+            Self::AllInOne => {
+                !setting.name.starts_with("tls_") && setting.read_by != [Self::Keycloak]
+            }
             Self::Migrate => ["environment", "allow_embedded", "database_url", "database_pool"]
                 .contains(&setting.name),
             role => setting.read_by.contains(&role),

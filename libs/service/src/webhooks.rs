@@ -100,7 +100,7 @@ impl Webhooks {
     }
 
     /// Creates a client for a URL that the operator has chosen.
-    pub(crate) fn trusted() -> Self {
+    pub fn trusted() -> Self {
         Self { private_networks: true, this_machine: true, allows_local_http: true }
     }
 

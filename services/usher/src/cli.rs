@@ -208,6 +208,8 @@ pub enum Service {
     Mailer,
     /// Web pages and the REST API.
     Gateway,
+    /// Optional: keeps the users of a Keycloak in step with one application.
+    Keycloak,
 }
 
 impl From<Service> for Role {
@@ -218,6 +220,7 @@ impl From<Service> for Role {
             Service::Notification => Self::Notification,
             Service::Mailer => Self::Mailer,
             Service::Gateway => Self::Gateway,
+            Service::Keycloak => Self::Keycloak,
         }
     }
 }
@@ -348,8 +351,9 @@ mod tests {
     #[test]
     fn the_chart_gives_each_service_its_secrets() {
         let template = include_str!("../../../deploy/chart/templates/services.yaml");
-        for service in Service::value_variants() {
-            let role = Role::from(*service);
+        let roles = Service::value_variants().iter().map(|service| Role::from(*service));
+        // It runs beside a Keycloak, once for each application, so the chart does not have it.
+        for role in roles.filter(|role| *role != Role::Keycloak) {
             let (_, part) = template.split_once(&format!("\"{}\" (dict", role.name())).unwrap();
             let (_, list) = part.split_once("\"secrets\" (list").unwrap();
             let (list, _) = list.split_once(')').unwrap();
@@ -393,7 +397,10 @@ mod tests {
     fn the_example_settings_are_valid_for_every_service() {
         let text = include_str!("../../../deploy/usher.toml");
         let file = tempfile::NamedTempFile::new().unwrap();
-        for service in Service::value_variants() {
+        // The optional Keycloak service has its own example in `deploy/keycloak.md`.
+        for service in
+            Service::value_variants().iter().filter(|it| !matches!(it, Service::Keycloak))
+        {
             let parse = |text: &str| {
                 std::fs::write(file.path(), text).unwrap();
                 let raw = service::RawSettings::load(Some(file.path())).unwrap();

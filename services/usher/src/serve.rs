@@ -84,6 +84,7 @@ async fn build(role: Role, infra: &Infra) -> anyhow::Result<Module> {
         Role::Notification => notification::build(infra).await,
         Role::Mailer => mailer::build(infra),
         Role::Gateway => gateway::build(infra),
+        Role::Keycloak => keycloak::build(infra),
         Role::AllInOne | Role::Migrate => anyhow::bail!("{} is not one service", role.name()),
     }
 }

@@ -14,7 +14,7 @@ Usage:
   cargo xtask test [--] [ARGS...]   Run the tests, with real servers.
   cargo xtask servers               Only start the servers, and keep them running.
   cargo xtask clients [NAME]        Run clients of other makers against Usher.
-  cargo xtask directories           Let staff sign in at a real Keycloak, and find them in LDAP.
+  cargo xtask directories           Run the stories that need a real Keycloak.
   cargo xtask bench [ARGS...]       Measure the speed of Usher, with a release build.
   cargo xtask faults [ARGS...]      Kill services and cut networks, and count lost mails.
   cargo xtask cluster               Install Usher on a real Kubernetes, and disturb it.
@@ -60,8 +60,8 @@ and Maven. With NAME, only the tests with that text in their name run:
 
   cargo xtask clients oauth2_proxy
 
-`directories` runs flow 2 of source 001 in a browser, with Keycloak in front of slapd. It needs
-Java 17 and Maven, and downloads Keycloak from Maven Central.
+`directories` runs flow 2 of source 001 in a browser, with Keycloak in front of slapd, and
+`usher serve keycloak`. It needs Java 17 and Maven, and downloads Keycloak from Maven Central.
 
 `bench` starts the same servers, and prints its report on standard output. `cargo xtask bench
 --help` lists the measurements.

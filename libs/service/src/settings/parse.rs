@@ -139,3 +139,18 @@ pub(super) fn parse_parts(text: &str) -> Result<Vec<String>, ()> {
         })
         .collect()
 }
+
+/// The URL of a realm of Keycloak, without a slash at its end.
+pub(super) fn parse_realm_url(text: &str) -> Result<String, ()> {
+    let url = url::Url::parse(text.trim_end_matches('/')).map_err(|_| ())?;
+    let is_realm = url.path().rsplit('/').nth(1) == Some("realms");
+    let is_plain = url.query().is_none() && url.fragment().is_none() && url.password().is_none();
+    let is_allowed = crate::Webhooks::trusted().check(&url).is_ok();
+    if is_realm && is_plain && is_allowed { Ok(url.into()) } else { Err(()) }
+}
+
+/// The path of a group of Keycloak. It cannot be the root, which would include every group of the realm.
+pub(super) fn parse_group_path(text: &str) -> Result<String, ()> {
+    let mut names = text.strip_prefix('/').ok_or(())?.split('/');
+    if names.any(|name| ["", ".", ".."].contains(&name)) { Err(()) } else { Ok(text.to_owned()) }
+}

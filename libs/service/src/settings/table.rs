@@ -10,15 +10,16 @@ use bus::{BusUrl, RetrySteps};
 use cache::CacheUrl;
 use db::DatabaseUrl;
 use ipnet::IpNet;
-use kernel::{EmailAddress, MailDomain, parse_origin};
+use kernel::{EmailAddress, MailDomain, Uuid, parse_id, parse_origin};
 use lettre::{Address, transport::smtp::client::Certificate};
 use secrecy::SecretString;
 
 use super::{Environment, LogFormat, Role, parse::*, reader::Reader};
 use crate::{DkimKey, MailUrl, ReturnTag, SmsUrl};
-use Role::{Gateway, Identity, Mailer, Notification, Organisation};
+use Role::{Gateway, Identity, Keycloak, Mailer, Notification, Organisation};
 
-const ALL: &[Role] = &[Identity, Organisation, Notification, Mailer, Gateway];
+const ALL: &[Role] = &[Identity, Organisation, Notification, Mailer, Gateway, Keycloak];
+const CACHING: &[Role] = &[Identity, Organisation, Notification, Mailer, Gateway];
 const STORING: &[Role] = &[Identity, Organisation, Notification];
 const QUEUEING: &[Role] = &[Identity, Organisation, Notification, Mailer];
 
@@ -110,10 +111,10 @@ settings! {
         secret("certificates in PEM", "", QUEUEING),
         "Certificate authorities that the broker may use, in addition to the public ones";
     cache_url: CacheUrl = |it| it.needed(CacheUrl::parse, CacheUrl::Memory);
-        secret("redis://USER:PASSWORD@HOST/DB, rediss://… or memory:", "", ALL),
+        secret("redis://USER:PASSWORD@HOST/DB, rediss://… or memory:", "", CACHING),
         "The cache";
     cache_ca: Option<String> = |it| it.optional(parse_certificates);
-        secret("certificates in PEM", "", ALL),
+        secret("certificates in PEM", "", CACHING),
         "Certificate authorities that the cache may use, instead of the public ones";
     smtp_url: MailUrl = |it| it.needed(MailUrl::parse, MailUrl::Mailbox(PathBuf::new()));
         secret("smtps://USER:PASSWORD@HOST:PORT, smtp://USER:PASSWORD@HOST:PORT?tls=required (without a password also tls=opportunistic or tls=none; on this machine tls is optional) or mailbox:DIRECTORY", "", &[Mailer]),
@@ -152,7 +153,7 @@ settings! {
         plain("http://HOST or https://HOST, without a path", "http://127.0.0.1:8080", ALL),
         "The address of the gateway for people; links in mails begin with it";
     listen: SocketAddr = |it| it.address(|ports| ports.0);
-        plain("ADDRESS:PORT", "127.0.0.1 and 50051 identity, 50052 organisation, 50053 notification, 8080 gateway", ALL),
+        plain("ADDRESS:PORT", "127.0.0.1 and 50051 identity, 50052 organisation, 50053 notification, 8080 gateway, 8081 keycloak", ALL),
         "The address at which the service listens";
     trusted_proxies: Vec<IpNet> = |it| it.parse_or(parse_networks, Vec::new());
         plain("none, or addresses and networks such as 10.0.0.0/8, separated by commas", "none in development; production needs it", &[Gateway]),
@@ -164,7 +165,7 @@ settings! {
         plain("one line, such as help@example.com", "", &[Gateway]),
         "The contact that the sign-in page names to people whose account is suspended";
     management_listen: SocketAddr = |it| it.address(|ports| ports.1);
-        plain("ADDRESS:PORT", "127.0.0.1 and 9464 identity, 9465 organisation, 9466 notification, 9467 mailer, 9468 gateway", ALL),
+        plain("ADDRESS:PORT", "127.0.0.1 and 9464 identity, 9465 organisation, 9466 notification, 9467 mailer, 9468 gateway, 9469 keycloak", ALL),
         "The address of /livez, /readyz and /metrics (plain HTTP)";
     identity_url: String = |it| it.parse(parse_origin);
         plain("http://HOST:PORT or https://HOST:PORT", "http://127.0.0.1:50051", ALL),
@@ -194,7 +195,7 @@ settings! {
         secret("secrets of at least 32 characters without commas, separated by commas", "", &[Identity, Organisation, Notification]),
         "Earlier values of secret_key. What was signed or sealed with them stays valid";
     service_secret: SecretString = |it| it.account_secret();
-        secret("at least 32 characters", "", &[Organisation, Notification, Mailer, Gateway]),
+        secret("at least 32 characters", "", &[Organisation, Notification, Mailer, Gateway, Keycloak]),
         "The secret of the service's own account";
     service_secrets: Vec<(String, SecretString)> = |it| it.needed(parse_secrets, Vec::new());
         secret("NAME=SECRET pairs, separated by commas; a secret has at least 32 characters and no comma", "", &[Identity]),
@@ -271,4 +272,31 @@ settings! {
     callback_private_networks: bool = |it| it.parse(bool::from_str);
         plain("true or false", "false", &[Identity, Organisation]),
         "True if callbacks and logout tokens may go to private and local addresses. In development, they may always go to this machine if public_url names it";
+    keycloak_url: String = |it| it.needed(parse_realm_url, String::new());
+        plain("https://HOST/realms/REALM", "", &[Keycloak]),
+        "The realm that gets the users";
+    keycloak_ca: Option<String> = |it| it.optional(parse_certificates);
+        secret("certificates in PEM", "", &[Keycloak]),
+        "Authorities that are trusted for Keycloak, beside those of the machine";
+    keycloak_client_id: String = |it| it.parse(String::from_str);
+        plain("the client ID of a client in the realm", "usher", &[Keycloak]),
+        "The client that writes to Keycloak. Its service account has the role manage-users, and no other";
+    keycloak_client_secret: SecretString = |it| it.needed(parse_secret, SecretString::default());
+        secret("at least 32 characters", "", &[Keycloak]),
+        "The secret of that client";
+    keycloak_provider: String = |it| it.parse(String::from_str);
+        plain("the alias of an identity provider in the realm", "usher", &[Keycloak]),
+        "The identity provider through which people sign in with Usher";
+    keycloak_group: String = |it| it.needed(parse_group_path, String::new());
+        plain("the path of a group, such as /trusts", "", &[Keycloak]),
+        "Each organisation becomes a group below this one, named by its external identifier";
+    keycloak_role_client: Uuid = |it| it.needed(parse_id, Uuid::nil());
+        plain("the UUID of a client in the realm, not its client ID", "", &[Keycloak]),
+        "The client whose roles have the keys of the application's roles";
+    keycloak_application: Uuid = |it| it.needed(parse_id, Uuid::nil());
+        plain("the identifier of an application in Usher", "", &[Keycloak]),
+        "The application whose people get users in Keycloak";
+    keycloak_callback_secret: SecretString = |it| it.needed(parse_secret, SecretString::default());
+        secret("whsec_…", "", &[Keycloak]),
+        "The callback secret of that application";
 }

@@ -143,7 +143,7 @@ fn called_by(role: Role) -> &'static [&'static str] {
     match role {
         Role::Identity => &["organisation"],
         Role::Organisation => &["identity"],
-        Role::Notification => &["identity", "organisation"],
+        Role::Notification | Role::Keycloak => &["identity", "organisation"],
         Role::Mailer | Role::Gateway => &["identity", "organisation", "notification"],
         // Its services call each other in the same process.
         Role::AllInOne | Role::Migrate => &[],

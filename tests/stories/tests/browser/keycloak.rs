@@ -1,4 +1,4 @@
-//! Source 001, flow 2, with a real Keycloak. `cargo xtask directories` runs this; `cargo xtask test` only compiles it.
+//! Stories with a real Keycloak. `cargo xtask directories` runs this; `cargo xtask test` only compiles it.
 
 use std::{
     fs,
@@ -20,9 +20,11 @@ use crate::{
     directory::{DEVELOPMENT, GRACE, Provider, flow_2, go_on, staff},
 };
 
-const SECRET: &str = "the secret of Usher at Keycloak";
+mod in_step;
 
-/// A private Keycloak in front of an LDAP server. It ends when this is dropped.
+const SECRET: &str = "the secret of Usher at this Keycloak";
+
+/// A private Keycloak with the realm `staff`. It ends when this is dropped.
 struct Keycloak {
     issuer: String,
     _process: Child,
@@ -30,7 +32,7 @@ struct Keycloak {
 }
 
 impl Keycloak {
-    async fn start(usher: &str, ldap: &LdapServer) -> Self {
+    async fn start(address: &str, realm: &Value) -> Self {
         let folder = tempfile::tempdir().expect("a folder");
         let unpacked = Command::new("jar")
             .args(["xf", &variable("USHER_TEST_KEYCLOAK")])
@@ -44,9 +46,7 @@ impl Keycloak {
             .expect("its folder")
             .path();
         fs::create_dir_all(home.join("data/import")).expect("a folder");
-        fs::write(home.join("data/import/staff-realm.json"), realm(usher, ldap).to_string())
-            .expect("a file");
-        let address = free_address();
+        fs::write(home.join("data/import/staff-realm.json"), realm.to_string()).expect("a file");
         let (host, port) = address.split_once(':').expect("a port");
         let mut process = tokio::process::Command::new("bash")
             .arg(home.join("bin/kc.sh"))
@@ -113,7 +113,8 @@ impl Provider for Keycloak {
 async fn source_001_flow_2_with_keycloak_in_front_of_slapd() {
     let ldap = LdapServer::start(&staff()).await;
     let platform = Platform::on_real_servers_with(DEVELOPMENT).await;
-    let keycloak = Keycloak::start(&platform.anonymous().url(""), &ldap).await;
+    let keycloak =
+        Keycloak::start(&free_address(), &realm(&platform.anonymous().url(""), &ldap)).await;
     flow_2(&platform, &keycloak, &ldap).await;
 
     for (uid, sentence) in [

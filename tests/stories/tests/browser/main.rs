@@ -23,5 +23,6 @@ mod requests;
 mod service_manager;
 mod settings;
 mod staff;
+mod trusts;
 mod ways;
 mod week;

@@ -1,0 +1,51 @@
+//! The Keycloak service: it gives each person with access to one application a user in a realm of Keycloak.
+//!
+//! - [`call`]: the calls that Usher makes at the application's access URL.
+//! - [`signature`]: the proof that a call comes from Usher.
+//! - [`wanted`]: the users that Keycloak should have, as Usher describes them.
+//! - [`realm`]: the Admin API of Keycloak.
+//! - [`mend`]: brings the user of one person in step.
+//! - [`comparison`]: does that for everybody.
+//!
+//! It has no tables and no queue. It answers a call with 2xx only when Keycloak has the change, so Usher repeats
+//! the calls that have failed.
+
+mod call;
+mod comparison;
+mod mend;
+mod realm;
+mod signature;
+mod wanted;
+
+use std::sync::Arc;
+
+use kernel::Clock;
+use service::{Infra, Module};
+
+use crate::{comparison::Comparisons, realm::Realm, signature::Secret, wanted::Usher};
+
+const NAME: &str = "keycloak";
+
+/// The parts of the service.
+struct Service {
+    usher: Usher,
+    realm: Realm,
+    comparisons: Comparisons,
+    secret: Secret,
+    clock: Clock,
+}
+
+/// Builds the service, and begins to compare everybody.
+pub fn build(infra: &Infra) -> anyhow::Result<Module> {
+    let settings = &infra.settings;
+    let service = Arc::new(Service {
+        usher: Usher { peers: infra.peers(NAME)?, application: settings.keycloak_application },
+        realm: Realm::new(settings.clone(), infra.clock.clone()),
+        comparisons: Comparisons::default(),
+        secret: Secret::parse(&settings.keycloak_callback_secret)?,
+        clock: infra.clock.clone(),
+    });
+    // A comparison can be interrupted at any point, so it just ends with the process.
+    tokio::spawn(comparison::repeat(service.clone()));
+    Ok(Module { http: Some(call::routes(service)), ..Module::new(NAME) })
+}

@@ -1,0 +1,182 @@
+use std::{sync::Arc, time::Duration};
+
+use anyhow::{Context as _, ensure};
+use http::{Method, Request, Response, StatusCode, header};
+use kernel::{Clock, Time};
+use secrecy::ExposeSecret as _;
+use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use serde_json::Value;
+use service::{Settings, Webhooks};
+use tokio::{sync::Mutex, time::timeout};
+use url::{Url, form_urlencoded};
+
+const TIMEOUT: Duration = Duration::from_secs(10);
+const PAGE: usize = 200;
+
+/// The fields of a user that come from Usher.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(crate) struct Profile {
+    pub enabled: bool,
+    pub email: String,
+    pub email_verified: bool,
+    pub first_name: String,
+    pub last_name: String,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct User {
+    pub id: String,
+    pub username: String,
+    #[serde(flatten)]
+    pub profile: Profile,
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Group {
+    pub id: String,
+    pub name: String,
+    pub path: String,
+    pub parent_id: Option<String>,
+}
+
+#[derive(PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Role {
+    pub id: String,
+    pub name: String,
+}
+
+#[derive(Deserialize)]
+struct Token {
+    access_token: String,
+    expires_in: i32,
+}
+
+/// The Admin API of one realm. A path is a list of segments, so that no name can lead to another resource.
+pub(crate) struct Realm {
+    pub settings: Arc<Settings>,
+    clock: Clock,
+    /// The access token of the client, and the time until which it is used.
+    token: Mutex<Option<(String, Time)>>,
+}
+
+impl Realm {
+    pub(crate) fn new(settings: Arc<Settings>, clock: Clock) -> Self {
+        Self { settings, clock, token: Mutex::default() }
+    }
+
+    pub(crate) async fn get<T: DeserializeOwned>(
+        &self,
+        path: &[&str],
+        query: &[(&str, &str)],
+    ) -> anyhow::Result<T> {
+        let answer = self.send(Method::GET, path, query, None).await?;
+        check(&answer, path)?;
+        serde_json::from_slice(answer.body())
+            .ok()
+            .with_context(|| format!("Keycloak's answer for {} is malformed", path.join("/")))
+    }
+
+    /// Reads all pages of a list.
+    pub(crate) async fn list<T: DeserializeOwned>(
+        &self,
+        path: &[&str],
+        query: &[(&str, &str)],
+    ) -> anyhow::Result<Vec<T>> {
+        let mut all = Vec::new();
+        loop {
+            let [first, max] = [all.len(), PAGE].map(|number| number.to_string());
+            let page: Vec<T> =
+                self.get(path, &[query, &[("first", &first), ("max", &max)]].concat()).await?;
+            let is_last = page.len() < PAGE;
+            all.extend(page);
+            if is_last {
+                return Ok(all);
+            }
+        }
+    }
+
+    pub(crate) async fn change(
+        &self,
+        method: Method,
+        path: &[&str],
+        body: Option<Value>,
+    ) -> anyhow::Result<()> {
+        check(&self.send(method, path, &[], body).await?, path)
+    }
+
+    /// Creates something, unless its name is taken. The caller looks it up afterwards.
+    pub(crate) async fn create(&self, path: &[&str], body: Value) -> anyhow::Result<()> {
+        let answer = self.send(Method::POST, path, &[], Some(body)).await?;
+        if answer.status() == StatusCode::CONFLICT { Ok(()) } else { check(&answer, path) }
+    }
+
+    async fn send(
+        &self,
+        method: Method,
+        path: &[&str],
+        query: &[(&str, &str)],
+        body: Option<Value>,
+    ) -> anyhow::Result<Response<Vec<u8>>> {
+        let (base, name) =
+            self.settings.keycloak_url.rsplit_once("/realms/").context("no realm")?;
+        let mut url = Url::parse(&format!("{base}/admin/realms/{name}"))?;
+        url.path_segments_mut().ok().context("no path")?.extend(path);
+        url.query_pairs_mut().extend_pairs(query);
+        let request = Request::builder()
+            .method(method)
+            .uri(url.as_str())
+            .header(header::AUTHORIZATION, format!("Bearer {}", self.token().await?))
+            .header(header::CONTENT_TYPE, "application/json");
+        let answer = self
+            .fetch(request.body(body.map(|it| it.to_string()).unwrap_or_default().into())?)
+            .await?;
+        if answer.status() == StatusCode::UNAUTHORIZED {
+            *self.token.lock().await = None;
+        }
+        Ok(answer)
+    }
+
+    async fn token(&self) -> anyhow::Result<String> {
+        let mut known = self.token.lock().await;
+        let now = self.clock.now();
+        if let Some((token, _)) = known.as_ref().filter(|(_, until)| now < *until) {
+            return Ok(token.clone());
+        }
+        let form = form_urlencoded::Serializer::new(String::new())
+            .append_pair("grant_type", "client_credentials")
+            .append_pair("client_id", &self.settings.keycloak_client_id)
+            .append_pair("client_secret", self.settings.keycloak_client_secret.expose_secret())
+            .finish();
+        let request =
+            Request::post(format!("{}/protocol/openid-connect/token", self.settings.keycloak_url))
+                .header(header::CONTENT_TYPE, "application/x-www-form-urlencoded");
+        let answer = self.fetch(request.body(form.into())?).await?;
+        let token = serde_json::from_slice::<Token>(answer.body()).ok().with_context(|| {
+            format!("Keycloak answers {} for a token: check keycloak_url, keycloak_client_id and keycloak_client_secret", answer.status())
+        })?;
+        *known = Some((
+            token.access_token.clone(),
+            now + kernel::Duration::seconds(i64::from(token.expires_in) / 2),
+        ));
+        Ok(token.access_token)
+    }
+
+    async fn fetch(&self, request: Request<Vec<u8>>) -> anyhow::Result<Response<Vec<u8>>> {
+        let authorities = self.settings.keycloak_ca.as_deref().unwrap_or_default();
+        let answer = timeout(TIMEOUT, Webhooks::trusted().fetch(request, authorities)).await;
+        answer.context("Keycloak does not answer")?.context("Keycloak cannot be reached")
+    }
+}
+
+/// Turns a refusal into an error. It leaves the body out, which can repeat personal data.
+fn check(answer: &Response<Vec<u8>>, path: &[&str]) -> anyhow::Result<()> {
+    ensure!(
+        answer.status().is_success(),
+        "Keycloak answers {} for {}",
+        answer.status(),
+        path.join("/")
+    );
+    Ok(())
+}

@@ -1,0 +1,74 @@
+//! Signatures according to Standard Webhooks.
+
+use anyhow::Context as _;
+use base64::{Engine as _, engine::general_purpose::STANDARD};
+use http::HeaderMap;
+use kernel::Time;
+use ring::hmac;
+use secrecy::{ExposeSecret as _, SecretString};
+
+/// The largest difference between the time of a call and the clock, in seconds.
+const TOLERANCE: u64 = 300;
+
+/// The callback secret of the application.
+pub(crate) struct Secret(hmac::Key);
+
+impl Secret {
+    pub(crate) fn parse(text: &SecretString) -> anyhow::Result<Self> {
+        let key =
+            text.expose_secret().strip_prefix("whsec_").and_then(|key| STANDARD.decode(key).ok());
+        let key = key.context("USHER_KEYCLOAK_CALLBACK_SECRET: expected the callback secret, which begins with whsec_")?;
+        Ok(Self(hmac::Key::new(hmac::HMAC_SHA256, &key)))
+    }
+
+    /// Returns the identifier of a call, if the call is recent and has a valid signature.
+    pub(crate) fn verify<'a>(
+        &self,
+        headers: &'a HeaderMap,
+        body: &str,
+        now: Time,
+    ) -> Option<&'a str> {
+        let header = |name| headers.get(name)?.to_str().ok();
+        let id = header("webhook-id")?;
+        let sent_at: i64 = header("webhook-timestamp")?.parse().ok()?;
+        let signed = format!("{id}.{sent_at}.{body}");
+        let is_valid = header("webhook-signature")?
+            .split(' ')
+            .filter_map(|signature| STANDARD.decode(signature.strip_prefix("v1,")?).ok())
+            .any(|tag| hmac::verify(&self.0, signed.as_bytes(), &tag).is_ok());
+        (is_valid && now.timestamp().abs_diff(sent_at) <= TOLERANCE).then_some(id)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const SENT_AT: i64 = 1_800_000_000;
+
+    fn verifies(key: &[u8], body: &str, seconds_later: i64) -> bool {
+        let tag = hmac::sign(
+            &hmac::Key::new(hmac::HMAC_SHA256, key),
+            format!("call.{SENT_AT}.body").as_bytes(),
+        );
+        let mut headers = HeaderMap::new();
+        headers.insert("webhook-id", "call".parse().unwrap());
+        headers.insert("webhook-timestamp", SENT_AT.into());
+        headers.insert(
+            "webhook-signature",
+            format!("v1,AAAA v1,{}", STANDARD.encode(tag)).parse().unwrap(),
+        );
+        let secret = Secret::parse(&format!("whsec_{}", STANDARD.encode("key")).into()).unwrap();
+        let now = Time::from_timestamp(SENT_AT + seconds_later, 0).unwrap();
+        secret.verify(&headers, body, now) == Some("call")
+    }
+
+    #[test]
+    fn only_a_recent_call_with_the_right_signature_counts() {
+        assert!(verifies(b"key", "body", 300));
+        assert!(!verifies(b"key", "body", 301));
+        assert!(!verifies(b"key", "body", -301));
+        assert!(!verifies(b"other", "body", 0));
+        assert!(!verifies(b"key", "other", 0));
+    }
+}

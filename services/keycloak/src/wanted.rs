@@ -1,0 +1,170 @@
+use std::collections::BTreeSet;
+
+use anyhow::{Context as _, anyhow};
+use api::organisation::v1::{
+    GetApplicationRequest, GetPersonAccessRequest, GetPersonAccessResponse,
+    ListApplicationAccessRequest, application_service_client::ApplicationServiceClient,
+};
+use kernel::{Uuid, parse_id};
+use service::{Peer, Peers};
+use tonic::Status;
+use tonic_types::StatusExt as _;
+
+use crate::realm::Profile;
+
+/// Keycloak refuses names with these characters.
+const FORBIDDEN: &str = r#"<>&"$%!#?§;*~/\|^=[]{}()"#;
+
+/// The user that Keycloak should have for a person. The default is that of a person without access.
+#[derive(Debug, Default, PartialEq, Eq)]
+pub(crate) struct Wanted {
+    pub profile: Profile,
+    /// The external identifiers of the person's organisations.
+    pub groups: BTreeSet<String>,
+    /// The claim `roles`. A role of Keycloak counts in all groups, so a role at one organisation below gives none.
+    pub roles: BTreeSet<String>,
+}
+
+impl Wanted {
+    fn add(&mut self, page: GetPersonAccessResponse) {
+        let name: String = page.display_name.replace(|c| FORBIDDEN.contains(c), " ");
+        let name = name.split_whitespace().collect::<Vec<_>>().join(" ");
+        // Keycloak asks people for a missing name at their sign-in.
+        let (first, last) =
+            name.rsplit_once(' ').unwrap_or((if name.is_empty() { "-" } else { &name }, "-"));
+        self.profile = Profile {
+            enabled: true,
+            email: page.email.to_lowercase(),
+            email_verified: true,
+            first_name: first.to_owned(),
+            last_name: last.to_owned(),
+        };
+        for access in page.organisations {
+            // With a slash, the group could have the path of a group further down.
+            self.groups.extend(
+                Some(access.organisation_external_id)
+                    .filter(|id| !id.is_empty() && !id.contains('/')),
+            );
+        }
+        self.roles = page.roles.into_iter().collect();
+    }
+}
+
+/// Usher, which knows the people of the application.
+pub(crate) struct Usher {
+    pub peers: Peers,
+    pub application: Uuid,
+}
+
+impl Usher {
+    async fn applications(&self) -> anyhow::Result<ApplicationServiceClient<Peer>> {
+        let auth = self.peers.own().await.map_err(explain)?;
+        Ok(ApplicationServiceClient::new(self.peers.organisation(auth)))
+    }
+
+    /// Reads all pages of a person's access. An incomplete answer is an error, so it never removes anything.
+    pub(crate) async fn wanted(&self, person: Uuid) -> anyhow::Result<Wanted> {
+        let mut request = GetPersonAccessRequest {
+            application_id: self.application.to_string(),
+            user_id: person.to_string(),
+            page_size: 1000,
+            page_token: String::new(),
+        };
+        let mut wanted = Wanted::default();
+        loop {
+            let page = match self.applications().await?.get_person_access(request.clone()).await {
+                Ok(page) => page.into_inner(),
+                Err(status)
+                    if status
+                        .get_details_error_info()
+                        .is_some_and(|it| it.reason == "ACCESS_NOT_FOUND") =>
+                {
+                    return Ok(Wanted::default());
+                }
+                Err(status) => return Err(explain(status)),
+            };
+            request.page_token.clone_from(&page.next_page_token);
+            wanted.add(page);
+            if request.page_token.is_empty() {
+                return Ok(wanted);
+            }
+        }
+    }
+
+    /// Returns the people who may have access.
+    pub(crate) async fn people(&self) -> anyhow::Result<BTreeSet<Uuid>> {
+        let id = self.application.to_string();
+        let found = self
+            .applications()
+            .await?
+            .get_application(GetApplicationRequest { id })
+            .await
+            .map_err(explain)?;
+        let application =
+            found.into_inner().application.context("Usher has sent no application")?;
+        let mut request = ListApplicationAccessRequest {
+            application_id: application.id,
+            organisation_id: application.organisation_id,
+            page_size: 100,
+            recursive: true,
+            ..Default::default()
+        };
+        let mut people = BTreeSet::new();
+        loop {
+            let page = self
+                .applications()
+                .await?
+                .list_application_access(request.clone())
+                .await
+                .map_err(explain)?
+                .into_inner();
+            people.extend(page.access.iter().filter_map(|it| parse_id(&it.user_id).ok()));
+            if page.next_page_token.is_empty() {
+                return Ok(people);
+            }
+            request.page_token = page.next_page_token;
+        }
+    }
+}
+
+fn explain(status: Status) -> anyhow::Error {
+    anyhow!("Usher answers: {}", status.message())
+}
+
+#[cfg(test)]
+mod tests {
+    use api::organisation::v1::ClientAccess;
+
+    use super::*;
+
+    #[test]
+    fn each_name_becomes_two_that_keycloak_takes() {
+        for (name, expected) in [
+            ("Tess de la Cruz", ["Tess de la", "Cruz"]),
+            ("Zoë O'Neil (HR)", ["Zoë O'Neil", "HR"]),
+            ("李明", ["李明", "-"]),
+            ("<>", ["-", "-"]),
+        ] {
+            let mut wanted = Wanted::default();
+            wanted.add(GetPersonAccessResponse {
+                display_name: name.to_owned(),
+                ..Default::default()
+            });
+            assert_eq!([wanted.profile.first_name, wanted.profile.last_name], expected);
+        }
+    }
+
+    #[test]
+    fn an_empty_identifier_or_one_with_a_slash_gives_no_group() {
+        let at = |id: &str| ClientAccess {
+            organisation_external_id: id.to_owned(),
+            ..Default::default()
+        };
+        let mut wanted = Wanted::default();
+        wanted.add(GetPersonAccessResponse {
+            organisations: ["", "RF4", "RF4/admins", "../admins"].map(at).into(),
+            ..Default::default()
+        });
+        assert_eq!(Vec::from_iter(wanted.groups), ["RF4"]);
+    }
+}

@@ -1,0 +1,299 @@
+//! Source 003: `usher serve keycloak` keeps a realm in step.
+
+use api::identity::v1::{
+    CreateServiceAccountRequest, service_account_service_client::ServiceAccountServiceClient,
+};
+use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
+use serde_json::{Value, json};
+use stories::{Client, Platform, Process, free_address};
+use testkit::{HttpSink, eventually, with_token};
+
+use super::{Keycloak, SECRET};
+use crate::{
+    browser::Browser,
+    directory::DEVELOPMENT,
+    trusts::{Hee, TESS},
+};
+
+const ROLE_CLIENT: &str = "7c1f1d5e-0b7a-4c55-9d5e-2f4f1b0c6a11";
+
+/// Returns the realm as `deploy/keycloak.md` describes it, with a privileged group and two users of its own.
+fn realm(hee: &Hee, tis: &str, linked: &str) -> Value {
+    let usher = hee.owner.url("");
+    let writer = |name: &str| json!({"clientId": name, "secret": SECRET, "serviceAccountsEnabled": true, "standardFlowEnabled": false});
+    let account = |name: &str, role: &str| json!({"username": format!("service-account-{name}"), "enabled": true, "serviceAccountClientId": name, "clientRoles": {"realm-management": [role]}});
+    let groups = json!({"name": "groups", "protocol": "openid-connect", "protocolMapper": "oidc-group-membership-mapper", "config": {"claim.name": "groups", "full.path": "true", "access.token.claim": "true"}});
+    let roles =
+        ["user", "trust-admin", "hee-admin", "sensitive"].map(|name| json!({ "name": name }));
+    json!({
+        "realm": "staff",
+        "enabled": true,
+        "groups": [{"name": "trusts"}, {"name": "T3", "clientRoles": {"realm-management": ["realm-admin"]}}],
+        "clients": [writer("usher"), writer("operator"), {"id": ROLE_CLIENT, "clientId": "tis", "secret": SECRET, "redirectUris": [tis], "protocolMappers": [groups]}],
+        "roles": {"client": {"tis": roles}},
+        "identityProviders": [{"alias": "usher", "providerId": "oidc", "trustEmail": true, "config": {
+            "issuer": usher, "authorizationUrl": format!("{usher}/oauth2/authorize"), "tokenUrl": format!("{usher}/oauth2/token"),
+            "userInfoUrl": format!("{usher}/oauth2/userinfo"), "clientAuthMethod": "client_secret_basic", "clientId": hee.application,
+            "clientSecret": hee.created["client_secret"], "defaultScope": "openid profile email", "pkceEnabled": "true", "pkceMethod": "S256",
+        }}],
+        "identityProviderMappers": [{"name": "username", "identityProviderAlias": "usher", "identityProviderMapper": "oidc-username-idp-mapper", "config": {"template": "usher-${CLAIM.sub}"}}],
+        "users": [
+            account("usher", "manage-users"),
+            account("operator", "realm-admin"),
+            {"username": "local", "enabled": true, "email": "local@example.com", "groups": ["/trusts"]},
+            {"username": "linked", "enabled": true, "federatedIdentities": [{"identityProvider": "usher", "userId": linked, "userName": "linked"}]},
+        ],
+    })
+}
+
+/// Creates the service account, and returns its secret.
+async fn create_account(hee: &Hee) -> String {
+    let request = CreateServiceAccountRequest { name: "keycloak".to_owned(), ..Default::default() };
+    let mut accounts = ServiceAccountServiceClient::new(hee.platform.identity());
+    let created = accounts
+        .create_service_account(with_token(hee.owner.token(), request))
+        .await
+        .expect("an account")
+        .into_inner();
+    let reader = json!({"key": "reader", "permissions": ["organisations.read", "members.read"]});
+    hee.owner.post(&format!("/api/organisations/{}/roles", hee.root), &reader).await.expect(201);
+    hee.add_member(&hee.root, &created.service_account.expect("an account").id, "reader", true)
+        .await;
+    created.secret
+}
+
+async fn start_service(hee: &Hee, keycloak: &Keycloak, listen: &str) -> Process {
+    let [identity, organisation] = hee.platform.identity_and_organisation_urls();
+    Process::start(
+        &hee.platform.folder(),
+        "keycloak",
+        &["serve", "keycloak"],
+        &[
+            ("USHER_LISTEN", listen),
+            ("USHER_MANAGEMENT_LISTEN", &free_address()),
+            ("USHER_IDENTITY_URL", &identity),
+            ("USHER_ORGANISATION_URL", &organisation),
+            ("USHER_SERVICE_SECRET", &create_account(hee).await),
+            ("USHER_KEYCLOAK_URL", &keycloak.issuer),
+            ("USHER_KEYCLOAK_CLIENT_SECRET", SECRET),
+            ("USHER_KEYCLOAK_GROUP", "/trusts"),
+            ("USHER_KEYCLOAK_ROLE_CLIENT", ROLE_CLIENT),
+            ("USHER_KEYCLOAK_APPLICATION", &hee.application),
+            (
+                "USHER_KEYCLOAK_CALLBACK_SECRET",
+                hee.created["callback_secret"].as_str().expect("a secret"),
+            ),
+        ],
+    )
+}
+
+impl Keycloak {
+    async fn token(&self, client: &str, form: &[(&str, &str)]) -> String {
+        let request =
+            reqwest::Client::new().post(format!("{}/protocol/openid-connect/token", self.issuer));
+        let answer =
+            request.basic_auth(client, Some(SECRET)).form(form).send().await.expect("an answer");
+        let answer: Value = answer.json().await.expect("JSON");
+        answer["access_token"].as_str().unwrap_or_else(|| panic!("{answer}")).to_owned()
+    }
+
+    /// Returns an administrator's client for the Admin API.
+    async fn by_hand(&self) -> Client {
+        let token = self.token("operator", &[("grant_type", "client_credentials")]).await;
+        Client::anonymous(&self.issuer.replace("/realms/", "/admin/realms/")).with_token(&token)
+    }
+
+    async fn read(&self, path: &str) -> Vec<Value> {
+        serde_json::from_value(self.by_hand().await.get(path).await.expect(200)).expect("a list")
+    }
+
+    /// Returns the path of a user, and their address, groups and roles in one line.
+    async fn user(&self, name: &str) -> Option<(String, String)> {
+        let user = self.read(&format!("/users?exact=true&username={name}")).await.pop()?;
+        let path = format!("/users/{}", user["id"].as_str()?);
+        let groups =
+            self.read(&format!("{path}/groups")).await.into_iter().map(|it| it["path"].clone());
+        let roles = self
+            .read(&format!("{path}/role-mappings/clients/{ROLE_CLIENT}"))
+            .await
+            .into_iter()
+            .map(|it| it["name"].clone());
+        let mut words: Vec<_> = groups
+            .chain(roles)
+            .chain([user["email"].clone()])
+            .filter_map(|it| Some(it.as_str()?.to_owned()))
+            .collect();
+        words.extend((user["enabled"] == false).then(|| "disabled".to_owned()));
+        words.sort();
+        Some((path, words.join(" ")))
+    }
+
+    /// Waits until the user of a person looks like this, and returns their path.
+    async fn has(&self, person: &str, expected: &str) -> String {
+        let name = format!("usher-{person}");
+        eventually(expected, async || self.user(&name).await.filter(|(_, line)| line == expected))
+            .await
+            .0
+    }
+}
+
+async fn logs(service: &Process, words: &str) {
+    let all = || service.stdout() + &service.stderr();
+    let line = eventually(words, async || {
+        all().lines().find(|line| line.contains(words)).map(str::to_owned)
+    })
+    .await;
+    println!("{line}");
+}
+
+/// Signs Tess in at Keycloak through Usher, and returns the claims of Keycloak's token.
+async fn sign_in(keycloak: &Keycloak, sink: &HttpSink, tis: &str) -> Value {
+    let query = [
+        ("client_id", "tis"),
+        ("response_type", "code"),
+        ("scope", "openid"),
+        ("kc_idp_hint", "usher"),
+        ("redirect_uri", tis),
+    ];
+    let url = url::Url::parse_with_params(
+        &format!("{}/protocol/openid-connect/auth", keycloak.issuer),
+        query,
+    )
+    .expect("a URL");
+    let browser = Browser::start("en").await;
+    browser.open(url.as_str()).await;
+    browser.sign_in(TESS).await;
+    let head = sink.first().await.head;
+    let code = head.split(['&', ' ']).find_map(|it| it.strip_prefix("code=")).expect("a code");
+    let token = keycloak
+        .token(
+            "tis",
+            &[("grant_type", "authorization_code"), ("code", code), ("redirect_uri", tis)],
+        )
+        .await;
+    let claims = URL_SAFE_NO_PAD.decode(token.split('.').nth(1).expect("claims")).expect("Base64");
+    serde_json::from_slice(&claims).expect("JSON")
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn source_003_keycloak_follows_usher_and_is_mended() {
+    let [listen, address] = [free_address(), free_address()];
+    let broker = format!(
+        "http://{}/realms/staff/broker/usher/endpoint",
+        address.replace("127.0.0.1", "localhost")
+    );
+    let urls = json!({"redirect_urls": [broker], "callback_hosts": [listen], "access_url": format!("http://{listen}/access")});
+    let settings = [DEVELOPMENT, &[("USHER_RETRY_STEPS", "1s,2s,3s,4s,5s,6s,7s,8s")]].concat();
+    let hee = Hee::set(Platform::on_real_servers_with(&settings).await, urls).await;
+    let application = format!("/api/applications/{}", hee.application);
+    hee.owner.patch(&application, &json!({"default_role": "trust-admin"})).await.expect(200);
+    let linked = hee.person(&hee.trusts[0], "linked@example.com", &["user"]).await;
+    hee.owner.delete(&hee.access(&hee.trusts[0], &linked)).await.expect(204);
+    let (sink, tis) = HttpSink::start(&["200 OK"]).await;
+    let keycloak = Keycloak::start(&address, &realm(&hee, &tis, &linked)).await;
+    let mut service = start_service(&hee, &keycloak, &listen).await;
+    logs(&service, "everybody was compared").await;
+
+    // "Pushes a new user and their Groups and Roles to Keycloak", before their first sign-in.
+    let tess = hee.person(&hee.trusts[0], TESS, &["trust-admin"]).await;
+    let user = keycloak.has(&tess, "/trusts/T1 tess@example.com trust-admin").await;
+    // The realm has a privileged group with the name of this trust.
+    hee.add_member(&hee.trusts[2], &tess, "user", false).await;
+    // A role at one trust must not count at all of them.
+    hee.grant(&hee.trusts[2], &tess, &["sensitive"]).await;
+    keycloak.has(&tess, "/trusts/T1 /trusts/T3 tess@example.com trust-admin").await;
+
+    let claims = sign_in(&keycloak, &sink, &tis).await;
+    assert_eq!(format!("/users/{}", claims["sub"].as_str().expect("a subject")), user);
+    assert_eq!(claims["groups"].as_array().map(Vec::len), Some(2), "{claims}");
+    assert!(
+        claims["resource_access"]["tis"]["roles"].to_string().contains("trust-admin"),
+        "{claims}"
+    );
+    assert_eq!(claims["resource_access"]["realm-management"], Value::Null);
+    assert_eq!(keycloak.read(&format!("{user}/sessions")).await.len(), 1);
+
+    hee.owner.delete(&hee.access(&hee.trusts[2], &tess)).await.expect(204);
+    keycloak.has(&tess, "/trusts/T1 tess@example.com trust-admin").await;
+    assert_eq!(
+        keycloak.read(&format!("{user}/sessions")).await.len(),
+        0,
+        "a lost trust ends the sessions"
+    );
+
+    // Differences made by hand: a group too many, a group too few, a role too many, and a group of the realm's own.
+    let hand = keycloak.by_hand().await;
+    let group = async |path: &str| {
+        format!(
+            "{user}/groups/{}",
+            hand.get(&format!("/group-by-path{path}")).await.expect(200)["id"]
+                .as_str()
+                .expect("an id")
+        )
+    };
+    hand.put(&group("/trusts/T3").await, &json!({})).await.expect(204);
+    hand.put(&group("/T3").await, &json!({})).await.expect(204);
+    hand.delete(&group("/trusts/T1").await).await.expect(204);
+    let role = hand.get(&format!("/clients/{ROLE_CLIENT}/roles/sensitive")).await.expect(200);
+    hand.post(&format!("{user}/role-mappings/clients/{ROLE_CLIENT}"), &json!([role]))
+        .await
+        .expect(204);
+    service.kill();
+    service.start_again();
+    logs(&service, "-group /trusts/T3, -role sensitive, +group /trusts/T1").await;
+    keycloak.has(&tess, "/T3 /trusts/T1 tess@example.com trust-admin").await;
+
+    // A changed code asks for a comparison.
+    let trust = format!("/api/organisations/{}", hee.trusts[0]);
+    hee.owner.patch(&trust, &json!({"external_id": "RF4"})).await.expect(200);
+    keycloak.has(&tess, "/T3 /trusts/RF4 tess@example.com trust-admin").await;
+
+    // Without its permission, the service gets no answer, and removes nothing.
+    hand.delete(&group("/T3").await).await.expect(204);
+    let reader = hee.owner.get(&format!("/api/organisations/{}/roles", hee.root)).await.expect(200);
+    let reader = reader["roles"]
+        .as_array()
+        .expect("roles")
+        .iter()
+        .find(|it| it["key"] == "reader")
+        .expect("the role");
+    let reader = format!("/api/roles/{}", reader["id"].as_str().expect("an id"));
+    hee.owner.patch(&reader, &json!({"permissions": []})).await.expect(200);
+    hee.owner.delete(&hee.access(&hee.trusts[0], &tess)).await.expect(204);
+    logs(&service, "Usher answers").await;
+    keycloak.has(&tess, "/trusts/RF4 tess@example.com trust-admin").await;
+    // Usher repeats the call.
+    hee.owner
+        .patch(&reader, &json!({"permissions": ["organisations.read", "members.read"]}))
+        .await
+        .expect(200);
+    keycloak.has(&tess, "disabled").await;
+
+    // A role at HEE counts everywhere. A user that loses its link loses its rights.
+    let helen = hee.person(&hee.root, "helen@example.com", &["hee-admin"]).await;
+    let user = keycloak.has(&helen, "hee-admin helen@example.com trust-admin").await;
+    hand.delete(&format!("{user}/federated-identity/usher")).await.expect(204);
+    hee.owner.delete(&hee.access(&hee.root, &helen)).await.expect(204);
+    keycloak.has(&helen, "disabled").await;
+
+    // Users that the service has not made stay as they are.
+    hee.person(&hee.trusts[1], "local@example.com", &["trust-admin"]).await;
+    logs(&service, "has not made has the address").await;
+    hee.grant(&hee.trusts[0], &linked, &["trust-admin"]).await;
+    logs(&service, "has not made is linked").await;
+    for (name, line) in [("local", "/trusts local@example.com"), ("linked", "")] {
+        assert_eq!(keycloak.user(name).await.expect("a user").1, line);
+    }
+    let ada = hee.person(&hee.trusts[1], "ada@example.com", &["trust-admin"]).await;
+    keycloak.has(&ada, "/trusts/T2 ada@example.com trust-admin").await;
+    hee.owner
+        .patch(&format!("/api/organisations/{}", hee.root), &json!({"archived": true}))
+        .await
+        .expect(200);
+    keycloak.has(&ada, "disabled").await;
+
+    let unsigned = Client::anonymous(&format!("http://{listen}"))
+        .post("/access", &json!({"data": {"application_id": hee.application}}))
+        .await;
+    assert_eq!(unsigned.status, 401);
+}
