@@ -6,12 +6,13 @@ use api::identity::v1::{
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use serde_json::{Value, json};
 use stories::{Client, Platform, Process, free_address};
-use testkit::{HttpSink, eventually, with_token};
+use testkit::{eventually, with_token};
 
 use super::{Keycloak, SECRET};
 use crate::{
     browser::Browser,
     directory::DEVELOPMENT,
+    invited::start_application,
     trusts::{Hee, TESS},
 };
 
@@ -147,7 +148,7 @@ async fn logs(service: &Process, words: &str) {
 }
 
 /// Signs Tess in at Keycloak through Usher, and returns the claims of Keycloak's token.
-async fn sign_in(keycloak: &Keycloak, sink: &HttpSink, tis: &str) -> Value {
+async fn sign_in(keycloak: &Keycloak, tis: &str) -> Value {
     let query = [
         ("client_id", "tis"),
         ("response_type", "code"),
@@ -163,12 +164,16 @@ async fn sign_in(keycloak: &Keycloak, sink: &HttpSink, tis: &str) -> Value {
     let browser = Browser::start("en").await;
     browser.open(url.as_str()).await;
     browser.sign_in(TESS).await;
-    let head = sink.first().await.head;
-    let code = head.split(['&', ' ']).find_map(|it| it.strip_prefix("code=")).expect("a code");
+    let code = "new URLSearchParams(location.search).get('code')";
+    let code = eventually("the code", async || {
+        let is_back = browser.value("location.href").await.as_str()?.starts_with(tis);
+        browser.value(code).await.as_str().filter(|_| is_back).map(str::to_owned)
+    })
+    .await;
     let token = keycloak
         .token(
             "tis",
-            &[("grant_type", "authorization_code"), ("code", code), ("redirect_uri", tis)],
+            &[("grant_type", "authorization_code"), ("code", &code), ("redirect_uri", tis)],
         )
         .await;
     let claims = URL_SAFE_NO_PAD.decode(token.split('.').nth(1).expect("claims")).expect("Base64");
@@ -189,7 +194,7 @@ async fn source_003_keycloak_follows_usher_and_is_mended() {
     hee.owner.patch(&application, &json!({"default_role": "trust-admin"})).await.expect(200);
     let linked = hee.person(&hee.trusts[0], "linked@example.com", &["user"]).await;
     hee.owner.delete(&hee.access(&hee.trusts[0], &linked)).await.expect(204);
-    let (sink, tis) = HttpSink::start(&["200 OK"]).await;
+    let tis = start_application().await;
     let keycloak = Keycloak::start(&address, &realm(&hee, &tis, &linked)).await;
     let mut service = start_service(&hee, &keycloak, &listen).await;
     logs(&service, "everybody was compared").await;
@@ -203,7 +208,7 @@ async fn source_003_keycloak_follows_usher_and_is_mended() {
     hee.grant(&hee.trusts[2], &tess, &["sensitive"]).await;
     keycloak.has(&tess, "/trusts/T1 /trusts/T3 tess@example.com trust-admin").await;
 
-    let claims = sign_in(&keycloak, &sink, &tis).await;
+    let claims = sign_in(&keycloak, &tis).await;
     assert_eq!(format!("/users/{}", claims["sub"].as_str().expect("a subject")), user);
     assert_eq!(claims["groups"].as_array().map(Vec::len), Some(2), "{claims}");
     assert!(
