@@ -19,10 +19,13 @@ mod wanted;
 
 use std::sync::Arc;
 
-use kernel::Clock;
+use anyhow::Context as _;
+use kernel::{Clock, Uuid};
 use service::{Infra, Module};
 
-use crate::{comparison::Comparisons, realm::Realm, signature::Secret, wanted::Usher};
+use crate::{
+    comparison::Comparisons, mend::Mender, realm::Realm, signature::Secret, wanted::Usher,
+};
 
 const NAME: &str = "keycloak";
 
@@ -35,16 +38,32 @@ struct Service {
     clock: Clock,
 }
 
+impl Service {
+    fn new(infra: &Infra) -> anyhow::Result<Self> {
+        let settings = &infra.settings;
+        Ok(Self {
+            usher: Usher { peers: infra.peers(NAME)?, application: settings.keycloak_application },
+            realm: Realm::new(settings.clone(), infra.clock.clone()),
+            comparisons: Comparisons::default(),
+            secret: Secret::parse(&settings.keycloak_callback_secret)?,
+            clock: infra.clock.clone(),
+        })
+    }
+}
+
+/// Reads from Keycloak and from Usher as the service does, and changes nothing.
+pub async fn check(infra: &Infra) -> anyhow::Result<()> {
+    let service = Service::new(infra)?;
+    Mender::prepare(&service).await?;
+    let nobody = service.usher.wanted(Uuid::nil()).await;
+    nobody.map(drop).context(
+        "the account keycloak needs members.read at the organisation of keycloak_application",
+    )
+}
+
 /// Builds the service, and begins to compare everybody.
 pub fn build(infra: &Infra) -> anyhow::Result<Module> {
-    let settings = &infra.settings;
-    let service = Arc::new(Service {
-        usher: Usher { peers: infra.peers(NAME)?, application: settings.keycloak_application },
-        realm: Realm::new(settings.clone(), infra.clock.clone()),
-        comparisons: Comparisons::default(),
-        secret: Secret::parse(&settings.keycloak_callback_secret)?,
-        clock: infra.clock.clone(),
-    });
+    let service = Arc::new(Service::new(infra)?);
     // A comparison can be interrupted at any point, so it just ends with the process.
     tokio::spawn(comparison::repeat(service.clone()));
     Ok(Module { http: Some(call::routes(service)), ..Module::new(NAME) })

@@ -11,14 +11,15 @@ use crate::{
     wanted::{Usher, Wanted},
 };
 
-/// The name of a user is this, and the person's identifier in Usher. Users with other names are never changed.
-const PREFIX: &str = "usher-";
-
 /// Brings users in step. It changes only the groups below one group, and the roles of one client.
 pub(crate) struct Mender<'a> {
     usher: &'a Usher,
     realm: &'a Realm,
     parent: Group,
+    /// The name of a user is this, and the person's identifier in Usher. Users with other names are never changed.
+    ///
+    /// It has the alias of the provider. So the users of another application in the realm have other names.
+    prefix: String,
     /// The UUID of the client with the roles.
     client: String,
     roles: Vec<Role>,
@@ -33,7 +34,7 @@ impl<'a> Mender<'a> {
             .into_iter()
             .chain(settings.keycloak_group.split('/').skip(1))
             .collect();
-        let parent = realm.get(&path, &[]).await?;
+        let parent = realm.get(&path, &[]).await.context("reading the group of keycloak_group")?;
         // `manage-users` cannot read the roles of a client, only those that a user lacks. Our own user lacks all.
         let name = format!("service-account-{}", settings.keycloak_client_id);
         let own =
@@ -42,20 +43,24 @@ impl<'a> Mender<'a> {
             usher,
             realm,
             parent,
+            prefix: format!("{}-", settings.keycloak_provider.to_lowercase()),
             client: settings.keycloak_role_client.to_string(),
             roles: Vec::new(),
         };
-        mender.roles = mender.roles_lacking(&own).await?;
+        mender.roles = mender
+            .roles_lacking(&own)
+            .await
+            .context("reading the roles of keycloak_role_client")?;
         Ok(mender)
     }
 
     /// Returns the people who have a user from this service.
     pub(crate) async fn people(&self) -> anyhow::Result<BTreeSet<Uuid>> {
-        let query = [("username", PREFIX), ("briefRepresentation", "true")];
+        let query = [("username", &*self.prefix), ("briefRepresentation", "true")];
         let users: Vec<User> = self.realm.list(&["users"], &query).await?;
         Ok(users
             .iter()
-            .filter_map(|user| parse_id(user.username.strip_prefix(PREFIX)?).ok())
+            .filter_map(|user| parse_id(user.username.strip_prefix(&self.prefix)?).ok())
             .collect())
     }
 
@@ -88,7 +93,7 @@ impl<'a> Mender<'a> {
         wanted: &Wanted,
         mended: &mut Vec<String>,
     ) -> anyhow::Result<()> {
-        let name = format!("{PREFIX}{person}");
+        let name = format!("{}{person}", self.prefix);
         let mut linked = self.linked_to(person).await?;
         if linked.is_empty() && wanted.profile.enabled {
             self.create(person, &name, wanted).await?;

@@ -166,7 +166,9 @@ impl Realm {
     async fn fetch(&self, request: Request<Vec<u8>>) -> anyhow::Result<Response<Vec<u8>>> {
         let authorities = self.settings.keycloak_ca.as_deref().unwrap_or_default();
         let answer = timeout(TIMEOUT, Webhooks::trusted().fetch(request, authorities)).await;
-        answer.context("Keycloak does not answer")?.context("Keycloak cannot be reached")
+        answer
+            .context("Keycloak does not answer")?
+            .context("Keycloak cannot be reached at keycloak_url")
     }
 }
 

@@ -135,5 +135,6 @@ async fn examine(
     findings.extend(tables.into_iter().chain(broker).chain(cache).chain(mail));
     findings.extend(services.into_iter().chain(process));
     findings.extend(directories);
+    findings.extend(servers::keycloak(&infra).await);
     findings
 }

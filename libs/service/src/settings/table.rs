@@ -153,8 +153,8 @@ settings! {
         plain("http://HOST or https://HOST, without a path", "http://127.0.0.1:8080", ALL),
         "The address of the gateway for people; links in mails begin with it";
     listen: SocketAddr = |it| it.address(|ports| ports.0);
-        plain("ADDRESS:PORT", "127.0.0.1 and 50051 identity, 50052 organisation, 50053 notification, 8080 gateway, 8081 keycloak", ALL),
-        "The address at which the service listens";
+        plain("ADDRESS:PORT", "127.0.0.1 and 50051 identity, 50052 organisation, 50053 notification, 8080 gateway", ALL),
+        "The address at which the service listens. The keycloak service has the port 8081";
     trusted_proxies: Vec<IpNet> = |it| it.parse_or(parse_networks, Vec::new());
         plain("none, or addresses and networks such as 10.0.0.0/8, separated by commas", "none in development; production needs it", &[Gateway]),
         "The proxies in front of the gateway. Usher takes the IP addresses of people from their X-Forwarded-For";
@@ -165,8 +165,8 @@ settings! {
         plain("one line, such as help@example.com", "", &[Gateway]),
         "The contact that the sign-in page names to people whose account is suspended";
     management_listen: SocketAddr = |it| it.address(|ports| ports.1);
-        plain("ADDRESS:PORT", "127.0.0.1 and 9464 identity, 9465 organisation, 9466 notification, 9467 mailer, 9468 gateway, 9469 keycloak", ALL),
-        "The address of /livez, /readyz and /metrics (plain HTTP)";
+        plain("ADDRESS:PORT", "127.0.0.1 and 9464 identity, 9465 organisation, 9466 notification, 9467 mailer, 9468 gateway", ALL),
+        "The address of /livez, /readyz and /metrics (plain HTTP). The keycloak service has the port 9469";
     identity_url: String = |it| it.parse(parse_origin);
         plain("http://HOST:PORT or https://HOST:PORT", "http://127.0.0.1:50051", ALL),
         "The identity service";
@@ -286,7 +286,7 @@ settings! {
         "The secret of that client";
     keycloak_provider: String = |it| it.parse(String::from_str);
         plain("the alias of an identity provider in the realm", "usher", &[Keycloak]),
-        "The identity provider through which people sign in with Usher";
+        "The identity provider through which people sign in with Usher. Each application needs its own";
     keycloak_group: String = |it| it.needed(parse_group_path, String::new());
         plain("the path of a group, such as /trusts", "", &[Keycloak]),
         "Each organisation becomes a group below this one, named by its external identifier";

@@ -138,6 +138,24 @@ fn refusal(error: MailError) -> (bool, String) {
     }
 }
 
+/// Tests the realm and the application of the Keycloak service.
+pub(super) async fn keycloak(infra: &Infra) -> Option<Finding> {
+    if infra.settings.role != Role::Keycloak {
+        return None;
+    }
+    let outcome = within(keycloak::check(infra)).await;
+    Some(match outcome.and_then(|it| it.map_err(|error| format!("{error:#}"))) {
+        Ok(()) => {
+            Finding::good("keycloak", "has the group and the roles, and Usher the application")
+        }
+        Err(error) => Finding::bad(
+            "keycloak",
+            error,
+            "check the settings that begin with keycloak_, and the rights of both accounts",
+        ),
+    })
+}
+
 /// The services that a service calls.
 fn called_by(role: Role) -> &'static [&'static str] {
     match role {

@@ -248,6 +248,29 @@ async fn source_003_keycloak_follows_usher_and_is_mended() {
     logs(&service, "-group /trusts/T3, -role sensitive, +group /trusts/T1").await;
     keycloak.has(&tess, "/T3 /trusts/T1 tess@example.com trust-admin").await;
 
+    let folder = hee.platform.folder();
+    for (group, is_right) in [("/trusts", true), ("/typo", false)] {
+        let names = [
+            "IDENTITY_URL",
+            "ORGANISATION_URL",
+            "MANAGEMENT_LISTEN",
+            "SERVICE_SECRET",
+            "KEYCLOAK_URL",
+            "KEYCLOAK_CLIENT_SECRET",
+            "KEYCLOAK_ROLE_CLIENT",
+            "KEYCLOAK_APPLICATION",
+            "KEYCLOAK_CALLBACK_SECRET",
+        ]
+        .map(|name| format!("USHER_{name}"));
+        let values = names.each_ref().map(|name| service.variable(name).expect("a setting"));
+        let variables =
+            names.iter().zip(&values).map(|(name, value)| (name.as_str(), value.as_str()));
+        let variables: Vec<_> = variables.chain([("USHER_KEYCLOAK_GROUP", group)]).collect();
+        let mut doctor = Process::start(&folder, "doctor", &["doctor", "keycloak"], &variables);
+        assert_eq!(doctor.exit().await.success(), is_right, "{}", doctor.stdout());
+        assert_eq!(doctor.stdout().contains("keycloak_group"), !is_right);
+    }
+
     // A changed code asks for a comparison.
     let trust = format!("/api/organisations/{}", hee.trusts[0]);
     hee.owner.patch(&trust, &json!({"external_id": "RF4"})).await.expect(200);
