@@ -132,6 +132,7 @@ async fn another_ldap_server_needs_its_password_again(bench: Bench) {
         ldap_bind_name: text("cn=a"),
         ldap_password: text("secret"),
         ldap_base: text("dc=a"),
+        etag: String::new(),
         ..stored
     };
     update(&stage, search.clone(), &["ldap_url", "ldap_bind_name", "ldap_password", "ldap_base"])

@@ -143,7 +143,8 @@ pub(super) fn check_access_host(
     if let (Some(Ok(url)), Some(hosts)) = (url.map(|url| CallbackUrl::parse(url)), hosts)
         && !hosts.lines().any(|host| host == url.host())
     {
-        fields.reject(field, Malformed("a URL whose host is one of callback_hosts"));
+        fields
+            .reject(field, Malformed("a URL whose host, with its port, is one of callback_hosts"));
     }
 }
 

@@ -15,5 +15,7 @@ pub async fn fill(
     ] {
         script = script.replace(name, &number.to_string());
     }
-    database.execute_unprepared(&script).await.map(drop)
+    database.execute_unprepared(&script).await?;
+    // After this, an index alone answers the condition. A running server would do it later by itself.
+    database.execute_unprepared("VACUUM ANALYZE").await.map(drop)
 }

@@ -14,4 +14,3 @@ INSERT INTO placements (person_id, post_id)
     SELECT n % (:people - :people / 50) + 1, pg_temp.pick(n, :posts) FROM generate_series(1, :placements) n;
 INSERT INTO person_trusts SELECT * FROM ways;
 ALTER TABLE placements ENABLE TRIGGER renew;
-ANALYZE;
