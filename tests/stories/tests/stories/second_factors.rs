@@ -109,7 +109,7 @@ async fn the_strictest_organisation_counts_from_the_acceptance_on() {
     let listed = ada.get("/api/me/factors").await.expect(200);
     assert_eq!(
         listed["sign_in_policy"],
-        json!({ "sign_in_factor": "code", "phone_number": "optional" })
+        json!({ "sign_in_factor": "code", "phone_number": "optional", "password_accounts": "allowed" })
     );
 }
 
