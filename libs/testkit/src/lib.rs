@@ -2,6 +2,7 @@
 //!
 //! `cargo xtask test` starts the private servers.
 
+mod authenticator;
 mod bench;
 pub mod certificates;
 mod dead_letters;
@@ -13,6 +14,7 @@ pub mod servers;
 mod sink;
 mod wait;
 
+pub use authenticator::Authenticator;
 pub use bench::{Bearer, Bench, Connection, Served, with_token};
 pub use dead_letters::DeadLetters;
 pub use http_sink::{HttpRequest, HttpSink};

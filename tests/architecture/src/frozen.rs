@@ -6,7 +6,7 @@ use std::{fmt::Write as _, fs, path::Path};
 use ring::digest::{SHA256, digest};
 
 /// The files with released SQL, and their SHA-256 hashes. Add the steps of a release when it is made.
-const FROZEN: [(&str, &str); 6] = [
+const FROZEN: [(&str, &str); 9] = [
     (
         "libs/db/src/migration/shared.sql",
         "1b26bf33c5c16428bab18e0b701cd58389c81393f1f1649862bf59a4e4925dde",
@@ -30,6 +30,18 @@ const FROZEN: [(&str, &str); 6] = [
     (
         "services/organisation/src/migration/tables.sql",
         "5052a962f0e95e4de8deac788b4998a851be6e0f73bc41cb4f48c02e5631128b",
+    ),
+    (
+        "services/identity/src/migration/format_2.sql",
+        "4d35e28a8a169b38000c5ad3c6db9524adf6181756a7ad544e4c1fabe3684b69",
+    ),
+    (
+        "services/notification/src/migration/format_2.sql",
+        "be733ec23928509684f504f234b24cbf7f066a3ac48b829f13cfd88fbc5c1b57",
+    ),
+    (
+        "services/organisation/src/migration/format_2.sql",
+        "5a5aa1704568b0d80ec69a6065c90ed330bbb7fad6fc5f35fc43053f48ac0af5",
     ),
 ];
 

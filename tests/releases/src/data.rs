@@ -6,9 +6,11 @@
 //! - `secret.key`: the key of the data.
 //! - `notes.json`: the [`Notes`] of the people.
 
+mod factors;
 mod notes;
 mod people;
 mod postgres;
+mod school;
 mod sqlite;
 
 use std::{
@@ -21,8 +23,10 @@ use serde_json::Value;
 use stories::{Platform, Process};
 use testkit::servers::Servers;
 
-pub use notes::{Notes, OpenId};
+pub use factors::{JUDY, answer_with_passkey};
+pub use notes::{Factors, Notes, OpenId, School};
 pub use people::{invite_and_revoke, invite_grace};
+pub use school::{KEN, LENA, LOGO, sign_in_at_directory};
 
 /// The services that have tables.
 pub const SERVICES: [&str; 3] = ["identity", "organisation", "notification"];
@@ -69,6 +73,10 @@ impl Files {
     fn write_tables(&self, service: &str, sql: &str) -> anyhow::Result<()> {
         Ok(fs::write(self.0.join(format!("{service}.sql")), sql)?)
     }
+}
+
+fn text(value: &Value) -> String {
+    value.as_str().expect("a text").to_owned()
 }
 
 /// Runs a command that asks the services of a platform, and returns the JSON that it prints.

@@ -110,19 +110,23 @@ impl Platform {
 
     /// Starts a platform in this process whose URL has a host name, as passkeys need it. A test can move its clock.
     pub async fn on_localhost() -> Self {
+        let clock = ManualClock::running_from(Clock::System.now());
+        Self::on_localhost_with(new_folder(), None, RawSettings::default(), clock).await
+    }
+
+    /// Starts a platform whose URL has a host name, on existing data: those in the folder, and in the PostgreSQL
+    /// database if there is one.
+    pub async fn on_localhost_with(
+        folder: TempDir,
+        database: Option<PostgresDatabase>,
+        mut raw: RawSettings,
+        clock: ManualClock,
+    ) -> Self {
         let addresses =
             Addresses { http: free_address().parse().expect("an address"), ..Addresses::free() };
         let http = format!("http://localhost:{}", addresses.http.port());
-        let mut raw = RawSettings::default();
         raw.set("public_url", &http);
-        let mut platform = Self::embedded_at(
-            addresses,
-            new_folder(),
-            None,
-            raw,
-            Some(ManualClock::running_from(Clock::System.now())),
-        )
-        .await;
+        let mut platform = Self::embedded_at(addresses, folder, database, raw, Some(clock)).await;
         platform.http = http;
         platform
     }

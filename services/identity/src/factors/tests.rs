@@ -18,7 +18,6 @@ use crate::{
     testing::{Caller, OWNER, Stage, reason},
 };
 
-mod authenticator;
 mod changing;
 mod codes;
 mod directories;

@@ -25,6 +25,8 @@ pub struct Notes {
     pub callback_secret: String,
     /// Ada's sign-in to the application. `None` if the release has no OpenID Connect.
     pub open_id: Option<OpenId>,
+    /// The organisation with branding and MFA. `None` for releases before 0.2.0.
+    pub school: Option<School>,
     /// The secret of the service account [`super::PORTAL`].
     pub portal_secret: String,
     /// The head of the history, as `usher audit verify` shows it.
@@ -44,4 +46,34 @@ pub struct OpenId {
     pub refresh_token: String,
     /// The session cookie of Ada's browser.
     pub cookie: String,
+}
+
+/// An organisation with branding and a sign-in policy, and the people who use the features of 0.2.0.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct School {
+    /// The identifier of the organisation.
+    pub id: String,
+    /// Judy's factors.
+    pub factors: Factors,
+    /// The identifier of the directory at which Ken signs in.
+    pub directory: String,
+    /// The issuer of that directory. Its port was free then.
+    pub issuer: String,
+    /// The identifier of Ken's account.
+    pub ken: String,
+    /// The path of Lena's invitation link. The invitation offers the role `auditor` of the application.
+    pub invitation_link: String,
+}
+
+/// The secrets of a person's second factors.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct Factors {
+    /// The `otpauth` URL of the authenticator app.
+    pub totp_url: String,
+    /// One of the recovery codes.
+    pub recovery_code: String,
+    /// The private key of the passkey: PKCS #8, in Base64.
+    pub passkey: String,
+    /// The user handle that the passkey was created for.
+    pub user_handle: Value,
 }

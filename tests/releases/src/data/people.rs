@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use stories::{Client, PASSWORD, Platform};
 use testkit::{HttpSink, Reply, eventually, with_token};
 
-use super::{Notes, OpenId, PORTAL, run_command};
+use super::{Notes, OpenId, PORTAL, run_command, school, text};
 
 const ADA: &str = "ada@example.com";
 /// He wants no mails.
@@ -27,9 +27,9 @@ const WORDS: &str = "Subject: Welcome to {{ organisation_name }}\n\n[Your first 
 
 /// Returns the stopped platform, and what the people know.
 ///
-/// The owner has two organisations, which have all kinds of data. Three invitations are pending:
+/// The owner has three organisations, which have all kinds of data. Four invitations are pending:
 ///
-/// - The mail to Eve was sent.
+/// - The mails to Eve and Lena were sent.
 /// - The mail to Frank waits, because the mail server refused it for now.
 /// - The invitation of Grace was stored just before the crash. Its event is still in the outbox.
 pub(super) async fn use_program(
@@ -43,6 +43,10 @@ pub(super) async fn use_program(
         ("USHER_CALLBACK_PRIVATE_NETWORKS", "true"),
     ];
     let mut platform = Platform::up_with_program(program, &[&usual, settings].concat()).await;
+    // Passkeys need a host name.
+    let url = platform.http.replace("127.0.0.1", "localhost");
+    restart(&mut platform, ("USHER_PUBLIC_URL", &url)).await?;
+    platform.http = url;
     let owner = platform.owner().await;
     let root = owner.create_organisation("ABC Holdings", None).await;
     let child = owner.create_organisation("ABC Holdings - Child 1", Some(&root)).await;
@@ -78,6 +82,7 @@ pub(super) async fn use_program(
     calls.first().await;
     let session = platform.anonymous().try_sign_in(ADA, PASSWORD).await.expect(201);
 
+    let school = school::create(&platform, &owner, &root, &child, &application).await?;
     let portal_secret = create_portal(&platform, &owner).await?;
     let credentials = ("USHER_TOKEN", owner.token());
     fs::write(platform.folder().join("words.md"), WORDS)?;
@@ -121,6 +126,9 @@ pub(super) async fn use_program(
         format!("/api/applications/{application}"),
         format!("/api/applications/{application}/roles"),
         access,
+        format!("/api/organisations/{}", school.id),
+        format!("/api/directories/{}", school.directory),
+        format!("/api/users/{}", school.ken),
     ] {
         responses.insert(path.clone(), owner.get(&path).await.expect(200));
     }
@@ -150,6 +158,7 @@ pub(super) async fn use_program(
         application,
         callback_secret: text(&payroll["callback_secret"]),
         open_id,
+        school: Some(school),
         portal_secret,
         history_head,
         responses,
@@ -160,14 +169,20 @@ pub(super) async fn use_program(
 
 /// Restarts the program. It crashes as soon as it has stored the invitation of Grace.
 async fn crash(platform: &mut Platform, owner: &Client, organisation: &str) -> anyhow::Result<()> {
-    let process = platform.process("usher");
-    process.terminate();
-    ensure!(process.exit().await.success(), "{}", process.stderr());
-    process.start_again_with(&[("FAULT_ABORT", "after-commit:1")]);
-    platform.wait_until_ready().await;
+    restart(platform, ("FAULT_ABORT", "after-commit:1")).await?;
     let answer = invite_grace(owner, organisation).await;
     ensure!(answer.is_err(), "the program did not crash");
     platform.process("usher").exit().await;
+    Ok(())
+}
+
+/// Stops the program, and starts it with one more environment variable.
+async fn restart(platform: &mut Platform, variable: (&str, &str)) -> anyhow::Result<()> {
+    let process = platform.process("usher");
+    process.terminate();
+    ensure!(process.exit().await.success(), "{}", process.stderr());
+    process.start_again_with(&[variable]);
+    platform.wait_until_ready().await;
     Ok(())
 }
 
@@ -248,8 +263,4 @@ async fn create_portal(platform: &Platform, owner: &Client) -> anyhow::Result<St
     let mut accounts = ServiceAccountServiceClient::new(platform.identity());
     let created = accounts.create_service_account(with_token(owner.token(), request)).await?;
     Ok(created.into_inner().secret)
-}
-
-fn text(value: &Value) -> String {
-    value.as_str().expect("a text").to_owned()
 }

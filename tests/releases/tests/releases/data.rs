@@ -4,7 +4,7 @@ use std::{fs, path::Path};
 
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use db::{Database, DatabaseUrl};
-use kernel::{Duration, ManualClock};
+use kernel::{Clock, Duration, ManualClock};
 use releases::data::{Notes, OpenId, SERVICES, invite_and_revoke, invite_grace, run_command};
 use ring::hmac;
 use sea_orm::ConnectionTrait as _;
@@ -13,9 +13,21 @@ use service::RawSettings;
 use stories::{Client, PASSWORD, Platform, Process, binary};
 use tempfile::TempDir;
 use testkit::{
-    HttpSink, eventually,
+    HttpSink, Issuer, eventually,
     servers::{PostgresDatabase, Servers},
 };
+
+use crate::school;
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn people_go_on_with_sqlite_data_of_afe81f5() {
+    people_go_on("afe81f5/sqlite").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn people_go_on_with_postgres_data_of_afe81f5() {
+    people_go_on("afe81f5/postgres").await;
+}
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn people_go_on_with_sqlite_data_of_04b27df() {
@@ -38,12 +50,20 @@ async fn people_go_on_with_postgres_data_of_c31d241() {
 }
 
 async fn people_go_on(data: &str) {
-    let (platform, notes) = Data::load(data).await.open().await;
+    let loaded = Data::load(data).await;
+    let issuer = loaded.issuer.clone();
+    let (platform, notes) = loaded.open().await;
     let owner = platform.owner().await;
     everything_is_as_it_was(&platform, &owner, &notes).await;
     ada_is_still_signed_in(&platform, &notes).await;
     if let Some(open_id) = &notes.open_id {
         ada_is_still_signed_in_to_the_application(&platform, &notes.application, open_id).await;
+    }
+    if let Some(school) = &notes.school {
+        school::the_logo_is_unchanged(&platform, &owner, school).await;
+        school::judy_signs_in_with_each_factor(&platform, &school.factors).await;
+        school::ken_signs_in_at_his_directory(&platform, &issuer, school).await;
+        school::lena_gets_the_offered_application_role(&platform, &owner, &notes, school).await;
     }
     calls_to_the_application_have_the_old_signature(&platform, &owner, &notes).await;
     eve_enrols_with_her_old_link(&platform, &notes).await;
@@ -63,13 +83,24 @@ struct Data {
     database: Option<PostgresDatabase>,
     url: String,
     notes: Notes,
+    /// The time: a second after the program of the release has ended.
+    clock: ManualClock,
+    /// The identity provider of the directory.
+    issuer: Issuer,
 }
 
 impl Data {
     async fn load(name: &str) -> Self {
         let data = Path::new(env!("CARGO_MANIFEST_DIR")).join(name);
-        let notes = fs::read_to_string(data.join("notes.json")).expect("notes");
-        let notes = serde_json::from_str(&notes).expect("notes");
+        let read = |file: &str| fs::read_to_string(data.join(file)).expect(file);
+        let notes: Notes = serde_json::from_str(&read("notes.json")).expect("notes");
+        let clock = ManualClock::running_from(notes.ended_at + Duration::seconds(1));
+        let issuer = Issuer::start(Issuer::ENTRA, Clock::Manual(clock.clone())).await;
+        // The identity provider has another port than it had then.
+        let read = |file: &str| match &notes.school {
+            Some(school) => read(file).replace(&school.issuer, &issuer.url),
+            None => read(file),
+        };
         let folder = tempfile::tempdir().expect("a folder");
         fs::copy(data.join("secret.key"), folder.path().join("secret.key")).expect("a key");
         let database = match data.ends_with("postgres") {
@@ -81,7 +112,7 @@ impl Data {
             None => format!("sqlite:{}", folder.path().display()),
         };
         for service in SERVICES {
-            let sql = fs::read_to_string(data.join(format!("{service}.sql"))).expect("tables");
+            let sql = read(&format!("{service}.sql"));
             let url = DatabaseUrl::parse(&url).expect("a URL");
             let tables = Database::connect(&url, service, 1).await.expect("a connection");
             let tx = tables.begin().await.expect("a transaction");
@@ -89,16 +120,16 @@ impl Data {
             tx.commit().await.expect("a commit");
             tables.close().await;
         }
-        Self { folder, database, url, notes }
+        let notes = serde_json::from_str(&read("notes.json")).expect("notes");
+        Self { folder, database, url, notes, clock, issuer }
     }
 
-    /// Starts the present version on the data, a second after the program of the release has ended.
+    /// Starts the present version on the data.
     async fn open(self) -> (Platform, Notes) {
-        let Self { folder, database, url: _, notes } = self;
+        let Self { folder, database, notes, clock, .. } = self;
         let mut raw = RawSettings::default();
         raw.set("callback_private_networks", "true");
-        let clock = ManualClock::running_from(notes.ended_at + Duration::seconds(1));
-        (Platform::embedded_on(folder, database, raw, Some(clock)).await, notes)
+        (Platform::on_localhost_with(folder, database, raw, clock).await, notes)
     }
 
     /// Runs `usher migrate` with an option and a fault, and returns its output.
@@ -155,8 +186,15 @@ fn contains(new: &Value, old: &Value) -> bool {
         (Value::Array(new), Value::Array(old)) if old.iter().any(Value::is_object) => {
             old.iter().all(|old| new.iter().any(|new| contains(new, old)))
         }
+        (Value::String(new), Value::String(old)) => without_origin(new) == without_origin(old),
         _ => new == old,
     }
+}
+
+/// Removes the origin from one of Usher's own URLs, because each platform has another port.
+fn without_origin(text: &str) -> &str {
+    let rest = text.strip_prefix("http://localhost:");
+    rest.map_or(text, |rest| rest.trim_start_matches(|it: char| it.is_ascii_digit()))
 }
 
 async fn ada_is_still_signed_in(platform: &Platform, notes: &Notes) {

@@ -1,3 +1,4 @@
 mod data;
 mod interface;
 mod queues;
+mod school;

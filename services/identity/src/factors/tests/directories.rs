@@ -2,7 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::{authenticator::Authenticator, *};
+use testkit::Authenticator;
+
+use super::*;
 use crate::testing::{STAFF, staff};
 
 testkit::on_both_databases!(

@@ -1,6 +1,7 @@
 use serde_json::Value;
+use testkit::Authenticator;
 
-use super::{authenticator::Authenticator, *};
+use super::*;
 
 testkit::on_both_databases!(
     removing_a_passkey_does_not_prove_the_password,
@@ -63,10 +64,10 @@ async fn a_passkey_of_another_origin_or_without_its_user_is_refused(bench: Bench
     let (mut browser, _) = with_passkey(&stage).await;
     for origin in ["https://evil.example", "https://a.id.example.com", "https://id.example.com:444"]
     {
-        browser.origin = origin;
+        browser.origin = origin.to_owned();
         assert_eq!(reason(sign_in(&stage, &browser).await), "PASSKEY_INVALID", "{origin}");
     }
-    browser.origin = ORIGIN;
+    browser.origin = ORIGIN.to_owned();
     browser.verifies_user = false;
     assert_eq!(reason(sign_in(&stage, &browser).await), "PASSKEY_INVALID");
 

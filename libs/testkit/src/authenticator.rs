@@ -12,28 +12,35 @@ const VERIFIED: u8 = 0x04;
 const HAS_KEY: u8 = 0x40;
 
 /// A browser with one passkey.
-pub(super) struct Authenticator {
+pub struct Authenticator {
     key: EcdsaKeyPair,
+    /// The private key, in PKCS #8.
+    pub private_key: Vec<u8>,
     /// The user handle that the key was created for.
     pub user: Value,
     /// The site that the browser shows.
-    pub origin: &'static str,
+    pub origin: String,
+    /// True if it asks for a PIN or a fingerprint.
     pub verifies_user: bool,
 }
 
 impl Authenticator {
-    pub(super) fn new(origin: &'static str) -> Self {
-        let random = SystemRandom::new();
-        let stored =
-            EcdsaKeyPair::generate_pkcs8(&ECDSA_P256_SHA256_ASN1_SIGNING, &random).unwrap();
-        let key =
-            EcdsaKeyPair::from_pkcs8(&ECDSA_P256_SHA256_ASN1_SIGNING, stored.as_ref(), &random)
-                .unwrap();
-        Self { key, user: Value::Null, origin, verifies_user: true }
+    /// Creates an authenticator with a new key.
+    pub fn new(origin: &str) -> Self {
+        let algorithm = &ECDSA_P256_SHA256_ASN1_SIGNING;
+        let key = EcdsaKeyPair::generate_pkcs8(algorithm, &SystemRandom::new()).unwrap();
+        Self::with_key(origin, key.as_ref().to_vec())
+    }
+
+    /// Creates an authenticator with the private key of an earlier one.
+    pub fn with_key(origin: &str, private_key: Vec<u8>) -> Self {
+        let algorithm = &ECDSA_P256_SHA256_ASN1_SIGNING;
+        let key = EcdsaKeyPair::from_pkcs8(algorithm, &private_key, &SystemRandom::new()).unwrap();
+        Self { key, private_key, user: Value::Null, origin: origin.to_owned(), verifies_user: true }
     }
 
     /// Answers `navigator.credentials.create`.
-    pub(super) fn create(&mut self, options: &Value) -> String {
+    pub fn create(&mut self, options: &Value) -> String {
         self.user = options["user"]["id"].clone();
         let (x, y) = self.key.public_key().as_ref()[1..].split_at(32);
         // The public key of ES256 in COSE, and the attestation "none", both in CBOR.
@@ -51,7 +58,7 @@ impl Authenticator {
     }
 
     /// Answers `navigator.credentials.get`.
-    pub(super) fn get(&self, options: &Value) -> String {
+    pub fn get(&self, options: &Value) -> String {
         let data = self.data(&options["rpId"], 0);
         let client_data = self.client_data("webauthn.get", options);
         let signed = [&data[..], &sha256(client_data.as_bytes())].concat();
