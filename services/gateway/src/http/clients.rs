@@ -76,7 +76,9 @@ impl Gateway {
         Ok(self.permissions(who).check_permission(request).await?.into_inner().allowed)
     }
 
-    /// Says which directory has the domain of an address. Without an answer in time, there is none: passwords still work.
+    /// Finds the directory for an address.
+    ///
+    /// If the identity service does not answer in time, the result is empty, and the page offers a password.
     pub async fn find_directory(&self, email: &str) -> FindDirectoryResponse {
         let request = FindDirectoryRequest { email: email.to_owned() };
         let found = deadline::within(

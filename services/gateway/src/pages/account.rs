@@ -60,7 +60,7 @@ pub(super) fn routes() -> Router<Gateway> {
 #[template(path = "account/show.html")]
 struct Account {
     user: User,
-    /// The name of the directory that has the domain of the address. Empty if there is none.
+    /// The name of the directory for the account's address. Empty if its domain has no directory.
     directory: String,
     /// The typed new addresses.
     typed: [String; 2],

@@ -34,9 +34,6 @@ use crate::{
     },
 };
 
-/// The page after an account was connected to its directory.
-pub(super) const CONNECTED: &str = "/account?saved=1";
-
 /// The size limit of the text that the identity service keeps during a sign-in.
 const MAX_RETURN_STATE: usize = 32_000;
 
@@ -52,8 +49,8 @@ struct Failed {
     again: String,
     /// True if the person may have an account that they can connect.
     can_connect: bool,
-    /// True if the person is signed in, and wanted to connect their account.
-    is_connecting: bool,
+    /// True if the person has come from the page of their account, and is still signed in.
+    is_from_account: bool,
 }
 
 /// The button that sends a kept form on.
@@ -97,7 +94,12 @@ pub(super) async fn lead(
 }
 
 /// Says why a sign-in at a directory has failed, and leads back to where it began.
-pub(super) fn failed(failure: DirectoryFailure, directory: &str, next: &str) -> Response {
+pub(super) fn failed(
+    failure: DirectoryFailure,
+    directory: &str,
+    next: &str,
+    is_signed_in: bool,
+) -> Response {
     let (status, message) = match failure {
         DirectoryFailure::Unavailable => (StatusCode::SERVICE_UNAVAILABLE, "unavailable"),
         DirectoryFailure::AnswerInvalid | DirectoryFailure::Unspecified => {
@@ -110,18 +112,18 @@ pub(super) fn failed(failure: DirectoryFailure, directory: &str, next: &str) -> 
         DirectoryFailure::OtherPerson => (StatusCode::FORBIDDEN, "other-person"),
         DirectoryFailure::AccountUnusable => (StatusCode::FORBIDDEN, "unusable"),
     };
-    let is_connecting = next == CONNECTED;
+    let is_from_account = is_signed_in && next.starts_with("/account?");
     let content = Failed {
-        is_connecting,
+        is_from_account,
         why: say_with(&format!("directory-failed.{message}"), "directory", directory),
-        again: if is_connecting {
+        again: if is_from_account {
             "/account".to_owned()
         } else if invitation::token_in(next).is_some() {
             next.to_owned()
         } else {
             sign_in_path(next)
         },
-        can_connect: !is_connecting && failure == DirectoryFailure::AddressUnverified,
+        can_connect: !is_from_account && failure == DirectoryFailure::AddressUnverified,
     };
     page(status, content)
 }
@@ -164,7 +166,12 @@ async fn come_back(
     if answer.tokens.is_none() {
         application_of(&gateway, &onward.next).await;
         return match answer.challenge_token.as_str() {
-            "" => Ok(failed(answer.failure(), &answer.directory_display_name, &onward.next)),
+            "" => Ok(failed(
+                answer.failure(),
+                &answer.directory_display_name,
+                &onward.next,
+                earlier.0.is_some(),
+            )),
             token => second_factor::lead(&gateway, token, onward).await,
         };
     }
@@ -185,7 +192,7 @@ async fn come_back(
     Ok(session.keep(&gateway, earlier, response).await)
 }
 
-/// Writes the way on as one text. A kept form that is too large is left out.
+/// Encodes the next page and the kept form as one text. A kept form that is too large is left out.
 fn write(onward: &Onward) -> String {
     let with = |kept: &[(String, String)]| {
         form_urlencoded::Serializer::new(String::new())

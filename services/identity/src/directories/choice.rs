@@ -139,7 +139,9 @@ async fn find_invitee(
     }
 }
 
-/// Returns true if an account is in use, or an invitation waits for it. That of a revoked invitation lets nobody in.
+/// Returns true if an account is in use, or an invitation waits for it.
+///
+/// An account whose only invitation was revoked lets nobody in.
 async fn is_expected(identity: &Identity, account: Option<&user::Model>) -> Result<bool, Error> {
     Ok(match account {
         Some(user) if user.status == user::Status::Invited => {

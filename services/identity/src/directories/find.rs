@@ -8,7 +8,7 @@ use crate::{
     error::Error,
 };
 
-/// Says which directory has the domain of an address. Anybody may ask, so the answer does not depend on accounts.
+/// Finds the directory for the domain of an address. Anybody may ask, so the answer does not depend on accounts.
 pub(crate) async fn find(
     identity: &Identity,
     request: FindDirectoryRequest,

@@ -26,3 +26,21 @@ impl SearchQuery {
         &self.0
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use proptest::{prelude::*, test_runner::RngSeed};
+
+    use super::*;
+
+    proptest! {
+        #![proptest_config(ProptestConfig { failure_persistence: None, rng_seed: RngSeed::Fixed(1), ..ProptestConfig::default() })]
+
+        #[test]
+        fn a_query_needs_a_word_of_three_letters_among_five(words in prop::collection::vec("[aé7*@]{1,5}", 0..8)) {
+            let has_long_word = words.iter().any(|word| word.replace(['*', '@'], "").chars().count() >= 3);
+            let parsed = SearchQuery::parse(&words.join(", ")).ok().map(|query| query.0);
+            prop_assert_eq!(parsed, Some(words).filter(|words| has_long_word && words.len() <= 5));
+        }
+    }
+}

@@ -14,17 +14,17 @@ pub(crate) struct Model {
     pub display_name: String,
     pub issuer: String,
     pub client_id: String,
-    /// Encrypted.
+    /// The encrypted client secret.
     pub client_secret: Vec<u8>,
     pub trusts_mfa: bool,
     pub ldap_url: String,
     pub ldap_bind_name: String,
-    /// Encrypted. Empty if there is none.
+    /// The encrypted password for the LDAP server. Empty if the directory has no search.
     pub ldap_password: Vec<u8>,
     pub ldap_base: String,
     pub ldap_filter: String,
     pub authorities: String,
-    /// Identifiers, separated by spaces.
+    /// The identifiers of the organisations that may search, separated by spaces.
     pub search_organisations: String,
     /// True if the last token had the claim that vouches for an address. `None` before the first sign-in.
     pub has_address_claim: Option<bool>,

@@ -19,7 +19,7 @@ pub(super) async fn connect(
     visitor: Visitor,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let onward = Onward::to(directory::CONNECTED);
+    let onward = Onward::to("/account?saved=1");
     match form
         .submit(directory::lead(&gateway, person.clone(), &visitor, Person::Connect(true), &onward))
         .await

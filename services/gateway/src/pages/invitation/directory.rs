@@ -27,9 +27,12 @@ pub(super) async fn lead(
     let onward = link.acceptance();
     let person = Person::LinkToken(link.token);
     match directory::lead(&gateway, gateway.peers.own().await?, &visitor, person, &onward).await {
-        Err(problem) if problem.reason.starts_with("DIRECTORY_") => {
-            Ok(directory::failed(DirectoryFailure::Unavailable, &link.directory, &onward.next))
-        }
+        Err(problem) if problem.reason.starts_with("DIRECTORY_") => Ok(directory::failed(
+            DirectoryFailure::Unavailable,
+            &link.directory,
+            &onward.next,
+            false,
+        )),
         led => Ok(led?),
     }
 }

@@ -32,7 +32,7 @@ use crate::{
 /// If the organisation wants a code by phone or a strong factor, the first form leads to that challenge (303).
 ///
 /// Errors: 422 with the form, all errors and the typed name; 409 with the sign-in form if the person has
-/// enrolled before with another password; the pages of [`super::open`].
+/// enrolled before with another password; 409 with the button for their directory if they need that; the pages of [`super::open`].
 pub(super) async fn enrol(
     State(gateway): State<Gateway>,
     token: LinkToken,
@@ -73,6 +73,7 @@ pub(super) async fn enrol(
                 "ALREADY_ENROLLED" => {
                     sign_in_again(&gateway, &visitor, &link, &form, earlier).await
                 }
+                "DIRECTORY_REQUIRED" => Ok(offer_directory(&link)),
                 _ if let Some(token) = challenge_of(&problem) => {
                     Ok(lead(&gateway, &token, back_to_form(&link)).await?)
                 }
@@ -99,13 +100,22 @@ async fn begin_challenge(gateway: &Gateway, link: &Link) -> Result<Response, Lin
     if !errors.is_empty() {
         return Ok(form_again(link, &link.invitation.display_name, errors));
     }
-    let challenge = gateway.begin_link_challenge(&link.token, &link.invitation.phone).await?;
+    let begun = gateway.begin_link_challenge(&link.token, &link.invitation.phone).await;
+    let challenge = match begun.map_err(Problem::from) {
+        Err(problem) if problem.reason == "DIRECTORY_REQUIRED" => return Ok(offer_directory(link)),
+        begun => begun?,
+    };
     let onward = back_to_form(link);
     // Without a gateway for text messages, no step is left.
     if challenge.step() == FactorStep::Done {
         return Ok(keep(gateway, &challenge.token, Redirect::to(&onward.next).into_response()));
     }
     Ok(lead(gateway, &challenge.token, onward).await?)
+}
+
+/// Answers a form that was opened before the organisation refused password accounts.
+fn offer_directory(link: &Link) -> Response {
+    (StatusCode::CONFLICT, forms::directory(link)).into_response()
 }
 
 fn back_to_form(link: &Link) -> Onward {

@@ -60,7 +60,7 @@ pub(in crate::pages) struct Link {
     pub terms: Vec<String>,
     /// True if the invitee's account is in use.
     pub is_enrolled: bool,
-    /// The name of the directory that has the domain of the invited address. Empty if there is none.
+    /// The name of the directory for the invited address. Empty if its domain has no directory.
     pub directory: String,
     /// True if the invitee may use a password instead of that directory.
     pub offers_password: bool,

@@ -26,7 +26,7 @@ struct Forgotten {
 struct Sent {
     email: String,
     has_mailbox: bool,
-    /// The name of the directory that has the domain. Empty if there is none.
+    /// The name of the directory for `email`. Empty if its domain has no directory.
     directory: String,
 }
 

@@ -114,7 +114,7 @@ async fn t23_without_a_verified_address_the_old_account_signs_in_first() {
     assert_says(
         &browser.submit("/account/directory", &[]).await,
         403,
-        "Your account was not connected",
+        "Your account was not changed",
     );
     staff
         .entra
@@ -147,6 +147,9 @@ async fn t23_without_a_verified_address_the_old_account_signs_in_first() {
 
     // Deleting the account needs a new sign-in there.
     staff.scene.pass(Duration::minutes(5)).await;
+    staff.entra.answer_with(vouched("alan", "alan@staff.example"), Signature::Genuine);
+    assert_says(&browser.submit("/account/erase", &[]).await, 403, "Your account was not changed");
+    staff.entra.answer_with(vouched("grace", GRACE), Signature::Genuine);
     assert_says(&browser.submit("/account/erase", &[]).await, 200, "You have signed in again");
     browser.submit("/account/erase", &[]).await;
     assert_eq!(staff.user(&grace).await["status"], "disposed");

@@ -60,7 +60,9 @@ async fn the_rule_counts_for_new_people_and_never_at_sign_in() {
     let link = staff.invite_as_staff().await;
     let mut browser = staff.browser();
     assert!(!browser.open(&format!("{link}/accept?way=password")).await.body.contains("password"));
-    assert_eq!(platform.anonymous().enrol(&link, "Grace Hopper", PASSWORD).await.0, 409);
+    let (status, page) = platform.anonymous().enrol(&link, "Grace Hopper", PASSWORD).await;
+    assert_eq!(status, 409);
+    assert!(page.contains("Sign in with Entra and accept"), "{page}");
     staff.entra.answer_with(vouched("grace", GRACE), Signature::Genuine);
     assert_says(&browser.submit(&format!("{link}/directory"), &[]).await, 200, "Welcome");
 
