@@ -31,14 +31,11 @@ pub(crate) async fn get_person_access(
 
     let database = service.database.read();
     let now = service.clock.now();
-    let found = application::Entity::find_by_id(application).one(database).await?;
-    let found = found.ok_or(Error::ApplicationNotFound)?;
+    let found = application::Entity::find_by_id(application).find_also_related(role::Entity);
+    let (found, default) = found.one(database).await?.ok_or(Error::ApplicationNotFound)?;
+    let rights = call.rights(database, found.organisation_id, now).await?;
     // An archived organisation gives no rights, but its back ends must learn that nobody has access now.
-    if !call
-        .rights(database, found.organisation_id, now)
-        .await?
-        .allow_from(0, Permission::MembersRead)
-    {
+    if !rights.allow_from(0, Permission::MembersRead) {
         let visible = find_visible_to(database, application, call, now).await?;
         return Err(visible.map_or(Error::ApplicationNotFound, |_| {
             Denied::Missing(Permission::MembersRead).into()
@@ -55,7 +52,6 @@ pub(crate) async fn get_person_access(
     access.sort_by(|a, b| a.organisation_id.cmp(&b.organisation_id));
     let page = page.cut(access, |it| parse_id(&it.organisation_id).unwrap_or_default());
     let own = held::own_access(database, &found, user, now).await?;
-    let default = role::Entity::find_by_id(found.default_role_id).one(database).await?;
     let person = person::Entity::find_by_id(user).one(database).await?;
     let (email, display_name) = person.map(|it| (it.email, it.display_name)).unwrap_or_default();
     Ok(GetPersonAccessResponse {

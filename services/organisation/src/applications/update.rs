@@ -73,15 +73,21 @@ pub(crate) async fn update(
         settle_registration(service, call, &change, &mut settings.row, Some(&found), field).await?;
     }
     require_callable(&service.webhooks, &settings.row, Some(&found))?;
-    // The checks of these changes depend on the settings that were read.
-    let is_guarded = decides_registration
-        || ["scopes", "access_url", "callback_hosts"].into_iter().any(|it| mask.has(it));
+    // The rights that these changes need depend on the settings that were read.
+    let is_guarded = mask.has("scopes") || decides_registration;
     let version = (!application.etag.is_empty() || is_guarded).then_some(found.version);
     let update = application::Entity::update_many()
         .set(settings.row)
         .col_expr(Column::UpdatedAt, Expr::value(change.now))
         .col_expr(Column::Version, Expr::col(Column::Version).add(1))
         .filter(Column::Id.eq(id))
+        // The access URL and the callback hosts were checked against each other.
+        .apply_if(mask.has("access_url").then_some(&found.callback_hosts), |update, hosts| {
+            update.filter(Column::CallbackHosts.eq(hosts))
+        })
+        .apply_if(mask.has("callback_hosts").then_some(&found.access_url), |update, url| {
+            update.filter(Column::AccessUrl.eq(url))
+        })
         .apply_if(version, |update, version| update.filter(Column::Version.eq(version)));
     if update.exec(&*change).await?.rows_affected == 0 {
         return Err(Error::EtagMismatch);

@@ -15,7 +15,7 @@ use crate::{
     entity::application,
 };
 
-/// It has its own queue, so that a long comparison does not delay the callbacks of invitations.
+/// Access calls have their own queue, so that a long comparison does not delay the callbacks of invitations.
 const QUEUE: Queue = Queue {
     name: "organisation.access-callbacks",
     bindings: &["organisation.application.callback.v1"],

@@ -71,7 +71,7 @@ async fn begin(change: &Change<'_>, row: &Model) -> Result<(), DbErr> {
     }
     if row.state == State::Active && !row.is_account_suspended {
         let key = "organisation.membership.begun.v1";
-        changes::announce(change, key, row.subject_id, row.organisation_id).await?;
+        changes::announce_change(change, key, row.subject_id, row.organisation_id).await?;
     }
     changes::update(row)
         .col_expr(Column::NextChangeAt, Expr::value(row.expires_at))

@@ -104,7 +104,18 @@ pub(crate) async fn end_all(change: &Change<'_>, subject: Uuid) -> Result<Vec<Uu
     Ok(ownerless)
 }
 
-/// Announces an event about a membership. Calls the member's applications at their access URLs.
+/// Announces the change of a membership that stays, and calls the member's applications at their access URLs.
+pub(crate) async fn announce_change(
+    change: &Change<'_>,
+    key: &'static str,
+    subject: Uuid,
+    organisation: Uuid,
+) -> Result<(), DbErr> {
+    access_calls::about_member(change, subject, organisation).await?;
+    announce(change, key, subject, organisation).await
+}
+
+/// Announces an event about a membership.
 pub(crate) async fn announce(
     change: &Change<'_>,
     key: &'static str,
@@ -115,10 +126,6 @@ pub(crate) async fn announce(
         organisation_id: organisation.to_string(),
         subject_id: subject.to_string(),
     };
-    // A new member has no access yet.
-    if key != "organisation.membership.created.v1" {
-        access_calls::about_member(change, subject, organisation).await?;
-    }
     change.publish([Event::optional(key, organisation, &event)]).await
 }
 

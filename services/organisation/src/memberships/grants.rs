@@ -59,12 +59,13 @@ impl Recipient {
         let new =
             NewMembership { id: service.clock.new_id(), is_service_account: false, span, now };
         add_roles(&**change, subject, organisation, roles, new).await?;
-        let key = if joins {
-            "organisation.membership.created.v1"
+        if joins {
+            changes::announce(change, "organisation.membership.created.v1", subject, organisation)
+                .await?;
         } else {
-            "organisation.membership.updated.v1"
-        };
-        changes::announce(change, key, subject, organisation).await?;
+            let key = "organisation.membership.updated.v1";
+            changes::announce_change(change, key, subject, organisation).await?;
+        }
         let record = self.record("membership");
         change.record(record.detail(format!("roles={}", roles.roles()))).await
     }

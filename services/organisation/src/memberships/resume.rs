@@ -39,7 +39,7 @@ pub(crate) async fn resume(
             return Err(Error::EtagMismatch);
         }
         let key = "organisation.membership.resumed.v1";
-        changes::announce(&change, key, subject, organisation).await?;
+        changes::announce_change(&change, key, subject, organisation).await?;
         change.record(Record::of("membership", subject, organisation)).await?;
     }
     let membership = view::find_proto(&*change, subject, organisation, change.now).await?;

@@ -48,7 +48,7 @@ pub(crate) async fn suspend(
         }
         changes::revoke_pending(&change, subject, organisation).await?;
         let key = "organisation.membership.suspended.v1";
-        changes::announce(&change, key, subject, organisation).await?;
+        changes::announce_change(&change, key, subject, organisation).await?;
         change.record(Record::of("membership", subject, organisation)).await?;
     }
     let membership = view::find_proto(&*change, subject, organisation, change.now).await?;

@@ -105,7 +105,7 @@ pub(crate) async fn update(
         return Err(Error::LastOwner);
     }
     let key = "organisation.membership.updated.v1";
-    changes::announce(&change, key, subject, organisation).await?;
+    changes::announce_change(&change, key, subject, organisation).await?;
     let record = Record::of("membership", subject, organisation);
     let record = record.detail(format!("changed={mask}"));
     change

@@ -52,7 +52,7 @@ pub struct Settings {
     /// Application of the same organisation that JWT access tokens are for. Empty means the application itself.
     #[arg(long, value_name = "ID")]
     api_application: Option<String>,
-    /// Who can create an account on the sign-in page. All but nobody need an open application.
+    /// Who can create an account on the sign-in page. directory and everybody need an open application.
     #[arg(long, value_parser = ["nobody", "directory", "everybody"])]
     registration: Option<String>,
 }
