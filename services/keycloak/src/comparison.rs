@@ -50,7 +50,11 @@ impl Comparisons {
         if before.succeeded >= needed {
             return Ok(());
         }
-        self.asked.notify_one();
+        // A repeated call waits for the comparison that is running for it.
+        let begun = self.begun.load(Ordering::SeqCst);
+        if begun < needed || begun == before.ended {
+            self.asked.notify_one();
+        }
         let now = *last.wait_for(|it| it.ended > before.ended && it.ended >= needed).await?;
         ensure!(now.succeeded >= needed, "the comparison is incomplete");
         Ok(())
@@ -129,6 +133,20 @@ mod tests {
     use futures::FutureExt as _;
 
     use super::*;
+
+    #[test]
+    fn a_repeated_call_asks_for_another_comparison_only_after_a_failure() {
+        let comparisons = Comparisons::default();
+        let asks = || {
+            assert!(comparisons.wait_for("call").now_or_never().is_none());
+            comparisons.asked.notified().now_or_never().is_some()
+        };
+        assert!(asks());
+        comparisons.begun.store(1, Ordering::SeqCst);
+        assert!(!asks());
+        comparisons.end(1, false);
+        assert!(asks());
+    }
 
     #[test]
     fn a_call_needs_a_comparison_that_began_after_its_first_attempt() {

@@ -16,9 +16,9 @@ pub(crate) struct Mender<'a> {
     usher: &'a Usher,
     realm: &'a Realm,
     parent: Group,
-    /// The name of a user is this, and the person's identifier in Usher. Users with other names are never changed.
+    /// The beginning of each user name: the provider's alias and a hyphen. The person's identifier follows it.
     ///
-    /// It has the alias of the provider. So the users of another application in the realm have other names.
+    /// Users with other names are never changed.
     prefix: String,
     /// The UUID of the client with the roles.
     client: String,
@@ -64,7 +64,7 @@ impl<'a> Mender<'a> {
             .collect())
     }
 
-    /// Makes the user of a person what Usher says now. Logs the differences, and returns true if there were any.
+    /// Brings the user of a person in step with Usher. Logs the differences, and returns true if there were any.
     ///
     /// It asks Usher again after it has written. So if two calls overlap, the older state never stays.
     pub(crate) async fn mend(&self, person: Uuid) -> anyhow::Result<bool> {

@@ -154,3 +154,31 @@ pub(super) fn parse_group_path(text: &str) -> Result<String, ()> {
     let mut names = text.strip_prefix('/').ok_or(())?.split('/');
     if names.any(|name| ["", ".", ".."].contains(&name)) { Err(()) } else { Ok(text.to_owned()) }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_parent_group_is_never_the_whole_realm() {
+        for wrong in ["/", "trusts", "/trusts/", "/trusts/..", "/."] {
+            assert_eq!(parse_group_path(wrong), Err(()), "{wrong}");
+        }
+        assert_eq!(parse_group_path("/hee/trusts").as_deref(), Ok("/hee/trusts"));
+    }
+
+    #[test]
+    fn the_url_of_keycloak_names_a_realm_and_is_encrypted() {
+        for wrong in [
+            "https://id.example",
+            "https://id.example/realms/",
+            "http://id.example/realms/hee",
+            "https://id.example/realms/hee?a",
+            "https://a:b@id.example/realms/hee",
+        ] {
+            assert_eq!(parse_realm_url(wrong), Err(()), "{wrong}");
+        }
+        let url = "https://id.example/auth/realms/hee";
+        assert_eq!(parse_realm_url(&format!("{url}/")).as_deref(), Ok(url));
+    }
+}

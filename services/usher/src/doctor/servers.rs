@@ -145,9 +145,7 @@ pub(super) async fn keycloak(infra: &Infra) -> Option<Finding> {
     }
     let outcome = within(keycloak::check(infra)).await;
     Some(match outcome.and_then(|it| it.map_err(|error| format!("{error:#}"))) {
-        Ok(()) => {
-            Finding::good("keycloak", "has the group and the roles, and Usher the application")
-        }
+        Ok(()) => Finding::good("keycloak", "the group, the roles and the application can be read"),
         Err(error) => Finding::bad(
             "keycloak",
             error,
