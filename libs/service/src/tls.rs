@@ -63,21 +63,31 @@ impl TlsFiles {
 }
 
 /// The machine's authorities, loaded at the first call. `SSL_CERT_FILE` and `SSL_CERT_DIR` can name others.
-static MACHINE_ROOTS: LazyLock<Arc<RootCertStore>> = LazyLock::new(|| {
+static MACHINE_ROOTS: LazyLock<RootCertStore> = LazyLock::new(|| {
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
-    Arc::new(roots)
+    roots
 });
 
-/// Returns the configuration of a client that trusts the machine's authorities, and those in a PEM text if there is one.
+/// The client that trusts only the machine's authorities. Calls share it, so that they can resume TLS sessions.
+static MACHINE_CLIENT: LazyLock<Arc<ClientConfig>> =
+    LazyLock::new(|| client_trusting(MACHINE_ROOTS.clone()));
+
+/// Returns a client that trusts the machine's authorities and those of a PEM text. The text may be empty.
 pub fn tls_client(authorities: &str) -> anyhow::Result<Arc<ClientConfig>> {
-    let mut trusted = MACHINE_ROOTS.clone();
-    if !authorities.is_empty() {
-        Arc::make_mut(&mut trusted).roots.extend(roots(authorities.as_bytes())?.roots);
+    if authorities.is_empty() {
+        return Ok(MACHINE_CLIENT.clone());
     }
+    let mut trusted = roots(authorities.as_bytes())?;
+    trusted.roots.extend_from_slice(&MACHINE_ROOTS.roots);
+    Ok(client_trusting(trusted))
+}
+
+fn client_trusting(authorities: RootCertStore) -> Arc<ClientConfig> {
     let config = ClientConfig::builder_with_provider(Arc::new(ring::default_provider()))
-        .with_safe_default_protocol_versions()?;
-    Ok(Arc::new(config.with_root_certificates(trusted).with_no_client_auth()))
+        .with_safe_default_protocol_versions()
+        .unwrap_or_else(|error| unreachable!("ring supports the default TLS versions: {error}"));
+    Arc::new(config.with_root_certificates(authorities).with_no_client_auth())
 }
 
 /// Returns the certificates of authorities.
