@@ -1,9 +1,14 @@
 //! The code generated from `proto/`, and conversions between protobuf timestamps and `chrono`.
 
+mod unary;
+
 use std::collections::BTreeSet;
 
 /// The descriptor set of all packages, for reflection and for tests that call every RPC.
 pub const DESCRIPTORS: &[u8] = include_bytes!(concat!(env!("OUT_DIR"), "/descriptors.bin"));
+
+/// The paths of all RPCs, sorted, such as `/usher.identity.v1.KeyService/GetKeySet`.
+pub const PATHS: &[&str] = include!(concat!(env!("OUT_DIR"), "/paths.rs"));
 
 /// The API of the identity service: users, sessions, service accounts.
 pub mod identity {

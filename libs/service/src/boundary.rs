@@ -1,8 +1,7 @@
 //! The middleware of every RPC: trace, deadline, verified caller, one measurement and one log line.
 
 use std::{
-    collections::HashMap,
-    sync::{Arc, LazyLock, Mutex, PoisonError},
+    sync::{Arc, Mutex, PoisonError},
     time::Duration,
 };
 
@@ -15,8 +14,6 @@ use axum::{
 };
 use http::{HeaderMap, header::AUTHORIZATION};
 use kernel::Uuid;
-use prost::Message as _;
-use prost_types::FileDescriptorSet;
 use tokio::time::Instant;
 use tonic::{Code, Status};
 use tonic_types::StatusExt as _;
@@ -211,21 +208,8 @@ pub(crate) fn unauthenticated() -> Status {
 ///
 /// The caller chooses the path, so an unknown one must not name a span or a metric.
 pub(crate) fn method_of(path: &str) -> &'static str {
-    static METHODS: LazyLock<HashMap<String, &'static str>> = LazyLock::new(|| {
-        let descriptors = FileDescriptorSet::decode(api::DESCRIPTORS).unwrap_or_default();
-        let mut methods = HashMap::new();
-        for file in &descriptors.file {
-            for service in &file.service {
-                for method in &service.method {
-                    let name = format!("{}.{}/{}", file.package(), service.name(), method.name());
-                    let short = name.strip_prefix("usher.").unwrap_or(&name).to_owned();
-                    methods.insert(format!("/{name}"), &*short.leak());
-                }
-            }
-        }
-        methods
-    });
-    METHODS.get(path).copied().unwrap_or("other")
+    let found = api::PATHS.binary_search(&path);
+    found.map_or("other", |index| api::PATHS[index].trim_start_matches("/usher."))
 }
 
 /// Changes the code `INTERNAL` to `INVALID_ARGUMENT` if tonic could not decode the message.

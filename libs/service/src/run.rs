@@ -14,6 +14,7 @@ use kernel::Clock;
 use tokio::{net::TcpListener, task::JoinSet};
 use tokio_util::sync::CancellationToken;
 use tonic::{service::Routes, transport::Server};
+use tower::{ServiceExt as _, service_fn};
 
 use crate::{
     Check, Chore, Infra, Module,
@@ -262,16 +263,16 @@ fn checks(module: &Module, bus: &Bus) -> Vec<(&'static str, Check)> {
     checks.into_iter().map(|check| (module.name, check)).collect()
 }
 
-/// The gRPC reflection service for all services. It is shared, because preparing it takes a tenth of the
-/// start time of a service.
-static REFLECTION: LazyLock<axum::Router> = LazyLock::new(|| {
+/// The gRPC reflection service for all services. It is prepared at its first call, because that would take a
+/// tenth of the start time of a service.
+static REFLECTION: LazyLock<Routes> = LazyLock::new(|| {
     let reflection = tonic_reflection::server::Builder::configure()
         .register_encoded_file_descriptor_set(api::DESCRIPTORS)
         // No proto of ours imports the details of errors. Without their types, tools print them in base64.
         .register_encoded_file_descriptor_set(tonic_types::pb::FILE_DESCRIPTOR_SET)
         .build_v1()
         .unwrap_or_else(|error| unreachable!("the descriptors are compiled in: {error}"));
-    Routes::new(reflection).into_axum_router().reset_fallback()
+    Routes::new(reflection)
 });
 
 async fn serve_grpc(
@@ -287,7 +288,10 @@ async fn serve_grpc(
     let guarded = routes
         .add_service(health)
         .into_axum_router()
-        .merge(REFLECTION.clone())
+        .route_service(
+            "/grpc.reflection.v1.ServerReflection/{*rest}",
+            service_fn(|request: axum::extract::Request| REFLECTION.clone().oneshot(request)),
+        )
         .with_state(())
         .layer(middleware::from_fn_with_state(Arc::new(boundary), boundary::guard))
         // After a panic the caller gets an error, not a broken connection.

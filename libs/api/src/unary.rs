@@ -1,0 +1,114 @@
+//! Lets all unary RPCs share one copy of tonic's code for a call.
+//!
+//! That code is generic over the messages, and has about 40 kB for each RPC, in each client and each server. Here,
+//! tonic sees only bytes. `build.rs` makes the generated clients and servers use this module.
+
+use prost::{
+    Message,
+    bytes::{Buf as _, BufMut as _, Bytes},
+};
+use tonic::{
+    Request, Response, Status,
+    client::{Grpc, GrpcService},
+    codec::{Codec, DecodeBuf, Decoder, EncodeBuf, Encoder},
+    codegen::{Body, BoxFuture, StdError, http::uri::PathAndQuery},
+    server::UnaryService,
+};
+
+/// Makes a call as a client.
+pub(crate) async fn call<T, In: Message, Out: Message + Default>(
+    client: &mut Grpc<T>,
+    request: Request<In>,
+    path: PathAndQuery,
+    codec: BytesCodec,
+) -> Result<Response<Out>, Status>
+where
+    T: GrpcService<tonic::body::Body>,
+    T::ResponseBody: Body<Error: Into<StdError>> + Send + 'static,
+{
+    // Boxed, so that the futures of the callers stay small.
+    let response = Box::pin(client.unary(request.map(encode), path, codec)).await?;
+    let (metadata, message, extensions) = response.into_parts();
+    Ok(Response::from_parts(metadata, decode(message)?, extensions))
+}
+
+/// One RPC of a server, which takes and returns encoded messages.
+pub(crate) struct Method(Box<dyn FnMut(Request<Bytes>) -> Answer + Send>);
+
+type Answer = BoxFuture<Response<Bytes>, Status>;
+
+impl Method {
+    pub(crate) fn new<In, S>(mut method: S) -> Self
+    where
+        In: Message + Default,
+        S: UnaryService<In, Response: Message, Future: Send + 'static> + Send + 'static,
+    {
+        Self(Box::new(move |request| {
+            let (metadata, extensions, message) = request.into_parts();
+            let answer = match decode(message) {
+                Ok(message) => Ok(method.call(Request::from_parts(metadata, extensions, message))),
+                Err(status) => Err(status),
+            };
+            Box::pin(async move { Ok(answer?.await?.map(encode)) })
+        }))
+    }
+}
+
+impl UnaryService<Bytes> for Method {
+    type Response = Bytes;
+    type Future = Answer;
+
+    fn call(&mut self, request: Request<Bytes>) -> Answer {
+        self.0(request)
+    }
+}
+
+fn encode(message: impl Message) -> Bytes {
+    message.encode_to_vec().into()
+}
+
+/// Decodes a message. The error is `INTERNAL`, as gRPC specifies it.
+fn decode<M: Message + Default>(bytes: Bytes) -> Result<M, Status> {
+    M::decode(bytes).map_err(undecodable)
+}
+
+fn undecodable(error: prost::DecodeError) -> Status {
+    Status::internal(error.to_string())
+}
+
+/// The codec for messages that are already encoded.
+pub(crate) struct BytesCodec;
+
+impl Codec for BytesCodec {
+    type Encode = Bytes;
+    type Decode = Bytes;
+    type Encoder = Self;
+    type Decoder = Self;
+
+    fn encoder(&mut self) -> Self {
+        Self
+    }
+
+    fn decoder(&mut self) -> Self {
+        Self
+    }
+}
+
+impl Encoder for BytesCodec {
+    type Item = Bytes;
+    type Error = Status;
+
+    fn encode(&mut self, message: Bytes, buffer: &mut EncodeBuf<'_>) -> Result<(), Status> {
+        buffer.put(message);
+        Ok(())
+    }
+}
+
+impl Decoder for BytesCodec {
+    type Item = Bytes;
+    type Error = Status;
+
+    fn decode(&mut self, buffer: &mut DecodeBuf<'_>) -> Result<Option<Bytes>, Status> {
+        Ok(Some(buffer.copy_to_bytes(buffer.remaining())))
+    }
+}
