@@ -13,6 +13,7 @@ pub(crate) mod language;
 pub(crate) mod layout;
 pub(crate) mod look;
 pub(crate) mod notice;
+pub(crate) mod parts;
 pub(crate) mod refusal;
 pub(crate) mod second_factor;
 pub(crate) mod session;

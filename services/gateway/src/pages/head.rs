@@ -3,6 +3,7 @@
 use api::organisation::v1::{
     GetOrganisationRequest, ListSubjectPermissionsRequest, Organisation, SubjectPermission,
 };
+use askama::Template;
 use axum::http::StatusCode;
 use service::Auth;
 use tonic::Status;
@@ -105,7 +106,20 @@ pub(super) struct Head {
     pub is_platform: bool,
 }
 
+/// A [`Head`] as the page shows it.
+#[derive(Template)]
+#[template(path = "parts/organisation_top.html")]
+struct Top<'a> {
+    head: &'a Head,
+    action: Option<Action>,
+}
+
 impl Head {
+    /// Renders the name and the tabs. With `has_action`, the main button of the tab stands beside the name.
+    pub fn top(&self, has_action: bool) -> impl Template {
+        Top { head: self, action: has_action.then(|| self.action()).flatten() }
+    }
+
     pub async fn read(
         gateway: &Gateway,
         person: &Auth,
