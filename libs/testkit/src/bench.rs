@@ -17,6 +17,7 @@ use tonic::{
 use crate::{
     DeadLetters,
     servers::{self, PostgresDatabase},
+    size,
 };
 
 /// The environment of a test for one service.
@@ -83,7 +84,7 @@ impl Bench {
             // Tests with races invite the same address hundreds of times.
             ("mails_per_recipient_day", "1000000"),
             // The pool is small, because a connection costs PostgreSQL as much as fifty statements.
-            ("database_pool", "8"),
+            ("database_pool", size("4", "8")),
         ] {
             raw.set(name, value);
         }

@@ -12,6 +12,7 @@ mod ldap;
 mod race;
 pub mod servers;
 mod sink;
+mod size;
 mod wait;
 
 pub use authenticator::Authenticator;
@@ -22,6 +23,7 @@ pub use issuer::{Issuer, Signature};
 pub use ldap::{LdapPerson, LdapServer};
 pub use race::{race, until_waiting};
 pub use sink::{Mail, Reply, SmtpSink};
+pub use size::size;
 pub use wait::{eventually, settled};
 
 /// Declares each test twice: once on SQLite and once on PostgreSQL.

@@ -3,7 +3,7 @@ use std::future::Future;
 use db::Database;
 use sea_orm::{ConnectionTrait as _, Statement};
 
-use crate::{Bench, eventually};
+use crate::{Bench, eventually, size};
 
 /// Runs `count` calls at the same time and returns their results, in the order of their indexes.
 pub async fn race<T, F>(count: usize, mut call: impl FnMut(usize) -> F) -> Vec<T>
@@ -20,13 +20,14 @@ where
 }
 
 impl Bench {
-    /// Returns how many times a test repeats a race: 20, or 10 on SQLite, which has only one writer.
+    /// Returns how many times a test repeats a race: 20, 10 on SQLite, which has only one writer, and 3 in the
+    /// main suite.
     ///
-    /// The variable `USHER_TEST_ROUNDS` overrides both.
+    /// The variable `USHER_TEST_ROUNDS` overrides these numbers.
     pub fn rounds(&self) -> usize {
         let asked = std::env::var("USHER_TEST_ROUNDS").ok();
         let asked = asked.map(|text| text.parse().expect("USHER_TEST_ROUNDS is a number"));
-        asked.unwrap_or(if self.is_on_postgres() { 20 } else { 10 })
+        asked.unwrap_or(size(3, if self.is_on_postgres() { 20 } else { 10 }))
     }
 
     /// Runs two calls that compete for the same row.

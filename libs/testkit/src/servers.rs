@@ -6,17 +6,20 @@
 //! All three also accept TLS, with the certificate [`FIRST`](crate::certificates::FIRST). PostgreSQL does so on
 //! its usual port, for URLs with `sslmode=require` or stricter.
 
-use std::sync::{
-    LazyLock,
-    atomic::{AtomicU32, Ordering},
+use std::{
+    io::{BufRead as _, BufReader, Write as _},
+    net::TcpStream,
+    sync::LazyLock,
+    thread,
+    time::Duration,
 };
 
 use kernel::Clock;
 use sea_orm::ConnectionTrait as _;
-use tokio::{
-    runtime::Runtime,
-    sync::{mpsc, oneshot},
-};
+use tokio::{runtime::Runtime, sync::Mutex, time::timeout};
+
+/// The time in which a server answers a request for a test's part of it.
+const TIMEOUT: Duration = Duration::from_secs(90);
 
 /// The URLs of PostgreSQL, RabbitMQ and Redis.
 #[derive(Clone, Debug)]
@@ -68,7 +71,8 @@ impl Servers {
     async fn copy_of(&self, template: &str) -> PostgresDatabase {
         let name = unique();
         let create = format!("CREATE DATABASE {name} TEMPLATE {template}");
-        execute(&self.postgres, create).await.expect("a database");
+        let created = BACKGROUND.spawn(execute(self.postgres.clone(), create)).await;
+        created.expect("an outcome").expect("a database");
         PostgresDatabase { server: self.postgres.clone(), name }
     }
 
@@ -112,23 +116,25 @@ impl Servers {
 
     /// Returns the URL of a Redis database that no other test uses.
     pub fn redis(&self) -> String {
-        unused_redis(&self.redis)
+        self.unused_redis(&self.redis)
     }
 
     /// Returns the URL of an unused Redis database, for connections with TLS.
     pub fn redis_with_tls(&self) -> String {
-        unused_redis(&self.redis_with_tls)
+        self.unused_redis(&self.redis_with_tls)
     }
-}
 
-fn unused_redis(server: &str) -> String {
-    static NEXT: AtomicU32 = AtomicU32::new(0);
-    // Test binaries run at the same time and leave their keys behind. So `cargo xtask test` gives each of
-    // them 64 databases.
-    let first = std::env::var("USHER_TEST_REDIS_FIRST").ok().and_then(|it| it.parse().ok());
-    let first = first.unwrap_or_else(|| std::process::id().wrapping_mul(64));
-    let number = first.wrapping_add(NEXT.fetch_add(1, Ordering::Relaxed));
-    format!("{}/{}", server.trim_end_matches('/'), number % 4_096)
+    /// Tests leave their keys behind, and run in many processes. So a counter in database 0 hands out the others.
+    fn unused_redis(&self, server: &str) -> String {
+        let server = server.trim_end_matches('/');
+        let address = self.redis.trim_start_matches("redis://").trim_end_matches('/');
+        let mut redis = TcpStream::connect(address).expect("reach Redis");
+        redis.set_read_timeout(Some(TIMEOUT)).expect("a timeout");
+        redis.write_all(b"INCR databases\r\n").expect("reach Redis");
+        let answer = BufReader::new(redis).lines().next().expect("an answer").expect("an answer");
+        let count: u32 = answer.trim_start_matches(':').parse().expect(&answer);
+        format!("{server}/{}", 1 + count % 4_095)
+    }
 }
 
 /// A PostgreSQL database. It is deleted when this value is dropped.
@@ -148,8 +154,7 @@ impl PostgresDatabase {
 
 impl Drop for PostgresDatabase {
     fn drop(&mut self) {
-        // The result does not matter: if the server is gone, so is the database.
-        drop(execute(&self.server, format!("DROP DATABASE {} WITH (FORCE)", self.name)));
+        clean_up(execute(self.server.clone(), format!("DROP DATABASE {} WITH (FORCE)", self.name)));
     }
 }
 
@@ -169,57 +174,37 @@ pub struct VirtualHost {
 impl Drop for VirtualHost {
     fn drop(&mut self) {
         let request = reqwest::Client::new().delete(&self.resource);
-        // The result does not matter: if the broker is gone, so is the virtual host.
-        BACKGROUND.spawn(async move { drop(request.send().await) });
+        clean_up(async move { request.send().await });
     }
 }
 
-/// The runtime for work that outlives a test.
+/// The runtime for connections and work that outlive the runtime of a test.
 static BACKGROUND: LazyLock<Runtime> = LazyLock::new(|| {
     let mut runtime = tokio::runtime::Builder::new_multi_thread();
     runtime.worker_threads(1).enable_all().build().expect("a runtime")
 });
 
-/// A statement for a server, with the channel for its result.
-struct AdminStatement {
-    server: String,
-    statement: String,
-    done: oneshot::Sender<Result<(), db::DbErr>>,
-}
-
-/// Executes a statement over a shared connection that outlives the test.
+/// Deletes a test's part of a server, and waits for that: the process may end right after the test.
 ///
-/// A new connection costs PostgreSQL more than most statements.
-fn execute(server: &str, statement: String) -> impl Future<Output = Result<(), db::DbErr>> {
-    static STATEMENTS: LazyLock<mpsc::UnboundedSender<AdminStatement>> = LazyLock::new(|| {
-        let (sender, statements) = mpsc::unbounded_channel();
-        BACKGROUND.spawn(run(statements));
-        sender
+/// The result does not matter. If the server is gone, so is that part.
+fn clean_up<T>(deletion: impl Future<Output = T> + Send) {
+    thread::scope(|scope| {
+        scope.spawn(|| drop(BACKGROUND.block_on(async { timeout(TIMEOUT, deletion).await })));
     });
-    let (done, outcome) = oneshot::channel();
-    let request = AdminStatement { server: server.to_owned(), statement, done };
-    STATEMENTS.send(request).expect("a thread that runs the statements");
-    async { outcome.await.expect("an outcome") }
 }
 
-async fn run(mut statements: mpsc::UnboundedReceiver<AdminStatement>) {
-    let mut connected: Option<(String, db::Database)> = None;
-    while let Some(AdminStatement { server, statement, done }) = statements.recv().await {
-        let database = match connected.take_if(|(to, _)| *to == server) {
-            Some((_, database)) => Ok(database),
-            None => connect(&server).await,
-        };
-        let outcome = match database {
-            Ok(database) => {
-                let outcome = database.write().execute_unprepared(&statement).await;
-                // A connection with an error is not used again.
-                connected = outcome.is_ok().then_some((server, database));
-                outcome.map(|_| ())
-            }
-            Err(error) => Err(error),
-        };
-        let _ = done.send(outcome);
-    }
+/// Executes a statement over a shared connection. A new one costs PostgreSQL more than most statements.
+async fn execute(server: String, statement: String) -> Result<(), db::DbErr> {
+    static CONNECTED: Mutex<Option<(String, db::Database)>> = Mutex::const_new(None);
+    let mut connected = CONNECTED.lock().await;
+    let database = match connected.take_if(|(to, _)| *to == server) {
+        Some((_, database)) => database,
+        None => connect(&server).await?,
+    };
+    // A connection with an error is not used again.
+    database.write().execute_unprepared(&statement).await?;
+    *connected = Some((server, database));
+    Ok(())
 }
 
 async fn connect(server: &str) -> Result<db::Database, db::DbErr> {

@@ -29,11 +29,14 @@ pub async fn eventually<T, F: Future<Output = Option<T>>>(
     mut condition: impl FnMut() -> F,
 ) -> T {
     let deadline = Instant::now() + Duration::from_secs(90);
+    let mut pause = Duration::from_millis(5);
     loop {
         if let Some(value) = condition().await {
             return value;
         }
         assert!(Instant::now() < deadline, "this did not happen within 90 s: {what}");
-        sleep(Duration::from_millis(10)).await;
+        sleep(pause).await;
+        // Frequent questions would take the processor from the work that they wait for.
+        pause = (pause * 5 / 4).min(Duration::from_millis(50));
     }
 }

@@ -280,7 +280,9 @@ pub(crate) fn is_outdated(hash: &str) -> bool {
 }
 
 fn argon2() -> Argon2<'static> {
-    let params = Params::new(19 * 1024, 2, 1, None)
+    // Most tests are not about the cost of a hash, and switch it off. A release build cannot.
+    let memory = if fault::is_off("hash-cost") { Params::MIN_M_COST } else { 19 * 1024 };
+    let params = Params::new(memory, 2, 1, None)
         .unwrap_or_else(|_| unreachable!("these parameters are in range"));
     Argon2::new(Algorithm::Argon2id, Version::V0x13, params)
 }

@@ -2,7 +2,7 @@
 //!
 //! The checks in `src/` document each rule, and test that it finds a violation.
 
-use std::sync::LazyLock;
+use std::{panic::catch_unwind, sync::LazyLock};
 
 use architecture::{
     dependencies, domain, engines, frozen, licences, rooms, sizes, sleeps, slices,
@@ -11,6 +11,28 @@ use architecture::{
 
 static WORKSPACE: LazyLock<Workspace> = LazyLock::new(Workspace::read);
 
+/// One test checks all rules, because each test has its own process, and reading the sources takes seconds.
+#[test]
+fn the_workspace_follows_every_rule() {
+    let rules = [
+        the_workspace_is_read,
+        only_usher_depends_on_services,
+        the_kernel_depends_on_no_other_package_of_the_workspace,
+        a_domain_uses_only_the_kernel_and_the_standard_library,
+        only_db_knows_the_database_engine,
+        only_service_sets_up_telemetry,
+        ring_is_the_only_provider_of_cryptography_for_tls,
+        all_dependencies_have_allowed_licences,
+        slices_never_call_slices,
+        the_rooms_of_the_gateway_form_no_circle,
+        files_can_be_read_in_one_go,
+        released_tables_stay_as_they_are,
+        tests_do_not_sleep,
+    ];
+    let broken = rules.iter().filter(|rule| catch_unwind(rule).is_err()).count();
+    assert_eq!(broken, 0, "the broken rules are printed above");
+}
+
 /// Fails with the rule and its violations, if there are any.
 #[track_caller]
 fn assert_rule(rule: &str, violations: &[String]) {
@@ -18,7 +40,6 @@ fn assert_rule(rule: &str, violations: &[String]) {
 }
 
 /// Without any files, every check would succeed.
-#[test]
 fn the_workspace_is_read() {
     let Workspace { members, sources, packages, lock, .. } = &*WORKSPACE;
     let of = |name: &str| -> Option<&Member> { members.iter().find(|member| member.name == name) };
@@ -38,7 +59,6 @@ fn the_workspace_is_read() {
     assert!(lock.contains("\nname = \"ring\"\n"));
 }
 
-#[test]
 fn only_usher_depends_on_services() {
     assert_rule(
         "Only `usher` may depend on services, and packages under `tests/` may depend on `usher`.",
@@ -46,7 +66,6 @@ fn only_usher_depends_on_services() {
     );
 }
 
-#[test]
 fn the_kernel_depends_on_no_other_package_of_the_workspace() {
     assert_rule(
         "`kernel` must not depend on another package of the workspace.",
@@ -54,7 +73,6 @@ fn the_kernel_depends_on_no_other_package_of_the_workspace() {
     );
 }
 
-#[test]
 fn a_domain_uses_only_the_kernel_and_the_standard_library() {
     assert_rule(
         "A domain is logic without I/O. It may use only `kernel`, `std` and `crate::domain`. If it needs \
@@ -63,7 +81,6 @@ fn a_domain_uses_only_the_kernel_and_the_standard_library() {
     );
 }
 
-#[test]
 fn only_db_knows_the_database_engine() {
     let mut violations = engines::named_outside_db(&WORKSPACE.sources);
     violations.extend(dependencies::on_the_driver(&WORKSPACE.members));
@@ -73,7 +90,6 @@ fn only_db_knows_the_database_engine() {
     );
 }
 
-#[test]
 fn only_service_sets_up_telemetry() {
     assert_rule(
         "Only `libs/service` may set up OpenTelemetry and subscribers. Other packages use `tracing`.",
@@ -81,7 +97,6 @@ fn only_service_sets_up_telemetry() {
     );
 }
 
-#[test]
 fn ring_is_the_only_provider_of_cryptography_for_tls() {
     assert_rule(
         "TLS uses only rustls with *ring*. Turn off the features that bring another library.",
@@ -89,7 +104,6 @@ fn ring_is_the_only_provider_of_cryptography_for_tls() {
     );
 }
 
-#[test]
 fn all_dependencies_have_allowed_licences() {
     assert_rule(
         "This licence is not on the list in `tests/architecture/src/licences.rs`.",
@@ -97,7 +111,6 @@ fn all_dependencies_have_allowed_licences() {
     );
 }
 
-#[test]
 fn slices_never_call_slices() {
     assert_rule(
         "A use case must not call another one, and shared code must not call use cases. Move shared code to its own file in the noun's folder, or to \
@@ -106,7 +119,6 @@ fn slices_never_call_slices() {
     );
 }
 
-#[test]
 fn the_rooms_of_the_gateway_form_no_circle() {
     assert_rule(
         "A room of the gateway may use only those before it: http, web, api, openid, mailbox, pages. Move what two rooms share to the earlier one.",
@@ -114,12 +126,10 @@ fn the_rooms_of_the_gateway_form_no_circle() {
     );
 }
 
-#[test]
 fn files_can_be_read_in_one_go() {
     assert_rule("This file is too long. Split it.", &sizes::too_long(&WORKSPACE.sources));
 }
 
-#[test]
 fn released_tables_stay_as_they_are() {
     assert_rule(
         "People have data in tables that this SQL has created. Undo the change, and add a step \
@@ -128,7 +138,6 @@ fn released_tables_stay_as_they_are() {
     );
 }
 
-#[test]
 fn tests_do_not_sleep() {
     assert_rule(
         "A test must not sleep. Wait for a condition with a deadline, or move the test clock.",

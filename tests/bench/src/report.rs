@@ -70,7 +70,7 @@ impl Report {
 
     /// Adds the queries of the first and the last page of the list with this number.
     pub fn explain_listing(&mut self, index: usize, queries: [Vec<Query>; 2]) {
-        debug_assert_eq!(index, self.listings.len(), "the lists are added in order");
+        assert_eq!(index, self.listings.len(), "the lists are added in order");
         self.listings.push(queries);
     }
 

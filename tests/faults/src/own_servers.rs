@@ -8,26 +8,34 @@ use xtask::{
     servers::{self, Storage},
 };
 
-/// PostgreSQL, RabbitMQ and Redis, started for one trial, which may kill them.
+/// Servers that were started for one trial, which may kill them.
 pub struct OwnServers {
     servers: Arc<Mutex<servers::Servers>>,
     urls: Servers,
 }
 
 impl OwnServers {
-    /// Starts all three servers.
-    pub async fn start() -> Self {
-        let started = blocking(|| {
+    /// Starts the servers of these kinds. For the other kinds, the trial uses those of the test run.
+    pub async fn start(kinds: &[Kind]) -> Self {
+        let own = kinds.to_vec();
+        let started = blocking(move || {
             let programs = Programs::provide().expect("the programs of the servers");
             let started =
-                servers::Servers::start(&programs, Storage::Disk, &Interruption::default());
+                servers::Servers::start(&own, &programs, Storage::Disk, &Interruption::default());
             started.expect("the servers start")
         });
         let servers = started.await;
         let environment = servers.environment();
         let urls = Servers::named(|name| {
-            let found = environment.iter().find(|(it, _)| *it == name);
-            found.map(|(_, value)| value.clone())
+            let is_own = kinds.iter().any(|kind| {
+                name.starts_with(match kind {
+                    Kind::Postgres => "USHER_TEST_POSTGRES",
+                    Kind::RabbitMq => "USHER_TEST_RABBITMQ",
+                    Kind::Redis => "USHER_TEST_REDIS",
+                })
+            });
+            let found = environment.iter().find(|(it, _)| is_own && *it == name);
+            found.map(|(_, value)| value.clone()).or_else(|| std::env::var(name).ok())
         });
         Self { servers: Arc::new(Mutex::new(servers)), urls }
     }

@@ -1,137 +1,141 @@
-//! A short run of every fault. `cargo xtask faults` repeats them many times.
+//! A short trial of every fault. `cargo xtask faults` repeats them many times.
+//!
+//! `.config/nextest.toml` says which trials are in the main suite, and how many run at once.
 
-use faults::{
-    faults::{
-        CRASH_POINTS, NETWORKS, SERVICES, crash_after_each_mail, crash_at_point, crash_in_a_loop,
-        cut_off, cut_off_clients, deliver_to_inbox_twice, deliver_to_mailer_twice, kill_embedded,
-        kill_server, kill_service, overtake_a_mailer, poison, run_faulty_mail_server,
-        share_an_outbox, swallow_events, unbind_the_queue,
-    },
-    outcome::Outcome,
-    own_servers::Kind,
-};
-use futures::{
-    FutureExt as _,
-    future::{LocalBoxFuture, join_all},
-};
-use tokio::sync::Semaphore;
+use std::time::Duration;
 
-/// The number of trials that run at the same time. Each has its own platform and mostly waits for leases to
-/// end. More would slow down the other tests on the machine.
-const AT_ONCE: usize = 2;
-static TRIALS: Semaphore = Semaphore::const_new(AT_ONCE);
+use faults::{faults::*, outcome::Outcome, own_servers::Kind};
+use testkit::size;
 
-async fn trial<T>(trial: impl Future<Output = T>) -> T {
-    let _permit = TRIALS.acquire().await.expect("never closed");
-    trial.await
+/// Declares a test for each trial, which must lose no mail and send none more often than it may.
+macro_rules! trials {
+    ($($name:ident: $trial:expr,)*) => {
+        $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+        async fn $name() {
+            $trial.await.expect_right();
+        })*
+    };
 }
 
-/// Runs a trial twice: with all guards, which must succeed, and with one guard switched off. Returns the
-/// second outcome.
-async fn with_and_without<F: Future<Output = Outcome>>(trials: [F; 2]) -> Outcome {
-    let [right, wrong] = trials.map(trial);
-    let (right, wrong) = tokio::join!(right, wrong);
-    right.expect_right();
-    wrong
+trials! {
+    killing_identity_does_no_harm: kill_service("identity", 5, 5),
+    killing_organisation_does_no_harm: kill_service("organisation", 5, 5),
+    killing_notification_does_no_harm: kill_service("notification", 5, 5),
+    killing_mailer_does_no_harm: kill_service("mailer", 5, 5),
+    killing_gateway_does_no_harm: kill_service("gateway", 5, 5),
+    killing_usher_up_does_no_harm: kill_embedded(5, 5),
+    killing_rabbitmq_does_no_harm: kill_server(Kind::RabbitMq, size(1, 2), 5),
+    killing_postgres_does_no_harm: kill_server(Kind::Postgres, 2, 5),
+    killing_redis_does_no_harm: kill_server(Kind::Redis, 2, 5),
+    a_crash_after_commit_does_no_harm: crash_at_point(CRASH_POINTS[0], 2, 5),
+    a_crash_after_publish_does_no_harm: crash_at_point(CRASH_POINTS[1], 2, 5),
+    a_crash_after_confirm_does_no_harm: crash_at_point(CRASH_POINTS[2], 2, 5),
+    a_crash_before_claim_commit_does_no_harm: crash_at_point(CRASH_POINTS[3], 2, 5),
+    a_crash_before_inbox_commit_does_no_harm: crash_at_point(CRASH_POINTS[4], 2, 5),
+    a_crash_after_smtp_250_does_no_harm: crash_at_point(CRASH_POINTS[5], 2, 5),
+    a_crash_before_acknowledgement_does_no_harm: crash_at_point(CRASH_POINTS[6], 2, 5),
+    cutting_off_identity_does_no_harm: cut_off(NETWORKS[0], 1..=3, 5),
+    cutting_off_organisation_does_no_harm: cut_off(NETWORKS[1], 1..=3, 5),
+    cutting_off_notification_does_no_harm: cut_off(NETWORKS[2], 1..=3, 5),
+    cutting_off_mailer_does_no_harm: cut_off(NETWORKS[3], 1..=3, 5),
+    cutting_off_the_mail_server_does_no_harm: cut_off(NETWORKS[4], 1..=3, 5),
+    cutting_off_gateway_does_no_harm: cut_off(NETWORKS[5], 1..=3, 5),
+    cutting_off_clients_does_no_harm: cut_off_clients(1..=3, 5),
+    an_unbound_queue_does_no_harm: unbind_the_queue(20, ""),
+    an_unconfirmed_event_does_no_harm: swallow_events(20, ""),
+    an_event_that_the_mailer_gets_twice_does_no_harm: deliver_to_mailer_twice(5, ""),
+    an_overtaken_mailer_does_no_harm: overtake_a_mailer(""),
+    an_outbox_with_two_relays_does_no_harm: share_an_outbox(50, ""),
+    an_event_that_the_inbox_gets_twice_does_no_harm: deliver_to_inbox_twice(3, ""),
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn each_invitation_is_mailed_once_when_a_service_is_killed() {
-    let services = all_right(SERVICES.map(|service| kill_service(service, 5, 5).boxed_local()));
-    let embedded = trial(kill_embedded(5, 5));
-    tokio::join!(embedded, services).0.expect_right();
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn each_invitation_is_mailed_once_when_a_process_crashes_between_steps() {
-    all_right(CRASH_POINTS.map(|crash_point| crash_at_point(crash_point, 2, 5).boxed_local()))
-        .await;
-}
+// A new service, crash point or network needs its trial above.
+const _: () = assert!(SERVICES.len() == 5 && CRASH_POINTS.len() == 7 && NETWORKS.len() == 6);
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_crash_after_the_mail_server_accepts_a_mail_causes_one_duplicate() {
-    let outcome = trial(crash_after_each_mail(3)).await;
+    let outcome = crash_after_each_mail(3).await;
     outcome.expect_right();
     assert_eq!(outcome.duplicates, 3, "{outcome}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn each_invitation_is_mailed_once_when_a_server_is_killed() {
-    let kinds = [Kind::RabbitMq, Kind::Postgres, Kind::Redis];
-    all_right(kinds.map(|kind| kill_server(kind, 2, 5).boxed_local())).await;
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_faulty_mail_server_loses_no_healthy_mail() {
-    let result = trial(run_faulty_mail_server(200, 20)).await;
+    let result = run_faulty_mail_server(size(40, 200), 20).await;
     assert!(result.is_right() && result.faulty.refused > 0, "{result:#?}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn poison_is_visible_and_does_not_affect_healthy_invitations() {
-    let result = trial(poison(200, 20)).await;
+    let result = poison(size(100, 200), 20).await;
     assert!(result.is_right() && result.poison > 0, "{result:#?}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn each_invitation_is_mailed_once_when_a_network_is_cut() {
-    let clients = trial(cut_off_clients(1..=3, 5));
-    let services = all_right(NETWORKS.map(|network| cut_off(network, 1..=3, 5).boxed_local()));
-    tokio::join!(clients, services).0.expect_right();
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_mail_is_lost_in_a_crash_loop() {
-    let result = trial(crash_in_a_loop(40, 25)).await;
+    let result = crash_in_a_loop(40, 25).await;
     result.outcome.expect_right();
     assert!(result.dead_letters > 0, "{result:#?}");
 }
 
-/// Runs trials that must all succeed. They are boxed because together they are too large for a stack.
-async fn all_right(trials: impl IntoIterator<Item = LocalBoxFuture<'_, Outcome>>) {
-    let outcomes = join_all(trials.into_iter().map(trial)).await;
-    outcomes.iter().for_each(|outcome| println!("{outcome}"));
-    outcomes.iter().for_each(Outcome::expect_right);
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_call_succeeds_at_once_while_the_broker_is_down() {
+    assert_no_call_failed(&leave_broker_down(Duration::from_secs(10), 10).await);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_unroutable_event_stays_in_the_outbox() {
-    let outcome = with_and_without(["", "mandatory"].map(|off| unbind_the_queue(20, off))).await;
-    assert!(outcome.lost > 0, "{outcome}");
+async fn every_call_succeeds_at_once_while_the_broker_is_full() {
+    assert_no_call_failed(&fill_disk_of_broker(50, 10).await);
 }
 
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_unconfirmed_event_is_published_again_and_is_lost_without_confirms() {
-    let trials = ["", "confirm"].map(|off| swallow_events(20, off));
-    let outcome = with_and_without(trials).await;
-    assert!(outcome.lost > 0, "{outcome}");
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_event_delivered_twice_sends_one_mail_and_two_without_the_record() {
-    let outcome = with_and_without(["", "record"].map(|off| deliver_to_mailer_twice(5, off))).await;
-    assert_eq!((outcome.lost, outcome.duplicates), (0, 5), "{outcome}");
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_claimed_mail_is_sent_by_one_mailer_and_by_two_without_the_claim() {
-    let outcome = with_and_without(["", "claim"].map(overtake_a_mailer)).await;
-    assert_eq!((outcome.lost, outcome.duplicates), (0, 1), "{outcome}");
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn two_relays_publish_each_event_once_and_repeatedly_without_the_lease() {
-    let outcome = with_and_without(["", "lease"].map(|off| share_an_outbox(50, off))).await;
-    assert!(outcome.duplicates > 0, "{outcome}");
-}
-
-#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_event_delivered_twice_has_one_effect_and_two_without_the_inbox() {
-    let outcome = with_and_without(["", "inbox"].map(|off| deliver_to_inbox_twice(3, off))).await;
-    assert_eq!((outcome.lost, outcome.duplicates), (0, 3), "{outcome}");
+fn assert_no_call_failed(outcome: &Outcome) {
+    outcome.expect_right();
+    assert_eq!(outcome.acknowledged, outcome.attempted, "{outcome}");
+    assert!(outcome.repeated.is_empty(), "{outcome}");
 }
 
 #[test]
 fn each_alert_has_a_fault_that_fires_it() {
-    assert_eq!(faults::faults::alerts_without_a_cause(), [""; 0]);
+    assert_eq!(alerts_without_a_cause(), [""; 0]);
+}
+
+/// With a guard switched off, the trials notice the damage.
+mod without {
+    use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn mandatory_an_unroutable_event_is_lost() {
+        let outcome = unbind_the_queue(20, "mandatory").await;
+        assert!(outcome.lost > 0, "{outcome}");
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn confirms_an_unconfirmed_event_is_lost() {
+        let outcome = swallow_events(20, "confirm").await;
+        assert!(outcome.lost > 0, "{outcome}");
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn the_record_an_event_delivered_twice_sends_two_mails() {
+        let outcome = deliver_to_mailer_twice(5, "record").await;
+        assert_eq!((outcome.lost, outcome.duplicates), (0, 5), "{outcome}");
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn the_claim_two_mailers_send_one_mail() {
+        let outcome = overtake_a_mailer("claim").await;
+        assert_eq!((outcome.lost, outcome.duplicates), (0, 1), "{outcome}");
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn the_lease_two_relays_publish_one_event() {
+        let outcome = share_an_outbox(50, "lease").await;
+        assert!(outcome.duplicates > 0, "{outcome}");
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn the_inbox_an_event_delivered_twice_has_two_effects() {
+        let outcome = deliver_to_inbox_twice(3, "inbox").await;
+        assert_eq!((outcome.lost, outcome.duplicates), (0, 3), "{outcome}");
+    }
 }

@@ -1,8 +1,8 @@
 use std::{
-    net::TcpListener,
+    net::{TcpListener, UdpSocket},
     path::{Path, PathBuf},
     pin::Pin,
-    sync::atomic::{AtomicU32, Ordering},
+    sync::Mutex,
 };
 
 use api::{
@@ -21,7 +21,7 @@ use tempfile::TempDir;
 use testkit::{
     Mail, SmtpSink, eventually,
     servers::{self, PostgresDatabase, Servers, VirtualHost},
-    with_token,
+    size, with_token,
 };
 use tokio_util::sync::CancellationToken;
 use tonic::{
@@ -94,9 +94,7 @@ impl Platform {
         Self::embedded_on(new_folder(), None, raw, clock).await
     }
 
-    /// Starts a platform in this process on existing data: those in the folder, and in the PostgreSQL database
-    /// if there is one.
-    pub async fn embedded_on(
+    async fn embedded_on(
         folder: TempDir,
         database: Option<PostgresDatabase>,
         raw: RawSettings,
@@ -140,6 +138,7 @@ impl Platform {
     ) -> Self {
         if let Some(database) = &database {
             raw.set("database_url", database.url());
+            raw.set_default("database_pool", size("4", "16"));
         }
         raw.set_default("owner_email", OWNER);
         raw.set_default("owner_password", PASSWORD);
@@ -313,7 +312,7 @@ impl Platform {
             ("USHER_OWNER_EMAIL", OWNER),
             ("USHER_OWNER_PASSWORD", PASSWORD),
             ("USHER_LOG_FORMAT", "json"),
-            ("USHER_DATABASE_POOL", "8"),
+            ("USHER_DATABASE_POOL", size("4", "8")),
         ];
         let mut migration =
             Process::start_program(program, folder.path(), "migrate", &["migrate"], &common);
@@ -363,7 +362,7 @@ impl Platform {
     /// Waits until every service is ready.
     pub async fn wait_until_ready(&mut self) {
         for (service, management) in self.management.clone() {
-            let process = std::sync::Mutex::new(self.process(service));
+            let process = Mutex::new(self.process(service));
             eventually(&format!("{service} is ready"), async || {
                 process.lock().expect("the process").expect_running();
                 let answer = reqwest::get(format!("{management}/readyz")).await.ok()?;
@@ -632,17 +631,23 @@ pub fn free_address() -> String {
     format!("127.0.0.1:{port}")
 }
 
-/// Returns consecutive ports that were free a moment ago. This process returns each port only once.
+/// Returns consecutive ports that were free a moment ago. No other test gets them while this process runs.
+///
+/// The TCP port must stay free for its server. So the UDP port with the same number is held as the reservation.
 fn free_ports<const N: usize>() -> [u16; N] {
-    static NEXT: AtomicU32 = AtomicU32::new(0);
-    let count = u32::try_from(N).expect("a few");
-    loop {
-        let number =
-            std::process::id().wrapping_mul(101) + NEXT.fetch_add(count, Ordering::Relaxed);
-        let first = u16::try_from(10_000 + number % 14_990).expect("a port");
-        let ports = std::array::from_fn(|index| first + index as u16);
-        if ports.iter().all(|port| TcpListener::bind(("127.0.0.1", *port)).is_ok()) {
+    static RESERVED: Mutex<Vec<UdpSocket>> = Mutex::new(Vec::new());
+    let reserve = |port: &u16| {
+        let reservation = UdpSocket::bind(("127.0.0.1", *port)).ok()?;
+        TcpListener::bind(("127.0.0.1", *port)).ok().map(|_| reservation)
+    };
+    let mut reserved = RESERVED.lock().expect("the reservations");
+    let start = std::process::id().wrapping_mul(101) as usize + reserved.len();
+    for number in start..start + 14_990 {
+        let ports = std::array::from_fn(|index| (10_000 + number % 14_990 + index) as u16);
+        if let Some(reservations) = ports.iter().map(reserve).collect::<Option<Vec<_>>>() {
+            reserved.extend(reservations);
             return ports;
         }
     }
+    panic!("no port is free");
 }

@@ -10,7 +10,7 @@ use anyhow::{Result, ensure};
 use rustix::process::Signal;
 
 use crate::{
-    group::Group, image, interruption::Interruption, program, progress::step, test::exit_code,
+    cargo::exit_code, group::Group, image, interruption::Interruption, program, progress::step,
 };
 
 /// Makes the image, starts the cluster, and runs the trial in its network. `program` replaces the optimised build.
@@ -63,7 +63,7 @@ pub fn run(program: Option<&str>, interruption: &Interruption) -> Result<ExitCod
 /// A server or the trial cannot be started, or the user interrupted.
 pub fn trial(interruption: &Interruption) -> Result<ExitCode> {
     let arguments = ["cluster", "--rate", "5"];
-    program::run("faults", &[], &["--package", "faults"], &arguments, interruption)
+    program::run("faults", "dev", &["--package", "faults"], &arguments, interruption)
 }
 
 fn text(path: &Path) -> Result<&str> {

@@ -2,7 +2,7 @@
 
 use std::{
     os::unix::process::CommandExt,
-    process::{Child, ChildStdout, Command, ExitStatus, Stdio},
+    process::{Child, Command, ExitStatus, Stdio},
     time::Duration,
 };
 
@@ -63,11 +63,6 @@ impl Group {
     /// Kills the group with SIGKILL.
     pub fn kill(mut self) {
         self.stop_signal = Signal::KILL;
-    }
-
-    /// Takes the program's standard output, if it is piped and was not taken before.
-    pub fn take_stdout(&mut self) -> Option<ChildStdout> {
-        self.child.stdout.take()
     }
 
     fn is_gone_within(&mut self, timeout: Duration) -> bool {

@@ -15,7 +15,7 @@ use anyhow::{Context, Result, ensure};
 use rustix::process::Signal;
 use serde_json::{Value, json};
 
-use crate::{group::Group, interruption::Interruption, progress::step, test::cargo};
+use crate::{cargo, group::Group, interruption::Interruption, progress::step};
 
 /// The files that tell the C library about the user and about names.
 const FILES: [(&str, &str); 3] = [
@@ -50,7 +50,7 @@ pub(crate) fn provide_program(
     if let Some(program) = program {
         return Ok(PathBuf::from(program));
     }
-    let mut building = cargo();
+    let mut building = cargo::command();
     building.args(["build", "--release", "--locked", "--package", "usher"]);
     building.args(["--config", "profile.release.strip=true"]);
     let status = step("cargo build", || {
@@ -102,7 +102,8 @@ fn write_contents(program: &Path, folder: &Path) -> Result<()> {
     copy(&root.join("LICENSE"), "usr/share/doc/usher/LICENSE")?;
     let crates =
         ["tree", "--locked", "--package", "usher", "--edges", "normal", "--prefix", "none"];
-    let crates = output(cargo().args(crates).args(["--format", "{p} {l}"]).current_dir(&root))?;
+    let crates =
+        output(cargo::command().args(crates).args(["--format", "{p} {l}"]).current_dir(&root))?;
     let mut crates: Vec<_> = crates
         .lines()
         .map(|line| line.trim_end_matches(" (*)"))

@@ -1,9 +1,7 @@
 //! The parts of `cargo xtask`. The fault tests also use them, to start their own servers.
 
-pub mod browser;
-pub mod clients;
+mod cargo;
 pub mod cluster;
-pub mod directories;
 pub mod group;
 pub mod image;
 pub mod interruption;
@@ -14,3 +12,4 @@ pub mod progress;
 pub mod release;
 pub mod servers;
 pub mod test;
+mod tools;

@@ -3,15 +3,20 @@
 use std::{env, process::ExitCode};
 
 use xtask::{
-    clients, cluster, directories, image, interruption::Interruption, package, program, progress,
-    release, servers, test,
+    cluster, image,
+    interruption::Interruption,
+    package, program, progress, release, servers,
+    test::{self, Plan, Suite},
 };
 
 const HELP: &str = "\
 Runs the tasks of this workspace that need more than one cargo command.
 
 Usage:
-  cargo xtask test [--] [ARGS...]   Run the tests, with real servers.
+  cargo xtask test                  Run the main suite, with real servers.
+  cargo xtask test --all            Run every test.
+  cargo xtask test --share COMMIT   Run the share of the long tests that CI runs for a commit.
+  cargo xtask test [--] ARGS...     Run the tests of a package, or those with a name.
   cargo xtask servers               Only start the servers, and keep them running.
   cargo xtask clients [NAME]        Run clients of other makers against Usher.
   cargo xtask directories           Run the stories that need a real Keycloak.
@@ -26,17 +31,20 @@ Usage:
 `test` starts its own PostgreSQL, RabbitMQ and Redis, and stops them at the end. If one of
 them is not installed, it installs it with apt-get. The same holds for Chromium and slapd. From
 npm and PyPI it installs axe, which finds barriers on pages, and two clients of OpenID Connect. It
-builds all tests and `usher`, and runs the tests. At the end it prints the slowest test binaries
-and `N passed, N failed`.
+builds all tests and `usher`, and runs the tests with cargo-nextest, from conda-forge or the path.
+At the end it prints the ten slowest tests and `N passed, N failed`.
 
-ARGS are passed to `cargo build`. Arguments after a second `--` are passed to the tests. With
-`--package`, only that package is tested:
+.config/nextest.toml says which tests are in the main suite. `--all` adds the long tests, and
+those of `clients` and `directories`.
+
+ARGS are passed to `cargo build`. Arguments after a second `--` choose tests by their names. With
+`--package`, only that package is tested. The long tests among the chosen ones run, too:
 
   cargo xtask test -p organisation
   cargo xtask test -p organisation -- invitations::accept --nocapture
 
-Tests of concurrent calls repeat them 20 times, and 10 times on SQLite. To repeat them more
-often:
+Tests of concurrent calls repeat them 20 times, 10 times on SQLite, and 3 times in the main suite.
+To repeat them more often:
 
   USHER_TEST_ROUNDS=200 cargo xtask test -p organisation
 
@@ -53,7 +61,7 @@ PATH is its script `rabbitmq-server`, as in the folder `sbin` of a downloaded Ra
 
   cargo xtask test --rabbitmq rabbitmq_server-4.2.5/sbin/rabbitmq-server -p bus
 
-`clients` runs the tests that `test` only compiles, because their tools take long to install.
+`clients` runs tests whose tools take long to install, so that only `test --all` includes them.
 oauth2-proxy, Authlib and oidc-client-ts sign people in, and generated clients for Go, Python,
 TypeScript and Java call Usher. The two clients of `test` run, too. It needs micromamba, Go, Java
 and Maven. With NAME, only the tests with that text in their name run:
@@ -67,7 +75,7 @@ and Maven. With NAME, only the tests with that text in their name run:
 --help` lists the measurements.
 
 `faults` starts services, kills them and cuts their networks. `cargo xtask faults --help` lists
-the faults. `test` includes a short run of each fault except `alerts`, `upgrade` and
+the faults. `test` includes a short trial of each fault except `alerts`, `upgrade` and
 `cluster`.
 
 `cluster` starts a Kubernetes with one node on this machine, and installs the chart there. Then it
@@ -100,20 +108,23 @@ Environment variables of the tests:
   USHER_TEST_AXE                       the script of axe
   USHER_TEST_OPENID_CLIENT             the module of openid-client, a client for Node.js
   USHER_TEST_IDPYOIDC                  the folder of idpyoidc, a client for Python
-  USHER_TEST_OAUTH2_PROXY              oauth2-proxy; only `clients` sets this and the next three
+  USHER_TEST_OAUTH2_PROXY              oauth2-proxy; `clients` and `--all` set this and the next three
   USHER_TEST_AUTHLIB                   the folders of Authlib, Flask and Requests, for Python
   USHER_TEST_OIDC_CLIENT_TS            the script of oidc-client-ts, a client for browsers
   USHER_TEST_JOSE                      the module of jose, which checks tokens in Node.js
-  USHER_TEST_KEYCLOAK                  the zip file of Keycloak; only `directories` sets it
+  USHER_TEST_KEYCLOAK                  the zip file of Keycloak; `directories` and `--all` set it
   USHER_TEST_PICTURES                  a folder; the tests of pages write a picture of each there
   USHER_TEST_ROUNDS                    how often tests repeat concurrent calls
+  USHER_TEST_QUICK                     set in the main suite: fewer rounds, inputs and connections
+  NEXTEST_TEST_THREADS                 how many tests run at once; two more than cores by default
 ";
 
 fn main() -> ExitCode {
+    progress::wait_for_slow_readers();
     let arguments: Vec<String> = env::args().skip(1).collect();
     let arguments: Vec<&str> = arguments.iter().map(String::as_str).collect();
     let help = match arguments.as_slice() {
-        [] | ["help" | "-h" | "--help"] | ["clients", "-h" | "--help"] => Some(HELP),
+        [] | ["help" | "-h" | "--help"] | ["test" | "clients", "-h" | "--help"] => Some(HELP),
         ["bench", "-h" | "--help"] => Some(program::BENCH_HELP),
         ["faults", "-h" | "--help"] => Some(program::FAULTS_HELP),
         _ => None,
@@ -130,13 +141,11 @@ fn main() -> ExitCode {
         }
     };
     let outcome = match arguments.as_slice() {
-        ["test", "--rabbitmq", script, rest @ ..] => test::run(rest, Some(script), &interruption),
-        ["test", rest @ ..] => test::run(rest, None, &interruption),
+        ["test", rest @ ..] => Plan::parse(rest).and_then(|plan| test::run(&plan, &interruption)),
         ["servers", "--rabbitmq", script] => servers::run(Some(script), &interruption),
         ["servers"] => servers::run(None, &interruption),
-        ["clients"] => clients::run(None, &interruption),
-        ["clients", name] => clients::run(Some(name), &interruption),
-        ["directories"] => directories::run(&interruption),
+        ["clients", names @ ..] => test::run(&Plan::of(Suite::Clients, names), &interruption),
+        ["directories"] => test::run(&Plan::of(Suite::Directories, &[]), &interruption),
         ["bench", rest @ ..] => program::bench(rest, &interruption),
         ["faults", rest @ ..] => program::faults(rest, &interruption),
         ["cluster"] => cluster::run(None, &interruption),

@@ -9,7 +9,7 @@ use std::{
 use anyhow::Result;
 use rustix::process::Signal;
 
-use crate::{group::Group, image, interruption::Interruption, test::exit_code};
+use crate::{cargo::exit_code, group::Group, image, interruption::Interruption};
 
 /// Writes the package to the target folder of cargo, and prints its path. `program` replaces the optimised build, which
 /// takes long.

@@ -1,17 +1,21 @@
 //! `cargo xtask bench` and `cargo xtask faults`: each runs a program of this workspace with private servers.
 
-use std::process::{Command, ExitCode};
+use std::{
+    env,
+    path::Path,
+    process::{Command, ExitCode},
+};
 
-use anyhow::{Result, bail};
+use anyhow::{Context as _, Result, bail};
 use rustix::process::Signal;
 
 use crate::{
+    cargo::{self, exit_code},
     group::Group,
     interruption::Interruption,
     programs::Programs,
     progress::step,
-    servers::{Servers, Storage},
-    test::{cargo, exit_code},
+    servers::{Kind, Servers, Storage},
 };
 
 /// The help of the measurements. Their program prints it, too, but building that takes minutes.
@@ -29,7 +33,7 @@ pub const FAULTS_HELP: &str = include_str!("../../faults/help.txt");
 pub fn bench(arguments: &[&str], interruption: &Interruption) -> Result<ExitCode> {
     ensure_known(arguments, BENCH_HELP)?;
     let packages = ["--package", "bench", "--package", "usher"];
-    run("bench", &["--release"], &packages, arguments, interruption)
+    run("bench", "release", &packages, arguments, interruption)
 }
 
 /// Runs the long fault tests, with private servers.
@@ -43,7 +47,7 @@ pub fn bench(arguments: &[&str], interruption: &Interruption) -> Result<ExitCode
 pub fn faults(arguments: &[&str], interruption: &Interruption) -> Result<ExitCode> {
     ensure_known(arguments, FAULTS_HELP)?;
     let packages = ["--package", "faults", "--package", "usher"];
-    run("faults", &["--profile", "faults"], &packages, arguments, interruption)
+    run("faults", "faults", &packages, arguments, interruption)
 }
 
 /// Refuses names that the help does not list. It lists each at the beginning of a line, after two spaces.
@@ -57,33 +61,34 @@ fn ensure_known(arguments: &[&str], help: &str) -> Result<()> {
     }
 }
 
-/// Builds packages, and runs a program of them with private servers.
+/// Builds the targets that `selection` chooses, and runs one of their programs with private servers.
 pub(crate) fn run(
-    program: &str,
-    profile: &[&str],
-    packages: &[&str],
+    program: &'static str,
+    profile: &str,
+    selection: &[&str],
     arguments: &[&str],
     interruption: &Interruption,
 ) -> Result<ExitCode> {
-    let mut building = cargo();
-    building.arg("build").args(packages).args(profile);
-    let built = step("cargo build", || group(&mut building)?.wait(interruption))?;
+    let mut building = cargo::command();
+    building.args(["build", "--profile", profile]).args(selection);
+    let built = step("cargo build", || {
+        Group::start("cargo", &mut building, Signal::TERM)?.wait(interruption)
+    })?;
     if !built.success() {
         return Ok(exit_code(built));
     }
-    let servers = Servers::start(&Programs::provide()?, Storage::Disk, interruption)?;
-    let mut running = cargo();
-    running.args(["run", "--quiet", "--bin", program, "--package", program]).args(profile);
-    running.arg("--").args(arguments).envs(servers.environment());
-    let ended = step(program, || group(&mut running)?.wait(interruption));
+    let servers = Servers::start(&Kind::ALL, &Programs::provide()?, Storage::Disk, interruption)?;
+    let this_program = env::current_exe()?;
+    let target = this_program.parent().and_then(Path::parent).context("the target folder")?;
+    let folder = if profile == "dev" { "debug" } else { profile };
+    let mut running = Command::new(target.join(folder).join(program));
+    running.args(arguments).envs(servers.environment());
+    let ended =
+        step(program, || Group::start(program, &mut running, Signal::TERM)?.wait(interruption));
     let stopped = step("stopping the servers", || servers.stop());
     let status = ended?;
     stopped?;
     Ok(exit_code(status))
-}
-
-fn group(command: &mut Command) -> Result<Group> {
-    Group::start("cargo", command, Signal::TERM)
 }
 
 #[cfg(test)]

@@ -7,6 +7,16 @@ use std::{
 };
 
 use anyhow::Result;
+use rustix::io::ioctl_fionbio;
+
+/// Makes standard output and standard error blocking, also for the programs that inherit them.
+///
+/// A write to a full non-blocking pipe fails, and most programs then end.
+pub fn wait_for_slow_readers() {
+    // An error means that the output is closed or no pipe.
+    let _ = ioctl_fionbio(io::stdout(), false);
+    let _ = ioctl_fionbio(io::stderr(), false);
+}
 
 /// Writes a line to standard error.
 ///

@@ -9,20 +9,14 @@ use std::{
 use anyhow::{Context, Result, ensure};
 use rustix::process::Signal;
 
-use crate::{
-    group::Group,
-    interruption::Interruption,
-    program,
-    progress::step,
-    test::{cargo, exit_code},
-};
+use crate::{cargo, group::Group, interruption::Interruption, program, progress::step};
 
 /// People have data of this commit, but its interface was never released.
 const ONLY_DATA: &str = "c31d241";
 
 /// Builds a released commit, and writes its folder in `tests/releases`. If there is one, it stays as it is.
 ///
-/// The program stays at `target/releases/COMMIT/usher`. The sources stay, too, so that a repetition is quick.
+/// The program stays at `target/releases/COMMIT/usher`. A repetition does not build it again.
 ///
 /// # Errors
 ///
@@ -37,21 +31,10 @@ pub fn run(commit: &str, interruption: &Interruption) -> Result<ExitCode> {
         complete(git(&root).args(checkout).arg(&sources).arg(&commit))?;
     }
 
-    // Both versions put `usher` into the same folder, because they share the libraries there.
-    let this_program = env::current_exe()?;
-    let target = this_program.parent().and_then(Path::parent).context("the target folder")?;
-    let mut building = cargo();
-    building.args(["build", "--locked", "--package", "usher"]).current_dir(&sources);
-    building.env("CARGO_TARGET_DIR", target);
-    let status = step(&format!("cargo build of {commit}"), || {
-        Group::start("cargo", &mut building, Signal::TERM)?.wait(interruption)
-    })?;
-    if !status.success() {
-        return Ok(exit_code(status));
-    }
     let usher = built.join("usher");
-    // The next build puts the present version into its place.
-    fs::rename(this_program.with_file_name("usher"), &usher)?;
+    if !usher.exists() {
+        step(&format!("cargo build of {commit}"), || build(&sources, &usher, interruption))?;
+    }
 
     let folder = root.join("tests/releases").join(&commit);
     if folder.exists() {
@@ -61,16 +44,36 @@ pub fn run(commit: &str, interruption: &Interruption) -> Result<ExitCode> {
         );
         return Ok(ExitCode::SUCCESS);
     }
-    fs::create_dir_all(&folder)?;
-    let mut arguments = vec![text(&usher)?, text(&folder)?, "data"];
+    // The folder appears only when it is complete, so that a failed run can be repeated.
+    let draft = tempfile::tempdir_in(root.join("tests/releases"))?;
+    let mut arguments = vec![text(&usher)?, text(draft.path())?, "data"];
     if commit != ONLY_DATA {
         let mut buf = Command::new("bash");
         buf.arg(root.join(".ci/run")).args(["buf", "build", "--exclude-source-info", "--output"]);
-        complete(buf.arg(folder.join("proto.binpb")).arg(&sources))?;
+        complete(buf.arg(draft.path().join("proto.binpb")).arg(&sources))?;
         arguments.push("interface");
     }
-    let packages = ["--package", "releases", "--package", "usher"];
-    program::run("releases", &[], &packages, &arguments, interruption)
+    // With another selection than that of the tests, cargo would choose other features, and build everything again.
+    let selection = ["--workspace", "--tests"];
+    let code = program::run("releases", "dev", &selection, &arguments, interruption)?;
+    if code == ExitCode::SUCCESS {
+        fs::rename(draft.keep(), folder)?;
+    }
+    Ok(code)
+}
+
+/// Builds the program of a release, and moves it to `usher`.
+fn build(sources: &Path, usher: &Path, interruption: &Interruption) -> Result<()> {
+    // Both versions put `usher` into the same folder, because they share the libraries there.
+    let this_program = env::current_exe()?;
+    let target = this_program.parent().and_then(Path::parent).context("the target folder")?;
+    let mut building = cargo::command();
+    building.args(["build", "--locked", "--package", "usher"]).current_dir(sources);
+    building.env("CARGO_TARGET_DIR", target);
+    let status = Group::start("cargo", &mut building, Signal::TERM)?.wait(interruption)?;
+    ensure!(status.success(), "cargo: {status}");
+    // The next build puts the present version into its place.
+    Ok(fs::rename(this_program.with_file_name("usher"), usher)?)
 }
 
 /// Returns the first seven digits of a commit, which name its folder.

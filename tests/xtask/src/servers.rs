@@ -23,11 +23,11 @@ use rustix::process::Signal;
 use tempfile::TempDir;
 
 use crate::{
-    browser::Browser,
     group::Group,
     interruption::Interruption,
     programs::{Programs, RABBITMQ_SERVER},
     progress::{say, step},
+    tools,
 };
 use ports::Ports;
 
@@ -48,9 +48,10 @@ const CERTIFICATES: &str =
 /// A server cannot be found, installed, started or removed.
 pub fn run(rabbitmq: Option<&str>, interruption: &Interruption) -> Result<ExitCode> {
     let programs = Programs::provide()?.with_rabbitmq(rabbitmq)?;
-    let servers = Servers::start(&programs, Storage::Memory, interruption)?;
-    let browser = Browser::provide()?;
-    for (name, value) in servers.environment().into_iter().chain(browser.environment()) {
+    let servers = Servers::start(&Kind::ALL, &programs, Storage::Memory, interruption)?;
+    let tools =
+        tools::browser()?.into_iter().map(|(name, path)| (name, path.display().to_string()));
+    for (name, value) in servers.environment().into_iter().chain(tools) {
         println!("export {name}={value}");
     }
     say("the servers are running; press Ctrl-C to stop them");
@@ -116,7 +117,8 @@ pub enum Kind {
 }
 
 impl Kind {
-    const ALL: [Self; 3] = [Self::Postgres, Self::RabbitMq, Self::Redis];
+    /// The servers that a platform needs.
+    pub const ALL: [Self; 3] = [Self::Postgres, Self::RabbitMq, Self::Redis];
 
     fn start(
         self,
@@ -154,12 +156,13 @@ impl fmt::Display for Kind {
 }
 
 impl Servers {
-    /// Starts all three servers at the same time, and waits until each one answers.
+    /// Starts the servers of these kinds at the same time, and waits until each one answers.
     ///
     /// # Errors
     ///
     /// A server ends or does not answer in time. The message contains the end of its log.
     pub fn start(
+        kinds: &[Kind],
         programs: &Programs,
         storage: Storage,
         interruption: &Interruption,
@@ -182,7 +185,8 @@ impl Servers {
             .with_context(|| kind.to_string())
         };
         let running = thread::scope(|scope| {
-            let starting = Kind::ALL.map(|kind| (kind, scope.spawn(move || start(kind))));
+            let starting = kinds.iter().map(|&kind| (kind, scope.spawn(move || start(kind))));
+            let starting: Vec<_> = starting.collect();
             let started = starting.into_iter().map(|(kind, it)| {
                 let group = it.join().map_err(|_| anyhow!("starting {kind} panicked")).flatten();
                 Ok((kind, group?))

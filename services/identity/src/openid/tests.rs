@@ -6,8 +6,6 @@ mod keys;
 mod logout;
 mod tokens;
 
-use std::sync::LazyLock;
-
 use api::{
     identity::v1::{authorise_response::Next, *},
     organisation::v1::{Application, ClientAccess},
@@ -21,7 +19,6 @@ use serde_json::Value;
 use testkit::Bench;
 use tonic::Status;
 
-use super::key_pair;
 use crate::{
     Identity,
     entity::id_token_key::Algorithm,
@@ -37,7 +34,7 @@ const SCOPES: [&str; 5] = ["profile", "email", "phone", "organisations", "offlin
 const VERIFIER: &str = "a-verifier-that-only-the-application-knows";
 
 /// The RSA key of every test, because creating one takes long.
-static RSA_KEY: LazyLock<Vec<u8>> = LazyLock::new(|| key_pair::create(Algorithm::Rs256).unwrap());
+const RSA_KEY: &[u8] = include_bytes!("tests/rsa.pk8");
 
 /// A person who is signed in to Usher, and two applications.
 struct Scene {
@@ -52,7 +49,7 @@ impl Scene {
     async fn set(bench: Bench) -> Self {
         let stage = Stage::without_chores(bench).await;
         let identity = Identity::open(&stage.bench.infra, stage.database.clone()).unwrap();
-        super::keys::store(&identity, Algorithm::Rs256, RSA_KEY.clone()).await.unwrap();
+        super::keys::store(&identity, Algorithm::Rs256, RSA_KEY.to_vec()).await.unwrap();
         for id in [PORTAL, SHOP] {
             let application = Application {
                 id: id.to_owned(),

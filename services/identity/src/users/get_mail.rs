@@ -318,10 +318,7 @@ async fn of_application(
     template: &str,
     mut variables: Variables,
 ) -> Contents {
-    debug_assert!(matches!(
-        challenge.purpose,
-        Purpose::Code | Purpose::Registration | Purpose::SignUp
-    ));
+    assert!(matches!(challenge.purpose, Purpose::Code | Purpose::Registration | Purpose::SignUp));
     let organisation_path = match challenge.organisation_id {
         Some(organisation) => organisation_path(identity, organisation).await?,
         None => Vec::new(),

@@ -386,10 +386,12 @@ mod tests {
             "&#60;b&#62; &copy; \\",
         ];
         let stage = Stage::set(bench).await;
+        // In the main suite, each variable gets the next three attacks.
+        let mut attacks = ATTACKS.into_iter().cycle();
         for (template, request) in requests() {
             let harmless = read(&render(&stage, request.clone()).await.html);
             for variable in template.variables() {
-                for attack in ATTACKS {
+                for attack in attacks.by_ref().take(testkit::size(3, ATTACKS.len())) {
                     let given = match variable.kind {
                         Kind::Line => attack.to_owned(),
                         Kind::Quotation => format!("{attack}\n{attack}"),

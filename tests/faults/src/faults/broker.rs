@@ -10,7 +10,7 @@ use crate::{
 ///
 /// Every call succeeds at once. The mails go out when the broker is back.
 pub async fn leave_broker_down(time: Duration, per_second: u32) -> Outcome {
-    let own = OwnServers::start().await;
+    let own = OwnServers::start(&[Kind::RabbitMq]).await;
     let mut scene = Scene::start_on(own.urls().clone()).await;
     let load = scene.load(per_second);
     scene.until_mailed(1).await;
@@ -29,7 +29,7 @@ pub async fn leave_broker_down(time: Duration, per_second: u32) -> Outcome {
 ///
 /// Every call succeeds at once. The mails go out when the alarm is over.
 pub async fn fill_disk_of_broker(invitations: usize, per_second: u32) -> Outcome {
-    let own = OwnServers::start().await;
+    let own = OwnServers::start(&[Kind::RabbitMq]).await;
     let mut scene = Scene::start_on(own.urls().clone()).await;
     let load = scene.load(per_second);
     scene.until_mailed(1).await;

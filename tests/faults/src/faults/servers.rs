@@ -14,7 +14,7 @@ use crate::{
 /// - Every acknowledged invitation is in the database.
 /// - The cache never has the only copy of anything.
 pub async fn kill_server(kind: Kind, times: usize, per_second: u32) -> Outcome {
-    let own = OwnServers::start().await;
+    let own = OwnServers::start(&[kind]).await;
     let mut scene = Scene::start_on(own.urls().clone()).await;
     let load = scene.load(per_second);
     scene.until_mailed(1).await;

@@ -92,18 +92,17 @@ impl Browser {
         started.await.expect("chromedriver starts within a minute");
         tokio::spawn(async move { while let Ok(Some(_)) = lines.next_line().await {} });
 
-        let options = json!({
-                    "args": [
-                        "--headless=new",
-                        "--no-sandbox",
-                        "--disable-gpu",
-                        "--disable-dev-shm-usage",
-                        "--hide-scrollbars",
-        // A computer with a mouse.
-        "--blink-settings=primaryPointerType=4,availablePointerTypes=4",
-                    ],
-                    "prefs": { "intl.accept_languages": language },
-                });
+        let arguments = [
+            "--headless=new",
+            "--no-sandbox",
+            "--disable-gpu",
+            "--disable-dev-shm-usage",
+            "--disable-component-update",
+            "--hide-scrollbars",
+            // A computer with a mouse.
+            "--blink-settings=primaryPointerType=4,availablePointerTypes=4",
+        ];
+        let options = json!({ "args": arguments, "prefs": { "intl.accept_languages": language } });
         let mut builder = ClientBuilder::new(HttpConnector::new());
         builder.capabilities([("goog:chromeOptions".to_owned(), options)].into_iter().collect());
         let client = builder.connect(&format!("http://{address}")).await.expect("Chromium");
@@ -312,12 +311,15 @@ impl Browser {
 
     /// Checks that a page has no barriers (axe), and no text beside the window: on a telephone and on a
     /// computer, light and dark. Writes a picture of each, if somebody wants pictures.
+    ///
+    /// The main suite checks only the light page on a telephone.
     pub async fn check(&self, name: &str) {
-        for width in WIDTHS {
+        for width in testkit::size(&WIDTHS[..1], &WIDTHS) {
             let size =
                 json!({ "width": width, "height": 800, "deviceScaleFactor": 1, "mobile": false });
             self.tell("Emulation.setDeviceMetricsOverride", size).await;
-            for (scheme, rules) in [("light", &[][..]), ("dark", &COLOUR_RULES)] {
+            let schemes = [("light", &[][..]), ("dark", &COLOUR_RULES)];
+            for (scheme, rules) in testkit::size(&schemes[..1], &schemes) {
                 let feature = json!({ "name": "prefers-color-scheme", "value": scheme });
                 self.tell("Emulation.setEmulatedMedia", json!({ "features": [feature] })).await;
                 let name = format!("{name}-{width}-{scheme}-{}", self.language);

@@ -1,6 +1,6 @@
 //! Programs and libraries of other makers work with Usher.
 //!
-//! `cargo xtask clients` installs them, and runs these tests. `cargo xtask test` only compiles the tests: they
+//! `cargo xtask clients` and `cargo xtask test --all` install them, and run these tests. The tests
 //! are in this binary so that it need not link another one.
 
 mod authlib;

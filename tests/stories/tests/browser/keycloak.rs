@@ -1,4 +1,4 @@
-//! Stories with a real Keycloak. `cargo xtask directories` runs this; `cargo xtask test` only compiles it.
+//! Stories with a real Keycloak. `cargo xtask directories` and `cargo xtask test --all` run them.
 
 use std::{
     fs,

@@ -1,7 +1,7 @@
 //! Visits the pages as every kind of person: follows every link, and submits every form twice.
 //!
 //! Each person first opens the pages and sends rubbish. Then they press every button, the destructive ones
-//! last. A person with few rights comes before one with many, who could remove them.
+//! last. Each person has a platform of their own.
 
 mod facts;
 mod page;
@@ -10,7 +10,7 @@ mod visitor;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use stories::{PASSWORD, Platform};
+use stories::{OWNER, PASSWORD, Platform};
 
 use facts::Facts;
 use page::{Form, Page};
@@ -26,39 +26,58 @@ const DESTRUCTIVE: [&str; 13] = [
 ];
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn everybody_can_follow_every_link_and_press_every_button() {
+async fn a_visitor_can_follow_every_link_and_press_every_button() {
+    crawl("", "en").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_user_can_follow_every_link_and_press_every_button() {
+    crawl("user@example.com", "de").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_approver_can_follow_every_link_and_press_every_button() {
+    crawl("approver@example.com", "en").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn support_can_follow_every_link_and_press_every_button() {
+    crawl("support@example.com", "de").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_admin_can_follow_every_link_and_press_every_button() {
+    crawl("admin@example.com", "en").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn an_owner_can_follow_every_link_and_press_every_button() {
+    crawl("root@example.com", "de").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_platform_owner_can_follow_every_link_and_press_every_button() {
+    crawl(OWNER, "en").await;
+}
+
+/// Crawls as the person with this email address. An empty one means a visitor who does not sign in.
+async fn crawl(email: &'static str, language: &'static str) {
     let platform = Platform::on_sqlite().await;
-    let scene = scene::Scene::set(&platform).await;
-    let (facts, mut crawls) = (Facts::read(), Vec::new());
-    for (index, (who, email)) in scene.people.into_iter().enumerate() {
-        let language = if index % 2 == 0 { "en" } else { "de" };
-        let visitor = Visitor::new(&platform.http, language);
-        let mut crawl = Crawl::new(who, email, visitor, &facts);
-        crawl.sign_in().await;
-        let links: &[String] = if email.is_empty() { &scene.invitations } else { &[] };
-        crawl.open_all(links).await;
-        crawl.send_rubbish().await;
-        crawls.push(crawl);
-    }
-    let mut faults = BTreeSet::new();
-    for mut crawl in crawls {
-        crawl.press_all().await;
-        println!(
-            "{}: {} kinds of pages, {} forms",
-            crawl.who,
-            crawl.kinds.len(),
-            crawl.forms.len()
-        );
-        assert!(crawl.kinds.len() >= 3, "{} has seen no pages", crawl.who);
-        faults.append(&mut crawl.faults);
-    }
-    let list: Vec<_> = faults.iter().map(String::as_str).collect();
+    let invitations = scene::set(&platform).await;
+    let facts = Facts::read();
+    let mut crawl = Crawl::new(email, Visitor::new(&platform.http, language), &facts);
+    crawl.sign_in().await;
+    crawl.open_all(if email.is_empty() { &invitations } else { &[] }).await;
+    crawl.send_rubbish().await;
+    crawl.press_all().await;
+    println!("{} kinds of pages, {} forms", crawl.kinds.len(), crawl.forms.len());
+    assert!(crawl.kinds.len() >= 3, "hardly any page was seen");
+    let list: Vec<_> = crawl.faults.iter().map(String::as_str).collect();
     assert!(list.is_empty(), "{} faults:\n{}", list.len(), list.join("\n"));
 }
 
 /// What one person has seen.
 struct Crawl<'a> {
-    who: &'static str,
     /// Empty for a visitor who does not sign in.
     email: &'static str,
     visitor: Visitor,
@@ -74,9 +93,9 @@ struct Crawl<'a> {
 type Press = (String, usize);
 
 impl<'a> Crawl<'a> {
-    fn new(who: &'static str, email: &'static str, visitor: Visitor, facts: &'a Facts) -> Self {
+    fn new(email: &'static str, visitor: Visitor, facts: &'a Facts) -> Self {
         let (kinds, forms, faults) = Default::default();
-        Self { who, email, visitor, facts, kinds, forms, faults }
+        Self { email, visitor, facts, kinds, forms, faults }
     }
 
     async fn sign_in(&mut self) {
@@ -141,8 +160,7 @@ impl<'a> Crawl<'a> {
             None if status >= 400 => faults.push(format!("answers {status} without a page")),
             None => {}
         }
-        self.faults
-            .extend(faults.into_iter().map(|fault| format!("{}: {what}: {fault}", self.who)));
+        self.faults.extend(faults.into_iter().map(|fault| format!("{what}: {fault}")));
         visit.page
     }
 

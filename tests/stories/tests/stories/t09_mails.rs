@@ -20,6 +20,7 @@ mod words;
 
 use kernel::Duration;
 use stories::OWNER;
+use testkit::size;
 
 use reading::{assert_only_words_differ, assert_smtp_commands_match};
 use run::StoryRun;
@@ -29,7 +30,8 @@ use words::ATTACKS;
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn t09_user_input_reaches_mails_as_plain_text_on_real_servers() {
     let scene = Scene::on_real_servers().await;
-    let runs = StoryRun::run_all(&scene, &ATTACKS).await;
+    // In the main suite, the next test has the other attacks.
+    let runs = StoryRun::run_all(&scene, &ATTACKS[..size(7, ATTACKS.len())]).await;
     assert_only_words_differ(&scene, &runs);
     assert_smtp_commands_match(&scene, &runs);
 }
@@ -38,7 +40,7 @@ async fn t09_user_input_reaches_mails_as_plain_text_on_real_servers() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn t09_user_input_reaches_reminders_and_expiry_mails_as_plain_text() {
     let scene = Scene::embedded().await;
-    let mut runs = StoryRun::run_all(&scene, &ATTACKS).await;
+    let mut runs = StoryRun::run_all(&scene, &ATTACKS[size(7, 0)..]).await;
     scene.pass(Duration::hours(24)).await;
     for run in &mut runs {
         let (to, name) = (run.bob_email(), run.words.line("bobsname"));

@@ -1,9 +1,8 @@
 //! The ports of the private servers.
 
 use std::{
-    net::{Ipv4Addr, TcpListener},
+    net::{Ipv4Addr, TcpListener, UdpSocket},
     process,
-    sync::atomic::{AtomicU32, Ordering},
 };
 
 use anyhow::{Context, Result};
@@ -28,6 +27,8 @@ pub struct Ports {
     pub epmd: u16,
     pub redis: u16,
     pub rediss: u16,
+    /// The UDP ports with the same numbers. They keep other tests from choosing the port of a killed server.
+    _reservations: Vec<UdpSocket>,
 }
 
 impl Ports {
@@ -37,21 +38,16 @@ impl Ports {
     ///
     /// Fewer than eight ports are free.
     pub fn choose() -> Result<Self> {
-        // Servers that one process starts at the same time also begin at different ports.
-        static CHOSEN: AtomicU32 = AtomicU32::new(0);
-        let beginning = process::id().wrapping_mul(STRIDE);
-        let beginning = beginning.wrapping_add(CHOSEN.fetch_add(STRIDE, Ordering::Relaxed));
-        let start = (beginning % u32::from(COUNT)) as u16;
-        // Every port stays open until the last one is found, so that no two are the same.
-        let mut held: Vec<(u16, TcpListener)> = (0..COUNT)
+        let start = (process::id().wrapping_mul(STRIDE) % u32::from(COUNT)) as u16;
+        let (mut ports, reservations): (Vec<_>, _) = (0..COUNT)
             .map(|step| FIRST + (start + step) % COUNT)
             .filter_map(|port| {
-                let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).ok()?;
-                Some((port, listener))
+                let reservation = UdpSocket::bind((Ipv4Addr::LOCALHOST, port)).ok()?;
+                TcpListener::bind((Ipv4Addr::LOCALHOST, port)).ok().map(|_| (port, reservation))
             })
             .take(8)
-            .collect();
-        let mut next = || held.pop().map(|(port, _)| port).context("no port is free");
+            .unzip();
+        let mut next = || ports.pop().context("no port is free");
         Ok(Self {
             postgres: next()?,
             amqp: next()?,
@@ -61,6 +57,7 @@ impl Ports {
             epmd: next()?,
             redis: next()?,
             rediss: next()?,
+            _reservations: reservations,
         })
     }
 }

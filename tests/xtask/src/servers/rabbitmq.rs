@@ -133,7 +133,7 @@ fn command(program: &Path, home: &Path, ports: &Ports) -> Command {
         .env("HOME", home)
         .env("ERL_EPMD_ADDRESS", "127.0.0.1")
         .env("ERL_EPMD_PORT", ports.epmd.to_string())
-        .env("RABBITMQ_NODENAME", format!("usher-{}@localhost", std::process::id()))
+        .env("RABBITMQ_NODENAME", format!("usher-{}@localhost", ports.amqp))
         .env("RABBITMQ_DIST_PORT", ports.distribution.to_string())
         .env("RABBITMQ_MNESIA_BASE", home.join("data"))
         .env("RABBITMQ_LOG_BASE", home.join("log"))

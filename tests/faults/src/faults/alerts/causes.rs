@@ -66,7 +66,7 @@ pub(super) struct Stage {
 
 impl Stage {
     pub(super) async fn start() -> Self {
-        let servers = OwnServers::start().await;
+        let servers = OwnServers::start(&Kind::ALL).await;
         let mut scene = Scene::start_on(servers.urls().clone()).await;
         let (smtp, url) = scene.proxy("mailer", "USHER_SMTP_URL").await;
         scene.restart("mailer", &[("USHER_SMTP_URL", &url)]).await;

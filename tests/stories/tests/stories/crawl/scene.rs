@@ -1,60 +1,40 @@
 //! A small platform where something is in every list.
 
 use serde_json::json;
-use stories::{Client, OWNER, PASSWORD, Platform};
-
-/// The people and links of the platform.
-pub(super) struct Scene {
-    /// The kinds of people, each with the mail address of one person. The order is from few rights to many.
-    /// The address of the signed-out visitor is empty.
-    pub people: Vec<(&'static str, &'static str)>,
-    /// The links that mails to new people have.
-    pub invitations: Vec<String>,
-}
+use stories::{Client, PASSWORD, Platform};
 
 const PLATFORM: &str = "00000000-0000-0000-0000-000000000000";
 
-impl Scene {
-    pub async fn set(platform: &Platform) -> Self {
-        let owner = platform.owner().await;
-        let root = owner.create_organisation("ABC Holdings", None).await;
-        let office = owner.create_organisation("Office", Some(&root)).await;
-        let helpdesk = owner.create_organisation("Help desk", None).await;
-        let enrol = async |at: &str, email: &str, name: &str, role: &str| {
-            owner.invite(at, email, role).await;
-            let link = platform.link_mailed_to(email).await;
-            let (status, page) = platform.anonymous().enrol(&link, name, PASSWORD).await;
-            assert_eq!(status, 200, "{page}");
-            platform.anonymous().sign_in(email, PASSWORD).await
-        };
-        let user = enrol(&root, "user@example.com", "Una Maier", "user").await;
-        enrol(&root, "approver@example.com", "Alan Turing", "approver").await;
-        let admin = enrol(&root, "admin@example.com", "Ada Lovelace", "admin").await;
-        enrol(&root, "root@example.com", "Grace Hopper", "owner").await;
-        enrol(&office, "clerk@example.com", "Jörg Groß", "user").await;
-        let support = enrol(&helpdesk, "support@example.com", "Sam Smith", "user").await;
-        let id = support.get("/api/me").await.expect(200)["id"].clone();
-        let member = json!({ "user_id": id, "roles": ["support"] });
-        owner.post(&format!("/api/organisations/{PLATFORM}/members"), &member).await.expect(201);
-        fill(&admin, &user, &root, &office).await;
-        let mut invitations = Vec::new();
-        for email in ["eve@example.com", "mallory@example.com"] {
-            owner.invite(&root, email, "user").await;
-            invitations.push(platform.link_mailed_to(email).await);
-        }
-        let paths = invitations.iter().filter_map(|link| link.strip_prefix(&*platform.http));
-        let invitations = paths.map(str::to_owned).collect();
-        let people = vec![
-            ("signed out", ""),
-            ("user", "user@example.com"),
-            ("approver", "approver@example.com"),
-            ("support", "support@example.com"),
-            ("admin", "admin@example.com"),
-            ("owner", "root@example.com"),
-            ("platform owner", OWNER),
-        ];
-        Self { people, invitations }
+/// Fills a platform. Returns the paths of the invitation links that new people have got.
+pub(super) async fn set(platform: &Platform) -> Vec<String> {
+    let owner = platform.owner().await;
+    let root = owner.create_organisation("ABC Holdings", None).await;
+    let office = owner.create_organisation("Office", Some(&root)).await;
+    let helpdesk = owner.create_organisation("Help desk", None).await;
+    let enrol = async |at: &str, email: &str, name: &str, role: &str| {
+        owner.invite(at, email, role).await;
+        let link = platform.link_mailed_to(email).await;
+        let (status, page) = platform.anonymous().enrol(&link, name, PASSWORD).await;
+        assert_eq!(status, 200, "{page}");
+        platform.anonymous().sign_in(email, PASSWORD).await
+    };
+    let user = enrol(&root, "user@example.com", "Una Maier", "user").await;
+    enrol(&root, "approver@example.com", "Alan Turing", "approver").await;
+    let admin = enrol(&root, "admin@example.com", "Ada Lovelace", "admin").await;
+    enrol(&root, "root@example.com", "Grace Hopper", "owner").await;
+    enrol(&office, "clerk@example.com", "Jörg Groß", "user").await;
+    let support = enrol(&helpdesk, "support@example.com", "Sam Smith", "user").await;
+    let id = support.get("/api/me").await.expect(200)["id"].clone();
+    let member = json!({ "user_id": id, "roles": ["support"] });
+    owner.post(&format!("/api/organisations/{PLATFORM}/members"), &member).await.expect(201);
+    fill(&admin, &user, &root, &office).await;
+    let mut invitations = Vec::new();
+    for email in ["eve@example.com", "mallory@example.com"] {
+        owner.invite(&root, email, "user").await;
+        invitations.push(platform.link_mailed_to(email).await);
     }
+    let paths = invitations.iter().filter_map(|link| link.strip_prefix(&*platform.http));
+    paths.map(str::to_owned).collect()
 }
 
 /// Adds an application, a role, requests, and invitations in several states.
