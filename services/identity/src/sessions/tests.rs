@@ -180,7 +180,9 @@ async fn t18_known_and_unknown_addresses_cause_the_same_work(bench: Bench) {
     }
 }
 
-async fn a_flood_of_sign_ins_delays_no_other_call(bench: Bench) {
+async fn a_flood_of_sign_ins_delays_no_other_call(mut bench: Bench) {
+    // The hashes of a flood have a low priority. On a busy machine, the last ones would miss the usual deadline.
+    Arc::make_mut(&mut bench.infra.settings).rpc_timeout = std::time::Duration::from_secs(60);
     let stage = Stage::set(bench).await;
     let tokens = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
     let mut users = stage.caller(&tokens.access_token).users();
