@@ -76,6 +76,6 @@ pub async fn lena_gets_the_offered_application_role(
     let path = format!("/api/organisations/{organisation}/applications/{application}/access");
     let access = owner.get(&path).await.expect(200);
     let mut all = access["access"].as_array().expect("a list").iter();
-    let hers = all.find(|it| it["subject_id"] == lena["id"]).expect("Lena's access");
+    let hers = all.find(|it| it["user_id"] == lena["id"]).expect("Lena's access");
     assert!(hers["roles"].as_array().expect("roles").contains(&json!("auditor")), "{hers}");
 }
