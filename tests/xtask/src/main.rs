@@ -16,7 +16,7 @@ Usage:
   cargo xtask test                  Run the main suite, with real servers.
   cargo xtask test --all            Run every test.
   cargo xtask test --share COMMIT   Run the share of the long tests that CI runs for a commit.
-  cargo xtask test [--] ARGS...     Run the tests of a package, or those with a name.
+  cargo xtask test ARGS...          Run the tests of a package, or those with a name.
   cargo xtask servers               Only start the servers, and keep them running.
   cargo xtask clients [NAME]        Run clients of other makers against Usher.
   cargo xtask directories           Run the stories that need a real Keycloak.
@@ -37,10 +37,11 @@ At the end it prints the ten slowest tests and `N passed, N failed`.
 .config/nextest.toml says which tests are in the main suite. `--all` adds the long tests, and
 those of `clients` and `directories`.
 
-ARGS are passed to `cargo build`. Arguments after a second `--` choose tests by their names. With
-`--package`, only that package is tested. The long tests among the chosen ones run, too:
+ARGS are passed to `cargo build`. Arguments after `--` choose tests by their names. With
+`--package`, only that package is tested. Long tests run, too, unless they need large tools:
 
   cargo xtask test -p organisation
+  cargo xtask test -- relay
   cargo xtask test -p organisation -- invitations::accept --nocapture
 
 Tests of concurrent calls repeat them 20 times, 10 times on SQLite, and 3 times in the main suite.

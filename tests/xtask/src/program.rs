@@ -38,8 +38,8 @@ pub fn bench(arguments: &[&str], interruption: &Interruption) -> Result<ExitCode
 
 /// Runs the long fault tests, with private servers.
 ///
-/// The profile `faults` is optimised, but has debug assertions. Only then do crash points and the switches
-/// for guards exist.
+/// The profile `faults` is optimised, but keeps the debug assertions of `libs/fault`. Only then do crash
+/// points and the switches for guards exist.
 ///
 /// # Errors
 ///

@@ -48,7 +48,7 @@ impl<'a> Plan<'a> {
     ///
     /// # Errors
     ///
-    /// The value of `--share` is no commit hash.
+    /// The value of `--share` is no commit hash, or `--all` follows cargo's arguments.
     pub fn parse(mut arguments: &'a [&'a str]) -> Result<Self> {
         let mut suite = None;
         let mut rabbitmq = None;
@@ -69,7 +69,12 @@ impl<'a> Plan<'a> {
                 _ => break,
             };
         }
-        let arguments = arguments.strip_prefix(&["--"]).unwrap_or(arguments);
+        // Cargo's options may follow two dashes, too.
+        let arguments = match arguments {
+            ["--", next, ..] if next.starts_with('-') => &arguments[1..],
+            all => all,
+        };
+        ensure!(!arguments.contains(&"--all"), "--all must come first");
         let mut parts = arguments.splitn(2, |argument| *argument == "--");
         Ok(Self {
             suite: suite.unwrap_or(if arguments.is_empty() { Suite::Main } else { Suite::Named }),
@@ -155,6 +160,10 @@ pub fn run(plan: &Plan, interruption: &Interruption) -> Result<ExitCode> {
     let stopped = step("stopping the servers", || servers.stop());
     let (status, events) = tested?;
     stopped?;
+    // With `--nocapture`, the output of the tests stands between the events.
+    for line in events.lines().filter(|line| !line.starts_with(r#"{"type":"#)) {
+        println!("{line}");
+    }
     println!("{}", Report::new(&events, building, start.elapsed() - building));
     Ok(cargo::exit_code(status))
 }
@@ -232,6 +241,7 @@ mod tests {
             assert_eq!(plan.for_tests, ["relay", "--nocapture"]);
         }
         assert_eq!(Plan::parse(&["--", "--", "-p"])?, Plan::of(Suite::Named, &["-p"]));
+        assert_eq!(Plan::parse(&["--", "relay"])?, Plan::of(Suite::Named, &["relay"]));
         Ok(())
     }
 
@@ -241,6 +251,7 @@ mod tests {
         assert_eq!(Plan::parse(&["--rabbitmq", "script"])?.suite, Suite::Main);
         assert_eq!(Plan::parse(&["-p", "bus"])?.suite, Suite::Named);
         assert_eq!(Plan::parse(&["--rabbitmq", "script", "--all"])?.suite, Suite::All);
+        assert!(Plan::parse(&["-p", "stories", "--all"]).is_err());
         Ok(())
     }
 

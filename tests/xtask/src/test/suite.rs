@@ -7,12 +7,15 @@ use anyhow::{Context as _, Result};
 use crate::tools::{self, Variables};
 
 /// The number of shares into which the long tests are divided. One share takes about three minutes.
-const SHARES: u32 = 5;
+const SHARES: u32 = 12;
 
 /// The tests with clients of other makers. They download large tools, as do those of [`DIRECTORIES`].
 const CLIENTS: &str = "(package(stories) & test(/^clients::/))";
 /// The tests with a real Keycloak.
 const DIRECTORIES: &str = "(package(stories) & test(/^keycloak::/))";
+
+/// The tests that the main suite runs at a smaller size. A share runs them at their full size.
+const SMALLER: &str = "binary(browser) | package(faults) | test(/t09_|races::/)";
 
 /// A set of tests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -58,7 +61,9 @@ impl Suite {
         let mut filter = match self {
             Self::Main => "default()".to_owned(),
             Self::Named => format!("all() - {CLIENTS} - {DIRECTORIES}"),
-            Self::Share(_) => format!("all() - default() - {CLIENTS} - {DIRECTORIES}"),
+            Self::Share(_) => {
+                format!("((all() - default()) | {SMALLER}) - {CLIENTS} - {DIRECTORIES}")
+            }
             Self::Clients => format!("{CLIENTS} | (binary(browser) & test(/^openid::/))"),
             Self::Directories => DIRECTORIES.to_owned(),
             Self::All => "all()".to_owned(),
