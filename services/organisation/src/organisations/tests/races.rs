@@ -52,15 +52,20 @@ async fn a_simultaneous_move_and_creation_keep_the_tree_consistent(bench: Bench)
     let trust = stage.organisation(&platform, "Trust", &north).await;
     let school = stage.organisation(&platform, "School", &trust).await;
     let (mut at, mut other) = (north, south);
-    let mut moved = 0;
     for round in 0..stage.bench.rounds() {
+        // In the round in which both calls wait for the lock, the creation waits behind the move.
+        let is_move_first = round == 0 && stage.bench.is_on_postgres();
         let etag = preview(&platform, &trust, &other).await.unwrap().etag;
         let answers = testkit::race(2, |index| {
             let (who, trust, school) = (platform.clone(), trust.clone(), school.clone());
             let (other, etag) = (other.clone(), etag.clone());
+            let database = stage.service.database.clone();
             async move {
                 if index == 0 {
                     return reason(move_organisation(&who, &trust, &other, &etag).await);
+                }
+                if is_move_first {
+                    testkit::until_waiting(&database, 1).await;
                 }
                 let request = CreateOrganisationRequest {
                     display_name: format!("Class {round}"),
@@ -73,16 +78,13 @@ async fn a_simultaneous_move_and_creation_keep_the_tree_consistent(bench: Bench)
         let answers = stage.meet(round, TREE, answers).await;
         assert_eq!(answers[1], "OK", "round {round}");
         match answers[0].as_str() {
-            "OK" => {
-                moved += 1;
-                std::mem::swap(&mut at, &mut other);
-            }
+            "OK" => std::mem::swap(&mut at, &mut other),
+            refused if is_move_first => panic!("the move was first, and got {refused}"),
             // The new organisation was created first, so the preview is out of date.
             refused => assert_eq!(refused, "ETAG_MISMATCH", "round {round}"),
         }
         stage.check_tree().await;
     }
-    assert!(moved > 0, "no move was first");
 }
 
 /// Otherwise the call could give a built-in role while the new root replaces it.
