@@ -6,7 +6,7 @@
 //! Anybody can send such a mail. The parts are found by their boundary alone, one level deep and in one pass.
 //! A parser for whole mails would follow any depth of nesting.
 
-use mail_parser::{ContentType, MessageParser, MimeHeaders as _};
+use mail_parser::{ContentType, Message, MessageParser, MimeHeaders as _};
 use service::ReturnTag;
 
 use crate::domain::bounce::{Kind, Report, parse_feedback, parse_status};
@@ -15,6 +15,8 @@ use crate::domain::bounce::{Kind, Report, parse_feedback, parse_status};
 pub(super) const MOST_BYTES: usize = 1_048_576;
 /// The number of parts that are read. A report has three.
 const MOST_PARTS: usize = 10;
+/// The size of the largest header field that is read. Parsing its parameters takes quadratic time.
+const MAX_FIELD_BYTES: usize = 4_096;
 
 /// Parses a report. Returns `None` if the mail is not a report, or has neither a `Message-ID` nor a [`ReturnTag`].
 pub(super) fn parse(raw: &[u8]) -> Option<Report> {
@@ -58,14 +60,14 @@ fn split(raw: &[u8]) -> (&[u8], &[u8]) {
 
 /// Returns the boundary of a `multipart/report`.
 fn boundary(head: &[u8]) -> Option<Vec<u8>> {
-    let mail = MessageParser::default().parse_headers(head)?;
+    let mail = parse_field(head, "Content-Type")?;
     let kind = mail.content_type()?;
     let boundary = kind.attribute("boundary")?;
     (type_name(kind) == "multipart/report").then(|| boundary.as_bytes().to_vec())
 }
 
 fn content_type(head: &[u8]) -> String {
-    let part = MessageParser::default().parse_headers(head);
+    let part = parse_field(head, "Content-Type");
     part.and_then(|part| part.content_type().map(type_name)).unwrap_or_default()
 }
 
@@ -74,8 +76,27 @@ fn type_name(kind: &ContentType<'_>) -> String {
 }
 
 fn message_id_of(head: &[u8]) -> Option<String> {
-    let mail = MessageParser::default().parse_headers(head)?;
-    mail.message_id().map(str::to_owned)
+    parse_field(head, "Message-ID")?.message_id().map(str::to_owned)
+}
+
+/// Parses only the last header field with this name. Returns `None` if it is missing or too large.
+fn parse_field<'a>(head: &'a [u8], name: &str) -> Option<Message<'a>> {
+    let mut start = head.len();
+    let mut end = head.len();
+    for line in head.split_inclusive(|byte| *byte == b'\n').rev() {
+        start -= line.len();
+        if matches!(line, [b' ' | b'\t', ..]) && start > 0 {
+            // The line continues the field above it.
+            continue;
+        }
+        let line_name = line.split(|byte| *byte == b':').next()?.trim_ascii();
+        if line_name.eq_ignore_ascii_case(name.as_bytes()) {
+            let field = Some(&head[start..end]).filter(|it| it.len() <= MAX_FIELD_BYTES)?;
+            return MessageParser::default().parse_headers(field);
+        }
+        end = start;
+    }
+    None
 }
 
 /// Returns the parts of a multipart body (RFC 2046, section 5.1.1). Lines that begin with `--` and the
@@ -154,6 +175,19 @@ mod tests {
         for raw in broken {
             assert_eq!(parse(raw.as_bytes()), None, "{raw}");
         }
+    }
+
+    #[test]
+    fn a_huge_header_field_is_not_parsed() {
+        let whole = dsn("<7@usher>", "ada@example.com", "failed", "5.1.1");
+        let parameters: String = (0..1_000).map(|number| format!("\r\n a{number}*1=b;")).collect();
+        for kind in ["multipart/report;", "message/delivery-status"] {
+            let raw = whole.replace(kind, &format!("{kind};{parameters}"));
+            assert_eq!(parse(raw.as_bytes()), None, "{kind}");
+        }
+        // Other fields can have any size.
+        let raw = whole.replace("Subject:", &format!("Subject:{parameters}"));
+        assert_eq!(parse(raw.as_bytes()), parse(whole.as_bytes()));
     }
 
     #[test]
