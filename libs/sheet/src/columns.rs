@@ -1,6 +1,8 @@
 //! The columns that Usher reads.
 
-use crate::{Row, cells, directory::DirectoryIndex, languages, meaning::is_in};
+use std::{collections::HashMap, sync::LazyLock};
+
+use crate::{Row, cells, directory::DirectoryIndex, languages};
 
 /// Returns our names of all columns.
 pub fn column_names() -> impl Iterator<Item = &'static str> {
@@ -20,10 +22,16 @@ impl Column {
         COLUMNS.iter().find(|column| column.name == name)
     }
 
-    /// True if a normalised text is one of the names.
-    pub fn is_called(&self, text: &str) -> bool {
-        let is_ours = self.name.chars().filter(|c| *c != '_').eq(text.chars());
-        is_ours || !text.is_empty() && is_in(self.other_names, text)
+    /// Returns the column that has a normalised text as one of its names.
+    pub fn called(text: &str) -> Option<&'static Self> {
+        static BY_NAME: LazyLock<HashMap<String, &Column>> = LazyLock::new(|| {
+            let names = COLUMNS.iter().flat_map(|column| {
+                let names = column.other_names.split_whitespace().chain([column.name]);
+                names.map(move |name| (name.replace('_', ""), column))
+            });
+            names.collect()
+        });
+        BY_NAME.get(text).copied()
     }
 }
 
@@ -113,10 +121,7 @@ pub(crate) static COLUMNS: [Column; 17] = [
     Column {
         name: "callback_url",
         other_names: "",
-        read: |row, text, _| {
-            row.invitation.callback_url = text.to_owned();
-            Ok(())
-        },
+        read: |row, text, _| cells::at_most(text, 2_000).map(|it| row.invitation.callback_url = it),
     },
     Column {
         name: "membership_valid_from",

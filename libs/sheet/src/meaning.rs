@@ -2,7 +2,7 @@
 
 use kernel::fold;
 
-use crate::columns::{COLUMNS, Column};
+use crate::columns::Column;
 
 /// Words that only say whether a cell must be filled.
 const MARKS: &str = "required optional mandatory pflicht pflichtfeld erforderlich obligatoire";
@@ -29,39 +29,40 @@ pub(crate) struct Meaning {
 
 impl Meaning {
     pub fn of(text: &str) -> Option<Self> {
-        let whole = without(&words(text), &[MARKS]);
-        match COLUMNS.iter().find(|it| it.is_called(&whole)) {
+        let words = words(text);
+        if words.is_empty() {
+            return None;
+        }
+        match Column::called(&without(&words, &[MARKS])) {
             // Other systems keep a company there.
             Some(column) if column.name == "organisation" => None,
             Some(column) => Some(Self { column: column.name, is_exact: true }),
-            None => by_words(text).map(|column| Self { column, is_exact: false }),
+            None => by_words(text, &words).map(|column| Self { column, is_exact: false }),
         }
     }
 }
 
-fn by_words(text: &str) -> Option<&'static str> {
+fn by_words(text: &str, all_words: &[String]) -> Option<&'static str> {
     let before_remark = text.split(['[', '(']).find(|it| !it.is_empty())?;
     let main = words(before_remark);
-    let phrases: Vec<_> =
-        (1..=2).flat_map(|length| main.windows(length)).map(<[_]>::concat).collect();
-    let mentions = |name| {
-        let mut clear = phrases.iter().filter(|it| !is_in(VAGUE_NAMES, it));
-        Column::named(name).is_some_and(|column| clear.any(|it| column.is_called(it)))
-    };
+    let phrases = (1..=2).flat_map(|length| main.windows(length)).map(<[_]>::concat);
+    let mentioned: Vec<_> = phrases
+        .filter_map(|phrase| Column::called(&phrase).filter(|_| !is_in(VAGUE_NAMES, &phrase)))
+        .collect();
+    let mentions = |name| mentioned.iter().any(|column| column.name == name);
     if mentions("email") {
         return Some("email");
     }
-    if is_other_address(text) || words(text).iter().any(|it| is_in(OTHER_PEOPLE, it)) {
+    if all_words.iter().any(|it| is_in(OTHER_ADDRESSES, it) || is_in(OTHER_PEOPLE, it)) {
         return None;
     }
     let core = without(&main, &[MARKS, FILLERS]);
     // A guess must not give rights, or mail an internal note.
     let is_for_invitees = main.iter().any(|it| it == "invitation");
-    let mut harmless = COLUMNS
-        .iter()
+    let harmless = Column::called(&core)
         .filter(|it| !is_in("role organisation application_id application_roles", it.name))
         .filter(|it| it.name != "personal_message" || is_for_invitees);
-    match (harmless.find(|it| it.is_called(&core)), mentions("first_name"), mentions("last_name")) {
+    match (harmless, mentions("first_name"), mentions("last_name")) {
         (Some(column), _, _) => Some(column.name),
         (None, true, true) => Some("display_name"),
         (None, true, false) => Some("first_name"),
