@@ -29,6 +29,14 @@ pub(crate) fn address(text: &str) -> Result<String, String> {
     EmailAddress::parse(text).map(|_| text.to_owned()).map_err(|it| it.to_string())
 }
 
+/// True if [`address`] reads the text. Most other texts are ruled out without being parsed.
+pub(crate) fn is_address(text: &str) -> bool {
+    #[cfg(test)]
+    crate::tests::ADDRESS_CHECKS.with(|count| count.set(count.get() + 1));
+    // Normalisation turns the full-width and the small sign into `@`.
+    text.contains(['@', '＠', '﹫']) && address(text).is_ok()
+}
+
 pub(crate) fn at_most(text: &str, max_length: usize) -> Result<String, String> {
     if text.chars().count() > max_length {
         return Err(format!("expected at most {max_length} characters"));
@@ -60,6 +68,7 @@ pub(crate) fn id(text: &str) -> Result<String, String> {
 
 /// Reads whole hours, also as `72.0` or `7.2E+01`. `1.000` could be one or a thousand, and is refused.
 pub(crate) fn hours(text: &str) -> Result<Duration, String> {
+    at_most(text, 2_000)?;
     let number = fold(text).replace(' ', "").replace(',', ".");
     let hours = number.parse::<f64>().ok().filter(|_| !number.ends_with(".000"));
     let hours = hours.filter(|it| it.fract() == 0.0 && (1.0..=2_160.0).contains(it));

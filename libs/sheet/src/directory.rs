@@ -65,6 +65,7 @@ impl DirectoryIndex {
 
     /// Returns the identifier of an organisation.
     pub fn organisation(&self, text: &str) -> Result<String, String> {
+        at_most(text, 2_000)?;
         let by_id = self.ids.get(text);
         if let Some(id) = by_id.filter(|id| id.eq_ignore_ascii_case(text)) {
             return Ok(id.clone());

@@ -21,6 +21,12 @@ pub enum SheetError {
     /// The workbook has more than 64 MB when it is unpacked.
     #[error("the workbook has more than 64 MB when it is unpacked. Open it and save it as CSV")]
     WorkbookTooLarge,
+    /// The styles, shared strings or other tables of the workbook would take too much memory, or a row would.
+    #[error("the workbook has too many styles, names or texts. Open it and save it as CSV")]
+    WorkbookTooComplex,
+    /// The [`Cancellation`](crate::Cancellation) of the sheet was set.
+    #[error("the reading of the file was cancelled")]
+    Cancelled,
     /// The file has more columns than a spreadsheet can have.
     #[error("the file has more than 16,384 columns")]
     TooManyColumns,

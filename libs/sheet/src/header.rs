@@ -37,14 +37,22 @@ impl Header {
     pub fn of(table: &Table, choices: &[(String, String)]) -> Result<Self, SheetError> {
         let names = &table.names.cells;
         let mut header = Self { columns: vec![None; names.len()], doubts: Vec::new() };
-        let mut meanings: Vec<_> = names.iter().map(|it| Meaning::of(it)).collect();
+        let mut meanings = Vec::new();
+        let mut normalised_names = Vec::new();
+        for name in names {
+            table.cancellation.check()?;
+            meanings.push(Meaning::of(name));
+            if !choices.is_empty() {
+                normalised_names.push(normalised(name));
+            }
+        }
         for (ours, theirs) in choices {
             let column = Column::named(ours)
                 .ok_or_else(|| SheetError::UnknownColumn { name: ours.clone() })?;
             if theirs.is_empty() {
                 continue;
             }
-            let mut indexes = find(names, theirs)?;
+            let mut indexes = find(&normalised_names, theirs)?;
             indexes.iter().for_each(|index| meanings[*index] = None);
             indexes.extend(header.index(ours));
             indexes.dedup();
@@ -61,6 +69,7 @@ impl Header {
             _ => "display_name",
         };
         for (meaning, name) in meanings.iter_mut().zip(names) {
+            table.cancellation.check()?;
             if let Some(meaning) = meaning.as_mut().filter(|_| is_bare_name(name)) {
                 meaning.column = bare_name;
             }
@@ -85,6 +94,7 @@ impl Header {
                 header.assign(column, guesses);
             }
         }
+        table.cancellation.check()?;
         Ok(header)
     }
 
@@ -139,13 +149,11 @@ impl Header {
     }
 }
 
-/// Returns the indexes of the columns with a name, or with a number such as `#3`.
+/// Returns the indexes of the columns with a name, or with a number such as `#3`. `names` are normalised.
 fn find(names: &[String], choice: &str) -> Result<Vec<usize>, SheetError> {
     let number = choice.strip_prefix('#').and_then(|it| it.parse::<usize>().ok());
     let name = normalised(choice);
-    let fits = |index: &usize| {
-        number.map_or_else(|| normalised(&names[*index]) == name, |it| it == index + 1)
-    };
+    let fits = |index: &usize| number.map_or_else(|| names[*index] == name, |it| it == index + 1);
     let indexes: Vec<_> = (0..names.len()).filter(fits).collect();
     if indexes.is_empty() { Err(SheetError::HeaderMissing(choice.to_owned())) } else { Ok(indexes) }
 }
@@ -160,8 +168,10 @@ fn possible_addresses(table: &Table, mut indexes: Vec<usize>) -> Vec<usize> {
     match *indexes {
         [index] if is_other_address(table.names.cell(index)) => Vec::new(),
         [index] => {
-            let has_addresses = |it| table.values(it).any(|text| cells::address(text).is_ok());
-            (0..table.names.cells.len()).filter(|it| *it == index || has_addresses(*it)).collect()
+            let has_addresses = |it| table.values(it).any(cells::is_address);
+            let columns =
+                (0..table.names.cells.len()).take_while(|_| table.cancellation.check().is_ok());
+            columns.filter(|it| *it == index || has_addresses(*it)).collect()
         }
         _ => indexes,
     }

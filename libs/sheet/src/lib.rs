@@ -2,6 +2,7 @@
 //!
 //! The command line and the organisation service read such files. A wrong row never affects another row.
 
+mod cancellation;
 mod cells;
 mod columns;
 mod directory;
@@ -20,6 +21,7 @@ mod workbook;
 
 use std::sync::Arc;
 
+pub use cancellation::{CancelOnDrop, Cancellation};
 pub use columns::column_names;
 pub use directory::Directory;
 pub use encoding::Encoding;
@@ -47,6 +49,8 @@ pub struct Sheet {
     pub encoding: Option<Encoding>,
     /// The roles and organisations that rows can name.
     pub directory: Arc<Directory>,
+    /// Stops the reading when its result is no longer needed.
+    pub cancellation: Cancellation,
 }
 
 impl Sheet {
@@ -58,6 +62,7 @@ impl Sheet {
             columns: Vec::new(),
             encoding: None,
             directory: Arc::default(),
+            cancellation: Cancellation::default(),
         }
     }
 
@@ -67,7 +72,7 @@ impl Sheet {
     ///
     /// The file cannot be read, or the meaning of its columns is not clear.
     pub fn open(&self) -> Result<Rows, SheetError> {
-        let text = Text::of(&self.content, self.encoding)?;
+        let text = Text::of(self)?;
         let table = Table::find(&text, &self.columns)?;
         let header = Header::of(&table, &self.columns)?;
         header.check(&table)?;
@@ -80,7 +85,7 @@ impl Sheet {
     ///
     /// The file cannot be read, or a chosen column does not exist.
     pub fn headings(&self) -> Result<Vec<Heading>, SheetError> {
-        let table = Table::find(&Text::of(&self.content, self.encoding)?, &self.columns)?;
+        let table = Table::find(&Text::of(self)?, &self.columns)?;
         Ok(Header::of(&table, &self.columns)?.headings(&table))
     }
 
@@ -92,7 +97,7 @@ impl Sheet {
     ///
     /// The file cannot be read, or a chosen column does not exist.
     pub fn spellings(&self) -> Result<Vec<(Encoding, Vec<String>)>, SheetError> {
-        let text = Text::of(&self.content, self.encoding)?;
+        let text = Text::of(self)?;
         let Some(current) = text.encoding else { return Ok(Vec::new()) };
         let table = Table::find(&text, &self.columns)?;
         let header = Header::of(&table, &self.columns)?;
@@ -105,6 +110,7 @@ impl Sheet {
                 list.push(cell);
             }
         }
+        self.cancellation.check()?;
         let names = if names.is_empty() { others } else { names };
         let spell =
             |other| names.iter().map(|it| cells::excerpt(&current.respell(it, other))).collect();

@@ -1,6 +1,6 @@
 //! Reads the people of a table.
 
-use std::{collections::HashMap, mem::take};
+use std::{collections::HashMap, hash::BuildHasher as _, mem::take};
 
 use api::organisation::v1::Invitation;
 use kernel::{EmailAddress, fold};
@@ -8,6 +8,7 @@ use kernel::{EmailAddress, fold};
 use crate::{
     Encoding, Repetition, RowError, Sheet, Summary, WrongRow,
     cells::{excerpt, one_line},
+    columns::Column,
     directory::DirectoryIndex,
     header::Header,
     meaning::{Meaning, is_bare_name},
@@ -17,19 +18,21 @@ use crate::{
     text::Text,
 };
 
-/// The rows of a sheet. Each is read when it is requested.
+/// The rows of a sheet. Each is read when it is requested. They end early after a cancellation.
 pub struct Rows {
     records: Records,
     names: Record,
-    header: Header,
+    /// The columns that are read, with their indexes. A file can have thousands of others.
+    columns: Vec<(usize, &'static Column)>,
     used: Vec<&'static str>,
     ignored: Vec<String>,
     encoding: Option<Encoding>,
     is_workbook: bool,
     organisation: String,
     index: DirectoryIndex,
-    /// The line and the folded name of the first good row, by organisation and address.
-    people: HashMap<(String, EmailAddress), (u64, String)>,
+    /// The line and the hash of the folded name of the first good row, by organisation and address.
+    /// Folding can make a name eleven times as long.
+    people: HashMap<(String, EmailAddress), (u64, Option<u64>)>,
     keeps_repeated_people: bool,
     summary: Summary,
 }
@@ -51,8 +54,7 @@ pub struct Row {
 
 impl Rows {
     pub(crate) fn new(sheet: &Sheet, table: Table, header: Header, text: &Text) -> Self {
-        let mut summary = Summary::default();
-        table.titles.iter().for_each(|title| summary.skip(title));
+        let columns = header.columns.iter().enumerate();
         let ignored = header.headings(&table).into_iter().filter(|it| it.column.is_none());
         let ignored = ignored.filter(|it| !it.text.is_empty() || !it.examples.is_empty());
         let ignored = ignored
@@ -62,14 +64,14 @@ impl Rows {
             ignored: ignored.collect(),
             records: table.body,
             names: table.names,
-            header,
+            columns: columns.filter_map(|(index, it)| Some((index, (*it)?))).collect(),
             encoding: text.encoding,
             is_workbook: text.is_workbook,
             organisation: sheet.organisation.clone(),
             index: DirectoryIndex::of(&sheet.directory),
             people: HashMap::new(),
             keeps_repeated_people: false,
-            summary,
+            summary: table.titles,
         }
     }
 
@@ -97,6 +99,10 @@ impl Rows {
     /// Returns the summary of the rows that were read so far.
     pub fn summary(&self) -> &Summary {
         &self.summary
+    }
+
+    fn column_index(&self, name: &str) -> Option<usize> {
+        self.columns.iter().find(|(_, column)| column.name == name).map(|(index, _)| *index)
     }
 
     fn read(&mut self, record: &Record, email: &str) -> Result<Row, WrongRow> {
@@ -152,8 +158,7 @@ impl Rows {
 
     fn read_cells(&self, record: &Record, row: &mut Row) -> Vec<RowError> {
         let mut errors = Vec::new();
-        for (index, column) in self.header.columns.iter().enumerate() {
-            let Some(column) = column else { continue };
+        for (index, column) in self.columns.iter().copied() {
             let text = one_line(record.cell(index));
             let outcome = match &*text {
                 "" if column.name == "email" => Err("the mail address is missing".to_owned()),
@@ -174,7 +179,7 @@ impl Rows {
 
     /// Splits `Fox, Joan` below `Name, Vorname`, and recognises a whole name below `Name` beside one half.
     fn arrange_name(&self, person: &mut Invitation) {
-        let heading = |name| self.header.index(name).map_or("", |it| self.names.cell(it));
+        let heading = |name| self.column_index(name).map_or("", |it| self.names.cell(it));
         let Invitation { first_name, last_name, display_name, .. } = person;
         if let Some((last, first)) = display_name.split_once(',')
             && let Some((_, second)) = heading("display_name").split_once(',')
@@ -203,9 +208,10 @@ impl Rows {
     /// Notes the address of a good row. Returns the earlier row that has it.
     fn remember(&mut self, person: &Invitation, line: u64, name: &str) -> Option<Repetition> {
         let key = (person.organisation_id.clone(), EmailAddress::parse(&person.email).ok()?);
-        let name = fold(name);
-        let (earlier_line, earlier_name) = self.people.entry(key).or_insert((line, name.clone()));
-        let is_other_person = !name.is_empty() && !earlier_name.is_empty() && name != *earlier_name;
+        let name = Some(fold(name)).filter(|it| !it.is_empty());
+        let name = name.map(|it| self.people.hasher().hash_one(it));
+        let (earlier_line, earlier_name) = self.people.entry(key).or_insert((line, name));
+        let is_other_person = name.is_some() && earlier_name.is_some() && name != *earlier_name;
         (*earlier_line != line).then_some(Repetition { line: *earlier_line, is_other_person })
     }
 }
@@ -214,7 +220,7 @@ impl Iterator for Rows {
     type Item = Result<Row, WrongRow>;
 
     fn next(&mut self) -> Option<Self::Item> {
-        let email_index = self.header.index("email")?;
+        let email_index = self.column_index("email")?;
         let mut is_apart = false;
         loop {
             let record = self.records.next()?;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::{
-    SheetError, cells,
+    Cancellation, SheetError, Summary, cells,
     meaning::{Meaning, normalised},
     records::{MAX_COLUMNS, Record, Records},
     text::Text,
@@ -19,11 +19,13 @@ const SAMPLE_COLUMNS: usize = 500;
 
 /// A text, split at the row with the names of the columns.
 pub(crate) struct Table {
-    pub titles: Vec<Record>,
+    /// A summary that has skipped the rows above the names.
+    pub titles: Summary,
     pub names: Record,
     /// The first rows of the body.
     pub sample: Vec<Record>,
     pub body: Records,
+    pub cancellation: Cancellation,
 }
 
 /// The signs that a row names the columns, the strongest first.
@@ -40,14 +42,15 @@ impl Table {
     pub fn find(text: &Text, choices: &[(String, String)]) -> Result<Self, SheetError> {
         let mut best = Evidence::default();
         let mut title_count = 0;
-        let mut body = Records::new(&text.csv, ',');
-        for separator in SEPARATORS {
-            let records = Records::new(&text.csv, separator);
+        let mut body = Records::new(text, ',');
+        for &separator in separators(text) {
+            let records = Records::new(text, separator);
             let rows: Vec<_> = records.clone().take(SAMPLE_ROWS).collect();
+            text.cancellation.check()?;
             if rows.is_empty() {
                 return Err(SheetError::Empty);
             }
-            for (index, evidence) in candidates(&rows, choices) {
+            for (index, evidence) in candidates(&rows, choices, &text.cancellation)? {
                 if evidence > best {
                     best = evidence;
                     title_count = index;
@@ -59,23 +62,28 @@ impl Table {
         if !has_names && let Some(table) = Self::without_names(text) {
             return Ok(table);
         }
-        let titles = body.by_ref().take(title_count).collect();
-        let names = body.next().ok_or(SheetError::Empty)?;
+        let mut titles = Summary::default();
+        body.by_ref().take(title_count).for_each(|title| titles.skip(&title));
+        let names = body.next();
+        text.cancellation.check()?;
+        let names = names.ok_or(SheetError::Empty)?;
         if names.cells.len() > MAX_COLUMNS {
             return Err(SheetError::TooManyColumns);
         }
-        Ok(Self { titles, names, sample: body.clone().take(SAMPLE_ROWS).collect(), body })
+        let sample = body.clone().take(SAMPLE_ROWS).collect();
+        Ok(Self { titles, names, sample, body, cancellation: text.cancellation.clone() })
     }
 
     /// Returns a table whose columns have empty names, if the first row is a person already.
     fn without_names(text: &Text) -> Option<Self> {
-        SEPARATORS.into_iter().find_map(|separator| {
-            let body = Records::new(&text.csv, separator);
+        separators(text).iter().find_map(|&separator| {
+            let body = Records::new(text, separator);
+            address_column(&body.clone().next()?)?;
             let sample: Vec<_> = body.clone().take(SAMPLE_ROWS).collect();
-            address_column(sample.first()?)?;
             let width = sample.iter().map(|row| row.cells.len()).max()?.min(MAX_COLUMNS);
             let names = Record { cells: vec![String::new(); width], ..Record::default() };
-            Some(Self { titles: Vec::new(), names, sample, body })
+            let cancellation = text.cancellation.clone();
+            Some(Self { titles: Summary::default(), names, sample, body, cancellation })
         })
     }
 
@@ -85,11 +93,21 @@ impl Table {
     }
 }
 
+/// Returns the separators that a text can have. The text of a workbook is written with commas.
+fn separators(text: &Text) -> &'static [char] {
+    if text.is_workbook { &[','] } else { &SEPARATORS }
+}
+
 /// Returns the index of each row that could name the columns, with the evidence.
-fn candidates(rows: &[Record], choices: &[(String, String)]) -> Vec<(usize, Evidence)> {
+fn candidates(
+    rows: &[Record],
+    choices: &[(String, String)],
+    cancellation: &Cancellation,
+) -> Result<Vec<(usize, Evidence)>, SheetError> {
     let last_address = rows.iter().rposition(|row| address_column(row).is_some());
     let mut found: Vec<(usize, Evidence)> = Vec::new();
     for (index, row) in rows.iter().enumerate() {
+        cancellation.check()?;
         let Some(column) = address_column(row) else {
             let is_above_addresses = last_address > Some(index);
             found.push((index, Evidence { is_above_addresses, ..evidence(row, choices) }));
@@ -105,11 +123,11 @@ fn candidates(rows: &[Record], choices: &[(String, String)]) -> Vec<(usize, Evid
             break;
         }
     }
-    found
+    Ok(found)
 }
 
 fn address_column(row: &Record) -> Option<usize> {
-    row.cells.iter().take(SAMPLE_COLUMNS).position(|it| cells::address(it).is_ok())
+    row.cells.iter().take(SAMPLE_COLUMNS).position(|it| cells::is_address(it))
 }
 
 fn evidence(row: &Record, choices: &[(String, String)]) -> Evidence {

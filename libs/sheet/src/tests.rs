@@ -1,12 +1,20 @@
+mod cost;
 mod layouts;
 mod traps;
 mod values;
 mod workbooks;
 
+use std::cell::Cell;
+
 use api::organisation::v1::Invitation;
 use proptest::{prelude::*, test_runner::RngSeed};
 
 use super::*;
+
+thread_local! {
+    /// The number of texts that this thread has checked for an address.
+    pub(crate) static ADDRESS_CHECKS: Cell<usize> = const { Cell::new(0) };
+}
 
 fn sheet(text: impl AsRef<[u8]>) -> Sheet {
     let content = Content::Bytes(text.as_ref().into());

@@ -9,7 +9,7 @@ use std::{
 
 use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE};
 
-use crate::{Encoding, SheetError, workbook};
+use crate::{Cancellation, Encoding, Sheet, SheetError, workbook};
 
 /// The largest file on disk. It holds millions of people.
 const MAX_BYTES: usize = 256 * 1_024 * 1_024;
@@ -46,23 +46,30 @@ impl Content {
 
 /// A file as CSV text. Damaged letters are U+FFFD.
 pub(crate) struct Text {
-    pub csv: Arc<str>,
+    /// `Arc<str>` would need a second copy of the text while it is made.
+    pub csv: Arc<String>,
     pub is_workbook: bool,
     /// None for Unicode.
     pub encoding: Option<Encoding>,
+    pub cancellation: Cancellation,
 }
 
 impl Text {
-    /// Decodes a file. The `choice` applies only if the file is not in Unicode.
-    pub fn of(content: &Content, choice: Option<Encoding>) -> Result<Self, SheetError> {
-        let bytes = content.read()?;
+    /// Decodes the file of a sheet. Its encoding applies only if the file is not in Unicode.
+    pub fn of(sheet: &Sheet) -> Result<Self, SheetError> {
+        let bytes = sheet.content.read()?;
+        let text = |csv: String| Self {
+            csv: Arc::new(csv),
+            is_workbook: false,
+            encoding: None,
+            cancellation: sheet.cancellation.clone(),
+        };
         let unicode = match *bytes {
             [b'P', b'K', 3, 4, ..] => {
-                return Ok(Self {
-                    csv: workbook::to_csv(&bytes)?.into(),
-                    is_workbook: true,
-                    encoding: None,
-                });
+                let csv = workbook::to_csv(&bytes, &sheet.cancellation);
+                // A cancelled read looks like a damaged archive.
+                sheet.cancellation.check()?;
+                return Ok(Self { is_workbook: true, ..text(csv?) });
             }
             // The older `.xls`, or a workbook with a password.
             [0xd0, 0xcf, 0x11, 0xe0, ..] => return Err(SheetError::Workbook),
@@ -71,19 +78,11 @@ impl Text {
             [0xef, 0xbb, 0xbf, ..] => UTF_8,
             _ if is_utf_8(&bytes) => UTF_8,
             _ => {
-                let encoding = choice.unwrap_or_else(|| Encoding::guess(&bytes));
-                return Ok(Self {
-                    csv: encoding.decode(&bytes).into(),
-                    is_workbook: false,
-                    encoding: Some(encoding),
-                });
+                let encoding = sheet.encoding.unwrap_or_else(|| Encoding::guess(&bytes));
+                return Ok(Self { encoding: Some(encoding), ..text(encoding.decode(&bytes)) });
             }
         };
-        Ok(Self {
-            csv: unicode.decode_with_bom_removal(&bytes).0.into(),
-            is_workbook: false,
-            encoding: None,
-        })
+        Ok(text(unicode.decode_with_bom_removal(&bytes).0.into_owned()))
     }
 }
 

@@ -1,24 +1,31 @@
 //! Workbooks of Excel (`.xlsx`).
 
-use std::{
-    io::{self, Cursor, Read as _},
-    iter::repeat_n,
-};
+mod archive;
+mod part;
 
 use calamine::{DataRef, Reader as _, SheetType, SheetVisible, Xlsx};
-use zip::ZipArchive;
 
-use crate::SheetError;
+use crate::{Cancellation, SheetError};
+use archive::{BoundedArchive, Source};
 
 /// The limit for the unpacked workbook, and for the text of its sheet.
 const MAX_BYTES: usize = 64 * 1_024 * 1_024;
+/// The limit for the text of a row. The first rows are held in memory together.
+const MAX_ROW_BYTES: usize = 512 * 1_024;
 /// The end of the year 9999 in the days that Excel counts.
 const MAX_DAYS: f64 = 2_958_466.0;
 
 /// Returns the first visible sheet as CSV. Each row is on the line with its number.
-pub(crate) fn to_csv(bytes: &[u8]) -> Result<String, SheetError> {
-    check_size(bytes)?;
-    let mut workbook = Xlsx::new(Cursor::new(bytes)).map_err(damaged)?;
+pub(crate) fn to_csv(bytes: &[u8], cancellation: &Cancellation) -> Result<String, SheetError> {
+    let archive = BoundedArchive::of(bytes, cancellation)?;
+    first_sheet(&archive.bytes, cancellation).map_err(|error| match error {
+        SheetError::Workbook if archive.has_excess => SheetError::WorkbookTooComplex,
+        error => error,
+    })
+}
+
+fn first_sheet(bytes: &[u8], cancellation: &Cancellation) -> Result<String, SheetError> {
+    let mut workbook = Xlsx::new(Source::new(bytes, cancellation)).map_err(damaged)?;
     let mut sheets = workbook.sheets_metadata().iter();
     let first =
         sheets.find(|it| it.visible == SheetVisible::Visible && it.typ == SheetType::WorkSheet);
@@ -27,7 +34,9 @@ pub(crate) fn to_csv(bytes: &[u8]) -> Result<String, SheetError> {
     let mut cells = workbook.worksheet_cells_reader(&name).map_err(damaged)?;
     let mut csv = String::new();
     let mut previous = None;
+    let mut row_bytes = 0;
     while let Some(cell) = cells.next_cell().map_err(damaged)? {
+        cancellation.check()?;
         let text = text_of(cell.get_value());
         if text.is_empty() {
             continue;
@@ -39,26 +48,19 @@ pub(crate) fn to_csv(bytes: &[u8]) -> Result<String, SheetError> {
         let (last_row, last_column) = previous.replace((row, column)).unwrap_or_default();
         let lines = (row - last_row) as usize;
         let commas = if lines == 0 { column - last_column } else { column } as usize;
+        let text = text.replace('"', "\"\"").replace(['\r', '\n'], "\t");
         // Many cells can share one long text, which the workbook stores once.
-        if csv.len() + lines + commas + text.len() > MAX_BYTES {
+        let cell_bytes = commas + text.len() + 2;
+        row_bytes = if lines == 0 { row_bytes + cell_bytes } else { cell_bytes };
+        if csv.len() + lines + cell_bytes > MAX_BYTES {
             return Err(SheetError::WorkbookTooLarge);
         }
-        csv.extend(repeat_n('\n', lines).chain(repeat_n(',', commas)));
-        csv.extend(["\"", &text.replace('"', "\"\"").replace(['\r', '\n'], "\t"), "\""]);
+        if row_bytes > MAX_ROW_BYTES {
+            return Err(SheetError::WorkbookTooComplex);
+        }
+        csv.extend([&"\n".repeat(lines), &",".repeat(commas), "\"", &text, "\""]);
     }
     Ok(csv)
-}
-
-/// Unpacks all parts and counts their bytes. The sizes that an archive states can be false.
-fn check_size(bytes: &[u8]) -> Result<(), SheetError> {
-    let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(damaged)?;
-    let mut allowance = MAX_BYTES as u64;
-    for index in 0..archive.len() {
-        let mut part = archive.by_index(index).map_err(damaged)?.take(allowance + 1);
-        let size = io::copy(&mut part, &mut io::sink()).map_err(damaged)?;
-        allowance = allowance.checked_sub(size).ok_or(SheetError::WorkbookTooLarge)?;
-    }
-    Ok(())
 }
 
 fn text_of(value: &DataRef<'_>) -> String {

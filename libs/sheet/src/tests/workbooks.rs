@@ -1,11 +1,14 @@
-use std::io::{Cursor, Write as _};
+use std::{
+    collections::BTreeMap,
+    io::{Cursor, Write as _},
+};
 
 use zip::{CompressionMethod, ZipWriter, write::SimpleFileOptions};
 
 use super::*;
 
-/// Returns a workbook with these cells, and with a picture of this size.
-fn workbook(cells: &str, picture_bytes: usize) -> Vec<u8> {
+/// Returns a workbook with these cells. Other parts are added, or replace those with their names.
+fn workbook(cells: &str, other_parts: &[(&str, &str)]) -> Vec<u8> {
     let schema = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     let link = |kind, target| {
         format!(
@@ -16,7 +19,7 @@ fn workbook(cells: &str, picture_bytes: usize) -> Vec<u8> {
     let styles = r#"<cellXfs><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs>"#;
     let mut archive = ZipWriter::new(Cursor::new(Vec::new()));
     let options = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
-    for (name, text) in [
+    let usual_parts = [
         ("_rels/.rels", link("officeDocument", "xl/workbook.xml")),
         ("xl/_rels/workbook.xml.rels", link("worksheet", "worksheets/a.xml")),
         ("xl/workbook.xml", format!(r#"<workbook xmlns:r="{schema}">{sheets}</workbook>"#)),
@@ -25,8 +28,10 @@ fn workbook(cells: &str, picture_bytes: usize) -> Vec<u8> {
             "xl/worksheets/a.xml",
             format!("<worksheet><sheetData><row>{cells}</row></sheetData></worksheet>"),
         ),
-        ("xl/media/a.bmp", " ".repeat(picture_bytes)),
-    ] {
+    ];
+    let mut parts: BTreeMap<_, _> = usual_parts.iter().map(|(name, it)| (*name, &**it)).collect();
+    parts.extend(other_parts.iter().copied());
+    for (name, text) in parts {
         archive.start_file(name, options).unwrap();
         archive.write_all(text.as_bytes()).unwrap();
     }
@@ -49,7 +54,7 @@ fn a_workbook_is_read_with_its_dates_and_the_numbers_of_its_rows() {
         r#"<c r="E5" s="1"><v>46053.5</v></c>"#.to_owned(),
         cell("G5", "has paid"),
     ];
-    let row = sheet(workbook(&cells.concat(), 0)).open().unwrap().next().unwrap().unwrap();
+    let row = sheet(workbook(&cells.concat(), &[])).open().unwrap().next().unwrap().unwrap();
     assert_eq!(row.line, 5);
     assert_eq!(row.invitation.display_name, "\"Ada\", Löwe");
     assert_eq!(row.invitation.membership_valid_from.unwrap().seconds, 1_769_860_800);
@@ -57,5 +62,153 @@ fn a_workbook_is_read_with_its_dates_and_the_numbers_of_its_rows() {
 
 #[test]
 fn a_workbook_with_more_than_64_mb_is_refused() {
-    assert!(refused(workbook(&cell("A1", "Email"), 64 << 20)).contains("more than 64 MB"));
+    let file = workbook(&cell("A1", "Email"), &[("xl/media/a.bmp", &" ".repeat(64 << 20))]);
+    assert!(refused(file).contains("more than 64 MB"));
+}
+
+/// Returns a workbook with one person, and with these parts.
+fn list_with(parts: &[(&str, &str)]) -> Vec<u8> {
+    workbook(&(cell("A1", "Email") + &cell("A2", "ada@example.com")), parts)
+}
+
+#[track_caller]
+fn assert_too_complex(file: Vec<u8>) {
+    let error = sheet(file).open().err();
+    assert!(matches!(error, Some(SheetError::WorkbookTooComplex)), "{error:?}");
+}
+
+fn styles(tables: &str, cell_format: &str, count: usize) -> String {
+    format!("<styleSheet>{tables}<cellXfs>{}</cellXfs></styleSheet>", cell_format.repeat(count))
+}
+
+fn styles_with_a_long_font(count: usize) -> String {
+    let fonts = format!(r#"<fonts><font><name val="{}"/></font></fonts>"#, "a".repeat(100_000));
+    styles(&fonts, r#"<xf fontId="0"/>"#, count)
+}
+
+#[test]
+fn styles_that_would_fill_the_memory_are_refused() {
+    let code = "0".repeat(100_000);
+    let formats = format!(r#"<numFmts><numFmt numFmtId="200" formatCode="{code}"/></numFmts>"#);
+    for styles in [
+        styles_with_a_long_font(1_100),
+        styles(&formats, r#"<xf numFmtId="200"/>"#, 1_100),
+        styles("", "<xf/>", 600_000),
+    ] {
+        assert_too_complex(list_with(&[("xl/styles.xml", &styles)]));
+    }
+}
+
+#[test]
+fn a_part_is_bounded_under_any_name() {
+    let styles = styles_with_a_long_font(1_100);
+    for name in ["xl/sTYLES.xml", "xl\\styles.xml"] {
+        let mut archive = ZipWriter::new_append(Cursor::new(list_with(&[]))).unwrap();
+        archive.start_file(name, SimpleFileOptions::default()).unwrap();
+        archive.write_all(styles.as_bytes()).unwrap();
+        assert_too_complex(archive.finish().unwrap().into_inner());
+    }
+}
+
+#[test]
+fn the_tables_of_all_parts_share_one_limit() {
+    let styles = styles_with_a_long_font(990);
+    assert_eq!(first(list_with(&[("xl/styles.xml", &styles)])).email, "ada@example.com");
+    for entry in ["si", "definedName", "sheet", "font", "fill", "border", "numFmt"] {
+        let table = format!("<sst>{}</sst>", format!("<{entry}/>").repeat(50_000));
+        assert_too_complex(list_with(&[
+            ("xl/sharedStrings.xml", &table),
+            ("xl/styles.xml", &styles),
+        ]));
+    }
+}
+
+#[test]
+fn a_workbook_with_as_many_cell_formats_as_excel_allows_is_read() {
+    let font = r#"<font><b/><sz val="11"/><color theme="1"/><name val="Times New Roman"/></font>"#;
+    let named = format!("<cellStyleXfs>{}</cellStyleXfs>", "<xf/>".repeat(65_490));
+    let code = "0".repeat(255);
+    let formats = format!(r#"<numFmts><numFmt numFmtId="200" formatCode="{code}"/></numFmts>"#);
+    let tables = format!("{formats}<fonts>{}</fonts>{named}", font.repeat(512));
+    let styles = styles(&tables, r#"<xf numFmtId="200" fontId="1"/>"#, 65_490);
+    assert_eq!(first(list_with(&[("xl/styles.xml", &styles)])).email, "ada@example.com");
+}
+
+#[test]
+fn a_text_or_a_nesting_of_more_than_1_mb_is_refused() {
+    let text = "a".repeat(600_000);
+    let pieces = format!("<t>{text}<b/>{text}</t>");
+    for strings in [
+        format!("<sst>{text}{text}</sst>"),
+        format!("<sst><si>{pieces}</si></sst>"),
+        format!("<sst><{text}><{text}></{text}></{text}></sst>"),
+    ] {
+        assert_too_complex(list_with(&[("xl/sharedStrings.xml", &strings)]));
+    }
+    assert_too_complex(workbook(&format!("<c><f>{pieces}</f></c>"), &[]));
+}
+
+#[test]
+fn an_element_without_its_end_does_not_escape_the_limits() {
+    let styles = styles_with_a_long_font(1_100).replace(r#"<xf fontId="0"/>"#, "<xf></a:xf>");
+    assert!(refused(list_with(&[("xl/styles.xml", &styles)])).contains("cannot be read"));
+}
+
+#[test]
+fn long_or_countless_relationships_are_refused() {
+    let long = format!(r#"<Relationship Id="a" Target="{}"/>"#, "a".repeat(1_024));
+    for links in [long, "<Relationship/>".repeat(10_001)] {
+        let links = format!("<Relationships>{links}</Relationships>");
+        assert_too_complex(list_with(&[("xl/_rels/workbook.xml.rels", &links)]));
+    }
+}
+
+#[test]
+fn parts_that_are_not_read_may_exceed_the_limits() {
+    let links = format!("<Relationships>{}</Relationships>", "<Relationship/>".repeat(10_001));
+    let file = list_with(&[
+        ("xl/worksheets/_rels/a.xml.rels", &links),
+        ("xl/media/a.bmp", &" ".repeat(2 << 20)),
+        ("xl/drawings/a.vml", "<div><br></div>"),
+    ]);
+    assert_eq!(first(file).email, "ada@example.com");
+}
+
+#[test]
+fn a_shared_string_cannot_fill_a_row_or_the_memory() {
+    let strings = format!("<sst><si><t>{}</t></si></sst>", "\"".repeat(100_000));
+    let parts = [("xl/sharedStrings.xml", &*strings)];
+    let cell = r#"<c t="s"><v>0</v></c>"#;
+    assert_too_complex(workbook(&cell.repeat(3), &parts));
+    let rows = format!("{cell}</row><row>").repeat(340);
+    assert!(refused(workbook(&rows, &parts)).contains("more than 64 MB"));
+}
+
+#[test]
+fn an_archive_with_more_than_10_000_parts_is_refused() {
+    let names: Vec<_> = (0..10_000).map(|number| number.to_string()).collect();
+    let parts: Vec<_> = names.iter().map(|name| (&**name, "")).collect();
+    assert_too_complex(list_with(&parts));
+}
+
+#[test]
+fn entries_that_share_their_bytes_are_refused() {
+    let file = list_with(&[("0", &" ".repeat(100_000))]);
+    let mut archive = ZipWriter::new_append(Cursor::new(file)).unwrap();
+    for number in 1..10 {
+        archive.shallow_copy_file("0", &number.to_string()).unwrap();
+    }
+    assert!(refused(archive.finish().unwrap().into_inner()).contains("cannot be read"));
+}
+
+#[test]
+fn a_cancelled_workbook_is_not_unpacked() {
+    let cancellation = Cancellation::default();
+    drop(cancellation.on_drop());
+    // Only unpacking shows that this workbook is too large.
+    let file = list_with(&[("xl/media/a.bmp", &" ".repeat(64 << 20))]);
+    let error = crate::workbook::to_csv(&file, &cancellation).err();
+    assert!(matches!(error, Some(SheetError::Workbook)), "{error:?}");
+    let error = Sheet { cancellation, ..sheet(file) }.open().err();
+    assert!(matches!(error, Some(SheetError::Cancelled)), "{error:?}");
 }
