@@ -82,10 +82,7 @@ pub(crate) async fn create(
     let database = service.database.read();
     sheet.directory = directory::load(database, organisation, with_organisations).await?.into();
     let id = service.clock.new_id();
-    let clock = service.clock.clone();
-    // Ten thousand rows take some time, in which this thread could serve others.
-    let reading = tokio::task::spawn_blocking(move || file::read(&clock, id, &sheet, &defaults));
-    let file = reading.await.map_err(|error| Error::Internal(error.to_string()))??;
+    let file = file::read(service.clock.clone(), id, sheet, defaults).await?;
 
     let change = service.begin(call).await?;
     // Two uploads at the same time must not exceed the limit.

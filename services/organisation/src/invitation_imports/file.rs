@@ -32,11 +32,24 @@ pub(crate) struct File {
     pub unknown_languages: String,
 }
 
-/// Reads a file. `defaults` has the values for empty fields.
+/// Reads a file on another thread. `defaults` has the values for empty fields.
+///
+/// The thread stops when the future is dropped, so the work does not outlive its call.
 ///
 /// If an address is in several rows of one organisation, only the first one counts. The others are refused, so
 /// that the person who wrote the file can decide.
-pub(crate) fn read(
+pub(crate) async fn read(
+    clock: Clock,
+    import: Uuid,
+    sheet: Sheet,
+    defaults: Invitation,
+) -> Result<File, Error> {
+    let _guard = sheet.cancellation.on_drop();
+    let reading = tokio::task::spawn_blocking(move || read_rows(&clock, import, &sheet, &defaults));
+    reading.await.map_err(|error| Error::Internal(error.to_string()))?
+}
+
+fn read_rows(
     clock: &Clock,
     import: Uuid,
     sheet: &Sheet,
@@ -82,12 +95,14 @@ fn unusable(error: &SheetError) -> Error {
     let problem = match error {
         SheetError::Empty => "empty",
         SheetError::Workbook => "workbook",
-        SheetError::WorkbookTooLarge => "too_large",
+        SheetError::WorkbookTooLarge | SheetError::WorkbookTooComplex => "too_large",
         SheetError::NoAddresses { .. } => "no_email_column",
         SheetError::ColumnRepeated { .. } | SheetError::SeveralAddresses { .. } => {
             "column_repeated"
         }
-        SheetError::Unreadable(_) | SheetError::TooManyColumns => "unreadable",
+        SheetError::Unreadable(_) | SheetError::TooManyColumns | SheetError::Cancelled => {
+            "unreadable"
+        }
         SheetError::UnknownColumn { .. } | SheetError::HeaderMissing(_) => {
             let mut fields = Fields::default();
             fields.reject("columns", Malformed("Usher's names, with headers that the file has"));
@@ -174,5 +189,34 @@ fn empty(state: State) -> Model {
         roles: String::new(),
         needs_confirmation: false,
         organisation_name: String::new(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::mpsc;
+
+    use futures::FutureExt as _;
+    use sheet::Content;
+
+    use super::*;
+
+    #[test]
+    fn the_reading_is_cancelled_when_its_call_ends() {
+        let runtime =
+            tokio::runtime::Builder::new_current_thread().max_blocking_threads(1).build().unwrap();
+        let _context = runtime.enter();
+        // The only thread is busy, so the reading cannot finish first.
+        let (_release, released) = mpsc::channel::<()>();
+        let _busy = runtime.spawn_blocking(move || released.recv());
+        let content = Content::Bytes("email\nada@example.com".as_bytes().into());
+        let sheet = Sheet::new(content, String::new());
+        let cancellation = sheet.cancellation.clone();
+
+        let mut call = Box::pin(read(Clock::System, Uuid::nil(), sheet, Invitation::default()));
+        assert!(call.as_mut().now_or_never().is_none());
+        assert!(cancellation.check().is_ok());
+        drop(call);
+        assert!(cancellation.check().is_err());
     }
 }
