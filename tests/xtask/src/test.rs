@@ -105,6 +105,13 @@ impl<'a> Plan<'a> {
         chosen.is_empty() || chosen.iter().any(|it| packages.contains(it))
     }
 
+    /// Returns the arguments for the tests as nextest takes them. It knows `--nocapture` only as an option of its own.
+    fn nextest_filter(&self) -> Vec<&'a str> {
+        let (options, rest): (Vec<&str>, _) =
+            self.for_tests.iter().partition(|it| ["--nocapture", "--no-capture"].contains(it));
+        options.first().map(|_| "--no-capture").into_iter().chain(["--"]).chain(rest).collect()
+    }
+
     /// Returns cargo's arguments that choose the packages to build.
     fn selection(&self) -> Vec<&'a str> {
         let more: &[&str] = if self.packages().is_empty() {
@@ -208,8 +215,7 @@ fn test(
         .args(["--message-format-version", "0.1"])
         .args(plan.selection())
         .args(plan.suite.arguments(&plan.packages()))
-        .arg("--")
-        .args(plan.for_tests)
+        .args(plan.nextest_filter())
         .env("NEXTEST_EXPERIMENTAL_LIBTEST_JSON", "1")
         .envs(servers.environment())
         .envs(tools)
@@ -239,6 +245,7 @@ mod tests {
             let plan = Plan::parse(arguments)?;
             assert_eq!(plan.for_cargo, ["-p", "bus"]);
             assert_eq!(plan.for_tests, ["relay", "--nocapture"]);
+            assert_eq!(plan.nextest_filter(), ["--no-capture", "--", "relay"]);
         }
         assert_eq!(Plan::parse(&["--", "--", "-p"])?, Plan::of(Suite::Named, &["-p"]));
         assert_eq!(Plan::parse(&["--", "relay"])?, Plan::of(Suite::Named, &["relay"]));
