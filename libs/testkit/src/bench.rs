@@ -104,7 +104,7 @@ impl Bench {
     }
 
     /// Returns true if the database is PostgreSQL.
-    pub(crate) fn is_on_postgres(&self) -> bool {
+    pub fn is_on_postgres(&self) -> bool {
         self.database.is_some()
     }
 
