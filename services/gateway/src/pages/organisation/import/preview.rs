@@ -29,6 +29,8 @@ impl Preview {
     pub async fn read(content: &[u8]) -> Result<Option<Self>, Problem> {
         let permit = READERS.acquire().await.map_err(|_| Problem::internal())?;
         let sheet = Sheet::new(Content::Bytes(content.into()), String::new());
+        // The reading stops if the request ends first.
+        let _guard = sheet.cancellation.on_drop();
         let reading = tokio::task::spawn_blocking(move || {
             let _permit = permit;
             Self::of(sheet)
