@@ -54,7 +54,7 @@ impl RequestBuilder {
 
     /// Fills `update_mask` with the fields of the resource that the body has (RFC 7396).
     pub fn read_changes(&mut self, operation: &Operation, body: &mut Object) {
-        let Some(mask) = self.find(&["update_mask"]) else { return };
+        let (Some(mask), Some(_)) = (self.find(&["update_mask"]), &self.resource) else { return };
         let fields =
             operation.body.iter().filter(|it| self.target(it).is_some_and(|it| !self.is_own(&it)));
         let mut fields: Vec<_> = fields.collect();

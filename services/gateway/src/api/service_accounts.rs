@@ -7,6 +7,7 @@ use api::identity::v1::{
     UpdateServiceAccountRequest, service_account_service_client::ServiceAccountServiceClient,
 };
 use axum::{Json, response::IntoResponse as _};
+use prost_types::FieldMask;
 use serde::Serialize;
 use service::Peer;
 use utoipa::ToSchema;
@@ -71,7 +72,9 @@ fn about_get() -> Operation {
 /// `PATCH /api/service-accounts/{id}`: disables or enables a service account.
 async fn update(mut call: Call) -> Reply {
     call.body.require_alone("disabled");
-    let response = service(&call).update_service_account(call.request()?).await;
+    let mut request = call.request::<UpdateServiceAccountRequest>()?;
+    request.get_mut().update_mask = Some(FieldMask { paths: vec!["disabled".to_owned()] });
+    let response = service(&call).update_service_account(request).await;
     call.answer(response)
 }
 

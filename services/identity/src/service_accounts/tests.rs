@@ -10,6 +10,7 @@ testkit::on_both_databases!(
     a_new_secret_can_be_introduced_without_a_gap,
     a_disabled_account_has_no_valid_token_and_enabling_revives_none,
     a_deleted_account_is_gone_at_once,
+    an_update_with_a_mask_changes_only_what_it_names,
     only_the_platform_owner_manages_accounts,
     the_account_of_an_organisation_has_no_rights_on_the_platform,
     the_accounts_of_the_services_come_from_the_settings,
@@ -88,12 +89,31 @@ async fn a_disabled_account_has_no_valid_token_and_enabling_revives_none(bench: 
     let (id, secret) = create(&owner, "portal").await;
     let before = issue(&stage, "portal", &secret).await.unwrap();
     for disabled in [true, true, false] {
-        let request = UpdateServiceAccountRequest { id: id.clone(), disabled };
+        let request = UpdateServiceAccountRequest { id: id.clone(), disabled, update_mask: None };
         let answer = owner.service_accounts().update_service_account(request).await.unwrap();
         assert_eq!(answer.into_inner().service_account.unwrap().disabled, disabled);
         assert_eq!(works(&before, &id).await, "TOKEN_INVALID");
         assert_eq!(issue(&stage, "portal", &secret).await.is_err(), disabled);
     }
+}
+
+async fn an_update_with_a_mask_changes_only_what_it_names(bench: Bench) {
+    let stage = Stage::set(bench).await;
+    let owner = owner(&stage).await;
+    let (id, secret) = create(&owner, "portal").await;
+    let update = async |disabled, paths: &[&str]| {
+        let paths = paths.iter().map(|&path| path.to_owned()).collect();
+        let update_mask = Some(prost_types::FieldMask { paths });
+        let request = UpdateServiceAccountRequest { id: id.clone(), disabled, update_mask };
+        owner.service_accounts().update_service_account(request).await
+    };
+    update(true, &["disabled"]).await.unwrap();
+    for paths in [&[][..], &["name"]] {
+        assert_eq!(violations(update(false, paths).await), ["update_mask"]);
+    }
+    assert!(issue(&stage, "portal", &secret).await.is_err());
+    update(false, &["disabled"]).await.unwrap();
+    issue(&stage, "portal", &secret).await.unwrap();
 }
 
 async fn a_deleted_account_is_gone_at_once(bench: Bench) {
@@ -118,7 +138,8 @@ async fn only_the_platform_owner_manages_accounts(bench: Bench) {
         let missing = "SCOPE_MISSING";
         let request = ListServiceAccountsRequest::default();
         assert_eq!(reason(accounts.list_service_accounts(request).await), missing);
-        let request = UpdateServiceAccountRequest { id: id.clone(), disabled: true };
+        let request =
+            UpdateServiceAccountRequest { id: id.clone(), disabled: true, update_mask: None };
         assert_eq!(reason(accounts.update_service_account(request).await), missing);
         let request = DeleteServiceAccountRequest { id: id.clone() };
         assert_eq!(reason(accounts.delete_service_account(request).await), missing);
@@ -176,7 +197,7 @@ async fn every_change_is_announced(bench: Bench) {
     rotate(&owner, &id, 0).await.unwrap();
     let mut accounts = owner.service_accounts();
     for disabled in [true, true, false] {
-        let request = UpdateServiceAccountRequest { id: id.clone(), disabled };
+        let request = UpdateServiceAccountRequest { id: id.clone(), disabled, update_mask: None };
         accounts.update_service_account(request).await.unwrap();
     }
     accounts.delete_service_account(DeleteServiceAccountRequest { id }).await.unwrap();

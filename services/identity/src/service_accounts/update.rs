@@ -1,7 +1,7 @@
 use api::identity::v1::{
     ServiceAccountChange, UpdateServiceAccountRequest, UpdateServiceAccountResponse,
 };
-use kernel::{Fields, parse_id};
+use kernel::{Fields, Mask, parse_id};
 use sea_orm::{ActiveModelTrait as _, EntityTrait as _, IntoActiveModel as _};
 use service::Caller;
 
@@ -24,8 +24,14 @@ pub(crate) async fn update(
     caller: &Caller,
     request: UpdateServiceAccountRequest,
 ) -> Result<UpdateServiceAccountResponse, Error> {
-    let UpdateServiceAccountRequest { id, disabled } = request;
-    let id = Fields::only("id", parse_id(&id))?;
+    let UpdateServiceAccountRequest { id, disabled, update_mask } = request;
+    let mut fields = Fields::default();
+    let id = fields.read("id", parse_id(&id));
+    // The first releases had no mask. A valid one names the only field that can be changed.
+    if let Some(mask) = update_mask {
+        Mask::read(&mut fields, mask.paths, &["disabled"]);
+    }
+    let (Some(id), []) = (id, fields.violations()) else { return Err(Error::Invalid(fields)) };
     require_owner(identity, caller).await?;
 
     let tx = identity.database.begin().await?;

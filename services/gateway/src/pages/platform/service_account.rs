@@ -105,7 +105,13 @@ pub(super) async fn change(
                 next = "/platform/service-accounts".to_owned();
             }
             action @ ("enable" | "disable") => {
-                let request = UpdateServiceAccountRequest { id, disabled: action == "disable" };
+                let request = UpdateServiceAccountRequest {
+                    id,
+                    disabled: action == "disable",
+                    update_mask: Some(prost_types::FieldMask {
+                        paths: vec!["disabled".to_owned()],
+                    }),
+                };
                 accounts.update_service_account(request).await?;
             }
             // No button sends anything else.
