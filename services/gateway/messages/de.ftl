@@ -1332,6 +1332,7 @@ mail-template-sign-in-code = Code zum Anmelden
 mail-template-factors-changed = Zweite Faktoren wurden geändert
 mail-template-factor-reset = Zweite Faktoren werden entfernt
 mail-template-directory-joined = Ein Konto wurde mit einem Verzeichnis verbunden
+mail-template-code-lockout = Falsche Codes haben ein Konto gesperrt
 mail-template-address-confirmation = Link zur Bestätigung einer neuen Adresse
 mail-template-address-changed = Eine Adresse wurde geändert
 mail-template-address-replaced = Der Inhaber der Plattform legt eine andere Adresse fest

@@ -1332,6 +1332,7 @@ mail-template-sign-in-code = Code to sign in
 mail-template-factors-changed = Second factors were changed
 mail-template-factor-reset = Second factors will be removed
 mail-template-directory-joined = An account was connected to a directory
+mail-template-code-lockout = Wrong codes have locked an account
 mail-template-address-confirmation = Link to confirm a new address
 mail-template-address-changed = An address was changed
 mail-template-address-replaced = The platform owner sets another address

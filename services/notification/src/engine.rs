@@ -61,6 +61,7 @@ const SOURCES: &[(&str, &str, &str)] = sources![
     "factors-changed",
     "factor-reset",
     "directory-joined",
+    "code-lockout",
     "address-confirmation",
     "address-changed",
     "address-replaced",

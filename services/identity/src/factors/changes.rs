@@ -129,15 +129,21 @@ pub(super) fn to_all_addresses(
     purpose: Purpose,
 ) -> Vec<challenge::Model> {
     let addresses = [&user.email, &user.recovery_email].into_iter().filter(|it| !it.is_empty());
-    let to = |address: &String| challenge::Model {
-        user_id: Some(user.id),
-        locale: user.locale.clone(),
-        ..challenge::Model::new(
-            identity.clock.new_id(),
-            purpose,
-            address.clone(),
-            identity.clock.now(),
-        )
-    };
-    addresses.map(to).collect()
+    addresses.map(|address| challenge_to(identity, user, address, purpose)).collect()
+}
+
+/// Returns a new challenge for one address of a user.
+pub(super) fn challenge_to(
+    identity: &Identity,
+    user: &user::Model,
+    address: &str,
+    purpose: Purpose,
+) -> challenge::Model {
+    let new = challenge::Model::new(
+        identity.clock.new_id(),
+        purpose,
+        address.to_owned(),
+        identity.clock.now(),
+    );
+    challenge::Model { user_id: Some(user.id), locale: user.locale.clone(), ..new }
 }

@@ -1,5 +1,6 @@
 //! The codes that people type: from a mail, a text message, an app or their list of recovery codes.
 
+use api::identity::v1::AccountMail;
 use db::Transaction;
 use kernel::{Duration, Malformed, Time, is_blank};
 use sea_orm::{
@@ -13,9 +14,9 @@ use super::{
     recovery_codes,
 };
 use crate::{
-    Identity,
+    Identity, challenges,
     entity::{
-        challenge,
+        challenge::{self, Purpose},
         factor::{self, Kind},
         user,
     },
@@ -67,7 +68,8 @@ pub(super) async fn find_sent(
 /// Uses up the code of a step. Returns its method, or `None` if it is wrong. Commit in both cases.
 ///
 /// Wrong codes are counted in the locked row of the user, so the limit holds for all sources, and without the cache.
-/// The first pause lasts 30 seconds. Each further one is twice as long, up to an hour.
+/// The first pause lasts 30 seconds. Each further one is twice as long, up to an hour. The first one is
+/// announced by email (`identity.account.mail.v1`).
 ///
 /// Errors: [`Error::TooManyAttempts`] during a pause.
 pub(super) async fn use_code(
@@ -98,6 +100,11 @@ pub(super) async fn use_code(
         user.wrong_codes = if method.is_some() { 0 } else { user.wrong_codes.saturating_add(1) };
         user.codes_paused_until = pause_after(user.wrong_codes).map(|pause| now + pause);
         user::save_factors(tx, user).await?;
+    }
+    if user.wrong_codes == ALLOWED && user.status == user::Status::Active {
+        // Nobody is asked for a code without a first factor. So if this is not the owner, they must act.
+        let notice = changes::challenge_to(identity, user, &user.email, Purpose::FactorNotice);
+        challenges::send(identity, tx, notice, AccountMail::CodeLockout).await?;
     }
     Ok(method)
 }

@@ -46,7 +46,8 @@ pub(crate) async fn get_mail(
         AccountMail::SignUp => sign_up(identity, subject).await?,
         AccountMail::RegistrationExpired => registration_expired(identity, subject).await?,
         AccountMail::SignInCode => sign_in_code(identity, subject).await?,
-        AccountMail::FactorsChanged => factors_changed(identity, subject).await?,
+        AccountMail::FactorsChanged => factor_notice(identity, subject, "factors-changed").await?,
+        AccountMail::CodeLockout => factor_notice(identity, subject, "code-lockout").await?,
         AccountMail::FactorReset => factor_reset(identity, subject).await?,
         AccountMail::DirectoryJoined => directory_joined(identity, subject).await?,
         AccountMail::Unspecified => {
@@ -184,18 +185,22 @@ async fn sign_in_code(identity: &Identity, id: Uuid) -> Contents {
 }
 
 /// A new password ends the notice like every challenge, but its mail must still go out.
-async fn factors_changed(identity: &Identity, id: Uuid) -> Contents {
+async fn factor_notice(identity: &Identity, id: Uuid, template: &str) -> Contents {
     let found = challenge::Entity::find_by_id(id).one(identity.database.read()).await?;
     let Some(notice) = found else { return Ok(None) };
     let Some(user) = active_user(identity, notice.user_id).await? else { return Ok(None) };
     let variables = vec![
         ("changed_at", stamp(notice.created_at)),
         ("link", page_link(identity, "account", &user)),
-        ("factor_name", notice.display_name.clone()),
     ];
     let flag = notice.state.clone();
-    let mut contents = to_address(notice, user, "factors-changed", variables);
-    contents.variables.insert(flag, "yes".to_owned());
+    let factor_name = notice.display_name.clone();
+    let mut contents = to_address(notice, user, template, variables);
+    if !flag.is_empty() {
+        contents
+            .variables
+            .extend([(flag, "yes".to_owned()), ("factor_name".to_owned(), factor_name)]);
+    }
     Ok(Some(contents))
 }
 

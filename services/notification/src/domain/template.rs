@@ -33,6 +33,8 @@ pub(crate) enum Template {
     FactorReset,
     /// An account that was in use was joined to a directory.
     DirectoryJoined,
+    /// Wrong codes have locked the second factor of an account.
+    CodeLockout,
     /// A link that confirms another address of an account.
     AddressConfirmation,
     /// To the earlier address: the account has another one. With a link to undo that.
@@ -65,7 +67,7 @@ pub(crate) enum Template {
 
 impl Template {
     /// Every template.
-    pub(crate) const ALL: [Self; 28] = [
+    pub(crate) const ALL: [Self; 29] = [
         Self::InvitationNewUser,
         Self::InvitationExistingUser,
         Self::InvitationReminder,
@@ -80,6 +82,7 @@ impl Template {
         Self::FactorsChanged,
         Self::FactorReset,
         Self::DirectoryJoined,
+        Self::CodeLockout,
         Self::AddressConfirmation,
         Self::AddressChanged,
         Self::AddressReplaced,
@@ -113,6 +116,7 @@ impl Template {
             Self::FactorsChanged => "factors-changed",
             Self::FactorReset => "factor-reset",
             Self::DirectoryJoined => "directory-joined",
+            Self::CodeLockout => "code-lockout",
             Self::AddressConfirmation => "address-confirmation",
             Self::AddressChanged => "address-changed",
             Self::AddressReplaced => "address-replaced",

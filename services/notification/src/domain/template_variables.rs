@@ -222,7 +222,7 @@ impl Template {
             Self::AddressReplaced => REPLACED,
             Self::AddressReclaimed => RECLAIMED,
             Self::AddressDisputed => DISPUTED,
-            Self::PasswordChanged | Self::DirectoryJoined => CHANGED,
+            Self::PasswordChanged | Self::DirectoryJoined | Self::CodeLockout => CHANGED,
             Self::NewDevice => DEVICE,
             Self::SignInCode => SIGN_IN,
             Self::FactorsChanged => FACTORS,

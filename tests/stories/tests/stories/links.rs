@@ -17,8 +17,9 @@ use stories::{Client, PASSWORD, Platform, stopped_clock};
 use testkit::{SmtpSink, eventually, with_token};
 
 /// The templates without a link, and those whose links `source_001`, `sign_up`, `directories` and the browser open.
-const WITHOUT_LINKS: [&str; 11] = [
+const WITHOUT_LINKS: [&str; 12] = [
     "directory-joined",
+    "code-lockout",
     "sign-in-code",
     "factors-changed",
     "factor-reset",

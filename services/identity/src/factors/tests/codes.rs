@@ -11,6 +11,7 @@ testkit::on_both_databases!(
     a_code_by_mail_is_never_a_strong_factor,
     wrong_codes_count_for_the_account_while_the_cache_is_down,
     an_account_gets_ten_codes_an_hour,
+    only_the_first_lockout_sends_an_email,
 );
 
 /// Submits the same answer for each challenge at once, and returns how many succeed.
@@ -147,4 +148,19 @@ async fn a_number_that_nobody_has_confirmed_gets_few_codes(bench: Bench) {
         stage.send(&token).await.unwrap();
     }
     assert_eq!(reason(stage.send(&token).await), "TOO_MANY_ATTEMPTS");
+}
+
+async fn only_the_first_lockout_sends_an_email(bench: Bench) {
+    let stage = stage(bench).await;
+    stage.want_factor(SignInFactor::Code);
+    let token = stage.challenge().await;
+    for expected in [0, 0, 0, 0, 1, 1, 1] {
+        assert_eq!(reason(stage.answer(&token, code("000000")).await), "CODE_WRONG");
+        let mails = stage.messages(Purpose::FactorNotice, AccountMail::CodeLockout).await;
+        assert_eq!(mails.len(), expected);
+        assert!(
+            mails.iter().all(|it| it.template == "code-lockout" && it.recipient_email == OWNER.0)
+        );
+        stage.pass(Duration::minutes(2));
+    }
 }
