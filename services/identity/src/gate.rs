@@ -99,7 +99,11 @@ pub(crate) async fn pass(
     }
     let is_new = challenge.user.status == user::Status::Invited;
     let mut ended = changes::store(identity, &tx, &mut challenge).await?;
-    let Progress { goal, mut methods, proved_at, arrival, .. } = challenge.progress;
+    let Progress { goal, mut methods, is_by_reset_link, proved_at, arrival, .. } =
+        challenge.progress;
+    if is_by_reset_link {
+        methods.add(Method::ResetLink);
+    }
     let term = arrival.as_ref().map(|it| it.term);
     if let Some(arrival) = arrival {
         ended.extend(arrival.apply(identity, &tx, &mut challenge.user).await?);

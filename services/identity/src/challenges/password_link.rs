@@ -6,7 +6,7 @@ use crate::{
     Identity,
     entity::{challenge, user},
     error::Error,
-    gate::{Challenge, Progress, Rules},
+    gate::{Challenge, Method, Progress, Rules},
 };
 
 /// Locks the user of a link for a new password, and begins the challenge that comes before it.
@@ -28,7 +28,8 @@ pub(crate) async fn lock(
     if user.is_disputed() || ![&user.email, &user.recovery_email].contains(&&link.address) {
         return Err(Error::LinkInvalid);
     }
-    let progress = Progress::of_link(rules, &user, &link.address, now);
+    let mut progress = Progress::of_link(rules, &user, &link.address, now);
+    progress.is_by_reset_link = progress.methods.has(Method::Mail);
     let mut challenge = Challenge::new(identity, user, progress);
     challenge.row.locale = link.locale;
     Ok(challenge)

@@ -21,7 +21,7 @@ pub(super) async fn remember(
     user_id: Uuid,
     proof: &Proof,
 ) -> Result<String, DbErr> {
-    let strength = proof.methods().strength();
+    let strength = proof.methods().clone().for_applications().strength();
     if strength == Strength::Password {
         return Ok(String::new());
     }

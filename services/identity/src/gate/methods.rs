@@ -22,12 +22,14 @@ pub(crate) enum Method {
     Directory,
     /// The directory has asked for a second factor, and the platform owner trusts that.
     DirectoryFactor,
+    /// Marks that [`Self::Mail`] is a link for a new password. So the mailbox was the only factor.
+    ResetLink,
 }
 
 /// Each method with its name in the database, its strength, and its value of `amr` (RFC 8176).
 ///
 /// A passkey may be synchronised between devices, so it counts as a software key.
-const METHODS: [(Method, &str, Strength, Option<&str>); 10] = [
+const METHODS: [(Method, &str, Strength, Option<&str>); 11] = [
     (Method::Password, "password", Strength::Password, Some("pwd")),
     (Method::Mail, "mail", Strength::Code, Some("otp")),
     (Method::Phone, "phone", Strength::Code, Some("sms")),
@@ -38,6 +40,7 @@ const METHODS: [(Method, &str, Strength, Option<&str>); 10] = [
     (Method::RememberedStrong, "remembered_strong", Strength::Strong, None),
     (Method::Directory, "directory", Strength::Password, None),
     (Method::DirectoryFactor, "directory_factor", Strength::Strong, None),
+    (Method::ResetLink, "reset_link", Strength::Password, None),
 ];
 
 /// The methods that a session or a challenge has proved.
@@ -71,6 +74,14 @@ impl Methods {
     /// Returns the strength of the strongest method.
     pub(crate) fn strength(&self) -> Strength {
         self.rows().map(|(_, _, strength, _)| strength).max().unwrap_or_default()
+    }
+
+    /// Returns the methods that count for applications. A link for a new password is no second factor there.
+    pub(crate) fn for_applications(mut self) -> Self {
+        if self.0.remove(&Method::ResetLink) {
+            self.remove(Method::Mail);
+        }
+        self
     }
 
     /// Returns the values of the claim `amr`, sorted.

@@ -43,6 +43,8 @@ pub(crate) struct Progress {
     pub goal: Goal,
     pub rules: Rules,
     pub methods: Methods,
+    /// Stands for [`Method::ResetLink`], which Usher 0.2.0 cannot read in `methods`.
+    pub is_by_reset_link: bool,
     /// The time of the last proof. `None` if a remembered browser stands for it.
     pub proved_at: Option<Time>,
     /// The challenges of the codes that were sent for the present step.
@@ -78,6 +80,7 @@ impl Progress {
     /// Notes that the person has proved a second factor.
     pub(crate) fn prove(&mut self, method: Method, now: Time) {
         self.methods.add(method);
+        self.is_by_reset_link &= method != Method::Mail;
         self.proved_at = Some(now);
         self.codes.clear();
         self.ceremony = None;

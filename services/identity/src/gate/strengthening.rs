@@ -84,7 +84,11 @@ fn begin(
     let mut progress = Progress { goal, rules: rules.after(&proved), ..Progress::default() };
     if session.proved_at.is_some_and(is_recent) {
         progress.proved_at = session.proved_at;
-        progress.methods = proved;
+        // An application that asks for a second factor wants more than the link that began the session.
+        progress.methods =
+            if goal == Goal::Strengthen { proved.for_applications() } else { proved };
+        progress.is_by_reset_link = progress.methods.has(Method::ResetLink);
+        progress.methods.remove(Method::ResetLink);
         if !is_recent(session.signed_in_at()) {
             FIRST_METHODS.into_iter().for_each(|it| progress.methods.remove(it));
         }

@@ -77,8 +77,11 @@ async fn next_step(
         return Ok(refusal);
     }
     let rules = client.rules.and(Rules::of(wanted.strength));
+    let proved = Methods::read(&session.methods);
+    let is_too_weak = proved.strength() < rules.strength
+        || proved.for_applications().strength() < wanted.strength;
     if let Some(person) = person
-        && Methods::read(&session.methods).strength() < rules.strength
+        && is_too_weak
     {
         if wanted.is_silent {
             return Ok(wanted.refuse("login_required", "the person must prove a second factor"));

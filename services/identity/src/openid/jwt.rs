@@ -11,7 +11,7 @@ use crate::{Identity, entity::client_session, error::Error, gate::Methods};
 /// Returns the claims that the ID token and the access token of a sign-in share. Both last ten minutes at most.
 pub(super) fn claims_of(identity: &Identity, session: &client_session::Model) -> Value {
     let now = identity.clock.now();
-    let methods = Methods::read(&session.methods);
+    let methods = Methods::read(&session.methods).for_applications();
     let mut claims = json!({
         "iss": identity.public_url,
         "sub": session.user_id.to_string(),
