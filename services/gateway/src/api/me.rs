@@ -64,6 +64,7 @@ fn about_change_password() -> Operation {
         .body(Field::all::<ChangePasswordRequest>(&[]))
         .required(&["current_password", "new_password"])
         .refuses(401, &["CREDENTIALS_INVALID"])
+        .refuses(409, &["SECOND_FACTOR_REQUIRED"])
         .refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 
@@ -94,7 +95,7 @@ fn about_erase() -> Operation {
         .body(Field::all::<EraseUserRequest>(&["id"]))
         .required(&["password"])
         .refuses(401, &["CREDENTIALS_INVALID"])
-        .refuses(409, &["LAST_OWNER", "PLATFORM_OWNER"])
+        .refuses(409, &["LAST_OWNER", "PLATFORM_OWNER", "SECOND_FACTOR_REQUIRED"])
         .refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 

@@ -219,6 +219,9 @@ async fn show(
     if !query.text("erase").is_empty() {
         account.notice = Some(say("erase-once-more"));
     }
+    if !query.text("password").is_empty() {
+        account.notice = Some(say("password-once-more"));
+    }
     Ok(account.page())
 }
 

@@ -2,7 +2,7 @@
 
 use axum::response::{IntoResponse, Redirect, Response};
 
-use super::session::path_with_next;
+use super::{refusal::Refusal, session::path_with_next};
 use crate::http::{
     clients::Gateway,
     cookies,
@@ -27,6 +27,11 @@ pub(crate) fn challenge_of(problem: &Problem) -> Option<String> {
         .get("challenge")
         .filter(|_| problem.reason == "SECOND_FACTOR_REQUIRED")
         .cloned()
+}
+
+/// Returns the token of the challenge, if a form was refused because it needs a recent second factor.
+pub(crate) fn challenge_behind(refusal: &Refusal) -> Option<String> {
+    if let Refusal::Service(problem) = refusal { challenge_of(problem) } else { None }
 }
 
 /// Redirects to the page of a challenge (303), which leads on to the page `next`. No code is sent.

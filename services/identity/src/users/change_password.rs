@@ -8,6 +8,7 @@ use crate::{
     domain::password::{NewPassword, PasswordError},
     entity::{challenge, user},
     error::Error,
+    gate::strengthening::require_recent_factor,
     sessions::{
         own_session,
         password::{lock_own, parse_current},
@@ -15,7 +16,7 @@ use crate::{
     source::Source,
 };
 
-/// Changes the caller's own password.
+/// Changes the caller's own password. A person with a second factor needs a recent proof of it.
 ///
 /// In the same transaction, all other sessions of the person end, and their links for a new password stop
 /// working. The session that makes the call goes on.
@@ -41,6 +42,7 @@ pub(crate) async fn change_password(
     let new = fields.read("new_password", new);
     let (Some(typed), Some(new)) = (typed, new) else { return Err(Error::Invalid(fields)) };
     let verified = identity.require_password(caller, from, typed).await?;
+    require_recent_factor(identity, caller).await?;
     let about = [email.as_str(), display_name];
     let hash = identity.hashing.hash_new(from, new, &about, "new_password").await?;
 

@@ -15,6 +15,7 @@ use crate::{
     Identity,
     entity::{challenge, former_user, session, user},
     error::Error,
+    gate::strengthening::require_recent_factor,
     sessions::password::lock_own,
     source::Source,
 };
@@ -24,8 +25,8 @@ use crate::{
 /// The organisation service first ends all memberships, and refuses that for the last owner of an
 /// organisation. Repeating the call changes nothing.
 ///
-/// People can erase their own account with their password, or just after a sign-in at their directory.
-/// Others need `users.manage` at the platform. Event:
+/// People can erase their own account with their password, or just after a sign-in at their directory. A person
+/// with a second factor also needs a recent proof of it. Others need `users.manage` at the platform. Event:
 /// `identity.user.changed.v1`.
 pub(crate) async fn erase(
     identity: &Identity,
@@ -40,6 +41,7 @@ pub(crate) async fn erase(
     let mut verified = None;
     if id == caller.subject && caller.is_person() {
         verified = Some(identity.require_presence(caller, from, &password).await?);
+        require_recent_factor(identity, caller).await?;
     } else {
         require_manager(identity, caller).await?;
     }

@@ -31,7 +31,7 @@ use crate::{
         layout::page,
         notice::notice,
         refusal::Refusal,
-        second_factor::challenge_of,
+        second_factor::challenge_behind,
         session::{Session, redirect_to_sign_in},
         top::user,
     },
@@ -100,9 +100,7 @@ async fn request_change(
         account.notice = Some(notice);
         return Ok(account.page());
     };
-    if let Refusal::Service(problem) = &refusal
-        && let Some(token) = challenge_of(problem)
-    {
+    if let Some(token) = challenge_behind(&refusal) {
         let path = if is_recovery { "/account/recovery-address" } else { "/account/address" };
         return lead(gateway, &token, Onward::to(path).with(field, &email)).await;
     }

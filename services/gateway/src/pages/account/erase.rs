@@ -4,8 +4,14 @@ use axum::{extract::State, http::StatusCode, response::Response};
 use super::show_with;
 use crate::{
     http::{clients::Gateway, problem::Problem, visitor::Visitor},
-    pages::{directory, refusals, second_factor::Onward},
-    web::{form::Submitted, notice::notice, session::forget_session, top::set_user},
+    pages::{
+        directory, refusals,
+        second_factor::{Onward, lead},
+    },
+    web::{
+        form::Submitted, notice::notice, second_factor::challenge_behind, session::forget_session,
+        top::set_user,
+    },
 };
 
 /// `POST /account/erase`: erases the own account, and says goodbye.
@@ -25,6 +31,9 @@ pub(super) async fn erase(
         set_user(None);
         return Ok(forget_session(&gateway, notice(StatusCode::OK, "erased", None)));
     };
+    if let Some(token) = challenge_behind(&refusal) {
+        return lead(&gateway, &token, Onward::to("/account?erase=1")).await;
+    }
     if refusal.is("RECENT_SIGN_IN_REQUIRED")
         && let Ok(redirect) = directory::lead(
             &gateway,

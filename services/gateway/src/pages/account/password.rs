@@ -4,9 +4,12 @@ use axum::{extract::State, response::Response};
 use super::{done, show_with};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::{password, refusals},
+    pages::{
+        password, refusals,
+        second_factor::{Onward, lead},
+    },
     say,
-    web::{errors::Errors, form::Submitted, refusal::Refusal},
+    web::{errors::Errors, form::Submitted, refusal::Refusal, second_factor::challenge_behind},
 };
 
 /// `POST /account/password`: changes the password, ends all other sessions, and leads back to the page (303).
@@ -30,6 +33,10 @@ pub(super) async fn change(
         Ok::<_, Refusal>(gateway.users(person.clone()).change_password(request).await?)
     };
     let Err(refusal) = form.submit(change).await else { return Ok(done()) };
+    if let Some(token) = challenge_behind(&refusal) {
+        // No page keeps a password, so the person types both again.
+        return lead(&gateway, &token, Onward::to("/account?password=1")).await;
+    }
     let errors =
         refusal.explain_with(&refusals::password("current_password"), |problem, errors| {
             password::refuse(problem, "new_password", errors);

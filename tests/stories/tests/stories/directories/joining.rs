@@ -150,7 +150,11 @@ async fn t23_without_a_verified_address_the_old_account_signs_in_first() {
     staff.entra.answer_with(vouched("alan", "alan@staff.example"), Signature::Genuine);
     assert_says(&browser.submit("/account/erase", &[]).await, 403, "Your account was not changed");
     staff.entra.answer_with(vouched("grace", GRACE), Signature::Genuine);
-    assert_says(&browser.submit("/account/erase", &[]).await, 200, "You have signed in again");
+    assert_says(
+        &browser.submit("/account/erase", &[]).await,
+        200,
+        "You have confirmed that it is you",
+    );
     browser.submit("/account/erase", &[]).await;
     assert_eq!(staff.user(&grace).await["status"], "disposed");
 }
