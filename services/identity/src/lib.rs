@@ -63,13 +63,22 @@ const NAME: &str = "identity";
 
 /// The tables, in all their formats.
 pub const TABLES: Tables = Tables {
-    steps: &[Step {
-        format: 2,
-        oldest_reader: 1,
-        sql: include_str!("migration/format_2.sql"),
-        postgres: "",
-        sqlite: "",
-    }],
+    steps: &[
+        Step {
+            format: 2,
+            oldest_reader: 1,
+            sql: include_str!("migration/format_2.sql"),
+            postgres: "",
+            sqlite: "",
+        },
+        Step {
+            format: 3,
+            oldest_reader: 1,
+            sql: include_str!("migration/format_3.sql"),
+            postgres: "",
+            sqlite: "",
+        },
+    ],
     format_0: Some(Format0 { migrations: 4, fill: migration::from_format_0::fill }),
     ..Tables::new("identity", include_str!("migration/tables.sql"))
 };

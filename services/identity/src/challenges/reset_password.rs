@@ -59,7 +59,7 @@ pub(crate) async fn reset_password(
     let challenge = challenge.resume(identity, &tx, &challenge_token).await?;
     let Passage { tx, user, proof, mut ended, .. } = gate::pass(identity, tx, challenge).await?;
     challenge::end_all(&tx, user.id, now).await?;
-    user::set_password(&tx, user.id, hash, now).await?;
+    user::set_password(&tx, &user, hash, now).await?;
     ended.extend(identity.end_sessions(&tx, user.id, None).await?);
     let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
     publish_change(identity, &tx, user.id, UserChange::Password, None, None).await?;

@@ -25,6 +25,8 @@ pub(crate) struct Model {
     pub password_hash: Option<String>,
     /// `None` until the person has chosen a password.
     pub password_changed_at: Option<DateTimeUtc>,
+    /// The time of the first password, once the person has changed it. See [`Model::password_since`].
+    pub first_password_at: Option<DateTimeUtc>,
     /// True if the person can sign in only after choosing a new password.
     pub must_change_password: bool,
     /// The language of mails about the account (BCP 47). Empty if it is not known.
@@ -107,6 +109,12 @@ impl Model {
         self.directory_id.is_some() && !self.is_platform_owner
     }
 
+    /// Returns the time since which the person has had a password. `None` if they have none.
+    fn password_since(&self) -> Option<Time> {
+        let since = self.first_password_at.or(self.password_changed_at).unwrap_or(self.created_at);
+        (self.has_password && self.status != Status::Invited).then_some(since)
+    }
+
     /// Returns the dispute about the account for the API.
     pub(crate) fn dispute(&self) -> Option<proto::EmailDispute> {
         self.is_disputed().then(|| proto::EmailDispute {
@@ -125,17 +133,18 @@ pub(crate) async fn lock(tx: &Transaction, id: Uuid) -> Result<Option<Model>, Db
 /// Sets a new password. The user's row must be locked ([`lock`]).
 pub(crate) async fn set_password(
     tx: &Transaction,
-    id: Uuid,
+    user: &Model,
     hash: String,
     now: Time,
 ) -> Result<(), DbErr> {
     Entity::update_many()
         .col_expr(Column::PasswordHash, Expr::value(hash))
         .col_expr(Column::PasswordChangedAt, Expr::value(now))
+        .col_expr(Column::FirstPasswordAt, Expr::value(user.password_since().unwrap_or(now)))
         .col_expr(Column::HasPassword, Expr::value(true))
         .col_expr(Column::MustChangePassword, Expr::value(false))
         .col_expr(Column::UpdatedAt, Expr::value(now))
-        .filter(Column::Id.eq(id))
+        .filter(Column::Id.eq(user.id))
         .exec(&**tx)
         .await?;
     Ok(())
@@ -230,6 +239,7 @@ impl From<Model> for proto::User {
         };
         Self {
             email_dispute: user.dispute(),
+            password_since: user.password_since().map(api::timestamp),
             phone_confirmed: user.is_phone_confirmed(),
             sign_up: user.signed_up_with.map(|id| proto::SignUp {
                 application_id: id.to_string(),

@@ -49,7 +49,7 @@ pub(crate) async fn change_password(
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;
     let user = lock_own(&tx, caller, verified, now).await?;
-    user::set_password(&tx, user.id, hash, now).await?;
+    user::set_password(&tx, &user, hash, now).await?;
     challenge::end_all(&tx, user.id, now).await?;
     let ended = identity.end_sessions(&tx, user.id, Some(current)).await?;
     publish_change(identity, &tx, user.id, UserChange::Password, Some(caller), None).await?;
