@@ -78,13 +78,17 @@ pub(super) async fn find_of(
     identity: &Identity,
     session: &client_session::Model,
 ) -> Result<Client, Error> {
-    let asked = GetClientRequest {
+    find(identity, request_of(session)).await?.ok_or(Error::TokenInvalid)
+}
+
+/// Returns the request for the application of a sign-in, and for the person's access to it.
+pub(super) fn request_of(session: &client_session::Model) -> GetClientRequest {
+    GetClientRequest {
         client_id: session.application_id.to_string(),
         client_secret: String::new(),
         user_id: session.user_id.to_string(),
         organisation_id: session.organisation_id.map(|id| id.to_string()).unwrap_or_default(),
-    };
-    find(identity, asked).await?.ok_or(Error::TokenInvalid)
+    }
 }
 
 /// Returns an application that lets everybody create an account.

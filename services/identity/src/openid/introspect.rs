@@ -2,7 +2,7 @@ use api::{
     identity::v1::{IntrospectTokenRequest, IntrospectTokenResponse},
     organisation::v1::GetClientRequest,
 };
-use kernel::Duration;
+use kernel::{Duration, parse_id};
 use service::LIFETIME_SECONDS;
 
 use super::{access_token, client, grant::Grant};
@@ -10,8 +10,8 @@ use crate::{Identity, error::Error};
 
 /// Says whether a token of the application is valid (RFC 7662).
 ///
-/// A JWT access token belongs to the application in its `aud`. The answer then has the roles of this moment, so
-/// that an API notices a withdrawal at once.
+/// No kind of token is active if the application would no longer admit its sign-in. A JWT access token belongs to the
+/// application in its `aud`. The answer then has the roles of this moment.
 ///
 /// About a token of another application, the answer is the same as about nonsense. A public
 /// application cannot prove who it is, so it gets no answer.
@@ -20,17 +20,24 @@ pub(crate) async fn introspect(
     request: IntrospectTokenRequest,
 ) -> Result<IntrospectTokenResponse, Error> {
     let IntrospectTokenRequest { client_id, client_secret, token } = request;
-    let asked = GetClientRequest { client_id, client_secret, ..Default::default() };
-    let client = client::authenticate(identity, asked).await?;
-    if client.application.public {
-        return Err(Error::ClientInvalid);
-    }
     let access = access_token::read(identity, &token).await?;
     let is_refresh_token = access.is_none();
     let audience = access.as_ref().and_then(|it| it.audience);
     let sealed = access.map(|it| it.sealed).or_else(|| identity.openid.refresh_tokens.open(&token));
-    let is_own = |it: &Grant| audience.unwrap_or(it.session.application_id) == client.id;
+    let id = parse_id(&client_id).ok();
+    let is_own = |it: &Grant| Some(audience.unwrap_or(it.session.application_id)) == id;
     let grant = Grant::find(identity, sealed).await?.filter(|it| it.user.is_some() && is_own(it));
+    // Usually the caller has got the token itself. Then one call also reads the person's access.
+    let own = grant.as_ref().map(|it| &it.session).filter(|it| Some(it.application_id) == id);
+    let asked = GetClientRequest {
+        client_id,
+        client_secret,
+        ..own.map(client::request_of).unwrap_or_default()
+    };
+    let client = client::authenticate(identity, asked).await?;
+    if client.application.public {
+        return Err(Error::ClientInvalid);
+    }
     let Some(grant) = grant else { return Ok(IntrospectTokenResponse::default()) };
 
     let (issued_at, expires_at, is_current) = if is_refresh_token {
@@ -48,6 +55,15 @@ pub(crate) async fn introspect(
         return Ok(IntrospectTokenResponse::default());
     }
     let session = grant.session;
+    let holder = match session.application_id == client.id {
+        true => Ok(client),
+        false => client::find_of(identity, &session).await,
+    };
+    let holder = match holder {
+        Ok(holder) if holder.admits(&session) => holder,
+        Ok(_) | Err(Error::TokenInvalid) => return Ok(IntrospectTokenResponse::default()),
+        Err(error) => return Err(error),
+    };
     let mut answer = IntrospectTokenResponse {
         active: true,
         sub: session.user_id.to_string(),
@@ -58,11 +74,6 @@ pub(crate) async fn introspect(
         ..Default::default()
     };
     if audience.is_some() {
-        let holder = match client::find_of(identity, &session).await {
-            Ok(holder) if holder.admits(&session) => holder,
-            Ok(_) | Err(Error::TokenInvalid) => return Ok(IntrospectTokenResponse::default()),
-            Err(error) => return Err(error),
-        };
         answer.client_id = holder.id.to_string();
         answer.roles = holder.roles;
         answer.organisation_id =

@@ -51,12 +51,8 @@ pub(crate) async fn issue_tokens(
     };
     let grant = Grant::find(identity, sealed).await?;
     let grant = grant.filter(|it| parse_id(&client_id) == Ok(it.session.application_id));
-    let mut asked = GetClientRequest { client_id, client_secret, ..Default::default() };
-    if let Some(Grant { session, .. }) = &grant {
-        asked.user_id = session.user_id.to_string();
-        asked.organisation_id =
-            session.organisation_id.map(|id| id.to_string()).unwrap_or_default();
-    }
+    let of_grant = grant.as_ref().map(|it| client::request_of(&it.session)).unwrap_or_default();
+    let asked = GetClientRequest { client_id, client_secret, ..of_grant };
     let client = client::authenticate(identity, asked).await?;
     let Grant { generation, session, user, signed_in } = grant.ok_or(Error::GrantInvalid)?;
     let is_code = generation == 0;
