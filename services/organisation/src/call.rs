@@ -48,6 +48,7 @@ const FOR_APPLICATIONS: &[&str] = &[
     "members.suspend",
     "members.update",
     "organisations.get",
+    "permissions.batch_check",
     "permissions.check",
     "roles.list",
 ];

@@ -12,27 +12,58 @@ pub(crate) mod list_subject;
 #[cfg(test)]
 mod tests;
 
+use api::organisation::v1::CheckPermissionRequest;
 use kernel::{Fields, Uuid, parse_id};
 
-use crate::{call::Call, domain::permission::Permission, error::Error};
+use crate::{
+    call::Call,
+    domain::{permission::Permission, rights::Rights},
+    error::Error,
+};
 
-/// Reads what a permission check asks about: a subject, an organisation and a permission.
-///
-/// An empty subject means the caller.
-fn parse_question(
-    call: &Call,
-    subject: &str,
-    organisation: &str,
-    permission: &str,
-) -> Result<(Uuid, Uuid, Permission), Error> {
-    let mut fields = Fields::default();
-    let subject = fields.read_optional("subject_id", subject, parse_id);
-    let organisation = fields.read("organisation_id", parse_id(organisation));
-    let permission = fields.read("permission", Permission::parse(permission));
-    match (subject, organisation, permission) {
-        (Some(subject), Some(organisation), Some(permission)) => {
-            Ok((subject.unwrap_or(call.subject), organisation, permission))
-        }
-        _ => Err(Error::Invalid(fields)),
+/// The scope with which a service account asks about others.
+const SCOPE: &str = "permissions.check";
+
+/// The question whether a subject has a permission at an organisation.
+struct Question {
+    subject: Uuid,
+    organisation: Uuid,
+    permission: Permission,
+}
+
+impl Question {
+    /// Requires that the caller may ask: about themselves, or with the scope `permissions.check`.
+    fn require_asker(&self, call: &Call) -> Result<(), Error> {
+        let may_ask = self.subject == call.subject || call.has_scope(SCOPE);
+        if may_ask { Ok(()) } else { Err(Error::ScopeMissing(SCOPE)) }
     }
+
+    /// Decides the question from the subject's rights. An application learns only what it can use itself.
+    fn decide(&self, call: &Call, held: Rights) -> bool {
+        call.usable(held, self.organisation).allow(self.permission)
+    }
+}
+
+/// Reads a question. An empty subject means the caller. `prefix` stands before the names of wrong fields.
+fn read_question(
+    call: &Call,
+    fields: &mut Fields,
+    prefix: &str,
+    request: &CheckPermissionRequest,
+) -> Option<Question> {
+    let CheckPermissionRequest { subject_id, organisation_id, permission } = request;
+    let subject = fields.read_optional(format!("{prefix}subject_id"), subject_id, parse_id);
+    let organisation = fields.read(format!("{prefix}organisation_id"), parse_id(organisation_id));
+    let permission = fields.read(format!("{prefix}permission"), Permission::parse(permission));
+    Some(Question {
+        subject: subject?.unwrap_or(call.subject),
+        organisation: organisation?,
+        permission: permission?,
+    })
+}
+
+/// Reads the only question of a request.
+fn parse_question(call: &Call, request: &CheckPermissionRequest) -> Result<Question, Error> {
+    let mut fields = Fields::default();
+    read_question(call, &mut fields, "", request).ok_or(Error::Invalid(fields))
 }

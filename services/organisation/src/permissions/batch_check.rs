@@ -1,11 +1,8 @@
-use api::organisation::v1::{
-    BatchCheckPermissionsRequest, BatchCheckPermissionsResponse, CheckPermissionRequest,
-};
-use kernel::{Fields, Malformed, Uuid, parse_id};
+use api::organisation::v1::{BatchCheckPermissionsRequest, BatchCheckPermissionsResponse};
+use kernel::{Fields, Malformed};
 
-use crate::{
-    Organisations, call::Call, domain::permission::Permission, entity::membership, error::Error,
-};
+use super::{Question, read_question};
+use crate::{Organisations, call::Call, entity::membership, error::Error};
 
 /// Makes up to 100 permission checks at once. The answers are in the order of the checks.
 ///
@@ -24,48 +21,18 @@ pub(crate) async fn batch_check(
         fields.reject("checks", Malformed("1 to 100 checks"));
         return Err(Error::Invalid(fields));
     }
-    let checks: Vec<_> = checks
-        .into_iter()
-        .enumerate()
-        .map(|(index, check)| read(&mut fields, index, check, call.subject))
-        .collect();
-    let Some(checks) = checks.into_iter().collect::<Option<Vec<_>>>() else {
+    let read =
+        |(index, check)| read_question(call, &mut fields, &format!("checks[{index}]."), check);
+    let questions: Vec<_> = checks.iter().enumerate().map(read).collect();
+    let Some(questions) = questions.into_iter().collect::<Option<Vec<_>>>() else {
         return Err(Error::Invalid(fields));
     };
-    let about_others = checks.iter().any(|check| check.subject != call.subject);
-    if about_others && !call.has_scope("permissions.check") {
-        return Err(Error::ScopeMissing("permissions.check"));
-    }
-    let pairs: Vec<_> = checks.iter().map(|it| (it.subject, it.organisation)).collect();
-    let (database, now) = (service.database.read(), service.clock.now());
-    let rights = membership::rights_of_all(database, &pairs, now).await?;
-    let allows = |check: &Check| {
-        let rights = rights.get(&(check.subject, check.organisation));
-        rights.is_some_and(|rights| rights.allow(check.permission))
+    questions.iter().try_for_each(|question| question.require_asker(call))?;
+    let pairs: Vec<_> = questions.iter().map(|it| (it.subject, it.organisation)).collect();
+    let rights =
+        membership::rights_of_all(service.database.read(), &pairs, service.clock.now()).await?;
+    let decide = |it: &Question| {
+        it.decide(call, rights.get(&(it.subject, it.organisation)).cloned().unwrap_or_default())
     };
-    Ok(BatchCheckPermissionsResponse { allowed: checks.iter().map(allows).collect() })
-}
-
-struct Check {
-    subject: Uuid,
-    organisation: Uuid,
-    permission: Permission,
-}
-
-fn read(
-    fields: &mut Fields,
-    index: usize,
-    check: CheckPermissionRequest,
-    caller: Uuid,
-) -> Option<Check> {
-    let CheckPermissionRequest { subject_id, organisation_id, permission } = check;
-    let name = |field| format!("checks[{index}].{field}");
-    let subject = fields.read_optional(name("subject_id"), &subject_id, parse_id);
-    let organisation = fields.read(name("organisation_id"), parse_id(&organisation_id));
-    let permission = fields.read(name("permission"), Permission::parse(&permission));
-    Some(Check {
-        subject: subject?.unwrap_or(caller),
-        organisation: organisation?,
-        permission: permission?,
-    })
+    Ok(BatchCheckPermissionsResponse { allowed: questions.iter().map(decide).collect() })
 }

@@ -16,18 +16,11 @@ pub(crate) async fn check(
     call: &Call,
     request: CheckPermissionRequest,
 ) -> Result<CheckPermissionResponse, Error> {
-    let CheckPermissionRequest { subject_id, organisation_id, permission } = request;
-    let (subject, organisation, permission) =
-        parse_question(call, &subject_id, &organisation_id, &permission)?;
-    if subject != call.subject && !call.has_scope("permissions.check") {
-        return Err(Error::ScopeMissing("permissions.check"));
-    }
-    let holder = Holder { subject, organisation };
-    let mut rights = service.checks.run(holder, service).await?;
-    if subject == call.subject {
-        rights = call.usable(rights, organisation);
-    }
-    Ok(CheckPermissionResponse { allowed: rights.allow(permission) })
+    let question = parse_question(call, &request)?;
+    question.require_asker(call)?;
+    let holder = Holder { subject: question.subject, organisation: question.organisation };
+    let held = service.checks.run(holder, service).await?;
+    Ok(CheckPermissionResponse { allowed: question.decide(call, held) })
 }
 
 /// A subject whose rights at an organisation are wanted. One query serves all that wait.

@@ -1,11 +1,13 @@
 use api::organisation::v1::{
-    ExplainPermissionRequest, ExplainPermissionResponse, Grounds, MembershipState, Missing,
+    CheckPermissionRequest, ExplainPermissionRequest, ExplainPermissionResponse, Grounds,
+    MembershipState, Missing,
 };
 use db::DbErr;
 use kernel::{Time, Uuid};
 use sea_orm::ConnectionTrait;
 
 use super::{
+    Question,
     held_roles::{Row, at_or_above, below, deciding_role, visible_tiers},
     parse_question,
 };
@@ -25,8 +27,8 @@ pub(crate) async fn explain(
     request: ExplainPermissionRequest,
 ) -> Result<ExplainPermissionResponse, Error> {
     let ExplainPermissionRequest { subject_id, organisation_id, permission } = request;
-    let (subject, organisation, permission) =
-        parse_question(call, &subject_id, &organisation_id, &permission)?;
+    let request = CheckPermissionRequest { subject_id, organisation_id, permission };
+    let Question { subject, organisation, permission } = parse_question(call, &request)?;
     let (database, now) = (service.database.read(), service.clock.now());
     let sees = visible_tiers(service, call, subject, organisation).await?;
     let rows = at_or_above(database, subject, organisation).await?;

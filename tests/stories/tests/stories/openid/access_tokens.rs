@@ -114,3 +114,15 @@ async fn the_api_is_an_application_of_the_same_organisation() {
     assert_eq!(left["api_application_id"].as_str().unwrap_or_default(), "");
     assert_ne!(left["etag"], changed["etag"]);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn t10_an_application_checks_permissions_over_rest_in_its_organisation() {
+    let scene = Scene::set().await;
+    let wiki = scene.register_for_ada(json!({ "scopes": ["api"] })).await;
+    let token = scene.sign_in(&wiki, "scope=openid+api").await.access;
+    let checks = [&scene.trust, &scene.school]
+        .map(|id| json!({ "organisation_id": id, "permission": "organisations.read" }));
+    let application = scene.owner.with_token(&token);
+    let answer = application.post("/api/permission-checks", &json!({ "checks": checks })).await;
+    assert_eq!(answer.expect(200)["allowed"], json!([true, false]));
+}
