@@ -74,11 +74,7 @@ impl Usher {
         loop {
             let page = match self.applications().await?.get_person_access(request.clone()).await {
                 Ok(page) => page.into_inner(),
-                Err(status)
-                    if status
-                        .get_details_error_info()
-                        .is_some_and(|it| it.reason == "ACCESS_NOT_FOUND") =>
-                {
+                Err(status) if has_reason(&status, "ACCESS_NOT_FOUND") => {
                     return Ok(Wanted::default());
                 }
                 Err(status) => return Err(explain(status)),
@@ -94,12 +90,15 @@ impl Usher {
     /// Returns the people who may have access.
     pub(crate) async fn people(&self) -> anyhow::Result<BTreeSet<Uuid>> {
         let id = self.application.to_string();
-        let found = self
-            .applications()
-            .await?
-            .get_application(GetApplicationRequest { id })
-            .await
-            .map_err(explain)?;
+        let request = GetApplicationRequest { id };
+        let found = match self.applications().await?.get_application(request).await {
+            Ok(found) => found,
+            // For a removed application, Usher still answers that a person has no access. For an unknown one, it fails.
+            Err(status) if has_reason(&status, "APPLICATION_NOT_FOUND") => {
+                return self.wanted(Uuid::nil()).await.map(|_| BTreeSet::new());
+            }
+            Err(status) => return Err(explain(status)),
+        };
         let application =
             found.into_inner().application.context("Usher has sent no application")?;
         let mut request = ListApplicationAccessRequest {
@@ -125,6 +124,10 @@ impl Usher {
             request.page_token = page.next_page_token;
         }
     }
+}
+
+fn has_reason(status: &Status, reason: &str) -> bool {
+    status.get_details_error_info().is_some_and(|info| info.reason == reason)
 }
 
 fn explain(status: Status) -> anyhow::Error {

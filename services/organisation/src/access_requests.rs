@@ -34,7 +34,8 @@ use crate::{
         membership, organisation, person,
     },
     error::Error,
-    invitations::{acceptance, offer::OfferGrant},
+    grants::Holding,
+    invitations::acceptance,
 };
 use decider::RequestFacts;
 
@@ -46,7 +47,7 @@ async fn require_to_decide(
     call: &Call,
     found: &Model,
     rights: &Rights,
-) -> Result<Option<OfferGrant>, Error> {
+) -> Result<Option<Holding>, Error> {
     let facts = RequestFacts::read(&**change, std::slice::from_ref(found), change.now).await?;
     facts.require(found, call.subject, rights, call.giver())
 }

@@ -19,7 +19,7 @@ pub(crate) mod rotate_callback_secret;
 pub(crate) mod rotate_client_secret;
 mod settings;
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;
 pub(crate) mod update;
 pub(crate) mod withdraw_access;
 
@@ -36,17 +36,10 @@ use crate::{
     Organisations,
     call::Call,
     change::Change,
-    domain::{
-        client_scope,
-        permission::Permission,
-        rights::{Denied, Giver, Grant, Rights},
-        role::{Role, Roles},
-    },
+    domain::{client_scope, permission::Permission, rights::Rights},
     entity::{
-        application::{self, UsableApplication},
-        application_access::AccessKey,
-        organisation::PLATFORM,
-        reach,
+        application, application_access::AccessKey, organisation::PLATFORM, reach,
+        removed_application,
     },
     error::Error,
 };
@@ -56,41 +49,6 @@ const SCOPE: &str = "clients.read";
 
 /// The rule for `api_application_id`. Otherwise an application could get tokens for the API of strangers.
 const OWN_API: Malformed = Malformed("an application of the same organisation");
-
-/// A person or service account that grants roles or access at an organisation, with their rights there.
-pub(crate) struct Grantor<'a> {
-    pub kind: Giver,
-    pub rights: &'a Rights,
-    /// True if they grant it to themselves.
-    pub to_self: bool,
-}
-
-impl Grantor<'_> {
-    /// Checks that they may grant these roles of an application that the organisation can use.
-    ///
-    /// Needs `applications.grant` at the organisation. Without it at the application's own organisation or above
-    /// that, they may grant only roles that are given below. A service account may grant only roles that are
-    /// marked invitable. To grant access to themselves, they need `applications.manage` at the application's
-    /// organisation or above.
-    pub(crate) fn grant_access(
-        &self,
-        found: &UsableApplication,
-        roles: Roles,
-    ) -> Result<Grant, Denied> {
-        self.rights.require(Permission::ApplicationsGrant)?;
-        if self.to_self && !self.rights.allow_from(found.distance, Permission::ApplicationsManage) {
-            return Err(Denied::AboveCeiling(roles.to_string()));
-        }
-        let default = found.application.default_role_id;
-        let is_given_below = |role: &Role| role.given_below.unwrap_or(role.id == default);
-        if !self.rights.allow_from(found.distance, Permission::ApplicationsGrant)
-            && let Some(role) = roles.iter().find(|role| !is_given_below(role))
-        {
-            return Err(Denied::NotGivenBelow(role.key.clone()));
-        }
-        self.rights.grant(roles, self.kind, None)
-    }
-}
 
 /// Returns an application that the caller may change. Needs `applications.manage` at its organisation.
 async fn find_managed(
@@ -151,6 +109,13 @@ async fn settle_registration(
         if !is_open || before == Nobody {
             row.has_registration = Set(false);
             row.has_directory_registration = Set(false);
+        }
+        let closed = match before {
+            Everybody => &row.has_registration,
+            _ => &row.has_directory_registration,
+        };
+        if before != Nobody && closed.try_as_ref() == Some(&false) {
+            row.registration_closed_at = Set(Some(change.now));
         }
         return Ok(());
     }
@@ -230,6 +195,23 @@ pub(crate) async fn find_visible_to(
             && call.acts_only_in.is_none()
             && reach::into(connection, subject, read, organisation, now).await?;
     Ok(sees.then_some((found, rights)))
+}
+
+/// Returns true if an application is removed, but its last access callback is still on its way.
+///
+/// Its back end must be able to learn that nobody has access. It is false for callers without `members.read` at the
+/// application's organisation.
+async fn is_removed(
+    connection: &impl ConnectionTrait,
+    call: &Call,
+    id: Uuid,
+    now: Time,
+) -> Result<bool, DbErr> {
+    let Some(removed) = removed_application::Entity::find_by_id(id).one(connection).await? else {
+        return Ok(false);
+    };
+    let rights = call.rights(connection, removed.organisation_id, now).await?;
+    Ok(rights.allow_from(0, Permission::MembersRead))
 }
 
 /// Announces an event about the access of a subject at an organisation to an application. Calls its access URL.

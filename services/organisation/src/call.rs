@@ -1,7 +1,7 @@
 use std::{ops::Deref, sync::OnceLock};
 
 use db::request::Key;
-use kernel::{Fields, Malformed, Time, Uuid, parse_id};
+use kernel::{Fields, Malformed, Strength, Time, Uuid, parse_id};
 use prost::Message;
 use sea_orm::{ConnectionTrait, DbErr};
 use service::{Caller, CallerKind};
@@ -12,6 +12,7 @@ use crate::{
     domain::rights::{Giver, Rights},
     entity::membership,
     error::Error,
+    grants::Grantor,
 };
 
 /// One call of an RPC: its caller, its action, and the key that identifies a repetition.
@@ -175,6 +176,20 @@ impl Call {
     /// Returns true if this is the caller, who needs no right for it. An application always needs one.
     pub(crate) fn is_about_caller(&self, subject: Uuid) -> bool {
         subject == self.subject && self.acts_only_in.is_none()
+    }
+
+    /// Requires that a person's session has this strength. Service accounts have no second factors.
+    pub(crate) fn require_strength(&self, wanted: Strength) -> Result<(), Error> {
+        if matches!(self.kind, CallerKind::Service { .. }) || self.strength >= wanted {
+            return Ok(());
+        }
+        let factor = if wanted == Strength::Strong { "strong" } else { "code" };
+        Err(Error::SecondFactorRequired { factor })
+    }
+
+    /// Returns the caller as the grantor of rights to a subject. `rights` are the caller's at that organisation.
+    pub(crate) fn grantor<'a>(&self, rights: &'a Rights, to: Uuid) -> Grantor<'a> {
+        Grantor { kind: self.giver(), rights, to_self: to == self.subject }
     }
 
     /// The kind of giver that the caller is. An application gives no more than a service account.

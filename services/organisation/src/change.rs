@@ -12,6 +12,7 @@ use crate::{
     call::Call,
     entity::audit_record,
     error::Error,
+    grants::Grant,
 };
 
 /// A transaction with its events, its records in the history, and the answer that a repetition gets.
@@ -71,6 +72,11 @@ impl Organisations {
 }
 
 impl Change<'_> {
+    /// Writes a grant. Fails if another call has changed the membership since the check.
+    pub(crate) async fn write(&self, grant: &Grant) -> Result<(), Error> {
+        if grant.write(&self.tx, self.now).await? { Ok(()) } else { Err(Error::EtagMismatch) }
+    }
+
     /// Publishes events with the change.
     pub(crate) async fn publish(&self, events: impl Into<Vec<Event>>) -> Result<(), DbErr> {
         service::publish(&self.tx, &self.service.clock, events).await

@@ -18,5 +18,6 @@ pub(crate) mod organisation;
 pub(crate) mod person;
 pub(crate) mod reach;
 pub(crate) mod removal;
+pub(crate) mod removed_application;
 pub(crate) mod role;
 pub(crate) mod sign_in_policy;

@@ -75,6 +75,7 @@ pub(crate) enum Error {
     PasswordAccountsRefused {
         domain: String,
     },
+    DirectoryRequired,
     TooManyInvitations {
         limit: &'static str,
         retry_after: Duration,
@@ -200,7 +201,7 @@ impl Error {
             Self::AlreadyMember => plain(AlreadyExists, "ALREADY_MEMBER", "this person is already a member"),
             Self::MembershipSuspended => plain(FailedPrecondition, "MEMBERSHIP_SUSPENDED", "this person's membership is suspended"),
             Self::ApprovalRequired => plain(FailedPrecondition, "APPROVAL_REQUIRED", "this organisation requires an approval for new members and additional rights; invite the person, or let them request access"),
-            Self::InvitationRequired => plain(FailedPrecondition, "INVITATION_REQUIRED", "only people of the same root organisation can be added directly; invite this person instead"),
+            Self::InvitationRequired => plain(FailedPrecondition, "INVITATION_REQUIRED", "this person must agree to the membership; invite them instead"),
             Self::LastOwner => plain(FailedPrecondition, "LAST_OWNER", "a root organisation needs an active owner whose membership does not end; make another person owner first"),
             Self::LastOwnerOf { organisation } => with(FailedPrecondition, "LAST_OWNER", "this person is the last owner of an organisation; make another person owner first", "organisation", organisation),
             Self::ServiceAccountBound => plain(FailedPrecondition, "SERVICE_ACCOUNT_BOUND", "this service account was made for another organisation"),
@@ -212,14 +213,15 @@ impl Error {
             Self::InvitationPending(PendingInvitation { id, .. }) => with(AlreadyExists, "INVITATION_PENDING", "this address already has a pending invitation to this organisation; reissue that one", "invitation_id", id),
             Self::InviterLostRight => plain(FailedPrecondition, "INVITER_LOST_RIGHT", "the inviter may no longer offer these roles; ask for a new invitation"),
             Self::InviteeRequired => plain(PermissionDenied, "INVITEE_REQUIRED", "only the invitee can do this"),
-            Self::SecondFactorRequired { factor } => with(FailedPrecondition, "SECOND_FACTOR_REQUIRED", "this organisation wants a second factor; prove one, then accept again", "factor", factor),
-            Self::SignInPolicyLooser { field } => with(PermissionDenied, "SIGN_IN_POLICY_LOOSER", "only a manager of the organisation above can set a rule that is looser than the inherited one", "field", field),
+            Self::SecondFactorRequired { factor } => with(FailedPrecondition, "SECOND_FACTOR_REQUIRED", "this organisation wants a second factor; prove one, then try again", "factor", factor),
+            Self::SignInPolicyLooser { field } => with(PermissionDenied, "SIGN_IN_POLICY_LOOSER", "only a manager of the organisation above can set a rule that is looser than the inherited one, or than one that was set from above", "field", field),
             Self::LinkInvalid => plain(NotFound, "LINK_INVALID", "this link is not valid"),
             Self::LinkReplaced { help_text } => with(NotFound, "LINK_INVALID", "this link is not valid", "help_text", help_text),
             Self::AccountUnusable => plain(FailedPrecondition, "ACCOUNT_UNUSABLE", "this account cannot sign in"),
             Self::AccountExists => plain(AlreadyExists, "ACCOUNT_EXISTS", "this address already has an account"),
             Self::DomainNotAllowed { domain } => with(FailedPrecondition, "DOMAIN_NOT_ALLOWED", "this organisation does not allow addresses of this mail domain", "domain", domain),
             Self::PasswordAccountsRefused { domain } => with(FailedPrecondition, "PASSWORD_ACCOUNTS_REFUSED", "this organisation takes only people of a directory, and none has this mail domain", "domain", domain),
+            Self::DirectoryRequired => plain(FailedPrecondition, "DIRECTORY_REQUIRED", "this organisation refuses password accounts; link your account to your directory, then accept again"),
             Self::TooManyInvitations { limit, retry_after } => Some(Refusal {
                 retry_after: Some(*retry_after),
                 ..with(ResourceExhausted, "TOO_MANY_INVITATIONS", "too many invitations; try again later", "limit", limit)?

@@ -2,6 +2,7 @@
 //!
 //! - `organisations/`: the tree of organisations.
 //! - `memberships/`: who belongs to which organisation.
+//! - `grants/`: the grant ceiling, and the only code that writes rights.
 //! - `roles/`: named sets of permissions. The catalogue of permissions is in `domain/permission.rs`.
 //! - `permissions/`: checks what a subject may do.
 //! - `invitations/`: Usher's main job.
@@ -27,6 +28,7 @@ mod consumers;
 mod domain;
 mod entity;
 mod error;
+mod grants;
 mod grpc;
 mod invitation_imports;
 mod invitations;
@@ -45,6 +47,7 @@ use std::sync::{
     atomic::{AtomicBool, Ordering},
 };
 
+use bus::RetrySteps;
 use cache::Cache;
 use db::{Database, DbErr, migration::Migration};
 use kernel::{Clock, Duration, SealKey, Time, Uuid};
@@ -91,6 +94,7 @@ struct Organisations {
     /// The time limit for one batch of rows in an import.
     rpc_timeout: std::time::Duration,
     webhooks: Arc<Webhooks>,
+    retry_steps: RetrySteps,
     /// The permission checks that wait for their query.
     checks: Batches<permissions::check::Holder>,
     /// The invitations that wait for their transaction.
@@ -120,6 +124,7 @@ impl Organisations {
             limits: Limits::of(&infra.settings),
             rpc_timeout: infra.settings.rpc_timeout,
             webhooks: Arc::new(Webhooks::new(&infra.settings)),
+            retry_steps: infra.settings.retry_steps.clone(),
             checks: Batches::default(),
             creations: Batches::default(),
             delivery_events: Batches::default(),
@@ -189,13 +194,14 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
     module
 }
 
-/// Deletes removals, and the answers kept for repeated requests, once they are a day old.
+/// Deletes the removals, removed applications and answers for repeated requests that nothing needs any more.
 fn forget_yesterday(database: Database, clock: Clock) -> Chore {
     Arc::new(move || {
         let database = database.clone();
         let now = clock.now();
         Box::pin(async move {
             entity::removal::prune(database.write(), now).await?;
+            entity::removed_application::prune(database.write(), now).await?;
             db::request::prune(&database, now - db::request::REMEMBERED).await
         })
     })

@@ -6,15 +6,16 @@
 pub(crate) mod accounts;
 pub(crate) mod begin_and_end;
 pub(crate) mod changes;
+mod consent;
 pub(crate) mod create;
 pub(crate) mod find_unused;
 pub(crate) mod get;
 pub(crate) mod get_mail;
 pub(crate) mod get_sign_in_policy;
-pub(crate) mod grants;
 pub(crate) mod list;
 pub(crate) mod list_own;
 pub(crate) mod list_removed;
+pub(crate) mod recipient;
 pub(crate) mod remove;
 pub(crate) mod remove_all;
 pub(crate) mod restore;

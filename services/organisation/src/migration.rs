@@ -20,13 +20,22 @@ use crate::{
 
 /// The tables, in all their formats.
 pub const TABLES: Tables = Tables {
-    steps: &[Step {
-        format: 2,
-        oldest_reader: 1,
-        sql: include_str!("migration/format_2.sql"),
-        postgres: "",
-        sqlite: "",
-    }],
+    steps: &[
+        Step {
+            format: 2,
+            oldest_reader: 1,
+            sql: include_str!("migration/format_2.sql"),
+            postgres: "",
+            sqlite: "",
+        },
+        Step {
+            format: 3,
+            oldest_reader: 1,
+            sql: include_str!("migration/format_3.sql"),
+            postgres: "",
+            sqlite: "",
+        },
+    ],
     format_0: Some(Format0 { migrations: 20, fill: from_format_0::fill }),
     ..Tables::new("organisation", include_str!("migration/tables.sql"))
 };
@@ -45,6 +54,9 @@ pub(crate) async fn insert_initial_rows(database: &Database, now: Time) -> Resul
         is_phone_exception: false,
         password_accounts: INHERIT,
         is_password_exception: false,
+        minimum_factor: INHERIT,
+        minimum_phone: INHERIT,
+        minimum_passwords: INHERIT,
         id: PLATFORM,
         parent_id: None,
         depth: 0,

@@ -4,6 +4,8 @@
 
 mod accounts;
 mod applications;
+mod clients;
+mod dice;
 mod refusals;
 mod tree;
 
@@ -17,21 +19,14 @@ use api::{
         service_account_service_server::ServiceAccountServiceServer,
         user_service_server::UserServiceServer, *,
     },
-    organisation::v1::{
-        access_request_service_client::AccessRequestServiceClient,
-        application_service_client::ApplicationServiceClient,
-        audit_service_client::AuditServiceClient,
-        invitation_import_service_client::InvitationImportServiceClient,
-        invitation_service_client::InvitationServiceClient,
-        membership_service_client::MembershipServiceClient,
-        organisation_service_client::OrganisationServiceClient,
-        permission_service_client::PermissionServiceClient, role_service_client::RoleServiceClient,
-        *,
-    },
+    organisation::v1::{invitation_service_client::InvitationServiceClient, *},
 };
 use bus::{Handler, Queue};
-use kernel::{Duration, Time, Uuid};
-use sea_orm::{ColumnTrait as _, EntityTrait as _, PaginatorTrait as _, QueryFilter as _};
+use kernel::{Clock, Duration, Strength, Time, Uuid};
+use sea_orm::{
+    ColumnTrait as _, DatabaseTransaction, DbErr, EntityTrait as _, PaginatorTrait as _,
+    QueryFilter as _,
+};
 use service::{Claims, Module};
 use testkit::{Bench, Connection, Served, eventually};
 use tokio_util::sync::CancellationToken;
@@ -39,17 +34,17 @@ use tonic::service::Routes;
 
 use accounts::Accounts;
 pub(crate) use applications::{ACTING, application_row};
+pub(crate) use dice::Dice;
 pub(crate) use refusals::{reason, violations};
 
 use crate::{
     Organisations,
     domain::{
-        rights::Grant,
         role::{RoleKey, Roles},
         span::Span,
     },
     entity::{audit_record, organisation::PLATFORM, person, role},
-    memberships::grants::{self, NewMembership},
+    grants::{Grant, Holding, Member, NewMember},
 };
 
 /// The running service with its environment.
@@ -182,11 +177,26 @@ impl Stage {
     /// Returns a signed-in person without memberships. A second call returns the same person with a new
     /// token.
     pub(crate) fn person(&self, email: &str) -> Account {
+        self.person_with(email, Strength::Password)
+    }
+
+    /// Returns a person whose session has this strength.
+    pub(crate) fn person_with(&self, email: &str, strength: Strength) -> Account {
         let id = self.accounts.enrolled(email);
         let clock = &self.service.clock;
         let name = email.split('@').next().unwrap_or_default().to_owned();
         let claims = Claims::person(id, clock.new_id(), email.to_owned(), name, clock.new_id());
-        self.who(id, email, self.bench.sign(claims))
+        self.who(id, email, self.bench.sign(Claims { acr: strength.acr().to_owned(), ..claims }))
+    }
+
+    /// Returns a person or a service account with a new token, of the highest strength.
+    pub(crate) fn renew(&self, who: &Account) -> Account {
+        if !who.email.is_empty() {
+            return self.person_with(&who.email, Strength::Strong);
+        }
+        let id = self.service.clock.new_id();
+        let claims = Claims::service(who.id, "program".to_owned(), String::new(), None, id);
+        self.who(who.id, "", self.bench.sign(claims))
     }
 
     /// Returns a client without an access token.
@@ -224,6 +234,18 @@ impl Stage {
     pub(crate) fn set_account_status(&self, who: &Account, status: UserStatus) {
         let mut users = self.accounts.users.lock().unwrap();
         users.get_mut(&who.email).unwrap().set_status(status);
+    }
+
+    /// Changes a person's account in the identity service.
+    pub(crate) fn change_account(&self, who: &Account, change: impl FnOnce(&mut User)) {
+        change(self.accounts.users.lock().unwrap().get_mut(&who.email).unwrap());
+    }
+
+    /// Returns the policy for a person's sign-in, as the identity service reads it.
+    pub(crate) async fn sign_in_policy(&self, who: Uuid) -> GetSignInPolicyResponse {
+        let request = GetSignInPolicyRequest { user_id: who.to_string(), ..Default::default() };
+        let mut client = self.account("identity", "clients.read").memberships();
+        client.get_sign_in_policy(request).await.unwrap().into_inner()
     }
 
     /// Changes the address of a person's account in the identity service.
@@ -311,14 +333,10 @@ impl Stage {
             let name = who.email.split('@').next().unwrap_or_default();
             person::remember(&*tx, who.id, &who.email, name, self.now()).await.unwrap();
         }
-        let new = NewMembership {
-            id: service.clock.new_id(),
-            is_service_account: who.email.is_empty(),
-            span: Span::default(),
-            now: service.clock.now(),
-        };
-        let grant = Grant::unchecked(roles);
-        grants::add_roles(&*tx, who.id, organisation, &grant, new).await.unwrap();
+        let offer = Holding::new(roles, Span::default());
+        add_unchecked(&tx, who.id, organisation, who.email.is_empty(), offer, &service.clock)
+            .await
+            .unwrap();
         tx.commit().await.unwrap();
     }
 
@@ -331,6 +349,30 @@ impl Stage {
         };
         who.permissions().check_permission(request).await.unwrap().into_inner().allowed
     }
+}
+
+/// Adds an offer to a membership, or creates one. No rules are checked.
+pub(crate) async fn add_unchecked(
+    tx: &DatabaseTransaction,
+    subject: Uuid,
+    organisation: Uuid,
+    is_service_account: bool,
+    offer: Holding,
+    clock: &Clock,
+) -> Result<(), DbErr> {
+    let id = clock.new_id();
+    let joined_at = clock.now();
+    let new = NewMember {
+        subject,
+        organisation,
+        id,
+        is_service_account,
+        lacks_consent: false,
+        joined_at,
+    };
+    let member = Member::lock(tx, subject, organisation).await?;
+    assert!(Grant::unchecked(member, new, offer).write(tx, joined_at).await?);
+    Ok(())
 }
 
 /// Starts the service, and returns it with its state. Both share one pool of database connections.
@@ -354,44 +396,5 @@ impl ReceivedEvents {
         let events = events.filter(|message| message.subject.to_string() == subject);
         let different: BTreeMap<_, _> = events.map(|it| (it.id, it.payload.clone())).collect();
         different.into_values().collect()
-    }
-}
-
-/// Clients of the gRPC services with this account's token.
-impl Account {
-    pub(crate) fn organisations(&self) -> OrganisationServiceClient<Connection> {
-        OrganisationServiceClient::new(self.connection.clone())
-    }
-
-    pub(crate) fn invitation_imports(&self) -> InvitationImportServiceClient<Connection> {
-        InvitationImportServiceClient::new(self.connection.clone())
-    }
-
-    pub(crate) fn memberships(&self) -> MembershipServiceClient<Connection> {
-        MembershipServiceClient::new(self.connection.clone())
-    }
-
-    pub(crate) fn roles(&self) -> RoleServiceClient<Connection> {
-        RoleServiceClient::new(self.connection.clone())
-    }
-
-    pub(crate) fn permissions(&self) -> PermissionServiceClient<Connection> {
-        PermissionServiceClient::new(self.connection.clone())
-    }
-
-    pub(crate) fn invitations(&self) -> InvitationServiceClient<Connection> {
-        InvitationServiceClient::new(self.connection.clone())
-    }
-
-    pub(crate) fn access_requests(&self) -> AccessRequestServiceClient<Connection> {
-        AccessRequestServiceClient::new(self.connection.clone())
-    }
-
-    pub(crate) fn applications(&self) -> ApplicationServiceClient<Connection> {
-        ApplicationServiceClient::new(self.connection.clone())
-    }
-
-    pub(crate) fn audit(&self) -> AuditServiceClient<Connection> {
-        AuditServiceClient::new(self.connection.clone())
     }
 }

@@ -78,8 +78,8 @@ fn live_all(seeds: Range<u64>, bench: impl AsyncFn() -> Bench) {
     }
 }
 
-fn range(text: &str) -> Range<u64> {
-    let (from, to) = text.split_once("..").expect("USHER_TEST_LIVES is two numbers: 17..18");
+pub(crate) fn range(text: &str) -> Range<u64> {
+    let (from, to) = text.split_once("..").expect("a range of seeds, such as 17..18");
     from.parse().unwrap()..to.parse().unwrap()
 }
 

@@ -575,6 +575,17 @@ impl Platform {
         self.service_account(name, scopes).await.1
     }
 
+    /// Returns a service account with the role `admin` at the platform. Unlike a person, it needs no second factor.
+    pub async fn program_admin(&self) -> Client {
+        let (id, token) = self.service_account("administration", &[]).await;
+        let owner = self.owner().await;
+        let member =
+            serde_json::json!({ "user_id": id, "roles": ["admin"], "is_service_account": true });
+        let members = format!("/api/organisations/{}/members", kernel::Uuid::nil());
+        owner.post(&members, &member).await.expect(201);
+        owner.with_token(&token)
+    }
+
     /// Creates a service account as the platform owner, and returns its identifier and a token.
     pub async fn service_account(&self, name: &str, scopes: &[&str]) -> (String, String) {
         use api::identity::v1::{

@@ -174,7 +174,7 @@ fn about_update() -> Operation {
         .refuses(409, &["INVITATION_ACCEPTED", "INVITATION_REVOKED", "INVITATION_EXPIRED"])
         .refuses(409, &["INVITATION_DECLINED", "INVITER_LOST_RIGHT", "ORGANISATION_ARCHIVED"])
         .refuses(409, &["DOMAIN_NOT_ALLOWED", "APPLICATION_WITHOUT_REDIRECT"])
-        .refuses(409, &["MEMBERSHIP_SUSPENDED", "SECOND_FACTOR_REQUIRED"])
+        .refuses(409, &["MEMBERSHIP_SUSPENDED", "SECOND_FACTOR_REQUIRED", "DIRECTORY_REQUIRED"])
 }
 
 /// `POST /api/organisation-invitations/{id}/reissue`: sends a new mail with a new link.

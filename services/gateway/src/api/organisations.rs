@@ -122,6 +122,7 @@ fn about_update() -> Operation {
         .answers::<Organisation>()
         .with_etag()
         .refuses(403, &["PERMISSION_MISSING", "SIGN_IN_POLICY_LOOSER"])
+        .refuses(409, &["SECOND_FACTOR_REQUIRED"])
         .refuses(404, &["ORGANISATION_NOT_FOUND"])
         .refuses(409, &["EXTERNAL_ID_EXISTS", "ORGANISATION_ARCHIVED"])
 }
@@ -163,6 +164,7 @@ fn about_move_to() -> Operation {
         .refuses(404, &["ORGANISATION_NOT_FOUND"])
         .refuses(409, &["ETAG_MISMATCH", "MOVE_POINTLESS", "DEPTH_EXCEEDED", "ROLE_LEFT_BEHIND"])
         .refuses(409, &["LAST_OWNER", "EXTERNAL_ID_EXISTS", "ORGANISATION_ARCHIVED"])
+        .refuses(409, &["SECOND_FACTOR_REQUIRED"])
 }
 
 fn service(call: &Call) -> OrganisationServiceClient<Peer> {

@@ -99,7 +99,7 @@ pub(super) async fn begin(
     lead(gateway, &begun.into_inner().challenge.unwrap_or_default().token, onward).await
 }
 
-/// Asks for the factor that the organisation of an invitation wants. Returns every other problem as it is.
+/// Asks for the factor that an organisation wants. Returns every other problem as it is.
 pub(super) async fn strengthen(
     gateway: &Gateway,
     person: &Auth,

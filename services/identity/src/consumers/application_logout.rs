@@ -5,7 +5,7 @@ use bus::Queue;
 use db::DbErr;
 use kernel::{Uuid, parse_id};
 use prost::Message as _;
-use service::{Consumer, Message, Refusal, WebhookAnswer, WebhookFailure, Webhooks};
+use service::{Consumer, Message, Refusal, RootSlots, WebhookAnswer, WebhookFailure, Webhooks};
 
 use crate::{
     Identity,
@@ -13,8 +13,8 @@ use crate::{
     openid::logout_token::{self, LogoutToken},
 };
 
-const QUEUE: Queue =
-    Queue { name: "identity.logouts", bindings: &["identity.session.logout.v1"], concurrency: 16 };
+pub(crate) const QUEUE: Queue =
+    Queue { name: "identity.logouts", bindings: &["identity.session.logout.v1"], concurrency: 64 };
 
 /// Returns the consumer that tells an application to sign a person out (OpenID Connect Back-Channel Logout,
 /// section 2.5).
@@ -26,15 +26,19 @@ const QUEUE: Queue =
 /// If an answer is lost, the application gets two tokens for the same session.
 pub(crate) fn consumer(identity: Identity, webhooks: Webhooks) -> Consumer {
     let webhooks = Arc::new(webhooks);
+    let slots = RootSlots::new(QUEUE);
     Consumer::new(QUEUE, move |message| {
-        let (identity, webhooks) = (identity.clone(), webhooks.clone());
-        async move { handle(&identity, &webhooks, message).await }
+        let identity = identity.clone();
+        let webhooks = webhooks.clone();
+        let slots = slots.clone();
+        async move { handle(&identity, &webhooks, &slots, message).await }
     })
 }
 
 pub(crate) async fn handle(
     identity: &Identity,
     webhooks: &Webhooks,
+    slots: &RootSlots,
     message: Message,
 ) -> Result<(), Refusal> {
     let event = ApplicationLogoutDue::decode(message.payload.as_slice());
@@ -46,7 +50,8 @@ pub(crate) async fn handle(
     }
     let written = logout_token::write(identity, event).await;
     let written = written.map_err(|error| Refusal::Retry(format!("no logout token: {error:?}")))?;
-    let Some(LogoutToken { url, token }) = written else { return Ok(()) };
+    let Some(LogoutToken { url, token, root }) = written else { return Ok(()) };
+    let _slot = slots.take(root)?;
     // A JWT has only characters that a form need not encode.
     match webhooks.post_form(&url, format!("logout_token={token}")).await {
         Ok(answer) if answer.status.is_success() => {

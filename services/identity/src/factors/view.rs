@@ -1,11 +1,12 @@
 use api::identity::v1::{FactorChallenge, FactorGoal, FactorKind, FactorStep};
+use kernel::Strength;
 
 use super::{app, codes, recovery_codes};
 use crate::{
     Identity,
     entity::factor,
     error::Error,
-    gate::{Challenge, Goal, Step},
+    gate::{Challenge, Goal, Rules, Step},
     verifications::is_phone,
 };
 
@@ -23,6 +24,7 @@ pub(super) async fn describe(
         goal: FactorGoal::from(progress.goal).into(),
         user_id: user.id.to_string(),
         phone_required: progress.rules.requires_phone,
+        demanded_by: demanded_by(identity, challenge, step).await.unwrap_or_default(),
         ..Default::default()
     };
     if let Some(recipient) = codes::recipient(challenge, step) {
@@ -61,6 +63,25 @@ pub(super) async fn describe(
     kinds.sort();
     kinds.dedup();
     Ok(FactorChallenge { kinds: kinds.into_iter().map(i32::from).collect(), ..answer })
+}
+
+/// Returns the name of the organisation whose policy demands a step.
+///
+/// The step does not depend on the name, so it goes without one if the organisation service is unavailable.
+async fn demanded_by(identity: &Identity, challenge: &Challenge, step: Step) -> Option<String> {
+    let needed = match (challenge.progress.goal, step) {
+        (Goal::Confirm | Goal::AddFactor | Goal::ChangePhone, _) => return None,
+        (_, Step::Password | Step::Done) => return None,
+        (_, Step::Phone | Step::ConfirmPhone) => None,
+        (_, Step::Code(_)) => Some(Strength::Code),
+        (_, Step::Strong | Step::SetUp) => Some(Strength::Strong),
+    };
+    if needed.is_some_and(|needed| challenge.progress.rules.strength < needed) {
+        return None;
+    }
+    let demands = Rules::ask_demands(identity, challenge.user.id, None).await.ok()?;
+    let Some(needed) = needed else { return Some(demands.phone_demanded_by) };
+    (Rules::from(demands.sign_in_policy?).strength >= needed).then_some(demands.factor_demanded_by)
 }
 
 impl From<Step> for FactorStep {

@@ -1,5 +1,5 @@
 use api::organisation::v1::{
-    GetSignInPolicyRequest, SignInFactor, SignInPolicy,
+    GetSignInPolicyRequest, GetSignInPolicyResponse, SignInFactor, SignInPolicy,
     membership_service_client::MembershipServiceClient,
 };
 use kernel::{Malformed, Strength, Uuid};
@@ -46,6 +46,15 @@ impl Rules {
         user: Uuid,
         joining: Option<Uuid>,
     ) -> Result<SignInPolicy, Error> {
+        Ok(Self::ask_demands(identity, user, joining).await?.sign_in_policy.unwrap_or_default())
+    }
+
+    /// Returns the rules of a person, with the names of the organisations that demand them.
+    pub(crate) async fn ask_demands(
+        identity: &Identity,
+        user: Uuid,
+        joining: Option<Uuid>,
+    ) -> Result<GetSignInPolicyResponse, Error> {
         let auth = identity.own_auth("clients.read")?;
         let mut memberships = MembershipServiceClient::new(identity.peers.organisation(auth));
         let request = GetSignInPolicyRequest {
@@ -53,9 +62,11 @@ impl Rules {
             organisation_id: joining.map(|id| id.to_string()).unwrap_or_default(),
         };
         match memberships.get_sign_in_policy(request).await {
-            Ok(answer) => Ok(answer.into_inner().sign_in_policy.unwrap_or_default()),
+            Ok(answer) => Ok(answer.into_inner()),
             // During an upgrade, an earlier release may answer. It has no such rules.
-            Err(status) if status.code() == Code::Unimplemented => Ok(SignInPolicy::default()),
+            Err(status) if status.code() == Code::Unimplemented => {
+                Ok(GetSignInPolicyResponse::default())
+            }
             Err(status) => Err(Error::Peer(Box::new(status))),
         }
     }

@@ -2,7 +2,7 @@ use api::{
     identity::v1::SignInOrganisation,
     organisation::v1::{
         Application, ApplicationRegistration, ClientAccess, GetClientRequest, GetClientResponse,
-        application_service_client::ApplicationServiceClient,
+        SignInPolicy, application_service_client::ApplicationServiceClient,
     },
 };
 use kernel::{Uuid, parse_id};
@@ -21,6 +21,8 @@ use crate::{
 pub(super) struct Client {
     pub id: Uuid,
     pub application: Application,
+    /// The root of the application's organisation.
+    pub root: Uuid,
     pub access: Vec<ClientAccess>,
     /// True if `access` leaves organisations out.
     pub has_more_access: bool,
@@ -52,13 +54,17 @@ pub(super) async fn find(
         roles,
         sign_in_policy,
         has_more_access,
+        root_id,
     } = answer;
     let rules = sign_in_policy.unwrap_or_default().into();
     let application = application.unwrap_or_default();
     let id = parse_id(&application.id)
         .map_err(|_| Error::Internal("an application without an identifier".to_owned()))?;
+    // Usher 0.2.0 names no root.
+    let root = parse_id(&root_id).or(parse_id(&application.organisation_id)).unwrap_or(id);
     Ok(Some(Client {
         id,
+        root,
         application,
         access,
         has_more_access,
@@ -139,6 +145,16 @@ impl Client {
             && client_scope::are_allowed(&session.scope, allowed)
             && claims::are_allowed(&session.claims, allowed)
             && claims::are_allowed(&session.id_token_claims, allowed)
+    }
+
+    /// Leaves out the access at organisations whose policy a sign-in does not satisfy.
+    pub(super) fn retain_access_of(&mut self, session: &client_session::Model) {
+        let strength = Methods::read(&session.methods).strength();
+        self.access.retain(|access| {
+            let policy =
+                SignInPolicy { sign_in_factor: access.sign_in_factor, ..Default::default() };
+            strength >= Rules::from(policy).strength
+        });
     }
 
     /// Returns true if everybody can create an account for the application.

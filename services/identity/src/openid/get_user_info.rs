@@ -17,7 +17,8 @@ pub(crate) async fn get_user_info(
     let mut known = claims::of_person(user, &session, &session.scope, &session.claims);
     // The scope `organisations` includes the roles.
     if claims::contain(&session.scope, &session.claims, "roles") {
-        let client = client::find_of(identity, &session).await?;
+        let mut client = client::find_of(identity, &session).await?;
+        client.retain_access_of(&session);
         known.roles = client.roles.clone();
         known.has_roles = true;
         if session.has_scope("organisations") {

@@ -1,4 +1,5 @@
 use api::{identity::v1::ApplicationLogoutDue, organisation::v1::GetClientRequest};
+use kernel::Uuid;
 use serde_json::json;
 use url::Url;
 
@@ -12,6 +13,8 @@ const LIFE: i64 = 120;
 pub(crate) struct LogoutToken {
     pub url: Url,
     pub token: String,
+    /// The root of the application's organisation.
+    pub root: Uuid,
 }
 
 /// Writes the logout token that tells an application to sign a person out (OpenID Connect Back-Channel
@@ -38,5 +41,5 @@ pub(crate) async fn write(
         "sid": session_id,
         "events": { "http://schemas.openid.net/event/backchannel-logout": {} },
     });
-    Ok(Some(LogoutToken { url, token: jwt::sign(&key, "logout+jwt", claims)? }))
+    Ok(Some(LogoutToken { url, root: client.root, token: jwt::sign(&key, "logout+jwt", claims)? }))
 }

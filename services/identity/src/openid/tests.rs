@@ -169,6 +169,7 @@ fn access(organisation: u128) -> ClientAccess {
         roles: vec!["user".to_owned()],
         organisation_external_id: format!("URN-{organisation}"),
         permissions: vec!["people.read".to_owned()],
+        sign_in_factor: 0,
     }
 }
 

@@ -106,6 +106,8 @@ impl MembershipService for FakeOrganisations {
             Some(code) => Err(Status::new(code, "no rules")),
             None => Ok(Response::new(GetSignInPolicyResponse {
                 sign_in_policy: Some(state.sign_in_policy),
+                factor_demanded_by: "School A".to_owned(),
+                phone_demanded_by: "School B".to_owned(),
             })),
         }
     }
@@ -156,7 +158,8 @@ impl ApplicationService for FakeOrganisations {
         };
         Ok(Response::new(GetClientResponse {
             has_more_access: false,
-            sign_in_policy: None,
+            sign_in_policy: Some(state.sign_in_policy),
+            root_id: String::new(),
             application: Some(client.application),
             authenticated: client_secret == client.secret,
             roles: Vec::new(),

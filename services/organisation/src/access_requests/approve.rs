@@ -11,14 +11,15 @@ use crate::{
     Organisations, access_requests,
     call::Call,
     change::Change,
-    domain::{access_request::Reason, span::Span},
+    domain::{access_request::Reason, rights::Rights},
     entity::{
         access_request::{Model, State},
         application, invitation, membership,
     },
     error::Error,
-    invitations::{joining, offer::OfferGrant, settlement},
-    memberships::grants::{Origin, Recipient},
+    grants::Holding,
+    invitations::{joining, settlement},
+    memberships::recipient::{Origin, Recipient},
 };
 
 /// Approves an access request and grants what it asks for.
@@ -47,7 +48,9 @@ pub(crate) async fn approve(
     let change = service.begin(call).await?;
     let visible = access_requests::find_visible_to(&*change, id, call, change.now).await?;
     let found = visible.ok_or(Error::AccessRequestNotFound)?;
-    let grant = lock_and_authorise(&change, call, &found).await?;
+    let rights = lock_both(&change, call, &found).await?;
+    let offer = authorise(&change, call, &found, &rights).await?;
+    let grantor = call.grantor(&rights, found.requester_id);
     let decision =
         Decision { by: Some(call.subject), reason: reason.as_str(), ..Default::default() };
     if !lifecycle::conclude(&change, &found, State::Approved, decision).await? {
@@ -56,32 +59,22 @@ pub(crate) async fn approve(
     if let Some(id) = found.invitation_id {
         let invitation = invitation::Entity::find_by_id(id).one(&*change).await?;
         let invitation = invitation.ok_or(Error::InvitationNotFound)?;
-        joining::fulfil(service, &change, &invitation, &grant).await?;
+        joining::fulfil(service, &change, &invitation, &grantor, offer).await?;
     } else {
         let (subject, organisation) = (found.requester_id, found.organisation_id);
         let origin = Origin::AccessRequest(found.id);
-        let requester = Recipient { subject, organisation, origin };
-        match &grant.access {
-            Some((application, roles)) => {
-                requester.give_access(&change, *application, roles).await?;
-            }
-            None => requester.give_roles(service, &change, &grant.roles, Span::default()).await?,
-        }
+        let requester = Recipient { subject, organisation, origin, keeps_access: false };
+        requester.give(service, &change, &grantor, offer).await?;
         settlement::settle_offered(&change, subject, organisation).await?;
     }
     let access_request = Some(reload(&change, &found).await?);
     change.commit(ApproveAccessRequestResponse { access_request }).await
 }
 
-/// Checks that the caller may grant the request and the requester may have it, and locks both.
+/// Locks the memberships of the caller and the requester, and returns the caller's rights.
 ///
-/// The locks last until the end of the transaction. A demotion, the end of a membership and the removal of an
-/// application therefore happen before or after it. Returns what the request asks for, as it is now.
-async fn lock_and_authorise(
-    change: &Change<'_>,
-    call: &Call,
-    found: &Model,
-) -> Result<OfferGrant, Error> {
+/// A demotion and the end of a membership therefore happen before or after this transaction.
+async fn lock_both(change: &Change<'_>, call: &Call, found: &Model) -> Result<Rights, Error> {
     let Model { requester_id, organisation_id, .. } = *found;
     settlement::lock_offered(change, requester_id, organisation_id).await?;
     // The grant changes the requester's membership. If two people decide on each other's requests, both
@@ -91,7 +84,20 @@ async fn lock_and_authorise(
     }
     let rights = membership::lock_rights(change, call.subject, organisation_id, change.now).await?;
     membership::lock_membership(change, requester_id, organisation_id).await?;
-    let grant = require_to_decide(change, call, found, &rights).await?;
+    Ok(rights)
+}
+
+/// Checks that the caller may grant the request and the requester may have it. Returns what it asks for, as it is now.
+///
+/// A requested application cannot be removed before the transaction ends.
+async fn authorise(
+    change: &Change<'_>,
+    call: &Call,
+    found: &Model,
+    rights: &Rights,
+) -> Result<Holding, Error> {
+    let Model { requester_id, organisation_id, .. } = *found;
+    let offer = require_to_decide(change, call, found, rights).await?;
     require_pending(found, change.now)?;
     if let Some(application) = found.requested_application() {
         let usable = application::find_usable(&**change, application, organisation_id).await?;
@@ -101,9 +107,17 @@ async fn lock_and_authorise(
     } else {
         require_domain(change, requester_id, organisation_id).await?;
     }
-    let grant = grant.ok_or(Error::RoleNotFound)?;
+    let offer = offer.ok_or(Error::RoleNotFound)?;
     if found.invitation_id.is_none() && !leaving::lock_requester(change, found).await? {
         return Err(Error::MemberRequired);
     }
-    Ok(grant)
+    // A proposal is about one membership. The person has not asked for a new one.
+    if found.proposed_by.is_some()
+        && membership::find_not_ended(&**change, requester_id, organisation_id, change.now)
+            .await?
+            .is_none()
+    {
+        return Err(Error::MemberRequired);
+    }
+    Ok(offer)
 }

@@ -186,7 +186,7 @@ async fn lock_member_and_find_role(
         return Err(Error::MemberRequired);
     }
     let role = find_organisation_role(change, &held, organisation, key).await?;
-    rights.grant(Roles::from_iter([role.clone()]), call.giver(), found.expires_at)?;
+    rights.require_to_give(&Roles::from_iter([role.clone()]), call.giver(), found.expires_at)?;
     Ok(role)
 }
 

@@ -8,7 +8,6 @@ use sea_orm::{ConnectionTrait, QueryOrder as _, QuerySelect as _, entity::prelud
 
 use super::{require_pending, view};
 use crate::{
-    applications::Grantor,
     call::Call,
     domain::{
         permission::Permission,
@@ -21,7 +20,8 @@ use crate::{
         invitation, membership, role,
     },
     error::Error,
-    invitations::offer::{OfferGrant, ResolvedOffer},
+    grants::{Grantor, Holding},
+    invitations::offer::ResolvedOffer,
 };
 
 /// The facts about some requests that say who may decide on them.
@@ -102,7 +102,7 @@ impl RequestFacts {
         subject: Uuid,
         rights: &Rights,
         giver: Giver,
-    ) -> Result<Option<OfferGrant>, Error> {
+    ) -> Result<Option<Holding>, Error> {
         if self.excluded(found).contains(&subject) {
             return Err(Error::OwnRequest);
         }
@@ -115,7 +115,7 @@ impl RequestFacts {
             Some(member) => member.expires_at,
             None => self.invitation_of(found).and_then(|it| it.membership_expires_at),
         };
-        Ok(self.resolve(found).map(|offer| offer.grant(&grantor, until)).transpose()?)
+        Ok(self.resolve(found).map(|offer| offer.authorise(&grantor, until)).transpose()?)
     }
 
     fn invitation_of(&self, found: &Model) -> Option<&invitation::Model> {

@@ -3,7 +3,8 @@
 use api::organisation::v1::AccessChanged;
 use kernel::Uuid;
 use sea_orm::{
-    ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::Expr,
+    ExprTrait as _, IntoActiveModel as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
+    sea_query::Expr,
 };
 use service::Event;
 
@@ -13,11 +14,14 @@ use crate::{
         ancestor,
         application::{self, Column},
         application_access::{self, Column as Access},
+        removed_application,
     },
 };
 
 /// The `type` in the body of a call.
 pub(crate) const TYPE: &str = "access.changed";
+
+const KEY: &str = "organisation.application.callback.v1";
 
 /// Calls an application about one person.
 pub(super) async fn about_access(
@@ -46,6 +50,30 @@ pub(crate) async fn about_person(change: &Change<'_>, subject: Uuid) -> Result<(
 /// Tells an application to compare everybody.
 pub(crate) async fn about_application(change: &Change<'_>, application: Uuid) -> Result<(), DbErr> {
     publish(change, Column::Id.eq(application), None).await
+}
+
+/// Tells an application that it is being removed, so that nobody has access. Its URL and secret are kept for this call.
+pub(super) async fn about_removal(
+    change: &Change<'_>,
+    application: &application::Model,
+) -> Result<(), DbErr> {
+    if application.access_url.is_empty() {
+        return Ok(());
+    }
+    let id = application.id;
+    let row = removed_application::Model {
+        id,
+        organisation_id: application.organisation_id,
+        access_url: application.access_url.clone(),
+        secret_generation: application.secret_generation,
+        removed_at: change.now,
+    };
+    removed_application::Entity::insert(row.into_active_model())
+        .exec_without_returning(&**change)
+        .await?;
+    let event =
+        AccessChanged { application_id: id.to_string(), user_id: String::new(), is_removed: true };
+    change.publish([Event::required(KEY, id, &event)]).await
 }
 
 /// Tells the applications that people use at an organisation to compare everybody.
@@ -80,10 +108,12 @@ async fn publish(
         .filter(Column::AccessUrl.ne(""));
     let user_id = subject.map(|id| id.to_string()).unwrap_or_default();
     for id in called.into_tuple::<Uuid>().all(&**change).await? {
-        let event = AccessChanged { application_id: id.to_string(), user_id: user_id.clone() };
-        change
-            .publish([Event::required("organisation.application.callback.v1", id, &event)])
-            .await?;
+        let event = AccessChanged {
+            application_id: id.to_string(),
+            user_id: user_id.clone(),
+            is_removed: false,
+        };
+        change.publish([Event::required(KEY, id, &event)]).await?;
     }
     Ok(())
 }

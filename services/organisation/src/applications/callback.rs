@@ -2,13 +2,54 @@
 
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use bus::Queue;
-use kernel::Uuid;
+use kernel::{Sealed, Uuid};
 use ring::hmac;
-use sea_orm::DbErr;
-use service::{Message, Refusal, WebhookAnswer, WebhookFailure};
+use sea_orm::{DbErr, EntityTrait as _};
+use service::{Message, Refusal, RootSlots, WebhookAnswer, WebhookFailure};
 
 use super::callback_url::CallbackUrl;
-use crate::{Organisations, entity::application};
+use crate::{
+    Organisations,
+    entity::{application, organisation, removed_application},
+};
+
+/// The receiver of a callback.
+pub(crate) struct Endpoint {
+    url: CallbackUrl,
+    /// The value from which the application's callback secret is derived.
+    seed: Sealed,
+    /// The organisation of the application.
+    organisation: Uuid,
+}
+
+impl Endpoint {
+    /// Returns a URL of an application. Refuses it if the application has removed its host since it was stored.
+    pub(crate) fn of(application: &application::Model, url: &str) -> Result<Self, Refusal> {
+        let url = parse(url)?;
+        if !application.takes_callbacks_at(&url.host()) {
+            let why = "the application has not registered the callback's host";
+            return Err(Refusal::Reject(why.to_owned()));
+        }
+        Ok(Self {
+            url,
+            seed: application.callback_seed(),
+            organisation: application.organisation_id,
+        })
+    }
+
+    /// Returns the access URL that an application had when it was removed.
+    pub(crate) fn of_removed(removed: &removed_application::Model) -> Result<Self, Refusal> {
+        Ok(Self {
+            url: parse(&removed.access_url)?,
+            seed: Sealed { id: removed.id, generation: removed.secret_generation },
+            organisation: removed.organisation_id,
+        })
+    }
+}
+
+fn parse(url: &str) -> Result<CallbackUrl, Refusal> {
+    CallbackUrl::parse(url).map_err(|error| Refusal::Reject(error.to_string()))
+}
 
 /// Sends the callback for a message of a queue.
 ///
@@ -20,28 +61,30 @@ use crate::{Organisations, entity::application};
 /// the request is sent again, until the last attempt has failed.
 ///
 /// If an answer is lost, the application gets the same callback twice. Both requests have the same
-/// `webhook-id`.
+/// `webhook-id`. While the application's root has no free slot, the message is deferred.
 pub(crate) async fn send(
     service: &Organisations,
-    queue: &Queue,
+    slots: &RootSlots,
     message: &Message,
-    application: &application::Model,
-    url: &str,
+    endpoint: &Endpoint,
     body: String,
 ) -> Result<(), Refusal> {
-    let callback = parse_registered(application, url)?;
+    let owner = organisation::Entity::find_by_id(endpoint.organisation);
+    let owner = owner.one(service.database.read()).await.map_err(retry)?;
+    let _slot = slots.take(owner.map_or(endpoint.organisation, |it| it.root_id))?;
     let sent_at = service.clock.now().timestamp();
     let signed = format!("{}.{sent_at}.{body}", message.id);
-    let keys = application.callback_keys(&service.callback_key);
+    // The application knows one of the keys: the first, or another if its secret is older than the service's key.
+    let keys = service.callback_key.secrets(endpoint.seed);
     let signatures: Vec<_> = keys.map(|key| sign(&key, &signed)).collect();
     let headers = [
         ("webhook-id", message.id.to_string()),
         ("webhook-timestamp", sent_at.to_string()),
         ("webhook-signature", signatures.join(" ")),
     ];
-    match service.webhooks.post(callback.url(), &headers, body).await {
+    match service.webhooks.post(endpoint.url.url(), &headers, body).await {
         Ok(answer) if answer.status.is_success() => {
-            mark_handled(service, queue, message.id).await.map_err(retry)
+            mark_handled(service, slots.queue(), message.id).await.map_err(retry)
         }
         Ok(answer) if answer.status == http::StatusCode::GONE => Err(Refusal::Reject(
             "the application answered 410: it does not want this callback".to_owned(),
@@ -57,17 +100,6 @@ pub(crate) async fn send(
 /// Lets a message be handled again after an error of the database.
 pub(crate) fn retry(error: DbErr) -> Refusal {
     Refusal::Retry(error.to_string())
-}
-
-/// Parses the callback URL, and refuses it if its host is no longer registered.
-///
-/// The application may have removed the host since the URL was stored.
-fn parse_registered(application: &application::Model, url: &str) -> Result<CallbackUrl, Refusal> {
-    let callback = CallbackUrl::parse(url).map_err(|error| Refusal::Reject(error.to_string()))?;
-    if application.takes_callbacks_at(&callback.host()) {
-        return Ok(callback);
-    }
-    Err(Refusal::Reject("the application has not registered the callback's host".to_owned()))
 }
 
 pub(crate) fn sign(key: &[u8], signed: &str) -> String {

@@ -72,6 +72,7 @@ pub(crate) async fn create(
         client_secret_hash: Set(client_secret.as_deref().map(application::hash_client_secret)),
         earlier_client_secret_hash: Set(None),
         earlier_client_secret_expires_at: Set(None),
+        registration_closed_at: Set(None),
         version: Set(1),
         created_at: Set(now),
         updated_at: Set(now),

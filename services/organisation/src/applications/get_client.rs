@@ -1,4 +1,4 @@
-use api::organisation::v1::{GetClientRequest, GetClientResponse};
+use api::organisation::v1::{self as proto, ClientAccess, GetClientRequest, GetClientResponse};
 use kernel::{Fields, parse_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
@@ -9,10 +9,12 @@ use super::{
 use crate::{
     Organisations,
     call::Call,
+    domain::sign_in_policy::SignInPolicy,
     entity::{
         application,
         organisation::{self, Column as Organisation, PLATFORM},
-        role, sign_in_policy,
+        role,
+        sign_in_policy::{self, Demands},
     },
     error::Error,
 };
@@ -49,13 +51,13 @@ pub(crate) async fn get_client(
         .find_also_related(organisation::Entity);
     let found = found.one(database).await?.ok_or(Error::ApplicationNotFound)?;
     let (mut found, default, owner) = found;
+    let root_id = owner.as_ref().map(|owner| owner.root_id.to_string()).unwrap_or_default();
     // Nobody signs in to an application whose organisation is archived.
     found.is_open &= owner.is_some_and(|owner| owner.archived_by.is_none());
     let mut access = Vec::new();
     let mut roles = Vec::new();
     let mut policy = None;
     if let Some(user) = user {
-        policy = Some(sign_in_policy::of_person(database, user, now).await?.into());
         let first = held::organisations(&found, user, now)
             .apply_if(only_at, |rows, id| rows.filter(Organisation::Id.eq(id)))
             // The claim `roles` needs the application's own organisation, however many there are.
@@ -64,6 +66,8 @@ pub(crate) async fn get_client(
             .order_by_asc(Organisation::Id)
             .limit(MAX_ORGANISATIONS as u64 + 1);
         access = held::access_at(database, &found, user, first).await?;
+        let demands = sign_in_policy::of_person(database, user, now).await?;
+        policy = Some(apply_demands(&demands, &found, &mut access, only_at.is_some()).into());
         roles = match (access.first(), only_at) {
             (None, _) => Vec::new(),
             (Some(chosen), Some(_)) if found.is_organisation_needed => chosen.roles.clone(),
@@ -88,7 +92,30 @@ pub(crate) async fn get_client(
         roles,
         sign_in_policy: policy,
         has_more_access,
+        root_id,
     })
+}
+
+/// Notes the factor that each access needs, and returns the policy for the sign-in as a whole.
+///
+/// An organisation's policy counts for it if the application is its own, or if the person cannot sign in on behalf
+/// of a laxer one.
+fn apply_demands(
+    demands: &Demands,
+    application: &application::Model,
+    access: &mut [ClientAccess],
+    is_chosen: bool,
+) -> SignInPolicy {
+    let mut policies = Vec::new();
+    for access in access {
+        let policy = demands.policy_at(parse_id(&access.organisation_id).unwrap_or_default());
+        access.sign_in_factor = proto::SignInPolicy::from(policy).sign_in_factor;
+        policies.push(policy);
+    }
+    let needs_access = is_chosen || !application.is_open || application.is_organisation_needed;
+    let laxest =
+        policies.into_iter().filter(|_| needs_access).min_by_key(|it| (it.factor, it.phone));
+    demands.policy_at(application.organisation_id).strictest(laxest.unwrap_or_default())
 }
 
 #[cfg(test)]

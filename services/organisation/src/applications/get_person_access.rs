@@ -3,7 +3,7 @@ use db::PageRequest;
 use kernel::{Fields, parse_id};
 use sea_orm::EntityTrait as _;
 
-use super::{find_visible_to, held};
+use super::{find_visible_to, held, is_removed};
 use crate::{
     Organisations,
     call::Call,
@@ -14,7 +14,7 @@ use crate::{
 
 /// Returns the claims that a token of an application would have for a person, one page of organisations at a time.
 ///
-/// Needs `members.read` at the application's organisation.
+/// Needs `members.read` at the application's organisation. Nobody has access to an application that was just removed.
 pub(crate) async fn get_person_access(
     service: &Organisations,
     call: &Call,
@@ -32,7 +32,10 @@ pub(crate) async fn get_person_access(
     let database = service.database.read();
     let now = service.clock.now();
     let found = application::Entity::find_by_id(application).find_also_related(role::Entity);
-    let (found, default) = found.one(database).await?.ok_or(Error::ApplicationNotFound)?;
+    let Some((found, default)) = found.one(database).await? else {
+        let is_removed = is_removed(database, call, application, now).await?;
+        return Err(if is_removed { Error::AccessNotFound } else { Error::ApplicationNotFound });
+    };
     let rights = call.rights(database, found.organisation_id, now).await?;
     // An archived organisation gives no rights, but its back ends must learn that nobody has access now.
     if !rights.allow_from(0, Permission::MembersRead) {

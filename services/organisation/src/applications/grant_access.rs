@@ -1,8 +1,8 @@
 use api::organisation::v1::{GrantApplicationAccessRequest, GrantApplicationAccessResponse};
-use kernel::{Fields, Uuid, parse_id};
+use kernel::{Fields, parse_id};
 use sea_orm::EntityTrait as _;
 
-use super::{Grantor, announce_access, invited};
+use super::{announce_access, invited};
 use crate::{
     Organisations,
     audit::write::Record,
@@ -10,10 +10,11 @@ use crate::{
     change::Change,
     domain::{
         permission::Permission,
-        role::{Role, RoleKey, Roles},
+        role::{RoleKey, Roles},
     },
-    entity::{application, application_access, membership, organisation, person, role},
+    entity::{application, application_access, organisation, person, role},
     error::Error,
+    grants::{Holding, Member},
     invitations::edit,
 };
 
@@ -21,7 +22,7 @@ use crate::{
 /// role.
 ///
 /// Needs `applications.grant` at the organisation of the membership, which must be able to use the application.
-/// [`Grantor::grant_access`] has the rules for the roles that are added. Roles that the member has can stay,
+/// [`crate::grants::Grantor::require`] has the rules for the roles that are added. Roles that the member has can stay,
 /// whoever gave them. If the organisation requires approvals, a person must request further roles instead.
 ///
 /// For a person who is only invited, it changes the invitation ([`edit::apply`]), unless that is for another
@@ -60,33 +61,35 @@ pub(crate) async fn grant_access(
     let roles = find_roles(&change, &found.application, &keys).await?;
     let offer = invited::lock_invitation(&change, subject, organisation).await?;
     // Nobody changes the access of this member before the transaction ends.
-    let is_member = membership::lock_membership(&change, subject, organisation).await?;
+    let member = Member::lock(&change, subject, organisation).await?;
     if let Some(offer) =
-        offer.filter(|it| !is_member && it.application_id.is_none_or(|id| id == application))
+        offer.filter(|it| member.is_none() && it.application_id.is_none_or(|id| id == application))
     {
         let wanted = invited::offering(application, roles.keys());
         let changed = edit::apply(service, &change, call, &rights, &offer, wanted).await?;
         let access = Some(invited::to_access(changed, "", change.now));
         return change.commit(GrantApplicationAccessResponse { access }).await;
     }
-    let held = application_access::of(subject, organisation, application).all(&*change).await?;
-    let is_held = |role: &Role| held.iter().any(|row| row.role_id == role.id);
-    let added = roles.iter().filter(|role| !is_held(role)).cloned().collect();
-    let grantor = Grantor { kind: call.giver(), rights: &rights, to_self: subject == call.subject };
-    let grant = grantor.grant_access(&found, added)?;
-    if !is_member {
+    let grantor = call.grantor(&rights, subject);
+    let Some(member) = member else {
+        grantor.require(&Holding::default().with_access(&found, roles))?;
         return Err(Error::MemberRequired);
-    }
-    if !grant.roles().is_empty() {
-        require_no_approval(&change, subject, organisation).await?;
+    };
+    let after = member.holding().clone().with_access(&found, roles.clone());
+    let grant = grantor.change(&member, after, change.now)?;
+    let held = member.holding().access.get(&application);
+    let gains = roles.iter().any(|role| held.is_none_or(|held| !held.roles.contains(role.id)));
+    if gains
+        && !member.row().is_service_account
+        && organisation::invitation_policy(&*change, organisation).await?.approval_required()
+    {
+        return Err(Error::ApprovalRequired);
     }
     if !application::lock_against_removal(&change, application).await? {
         return Err(Error::ApplicationNotFound);
     }
-    let since = held.iter().map(|row| row.created_at).min().unwrap_or(change.now);
-    application_access::withdraw_others(&*change, subject, organisation, application, &roles)
-        .await?;
-    application_access::grant(&*change, subject, organisation, application, &grant, since).await?;
+    change.write(&grant).await?;
+    let since = held.and_then(|held| held.since).unwrap_or(change.now);
     let key = "organisation.application_access.granted.v1";
     announce_access(&change, key, (subject, organisation, application)).await?;
     let record = Record::of("application_access", subject, organisation);
@@ -96,20 +99,6 @@ pub(crate) async fn grant_access(
     let key = (subject, organisation, application);
     let access = application_access::to_proto(key, person, roles.keys(), since);
     change.commit(GrantApplicationAccessResponse { access: Some(access) }).await
-}
-
-/// Refuses further rights for a person if the organisation wants an approval for them.
-async fn require_no_approval(
-    change: &Change<'_>,
-    subject: Uuid,
-    organisation: Uuid,
-) -> Result<(), Error> {
-    if !organisation::invitation_policy(&**change, organisation).await?.approval_required() {
-        return Ok(());
-    }
-    let member = membership::Entity::find_by_id((subject, organisation)).one(&**change).await?;
-    let is_person = member.is_some_and(|it| !it.is_service_account);
-    if is_person { Err(Error::ApprovalRequired) } else { Ok(()) }
 }
 
 /// Returns the requested roles of the application, or its default role.

@@ -11,7 +11,7 @@ use sea_orm::{
     sea_query::{Expr, Query, SelectStatement},
 };
 
-use super::invited;
+use super::{invited, is_removed};
 use crate::{
     Organisations,
     call::Call,
@@ -78,7 +78,14 @@ pub(crate) async fn list_access(
     let Some(application) = application else {
         return applications_of(database, user.unwrap_or(call.subject), organisation, page).await;
     };
-    let application = find_application(database, application, organisation, recursive).await?;
+    let Some(application) =
+        find_application(database, application, organisation, recursive).await?
+    else {
+        return match is_removed(database, call, application, service.clock.now()).await? {
+            true => Ok(ListApplicationAccessResponse::default()),
+            false => Err(Error::ApplicationNotFound),
+        };
+    };
     let people = People { application, organisation, recursive, user, query };
     let mut answer = people.page(database, page, include_invited, service.clock.now()).await?;
     if recursive {
@@ -98,14 +105,13 @@ async fn find_application(
     id: Uuid,
     organisation: Uuid,
     recursive: bool,
-) -> Result<application::Model, Error> {
+) -> Result<Option<application::Model>, DbErr> {
     if let Some(usable) = application::find_usable(connection, id, organisation).await? {
-        return Ok(usable.application);
+        return Ok(Some(usable.application));
     }
     let below = application::Entity::find_by_id(id)
         .filter(application::Column::OrganisationId.in_subquery(ancestor::subtree(organisation)));
-    let found = if recursive { below.one(connection).await? } else { None };
-    found.ok_or(Error::ApplicationNotFound)
+    if recursive { below.one(connection).await } else { Ok(None) }
 }
 
 /// The people of one application.

@@ -5,7 +5,7 @@ use kernel::{Fields, Uuid, parse_id};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 use service::Event;
 
-use super::find_managed;
+use super::{access_calls, find_managed};
 use crate::{
     Organisations,
     access_requests::lifecycle::{self, Decision},
@@ -20,12 +20,13 @@ use crate::{
         role,
     },
     error::Error,
+    grants::withdrawal,
 };
 
 /// Removes an application, with its roles and all access to it.
 ///
 /// Requests for it are withdrawn. Invitations that can still be accepted no longer contain it. Applications that had
-/// it as their API are their own API again.
+/// it as their API are their own API again. Its access URL gets a last call ([`access_calls::about_removal`]).
 ///
 /// Needs `applications.manage` at its organisation. Event: `organisation.application.removed.v1`.
 pub(crate) async fn remove(
@@ -46,10 +47,8 @@ pub(crate) async fn remove(
     withdraw_requests(&change, id).await?;
     remove_from_invitations(&change, id).await?;
     remove_as_api(&change, &found).await?;
-    application_access::Entity::delete_many()
-        .filter(application_access::Column::ApplicationId.eq(id))
-        .exec(&*change)
-        .await?;
+    withdrawal::delete_access(&change, application_access::Column::ApplicationId.eq(id)).await?;
+    access_calls::about_removal(&change, &found).await?;
     application::Entity::delete_by_id(id).exec(&*change).await?;
     role::Entity::delete_many()
         .filter(role::Column::OwnerId.eq(id))

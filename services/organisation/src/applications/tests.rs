@@ -20,7 +20,7 @@ fn id(text: &str) -> Uuid {
     text.parse().unwrap()
 }
 
-pub(super) fn new(organisation: &str) -> CreateApplicationRequest {
+pub(crate) fn new(organisation: &str) -> CreateApplicationRequest {
     CreateApplicationRequest {
         organisation_id: organisation.to_owned(),
         display_name: "Payroll".to_owned(),
@@ -29,13 +29,13 @@ pub(super) fn new(organisation: &str) -> CreateApplicationRequest {
     }
 }
 
-pub(super) async fn create(by: &Account, organisation: &str) -> Application {
+pub(crate) async fn create(by: &Account, organisation: &str) -> Application {
     let answer = by.applications().create_application(new(organisation)).await;
     answer.unwrap().into_inner().application.unwrap()
 }
 
 /// Adds a role to an application.
-pub(super) async fn add_role(stage: &Stage, application: &str, key: &str, invitable: bool) {
+pub(crate) async fn add_role(stage: &Stage, application: &str, key: &str, invitable: bool) {
     let database = stage.service.database.write();
     let default = role::of_application(id(application)).one(database).await.unwrap().unwrap();
     let row = role::Model {
@@ -48,7 +48,7 @@ pub(super) async fn add_role(stage: &Stage, application: &str, key: &str, invita
     role::Entity::insert(row.into_active_model()).exec_without_returning(database).await.unwrap();
 }
 
-pub(super) fn grant(
+pub(crate) fn grant(
     application: &str,
     organisation: &str,
     to: &Account,
@@ -64,7 +64,7 @@ pub(super) fn grant(
 }
 
 /// Calls `GetClient` as the identity service.
-pub(super) async fn get_client(
+pub(crate) async fn get_client(
     stage: &Stage,
     request: GetClientRequest,
 ) -> Result<GetClientResponse, Status> {
@@ -73,7 +73,7 @@ pub(super) async fn get_client(
 }
 
 /// Returns true if an application has this client secret.
-pub(super) async fn is_authenticated(stage: &Stage, application: &str, secret: &str) -> bool {
+pub(crate) async fn is_authenticated(stage: &Stage, application: &str, secret: &str) -> bool {
     let request = GetClientRequest {
         client_id: application.to_owned(),
         client_secret: secret.to_owned(),

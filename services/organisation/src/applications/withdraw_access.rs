@@ -1,5 +1,6 @@
 use api::organisation::v1::{WithdrawApplicationAccessRequest, WithdrawApplicationAccessResponse};
 use kernel::{Fields, parse_id};
+use sea_orm::{ColumnTrait as _, ExprTrait as _};
 
 use super::announce_access;
 use crate::{
@@ -7,8 +8,9 @@ use crate::{
     audit::write::Record,
     call::Call,
     domain::permission::Permission,
-    entity::{application, application_access},
+    entity::{application, application_access::Column as Access},
     error::Error,
+    grants::withdrawal,
 };
 
 /// Removes a member's access to an application. Removing it twice has the same effect as removing it once.
@@ -41,7 +43,11 @@ pub(crate) async fn withdraw_access(
     let change = service.begin(call).await?;
     let rights = service.rights(call, &*change, organisation).await?;
     rights.require(Permission::ApplicationsGrant)?;
-    if application_access::withdraw(&*change, subject, organisation, application).await? {
+    let held = Access::SubjectId
+        .eq(subject)
+        .and(Access::OrganisationId.eq(organisation))
+        .and(Access::ApplicationId.eq(application));
+    if withdrawal::delete_access(&change, held).await? {
         let key = "organisation.application_access.withdrawn.v1";
         announce_access(&change, key, (subject, organisation, application)).await?;
         let record = Record::of("application_access", subject, organisation);

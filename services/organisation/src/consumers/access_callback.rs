@@ -1,61 +1,106 @@
 use api::organisation::v1::AccessChanged;
 use bus::Queue;
-use kernel::parse_id;
+use kernel::{Uuid, parse_id};
 use prost::Message as _;
 use sea_orm::EntityTrait as _;
 use serde_json::json;
-use service::{Consumer, Message, Refusal};
+use service::{Consumer, Message, Refusal, RootSlots};
 
 use crate::{
     Organisations,
     applications::{
         access_calls,
-        callback::{self, retry},
+        callback::{self, Endpoint, retry},
     },
-    entity::application,
+    entity::{application, removed_application},
 };
 
 /// Access calls have their own queue, so that a long comparison does not delay the callbacks of invitations.
 const QUEUE: Queue = Queue {
     name: "organisation.access-callbacks",
     bindings: &["organisation.application.callback.v1"],
-    concurrency: 8,
+    concurrency: 32,
 };
 
 /// Returns the consumer that tells an application that the access of people has changed.
 pub(crate) fn consumer(service: Organisations) -> Consumer {
+    let slots = RootSlots::new(QUEUE);
     Consumer::new(QUEUE, move |message| {
         let service = service.clone();
-        async move { handle(&service, message).await }
+        let slots = slots.clone();
+        async move { handle(&service, &slots, message).await }
     })
 }
 
-async fn handle(service: &Organisations, message: Message) -> Result<(), Refusal> {
+async fn handle(
+    service: &Organisations,
+    slots: &RootSlots,
+    message: Message,
+) -> Result<(), Refusal> {
     let event =
         AccessChanged::decode(message.payload.as_slice()).map_err(|_| Refusal::unreadable())?;
     let id = parse_id(&event.application_id).map_err(|_| Refusal::unreadable())?;
-    if db::inbox::is_handled(&service.database, QUEUE.name, message.id).await.map_err(retry)? {
-        return Ok(());
+    let is_handled = db::inbox::is_handled(&service.database, QUEUE.name, message.id);
+    let outcome = match is_handled.await.map_err(retry)? {
+        true => Ok(()),
+        false => deliver(service, slots, &message, id, &event).await,
+    };
+    if event.is_removed && is_final(service, &message, &outcome) {
+        let removed = removed_application::Entity::delete_by_id(id);
+        removed.exec(service.database.write()).await.map_err(retry)?;
     }
-    let found = application::Entity::find_by_id(id).one(service.database.read()).await;
-    let Some(application) = found.map_err(retry)?.filter(|it| !it.access_url.is_empty()) else {
+    outcome
+}
+
+async fn deliver(
+    service: &Organisations,
+    slots: &RootSlots,
+    message: &Message,
+    id: Uuid,
+    event: &AccessChanged,
+) -> Result<(), Refusal> {
+    let Some(endpoint) = find_endpoint(service, id).await? else {
+        if event.is_removed {
+            return Err(Refusal::Reject(
+                "the removed application's URL is no longer kept".to_owned(),
+            ));
+        }
         // The application or its URL was removed, so nobody waits for the call.
         return Ok(());
     };
     let mut data = json!({ "application_id": event.application_id });
     if !event.user_id.is_empty() {
-        data["user_id"] = event.user_id.into();
+        data["user_id"] = event.user_id.as_str().into();
     }
-    let body = json!({ "type": access_calls::TYPE, "timestamp": api::timestamp(message.time).to_string(), "data": data });
-    callback::send(
-        service,
-        &QUEUE,
-        &message,
-        &application,
-        &application.access_url,
-        body.to_string(),
-    )
-    .await
+    if event.is_removed {
+        data["removed"] = true.into();
+    }
+    let timestamp = api::timestamp(message.time).to_string();
+    let body = json!({ "type": access_calls::TYPE, "timestamp": timestamp, "data": data });
+    callback::send(service, slots, message, &endpoint, body.to_string()).await
+}
+
+async fn find_endpoint(service: &Organisations, id: Uuid) -> Result<Option<Endpoint>, Refusal> {
+    let database = service.database.read();
+    match application::Entity::find_by_id(id).one(database).await.map_err(retry)? {
+        Some(found) if found.access_url.is_empty() => Ok(None),
+        Some(found) => Endpoint::of(&found, &found.access_url).map(Some),
+        None => {
+            let removed = removed_application::Entity::find_by_id(id).one(database).await;
+            removed.map_err(retry)?.as_ref().map(Endpoint::of_removed).transpose()
+        }
+    }
+}
+
+/// Returns true if the callback is delivered, or becomes a dead letter now.
+fn is_final(service: &Organisations, message: &Message, outcome: &Result<(), Refusal>) -> bool {
+    match outcome {
+        Ok(()) | Err(Refusal::Reject(_)) => true,
+        Err(Refusal::Later(..)) => false,
+        Err(Refusal::Retry(_) | Refusal::Counted(..)) => {
+            service.retry_steps.after(message.attempt).is_none()
+        }
+    }
 }
 
 #[cfg(test)]

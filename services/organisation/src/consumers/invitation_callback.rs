@@ -3,29 +3,35 @@ use bus::Queue;
 use kernel::{Uuid, parse_id};
 use prost::Message as _;
 use sea_orm::EntityTrait as _;
-use service::{Consumer, Message, Refusal};
+use service::{Consumer, Message, Refusal, RootSlots};
 
 use crate::{
     Organisations,
-    applications::callback::{self, retry},
+    applications::callback::{self, Endpoint, retry},
     entity::{application, invitation},
 };
 
 const QUEUE: Queue = Queue {
     name: "organisation.callbacks",
     bindings: &["organisation.invitation.callback.v1"],
-    concurrency: 8,
+    concurrency: 32,
 };
 
 /// Returns the consumer that informs the inviting application of the outcome of an invitation.
 pub(crate) fn consumer(service: Organisations) -> Consumer {
+    let slots = RootSlots::new(QUEUE);
     Consumer::new(QUEUE, move |message| {
         let service = service.clone();
-        async move { handle(&service, message).await }
+        let slots = slots.clone();
+        async move { handle(&service, &slots, message).await }
     })
 }
 
-async fn handle(service: &Organisations, message: Message) -> Result<(), Refusal> {
+async fn handle(
+    service: &Organisations,
+    slots: &RootSlots,
+    message: Message,
+) -> Result<(), Refusal> {
     let event = InvitationSettled::decode(message.payload.as_slice());
     let event = event.map_err(|_| Refusal::unreadable())?;
     let id = parse_id(&event.invitation_id).map_err(|_| Refusal::unreadable())?;
@@ -45,7 +51,8 @@ async fn handle(service: &Organisations, message: Message) -> Result<(), Refusal
         },
     })
     .to_string();
-    callback::send(service, &QUEUE, &message, &application, &invitation.callback_url, body).await
+    let endpoint = Endpoint::of(&application, &invitation.callback_url)?;
+    callback::send(service, slots, &message, &endpoint, body).await
 }
 
 async fn find_invitation(

@@ -8,9 +8,8 @@ use service::{Consumer, Message, Refusal};
 
 use crate::{
     Organisations,
-    domain::{rights::Grant, span::Span},
     entity::{organisation::PLATFORM, person},
-    memberships::grants::{self, NewMembership},
+    grants::{Grant, NewMember},
 };
 
 const QUEUE: Queue = Queue {
@@ -39,10 +38,16 @@ async fn handle(service: &Organisations, message: Message) -> Result<(), Refusal
     let tx = service.database.begin().await.map_err(retry)?;
     if db::inbox::claim(&tx, QUEUE.name, message.id, now).await.map_err(retry)? {
         person::remember(&*tx, id, &email, &display_name, now).await.map_err(retry)?;
-        let (owner, span) = (Grant::of_founder(), Span::default());
-        let new =
-            NewMembership { id: service.clock.new_id(), is_service_account: false, span, now };
-        grants::add_roles(&*tx, id, PLATFORM, &owner, new).await.map_err(retry)?;
+        let grant = Grant::of_founder(NewMember {
+            subject: id,
+            organisation: PLATFORM,
+            id: service.clock.new_id(),
+            is_service_account: false,
+            lacks_consent: false,
+            joined_at: now,
+        });
+        // Nobody has rights at the platform before its owner. So a membership there is from an earlier event.
+        grant.write(&tx, now).await.map_err(retry)?;
     }
     tx.commit().await.map_err(retry)
 }

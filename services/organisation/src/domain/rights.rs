@@ -30,13 +30,6 @@ pub(crate) struct HeldRole {
     pub until: Option<Time>,
 }
 
-/// Roles that have passed the grant ceiling and may be given.
-///
-/// Every function that writes rights takes a `Grant`. Only [`Rights::grant`] creates one, except for the
-/// owner of a new root organisation and the platform owner ([`Grant::of_founder`]).
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Grant(Roles);
-
 /// The kind of caller that gives a role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Giver {
@@ -80,23 +73,6 @@ impl HeldRole {
     /// Returns true if the subject holds the role at least until the given time. `None` means without an end.
     fn lasts(&self, until: Option<Time>) -> bool {
         self.until.is_none_or(|end| until.is_some_and(|until| until <= end))
-    }
-}
-
-impl Grant {
-    /// Grants the role `owner` to the creator of a root organisation, or to the platform owner.
-    pub(crate) fn of_founder() -> Self {
-        Self(BuiltIn::Owner.into())
-    }
-
-    /// Grants roles without any check, for tests.
-    #[cfg(test)]
-    pub(crate) fn unchecked(roles: Roles) -> Self {
-        Self(roles)
-    }
-
-    pub(crate) fn roles(&self) -> &Roles {
-        &self.0
     }
 }
 
@@ -206,23 +182,23 @@ impl Rights {
     ///
     /// Nobody gives more permissions than they have at the organisation, or gives them for longer. A service
     /// account gives only roles that are marked as invitable.
-    pub(crate) fn grant(
+    pub(crate) fn require_to_give(
         &self,
-        roles: Roles,
+        roles: &Roles,
         giver: Giver,
         until: Option<Time>,
-    ) -> Result<Grant, Denied> {
+    ) -> Result<(), Denied> {
         if let Some(role) = roles.iter().find(|it| giver == Giver::ServiceAccount && !it.invitable)
         {
             return Err(Denied::NotInvitable(role.key.clone()));
         }
-        self.require_to_hold(&roles)?;
+        self.require_to_hold(roles)?;
         let lasting = self.permissions_until(until);
         let above = |role: &&Role| !self.given_by(role.id, role.permissions).is_subset_of(lasting);
         if let Some(role) = roles.iter().find(above) {
             return Err(Denied::TooLong(role.key.clone()));
         }
-        Ok(Grant(roles))
+        Ok(())
     }
 
     /// Checks the grant ceiling for creating or changing a role.
@@ -308,7 +284,7 @@ mod tests {
                 (0..5).filter(|i| bits & (1 << i) != 0).map(|i| BuiltIn::ALL[i]).collect();
             let rights = holding(0, &held);
             for offered in BuiltIn::ALL {
-                let granted = rights.grant(offered.into(), Giver::Person, None).is_ok();
+                let granted = rights.require_to_give(&offered.into(), Giver::Person, None).is_ok();
                 let exceeds = offered.permissions().iter().any(|it| !rights.allow(it));
                 assert_eq!(granted, !exceeds, "{rights:?} offers {offered:?}");
             }
@@ -362,7 +338,7 @@ mod tests {
             let all_held = offered.permissions().iter().all(|it| rights.allow(it));
             let invitable = giver == Giver::Person || offered.iter().all(|role| role.invitable);
             prop_assert_eq!(rights.require_to_hold(&offered).is_ok(), all_held);
-            let granted = rights.grant(offered, giver, None).is_ok();
+            let granted = rights.require_to_give(&offered, giver, None).is_ok();
             prop_assert_eq!(granted, all_held && invitable);
         }
     }
@@ -370,8 +346,9 @@ mod tests {
     #[test]
     fn a_service_account_grants_only_invitable_roles() {
         let rights = holding(0, &[BuiltIn::Owner]);
-        let grant = |role: BuiltIn| rights.grant(role.into(), Giver::ServiceAccount, None);
-        assert_eq!(grant(BuiltIn::User).unwrap().roles(), &BuiltIn::User.into());
+        let grant =
+            |role: BuiltIn| rights.require_to_give(&role.into(), Giver::ServiceAccount, None);
+        assert_eq!(grant(BuiltIn::User), Ok(()));
         assert_eq!(grant(BuiltIn::Approver), Err(Denied::NotInvitable("approver".to_owned())));
     }
 
@@ -381,7 +358,8 @@ mod tests {
         let mut rights = holding(0, &[BuiltIn::Admin]);
         rights.held[0].until = at(100);
         rights.held.extend(holding(1, &[BuiltIn::User]).held);
-        let grant = |role: BuiltIn, until| rights.grant(role.into(), Giver::Person, until);
+        let grant =
+            |role: BuiltIn, until| rights.require_to_give(&role.into(), Giver::Person, until);
         for until in [at(99), at(100)] {
             assert!(grant(BuiltIn::Admin, until).is_ok());
         }

@@ -16,17 +16,24 @@ pub(crate) struct Setting {
     ///
     /// Otherwise, an administrator could evade a future rule by setting a loose one first.
     pub is_exception: bool,
+    /// The level that a manager of the organisation above has set. [`INHERIT`] if none is known to have done so.
+    pub minimum: i32,
 }
 
 impl Setting {
     /// Returns the setting with another level. `None` if only a manager of the organisation above may choose it.
     ///
-    /// An administrator who was given an exception can keep it or tighten it.
+    /// An administrator who was given an exception can keep it or tighten it. Nobody below can go under the level that
+    /// was set from above, also not by inheriting: the inherited level can fall later.
     pub(crate) fn change(self, level: i32, inherited: i32, may_loosen: bool) -> Option<Self> {
+        if may_loosen {
+            return Some(Self { level, is_exception: true, minimum: level });
+        }
         let is_looser = level != INHERIT && level < inherited;
         let is_within_exception = self.is_exception && self.level != INHERIT && level >= self.level;
-        let is_exception = may_loosen || is_within_exception && (is_looser || level == self.level);
-        (is_exception || !is_looser).then_some(Self { level, is_exception })
+        let is_exception = is_within_exception && (is_looser || level == self.level);
+        let is_allowed = (is_exception || !is_looser) && level.max(LOOSEST) >= self.minimum;
+        is_allowed.then_some(Self { level, is_exception, minimum: self.minimum })
     }
 
     fn apply_to(self, inherited: i32) -> i32 {
@@ -44,6 +51,17 @@ pub(crate) struct Settings {
     pub factor: Setting,
     pub phone: Setting,
     pub passwords: Setting,
+}
+
+impl Settings {
+    /// Returns the levels that were set from above.
+    pub(crate) fn minimum(self) -> SignInPolicy {
+        SignInPolicy {
+            factor: self.factor.minimum,
+            phone: self.phone.minimum,
+            passwords: self.passwords.minimum,
+        }
+    }
 }
 
 /// The levels of the rules that apply to an organisation or a person.
@@ -79,6 +97,20 @@ impl SignInPolicy {
         }
     }
 
+    /// Returns the looser of each rule.
+    pub(crate) fn loosest(self, other: Self) -> Self {
+        Self {
+            factor: self.factor.min(other.factor),
+            phone: self.phone.min(other.phone),
+            passwords: self.passwords.min(other.passwords),
+        }
+    }
+
+    /// Returns true if these rules ask a person for more at sign-in than the others do.
+    pub(crate) fn demands_more_than(self, other: Self) -> bool {
+        self.factor > other.factor || self.phone > other.phone
+    }
+
     /// Returns true if only people of a directory can be invited or added.
     pub(crate) fn refuses_password_accounts(self) -> bool {
         self.passwords > LOOSEST
@@ -101,7 +133,7 @@ mod tests {
     /// Returns the factor's level below these settings, the topmost first.
     fn level(settings: &[(i32, bool)]) -> i32 {
         let settings = settings.iter().map(|&(level, is_exception)| {
-            let setting = Setting { level, is_exception };
+            let setting = Setting { level, is_exception, minimum: INHERIT };
             Settings { factor: setting, phone: setting, passwords: setting }
         });
         settings.fold(SignInPolicy::default(), SignInPolicy::below).factor
@@ -118,7 +150,7 @@ mod tests {
 
     #[test]
     fn an_administrator_can_tighten_an_exception_but_not_widen_it() {
-        let given = Setting { level: 1, is_exception: true };
+        let given = Setting { level: 1, is_exception: true, minimum: 1 };
         let tightened = given.change(2, 3, false).unwrap();
         assert_eq!(tightened.apply_to(3), 2);
         assert_eq!(tightened.change(1, 3, false), None);

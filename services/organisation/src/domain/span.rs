@@ -12,6 +12,14 @@ impl Span {
         self.valid_from.zip(self.expires_at).is_none_or(|(from, until)| until > from)
     }
 
+    /// Returns true if this period begins earlier or ends later than another one. The past does not count.
+    pub(crate) fn exceeds(&self, other: Self, now: Time) -> bool {
+        let start = other.valid_from.filter(|from| *from > now);
+        let is_earlier = start.is_some_and(|from| self.valid_from.is_none_or(|new| new < from));
+        let end = other.expires_at;
+        is_earlier || end.is_some_and(|until| self.expires_at.is_none_or(|new| new > until))
+    }
+
     /// Returns when the membership begins, if that is after `now`. Otherwise returns when it ends, even if
     /// that time is past.
     pub(crate) fn next_change(&self, now: Time) -> Option<Time> {

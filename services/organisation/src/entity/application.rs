@@ -61,6 +61,8 @@ pub(crate) struct Model {
     pub has_registration: bool,
     /// True if people of a directory can create an account. It is false while everybody can.
     pub has_directory_registration: bool,
+    /// The last time at which the registration was closed, or limited to people of a directory.
+    pub registration_closed_at: Option<DateTimeUtc>,
     pub version: i32,
     pub created_at: DateTimeUtc,
     pub updated_at: DateTimeUtc,
@@ -119,6 +121,12 @@ impl Model {
         }
     }
 
+    /// Returns true if the registration has been open from this time until now.
+    pub(crate) fn has_registration_since(&self, time: Time) -> bool {
+        self.registration() != proto::ApplicationRegistration::Nobody
+            && self.registration_closed_at.is_none_or(|closed_at| closed_at < time)
+    }
+
     /// The page at which people enter the application: where it starts a sign-in, or else the start page of its
     /// site. `None` for an application on people's devices.
     pub(crate) fn entrance_url(&self, issuer: &str) -> Option<String> {
@@ -165,17 +173,14 @@ impl Model {
         self.client_secret_hash.as_ref() == Some(&hash) || earlier == Some(&hash)
     }
 
-    /// Derives the keys that sign the application's callbacks. `key` is the service's callback key.
-    ///
-    /// The application knows one of them: the first, or another one if it got its secret before a change of the
-    /// service's key.
-    pub(crate) fn callback_keys(&self, key: &SealKey) -> impl Iterator<Item = [u8; 32]> {
-        key.secrets(Sealed { id: self.id, generation: self.secret_generation })
+    /// Derives the key that a new callback secret contains. `key` is the service's callback key.
+    pub(crate) fn callback_key(&self, key: &SealKey) -> [u8; 32] {
+        key.secret(self.callback_seed())
     }
 
-    /// Derives the first of the [`callback_keys`](Self::callback_keys), which a new secret contains.
-    pub(crate) fn callback_key(&self, key: &SealKey) -> [u8; 32] {
-        key.secret(Sealed { id: self.id, generation: self.secret_generation })
+    /// Returns the value from which the callback secret is derived.
+    pub(crate) fn callback_seed(&self) -> Sealed {
+        Sealed { id: self.id, generation: self.secret_generation }
     }
 
     /// Returns true if the application has registered this callback host. The host includes the port, unless

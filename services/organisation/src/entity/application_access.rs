@@ -2,13 +2,10 @@ use std::collections::{HashMap, HashSet};
 
 use api::organisation::v1 as proto;
 use kernel::{Time, Uuid};
-use sea_orm::{
-    ActiveValue::Set, ConnectionTrait, ExprTrait as _, JoinType, QuerySelect as _,
-    entity::prelude::*, sea_query::OnConflict,
-};
+use sea_orm::{ConnectionTrait, ExprTrait as _, JoinType, QuerySelect as _, entity::prelude::*};
 
 use super::{ancestor, application, membership, organisation, person};
-use crate::domain::{rights::Grant, role::Roles};
+use crate::domain::role::Roles;
 
 /// A role in an application that a member holds on behalf of an organisation.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -73,29 +70,6 @@ pub(crate) fn of(subject: Uuid, organisation: Uuid, application: Uuid) -> Select
         .filter(Column::ApplicationId.eq(application))
 }
 
-/// Adds roles to a member's access to an application. A member without access gets it, as of `since`.
-pub(crate) async fn grant(
-    tx: &impl ConnectionTrait,
-    subject: Uuid,
-    organisation: Uuid,
-    application: Uuid,
-    grant: &Grant,
-    since: Time,
-) -> Result<(), DbErr> {
-    if grant.roles().is_empty() {
-        return Ok(());
-    }
-    let rows = grant.roles().iter().map(|role| ActiveModel {
-        subject_id: Set(subject),
-        organisation_id: Set(organisation),
-        application_id: Set(application),
-        role_id: Set(role.id),
-        created_at: Set(since),
-    });
-    let ignore = OnConflict::new().do_nothing().to_owned();
-    Entity::insert_many(rows).on_conflict(ignore).exec_without_returning(tx).await.map(|_| ())
-}
-
 /// The identifiers of a subject, an organisation and an application.
 pub(crate) type AccessKey = (Uuid, Uuid, Uuid);
 
@@ -150,48 +124,4 @@ pub(crate) fn active(now: Time) -> Select<application::Entity> {
         .filter(Column::OrganisationId.into_expr().eq(ancestor::Column::OrganisationId.into_expr()))
         .filter(membership::is_active(now))
         .filter(organisation::Column::ArchivedBy.is_null())
-}
-
-/// Returns true if a subject has access to an application as a member of an organisation.
-pub(crate) async fn exists(
-    connection: &impl ConnectionTrait,
-    subject: Uuid,
-    organisation: Uuid,
-    application: Uuid,
-) -> Result<bool, DbErr> {
-    Ok(of(subject, organisation, application).limit(1).one(connection).await?.is_some())
-}
-
-/// Withdraws all roles in an application except these from a member.
-pub(crate) async fn withdraw_others(
-    tx: &impl ConnectionTrait,
-    subject: Uuid,
-    organisation: Uuid,
-    application: Uuid,
-    stay: &Roles,
-) -> Result<(), DbErr> {
-    Entity::delete_many()
-        .filter(Column::SubjectId.eq(subject))
-        .filter(Column::OrganisationId.eq(organisation))
-        .filter(Column::ApplicationId.eq(application))
-        .filter(Column::RoleId.is_not_in(stay.iter().map(|role| role.id)))
-        .exec(tx)
-        .await
-        .map(|_| ())
-}
-
-/// Withdraws a member's access to an application. Returns false if there was none.
-pub(crate) async fn withdraw(
-    tx: &impl ConnectionTrait,
-    subject: Uuid,
-    organisation: Uuid,
-    application: Uuid,
-) -> Result<bool, DbErr> {
-    let withdrawn = Entity::delete_many()
-        .filter(Column::SubjectId.eq(subject))
-        .filter(Column::OrganisationId.eq(organisation))
-        .filter(Column::ApplicationId.eq(application))
-        .exec(tx)
-        .await?;
-    Ok(withdrawn.rows_affected > 0)
 }

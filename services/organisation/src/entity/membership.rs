@@ -35,6 +35,9 @@ pub(crate) struct Model {
     /// True if the person's account itself is suspended, so that no membership gives rights.
     pub is_account_suspended: bool,
     pub is_service_account: bool,
+    /// True if the person was added without being asked, by a caller who managed none of their organisations. Then
+    /// the organisation's sign-in policy does not reach beyond it ([`super::sign_in_policy::of_person`]).
+    pub lacks_consent: bool,
     pub valid_from: Option<DateTimeUtc>,
     pub expires_at: Option<DateTimeUtc>,
     /// When the timer announces its beginning or end.

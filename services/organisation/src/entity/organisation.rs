@@ -61,6 +61,9 @@ pub(crate) struct Model {
     pub is_phone_exception: bool,
     pub password_accounts: i32,
     pub is_password_exception: bool,
+    pub minimum_factor: i32,
+    pub minimum_phone: i32,
+    pub minimum_passwords: i32,
     /// The text for links that do not work. Empty inherits it.
     pub help_text: String,
     /// The colour, such as `#1f4f8f`. Empty inherits it.
@@ -114,6 +117,7 @@ impl Model {
             sign_in_policy: Some(sign_in_policy::own(&self)),
             effective_sign_in_policy: None,
             inherited_sign_in_policy: None,
+            minimum_sign_in_policy: None,
             may_loosen_sign_in_policy: false,
             id: self.id.to_string(),
             parent_id: path.last().map(|parent| parent.id.clone()).unwrap_or_default(),

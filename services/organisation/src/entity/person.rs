@@ -10,7 +10,7 @@ use sea_orm::{
 };
 use service::{Caller, CallerKind};
 
-use super::membership;
+use crate::grants::bookkeeping;
 
 /// The name and address of a user or service account.
 ///
@@ -138,12 +138,7 @@ pub(crate) async fn suspend(
     if applied.rows_affected == 0 {
         return Ok(());
     }
-    membership::Entity::update_many()
-        .col_expr(membership::Column::IsAccountSuspended, Expr::value(is_suspended))
-        .filter(membership::Column::SubjectId.eq(user_id))
-        .exec(tx)
-        .await
-        .map(|_| ())
+    bookkeeping::copy_suspension(tx, user_id, is_suspended).await
 }
 
 /// Stores the name and address of a user or service account, as the identity service knew them at a time.
@@ -179,11 +174,5 @@ pub(crate) async fn remember(
         return Ok(());
     }
     WORDS.replace(tx, user_id, display_name).await?;
-    // Lists of members are ordered by name.
-    membership::Entity::update_many()
-        .col_expr(membership::Column::SearchName, Expr::value(fold(display_name).into_bytes()))
-        .filter(membership::Column::SubjectId.eq(user_id))
-        .exec(tx)
-        .await
-        .map(|_| ())
+    bookkeeping::copy_name(tx, user_id, display_name).await
 }

@@ -14,6 +14,7 @@ pub(crate) struct Model {
     pub organisation_id: Uuid,
     pub state: State,
     pub is_service_account: bool,
+    pub lacks_consent: bool,
     /// The keys of the roles, separated by spaces.
     pub roles: String,
     /// The identifiers of the roles in applications, separated by spaces.

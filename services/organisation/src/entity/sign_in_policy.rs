@@ -1,59 +1,69 @@
-//! The rules for sign-in in the table of organisations.
+//! The sign-in policies in the table of organisations.
 
-use std::collections::HashMap;
+mod person;
 
 use api::organisation::v1 as proto;
-use kernel::{Time, Uuid};
+use kernel::Uuid;
 use sea_orm::{
-    ColumnTrait, ConnectionTrait, DbErr, EntityTrait, ExprTrait, JoinType, QueryFilter, QueryOrder,
-    QuerySelect, QueryTrait, sea_query::Expr,
+    ColumnTrait, ConnectionTrait, DbErr, EntityTrait, ExprTrait, FromQueryResult, JoinType,
+    QueryFilter, QueryOrder, QuerySelect, Select, sea_query::Expr,
 };
 
+pub(crate) use self::person::{Demands, of_person};
 use super::{
-    ancestor, membership,
+    ancestor,
     organisation::{self, Column},
 };
 use crate::domain::sign_in_policy::{INHERIT, Setting, Settings, SignInPolicy};
 
-/// Returns the rules that apply at an organisation.
+/// Returns the policy that applies at an organisation.
 pub(crate) async fn at(connection: &impl ConnectionTrait, id: Uuid) -> Result<SignInPolicy, DbErr> {
-    find_strictest(connection, ancestor::Column::OrganisationId.eq(id)).await
+    find(connection, ancestor::Column::OrganisationId.eq(id)).await
 }
 
-/// Returns the rules that an organisation inherits.
+/// Returns the policy that an organisation inherits.
 pub(crate) async fn above(
     connection: &impl ConnectionTrait,
     id: Uuid,
 ) -> Result<SignInPolicy, DbErr> {
-    let is_above = ancestor::Column::OrganisationId.eq(id).and(ancestor::Column::Distance.gt(0));
-    find_strictest(connection, is_above).await
+    find(connection, ancestor::Column::OrganisationId.eq(id).and(ancestor::Column::Distance.gt(0)))
+        .await
 }
 
-/// Returns the strictest rules of the organisations in which a person is an active member.
-pub(crate) async fn of_person(
-    connection: &impl ConnectionTrait,
-    user: Uuid,
-    now: Time,
-) -> Result<SignInPolicy, DbErr> {
-    let own = membership::Entity::find()
-        .select_only()
-        .column(membership::Column::OrganisationId)
-        .filter(membership::Column::SubjectId.eq(user))
-        .filter(membership::is_active(now));
-    find_strictest(connection, ancestor::Column::OrganisationId.in_subquery(own.into_query())).await
+async fn find(connection: &impl ConnectionTrait, path: Expr) -> Result<SignInPolicy, DbErr> {
+    let rows = settings_above().filter(path).into_model::<SettingsRow>().all(connection).await?;
+    Ok(rows.iter().map(SettingsRow::settings).fold(SignInPolicy::default(), SignInPolicy::below))
 }
 
-/// Reads the settings along the chosen rows of [`ancestor`], with one query.
-async fn find_strictest(
-    connection: &impl ConnectionTrait,
-    rows: Expr,
-) -> Result<SignInPolicy, DbErr> {
+/// The columns that decide which policy applies.
+#[derive(FromQueryResult)]
+struct SettingsRow {
+    sign_in_factor: i32,
+    is_factor_exception: bool,
+    phone_number: i32,
+    is_phone_exception: bool,
+    password_accounts: i32,
+    is_password_exception: bool,
+}
+
+impl SettingsRow {
+    fn settings(&self) -> Settings {
+        let setting = |level, is_exception| Setting { level, is_exception, minimum: INHERIT };
+        Settings {
+            factor: setting(self.sign_in_factor, self.is_factor_exception),
+            phone: setting(self.phone_number, self.is_phone_exception),
+            passwords: setting(self.password_accounts, self.is_password_exception),
+        }
+    }
+}
+
+/// Selects a [`SettingsRow`] for each row of [`ancestor`] whose ancestor sets anything, the farthest first.
+fn settings_above() -> Select<organisation::Entity> {
     let to_ancestor = organisation::Entity::belongs_to(ancestor::Entity)
         .from(Column::Id)
         .to(ancestor::Column::AncestorId);
-    let found = organisation::Entity::find()
+    organisation::Entity::find()
         .select_only()
-        .column(ancestor::Column::OrganisationId)
         .columns([
             Column::SignInFactor,
             Column::IsFactorException,
@@ -63,44 +73,27 @@ async fn find_strictest(
             Column::IsPasswordException,
         ])
         .join(JoinType::InnerJoin, to_ancestor.into())
-        .filter(rows)
         .filter(
             Column::SignInFactor
                 .ne(INHERIT)
                 .or(Column::PhoneNumber.ne(INHERIT))
                 .or(Column::PasswordAccounts.ne(INHERIT)),
         )
-        .order_by_desc(ancestor::Column::Distance);
-    let found: Vec<(Uuid, i32, bool, i32, bool, i32, bool)> =
-        found.into_tuple().all(connection).await?;
-
-    let mut policies = HashMap::<_, SignInPolicy>::new();
-    for (
-        id,
-        factor,
-        is_factor_exception,
-        phone,
-        is_phone_exception,
-        passwords,
-        is_password_exception,
-    ) in found
-    {
-        let policy = policies.entry(id).or_default();
-        *policy = policy.below(Settings {
-            factor: Setting { level: factor, is_exception: is_factor_exception },
-            phone: Setting { level: phone, is_exception: is_phone_exception },
-            passwords: Setting { level: passwords, is_exception: is_password_exception },
-        });
-    }
-    Ok(policies.into_values().fold(SignInPolicy::default(), SignInPolicy::strictest))
+        .order_by_desc(ancestor::Column::Distance)
 }
 
 /// Returns the settings of an organisation.
 pub(crate) fn settings(of: &organisation::Model) -> Settings {
+    // Usher 0.2.0 lowers a level without its minimum.
+    let setting = |level: i32, is_exception, minimum: i32| Setting {
+        level,
+        is_exception,
+        minimum: std::cmp::min(minimum, level),
+    };
     Settings {
-        factor: Setting { level: of.sign_in_factor, is_exception: of.is_factor_exception },
-        phone: Setting { level: of.phone_number, is_exception: of.is_phone_exception },
-        passwords: Setting { level: of.password_accounts, is_exception: of.is_password_exception },
+        factor: setting(of.sign_in_factor, of.is_factor_exception, of.minimum_factor),
+        phone: setting(of.phone_number, of.is_phone_exception, of.minimum_phone),
+        passwords: setting(of.password_accounts, of.is_password_exception, of.minimum_passwords),
     }
 }
 

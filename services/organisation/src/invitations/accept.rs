@@ -1,5 +1,5 @@
 use api::organisation::v1::{AcceptInvitationRequest, AcceptInvitationResponse};
-use kernel::{Fields, Strength, parse_id};
+use kernel::{EmailAddress, Fields, parse_id};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 use service::CallerKind;
 
@@ -12,12 +12,14 @@ use crate::{
     Organisations,
     call::Call,
     change::Change,
+    domain::rights::Rights,
     entity::{
-        application,
+        application, directory,
         invitation::{self, Column, State},
         membership, organisation, person, sign_in_policy,
     },
     error::Error,
+    memberships::accounts::account_of,
 };
 
 /// Accepts an invitation. The invitee is a member when this call returns.
@@ -27,7 +29,8 @@ use crate::{
 ///
 /// Only the invitee can accept, signed in with the account that was invited. The offer is evaluated at this
 /// moment ([`acceptance::evaluate`]): old invitations of an inviter who has left or lost the right let nobody
-/// in. The session must have proved the second factor that the organisation wants.
+/// in. The session must have proved the second factor that the organisation wants. If that refuses password accounts,
+/// the account may have to be linked to a directory ([`needs_directory`]).
 ///
 /// Events: `organisation.invitation.settled.v1`, and those of joining.
 pub(crate) async fn accept(
@@ -39,9 +42,17 @@ pub(crate) async fn accept(
     let id = Fields::only("id", parse_id(&id))?;
     let CallerKind::Person { email, .. } = &call.kind else { return Err(Error::InviteeRequired) };
 
-    let change = service.begin(call).await?;
-    let offered = invitation::Entity::find_by_id(id).one(&*change).await?;
+    let database = service.database.read();
+    let offered = invitation::Entity::find_by_id(id).one(database).await?;
     let offered = offered.ok_or(Error::InvitationNotFound)?;
+    let sign_in = sign_in_policy::at(database, offered.organisation_id).await?;
+    // This can call the identity service, so it comes before the transaction.
+    let needs_directory = sign_in.refuses_password_accounts()
+        && offered.invitee_id == call.subject
+        && offered.state == State::Pending
+        && needs_directory(service, &offered).await?;
+
+    let change = service.begin(call).await?;
     organisation::lock_roles(&change, offered.organisation_id, false).await?;
     let Some(mut found) = set_accepted(&change, call.subject, id).await? else {
         let found = invitation::Entity::find_by_id(id).one(&*change).await?;
@@ -54,24 +65,26 @@ pub(crate) async fn accept(
         return finish(service, change, found).await;
     };
     call.set_organisation(found.organisation_id);
-    let Acceptance { grant, policy } = lock_inviter_and_evaluate(&change, &found).await?;
+    // A demotion of the inviter happens before this transaction or after it.
+    let inviter =
+        membership::lock_rights(&change, found.inviter_id, found.organisation_id, change.now)
+            .await?;
+    let Acceptance { offer, policy } = evaluate(&change, &found, &inviter).await?;
     // The person's address may have changed since the invitation.
     acceptance::require_domain(&policy, email.as_str())?;
-    let wanted = sign_in_policy::at(&*change, found.organisation_id).await?.strength();
-    if call.strength < wanted {
-        return Err(Error::SecondFactorRequired {
-            factor: if wanted == Strength::Strong { "strong" } else { "code" },
-        });
+    if needs_directory {
+        return Err(Error::DirectoryRequired);
     }
+    call.require_strength(sign_in.strength())?;
     person::remember_caller(&*change, call).await?;
     publish_settled(&change, &found, State::Accepted).await?;
     if policy.approval_required() {
-        let roles = grant.roles.roles();
         found.access_request_id =
-            joining::request_approval(service, &change, &found, roles).await?;
+            joining::request_approval(service, &change, &found, &offer.roles).await?;
     }
     if found.access_request_id.is_none() {
-        joining::fulfil(service, &change, &found, &grant).await?;
+        let grantor = acceptance::grantor_of(&found, &inviter);
+        joining::fulfil(service, &change, &found, &grantor, offer).await?;
     }
     finish(service, change, found).await
 }
@@ -121,17 +134,32 @@ async fn set_accepted(
     Ok(accepted.pop())
 }
 
-/// Locks the inviter's roles and evaluates the offer as if it were still pending.
+/// Returns true if the invitee must first sign in at their directory, where password accounts are refused.
 ///
-/// A demotion of the inviter therefore happens before this transaction or after it.
-async fn lock_inviter_and_evaluate(
+/// Only a password from before the invitation is enough. A later one may come from a sign-up, or from the invitation
+/// of another organisation.
+async fn needs_directory(
+    service: &Organisations,
+    offered: &invitation::Model,
+) -> Result<bool, Error> {
+    let account = account_of(service, offered.invitee_id, false).await?;
+    if account.is_linked || account.password_since.is_none_or(|since| since < offered.created_at) {
+        return Ok(false);
+    }
+    let domains = directory::domains(service.database.read()).await?;
+    let addresses = [&offered.email, &account.email].map(|it| EmailAddress::parse(it).ok());
+    Ok(addresses.iter().flatten().any(|email| domains.iter().any(|it| it == email.domain())))
+}
+
+/// Evaluates the offer as if it were still pending, for an inviter with these rights.
+async fn evaluate(
     change: &Change<'_>,
     found: &invitation::Model,
+    inviter: &Rights,
 ) -> Result<Acceptance, Error> {
-    let inviter = (found.inviter_id, found.organisation_id);
-    let rights = membership::lock_rights(change, inviter.0, inviter.1, change.now).await?;
     let offered = [invitation::Model { state: State::Pending, ..found.clone() }];
-    let inviters = InviterRights::from([(inviter, rights)]);
+    let inviters =
+        InviterRights::from([((found.inviter_id, found.organisation_id), inviter.clone())]);
     let evaluated = acceptance::evaluate(&**change, &offered, &inviters, change.now).await?.pop();
     evaluated.unwrap_or(Err(Error::InvitationNotFound))
 }

@@ -7,12 +7,8 @@ use api::organisation::v1 as proto;
 use kernel::{EmailAddress, Time, Uuid};
 use sea_orm::{ConnectionTrait, entity::prelude::*};
 
-use super::{
-    joining::is_first_approver,
-    offer::{OfferGrant, ResolvedOffer},
-};
+use super::{joining::is_first_approver, offer::ResolvedOffer};
 use crate::{
-    applications::Grantor,
     call::Call,
     domain::{
         invitation_policy::InvitationPolicy,
@@ -28,6 +24,7 @@ use crate::{
         role,
     },
     error::Error,
+    grants::{Grantor, Holding},
 };
 
 /// The permissions to create, change and reissue an invitation. Each of these calls makes its caller the
@@ -37,7 +34,7 @@ const MAKE_INVITER: [Permission; 3] =
 
 /// The result of accepting an offer: the rights that it gives, and the organisation's invitation policy.
 pub(crate) struct Acceptance {
-    pub grant: OfferGrant,
+    pub offer: Holding,
     pub policy: InvitationPolicy,
 }
 
@@ -83,6 +80,15 @@ pub(crate) async fn evaluate(
     Ok(offers.iter().map(decide).collect())
 }
 
+/// Returns the inviter as the grantor of an offer. `rights` are the inviter's.
+pub(crate) fn grantor_of<'a>(offer: &Model, rights: &'a Rights) -> Grantor<'a> {
+    Grantor {
+        kind: offer.inviter_kind.into(),
+        rights,
+        to_self: offer.inviter_id == offer.invitee_id,
+    }
+}
+
 /// Converts invitations to their API form, with the names of the roles. Each shows the obstacle that prevents
 /// its acceptance, if there is one. With a call, each also says what its caller may do.
 pub(crate) async fn build_protos(
@@ -124,9 +130,9 @@ pub(crate) async fn build_protos(
         let rights_of = |subject| rights.get(&(subject, offer.organisation_id)).cloned();
         if invitation.acceptable {
             match facts.evaluate(offer, &rights_of(offer.inviter_id).unwrap_or_default(), now) {
-                Ok(Acceptance { grant, policy }) => {
+                Ok(Acceptance { offer: Holding { roles, .. }, policy }) => {
                     invitation.approval_required = policy.approval_required()
-                        && !is_first_approver(connection, offer, grant.roles.roles(), now).await?;
+                        && !is_first_approver(connection, offer, &roles, now).await?;
                 }
                 Err(error) => {
                     invitation.acceptable = false;
@@ -228,17 +234,12 @@ impl Facts {
         }
         // An existing membership keeps its own end.
         let until = member.map_or(offer.membership_expires_at, |it| it.expires_at);
-        let grantor = Grantor {
-            kind: offer.inviter_kind.into(),
-            rights: inviter,
-            to_self: offer.inviter_id == offer.invitee_id,
-        };
         let resolved = self.resolve(offer, chain).ok_or(Error::InviterLostRight)?;
         if !MAKE_INVITER.into_iter().any(|permission| inviter.allow(permission)) {
             return Err(Error::InviterLostRight);
         }
-        let grant = resolved.grant(&grantor, until).map_err(|_| Error::InviterLostRight)?;
-        Ok(Acceptance { grant, policy })
+        let offer = resolved.authorise(&grantor_of(offer, inviter), until);
+        Ok(Acceptance { offer: offer.map_err(|_| Error::InviterLostRight)?, policy })
     }
 
     /// Sets `may_update` and `may_reissue` of a pending or expired invitation, for a caller with these rights.
@@ -255,12 +256,10 @@ impl Facts {
         // A change can remove the application, so only the roles count for it.
         invitation.may_update = invitation.state() == proto::InvitationState::Pending
             && rights.allow(Permission::InvitationsUpdate)
-            && rights.grant(resolved.roles.clone(), call.giver(), until).is_ok();
-        let grantor =
-            Grantor { kind: call.giver(), rights, to_self: offer.invitee_id == call.subject };
+            && rights.require_to_give(&resolved.roles, call.giver(), until).is_ok();
         invitation.may_reissue = !offer.email.is_empty()
             && rights.allow(Permission::InvitationsReissue)
-            && resolved.grant(&grantor, until).is_ok();
+            && resolved.authorise(&call.grantor(rights, offer.invitee_id), until).is_ok();
     }
 
     /// Returns the roles and the application of an offer as they are now. `None` if one of the roles no

@@ -16,7 +16,6 @@ use tonic::{Code, Status};
 use super::offer::{Offer, ResolvedOffer};
 use crate::{
     Organisations,
-    applications::Grantor,
     call::Call,
     domain::{
         invitation::parse_life,
@@ -31,6 +30,7 @@ use crate::{
         membership, organisation, person,
     },
     error::Error,
+    grants::Grantor,
     invitations::acceptance,
 };
 
@@ -139,12 +139,11 @@ impl Draft {
         };
         offers.entry(offered).or_insert_with(|| resolved.clone());
         let grantor = Grantor { kind: call.giver(), rights, to_self: is_to_self(call, &email) };
-        let grant = resolved.clone().grant(&grantor, offer.span.expires_at)?;
+        let roles = resolved.clone().authorise(&grantor, offer.span.expires_at)?.roles;
         offer.require_registered_urls(&resolved)?;
         acceptance::require_domain(policy, email.as_str())?;
         let inviter = (call.subject, call.giver());
         let refuses_accounts = policy.refuses_accounts();
-        let roles = grant.roles.roles().clone();
         Ok(Self {
             application_roles: offer.named_access(&resolved),
             organisation,

@@ -8,7 +8,6 @@ use service::Event;
 use super::offer::Offer;
 use crate::{
     Organisations,
-    applications::Grantor,
     audit::write::Record,
     call::Call,
     change::Change,
@@ -54,9 +53,8 @@ pub(crate) async fn apply(
     let before =
         role::find_stored(&**change, role::assignable_at(organisation), &found.roles).await?;
     let before = before.ok_or(Error::RoleNotFound)?;
-    rights.grant(before, call.giver(), found.membership_expires_at)?;
-    let grantor = Grantor { kind: call.giver(), rights, to_self: found.invitee_id == call.subject };
-    resolved.clone().grant(&grantor, offer.span.expires_at)?;
+    rights.require_to_give(&before, call.giver(), found.membership_expires_at)?;
+    resolved.clone().authorise(&call.grantor(rights, found.invitee_id), offer.span.expires_at)?;
     offer.require_registered_urls(&resolved)?;
     if found.state_at(now) != State::Pending {
         return Err(Error::NotPending(found.state_at(now)));

@@ -3,7 +3,7 @@
 use kernel::{Time, Uuid};
 use sea_orm::{entity::prelude::*, sea_query::Expr};
 
-use super::{offer::OfferGrant, settlement};
+use super::settlement;
 use crate::{
     Organisations,
     access_requests::lifecycle::{self, NewAccessRequest},
@@ -14,9 +14,10 @@ use crate::{
         permission::Permission,
         role::Roles,
     },
-    entity::{application_access, invitation},
+    entity::invitation,
     error::Error,
-    memberships::grants::{Origin, Recipient},
+    grants::{Grantor, Holding},
+    memberships::recipient::{Origin, Recipient},
 };
 
 /// Refuses everybody but the invitee.
@@ -49,17 +50,15 @@ pub(crate) async fn fulfil(
     service: &Organisations,
     change: &Change<'_>,
     found: &invitation::Model,
-    grant: &OfferGrant,
+    grantor: &Grantor<'_>,
+    offer: Holding,
 ) -> Result<(), Error> {
-    let (subject, organisation) = (found.invitee_id, found.organisation_id);
-    let invitee = Recipient { subject, organisation, origin: Origin::Invitation(found.id) };
-    invitee.give_roles(service, change, &grant.roles, found.span()).await?;
-    if let Some((application, roles)) = &grant.access
-        && (!found.application_roles.is_empty()
-            || !application_access::exists(&**change, subject, organisation, *application).await?)
-    {
-        invitee.give_access(change, *application, roles).await?;
-    }
+    let subject = found.invitee_id;
+    let organisation = found.organisation_id;
+    let origin = Origin::Invitation(found.id);
+    let keeps_access = found.application_roles.is_empty();
+    let invitee = Recipient { subject, organisation, origin, keeps_access };
+    invitee.give(service, change, grantor, Holding { span: found.span(), ..offer }).await?;
     Ok(settlement::settle_offered(change, subject, organisation).await?)
 }
 

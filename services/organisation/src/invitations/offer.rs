@@ -3,11 +3,11 @@ use kernel::{DisplayName, Fields, Locale, Malformed, Time, Uuid, parse_id, parse
 use sea_orm::{ConnectionTrait, DbErr};
 
 use crate::{
-    applications::{Grantor, callback_url::CallbackUrl},
+    applications::callback_url::CallbackUrl,
     domain::{
         invitation::parse_source_id,
         note::Note,
-        rights::{Denied, Grant},
+        rights::Denied,
         role::{RoleKey, Roles},
         span::Span,
     },
@@ -16,6 +16,7 @@ use crate::{
         invitation, role,
     },
     error::Error,
+    grants::{Grantor, Holding},
     memberships::span::{AFTER_BEGINNING, read_moment},
     roles,
 };
@@ -50,14 +51,6 @@ pub(crate) struct ResolvedOffer {
     pub access: Roles,
 }
 
-/// The rights that the invitee gets by accepting an offer.
-#[derive(Clone, Debug)]
-pub(crate) struct OfferGrant {
-    pub roles: Grant,
-    /// The application that the invitee gets access to, with the roles in it.
-    pub access: Option<(Uuid, Grant)>,
-}
-
 impl ResolvedOffer {
     /// Loads the application of an existing invitation. The caller has already loaded its roles.
     ///
@@ -78,22 +71,20 @@ impl ResolvedOffer {
         Ok(Self { roles, application, access: access.map_err(|_| Error::RoleNotFound)? })
     }
 
-    /// Checks the grant ceiling for the whole offer: its roles, and access to its application.
+    /// Checks the grant ceiling for the whole offer, and returns all that the invitee would get.
     ///
     /// `until` is the end of the membership. `None` means that it has no end.
-    pub(crate) fn grant(
+    pub(crate) fn authorise(
         self,
         grantor: &Grantor<'_>,
         until: Option<Time>,
-    ) -> Result<OfferGrant, Denied> {
-        let roles = grantor.rights.grant(self.roles, grantor.kind, until)?;
-        let access = match self.application {
-            Some(found) if !self.access.is_empty() => {
-                Some((found.application.id, grantor.grant_access(&found, self.access)?))
-            }
-            _ => None,
-        };
-        Ok(OfferGrant { roles, access })
+    ) -> Result<Holding, Denied> {
+        let mut offer = Holding::new(self.roles, Span { valid_from: None, expires_at: until });
+        if let Some(found) = &self.application {
+            offer = offer.with_access(found, self.access);
+        }
+        grantor.require(&offer)?;
+        Ok(offer)
     }
 }
 

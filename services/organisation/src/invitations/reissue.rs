@@ -13,7 +13,6 @@ use super::{
 };
 use crate::{
     Organisations,
-    applications::Grantor,
     audit::write::Record,
     call::Call,
     domain::permission::Permission,
@@ -53,10 +52,8 @@ pub(crate) async fn reissue(
     rights.require(Permission::InvitationsReissue)?;
     let among = role::assignable_at(found.organisation_id);
     let roles = role::find_stored(&*change, among, &found.roles).await?;
-    let to_self = invitee == call.subject;
-    let grantor = Grantor { kind: call.giver(), rights: &rights, to_self };
     let resolved = ResolvedOffer::of(&*change, &found, roles.ok_or(Error::RoleNotFound)?).await?;
-    resolved.grant(&grantor, found.membership_expires_at)?;
+    resolved.authorise(&call.grantor(&rights, invitee), found.membership_expires_at)?;
     person::remember_caller(&*change, call).await?;
     let inviter = Inviter { id: call.subject, kind: call.giver().into(), rights };
     let (change, found) = next_issue::begin(service, change, &found, inviter, invitee).await?;

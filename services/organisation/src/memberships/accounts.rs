@@ -21,6 +21,17 @@ pub(crate) struct Account {
     pub as_of: Option<Time>,
     /// Set if the person has created the account themselves.
     pub sign_up: Option<SignUp>,
+    /// True if the person signs in at a directory.
+    pub is_linked: bool,
+    /// The time since which the person has had a password. `None` if they have none, or if it is not known.
+    pub password_since: Option<Time>,
+}
+
+impl Account {
+    /// The time at which the person has created the account themselves.
+    pub(super) fn signed_up_at(&self) -> Option<Time> {
+        api::time(self.sign_up.as_ref()?.created_at.as_ref()?)
+    }
 }
 
 /// Refuses a service account that was made for another organisation. It can be a member there and below.
@@ -56,12 +67,15 @@ pub(crate) async fn account_of(
     let answer = UserServiceClient::new(channel).get_user(GetUserRequest { id }).await;
     let user = answer.map_err(of_peer)?.into_inner().user.unwrap_or_default();
     match user.status() {
-        UserStatus::Active => {
-            let as_of = user.updated_at.as_ref().and_then(api::time);
-            let email = user.email;
-            let display_name = user.display_name;
-            Ok(Account { email, display_name, as_of, sign_up: user.sign_up, ..Account::default() })
-        }
+        UserStatus::Active => Ok(Account {
+            as_of: user.updated_at.as_ref().and_then(api::time),
+            is_linked: !user.directory_id.is_empty(),
+            password_since: user.password_since.as_ref().and_then(api::time),
+            email: user.email,
+            display_name: user.display_name,
+            sign_up: user.sign_up,
+            made_for: String::new(),
+        }),
         UserStatus::Invited | UserStatus::Suspended | UserStatus::Disposed => {
             Err(Error::AccountUnusable)
         }

@@ -2,7 +2,7 @@ use kernel::Time;
 use sea_orm::{
     QueryOrder as _, QuerySelect as _, Select,
     entity::prelude::*,
-    sea_query::{Expr, LockBehavior, LockType},
+    sea_query::{LockBehavior, LockType},
 };
 use service::Timer;
 
@@ -14,6 +14,7 @@ use crate::{
     audit::write::Record,
     change::Change,
     entity::membership::{self, Column, Model, State},
+    grants::{bookkeeping, withdrawal},
 };
 
 /// How many memberships one transaction handles.
@@ -73,11 +74,7 @@ async fn begin(change: &Change<'_>, row: &Model) -> Result<(), DbErr> {
         let key = "organisation.membership.begun.v1";
         changes::announce_change(change, key, row.subject_id, row.organisation_id).await?;
     }
-    changes::update(row)
-        .col_expr(Column::NextChangeAt, Expr::value(row.expires_at))
-        .exec(&**change)
-        .await
-        .map(|_| ())
+    bookkeeping::schedule_end(&**change, row).await
 }
 
 /// Removes a membership that has ended, and withdraws the pending access requests that only this membership
@@ -88,7 +85,7 @@ async fn begin(change: &Change<'_>, row: &Model) -> Result<(), DbErr> {
 async fn end(change: &Change<'_>, row: &Model) -> Result<(), DbErr> {
     let (subject, organisation) = (row.subject_id, row.organisation_id);
     access_calls::about_member(change, subject, organisation).await?;
-    membership::Entity::delete_by_id((subject, organisation)).exec(&**change).await?;
+    withdrawal::delete(change, row).await?;
     leaving::withdraw_of_former_member(change, subject, organisation).await?;
     let key = "organisation.membership.ended.v1";
     changes::announce(change, key, row.subject_id, row.organisation_id).await?;

@@ -3,9 +3,7 @@
 use api::organisation::v1::MembershipChanged;
 use kernel::{Time, Uuid};
 use sea_orm::{
-    DatabaseTransaction, ExprTrait as _, QueryOrder as _, QuerySelect as _, UpdateMany,
-    entity::prelude::*,
-    sea_query::{Expr, LockType},
+    DatabaseTransaction, QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::LockType,
 };
 use service::Event;
 
@@ -19,32 +17,9 @@ use crate::{
         membership::{self, Column, Entity, Model},
         organisation, removal,
     },
+    grants::withdrawal,
     invitations::settlement,
 };
-
-/// Locks a membership until the transaction ends, and returns it with its roles.
-///
-/// Returns `None` if the subject is no member.
-pub(crate) async fn lock_membership_and_roles(
-    tx: &DatabaseTransaction,
-    subject: Uuid,
-    organisation: Uuid,
-) -> Result<Option<(Model, Roles)>, DbErr> {
-    let found = Entity::find_by_id((subject, organisation)).lock(LockType::NoKeyUpdate);
-    let Some(found) = found.one(tx).await? else { return Ok(None) };
-    let roles = membership::roles(tx, subject, organisation).await?;
-    Ok(Some((found, roles)))
-}
-
-/// Builds an update of a membership. It increases the version, and applies only if nobody has changed the
-/// membership since it was read.
-pub(crate) fn update(found: &Model) -> UpdateMany<Entity> {
-    Entity::update_many()
-        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
-        .filter(Column::SubjectId.eq(found.subject_id))
-        .filter(Column::OrganisationId.eq(found.organisation_id))
-        .filter(Column::Version.eq(found.version))
-}
 
 /// Returns true if the organisation still has the permanent owner that it needs after a change to a
 /// membership.
@@ -77,7 +52,7 @@ pub(crate) async fn end(change: &Change<'_>, found: &Model, roles: &Roles) -> Re
     let subject = found.subject_id;
     let organisation = found.organisation_id;
     access_calls::about_member(change, subject, organisation).await?;
-    Entity::delete_by_id((subject, organisation)).exec(&**change).await?;
+    withdrawal::delete(change, found).await?;
     // An earlier removal must not bring back a membership from before this one.
     removal::Entity::delete_by_id((subject, organisation)).exec(&**change).await?;
     revoke_pending(change, subject, organisation).await?;

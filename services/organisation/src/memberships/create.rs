@@ -1,15 +1,11 @@
-use api::{
-    identity::v1::SignUp,
-    organisation::v1::{CreateMembershipRequest, CreateMembershipResponse, MembershipMailDue},
-};
+use api::organisation::v1::{CreateMembershipRequest, CreateMembershipResponse, MembershipMailDue};
 use kernel::{Duration, Fields, Uuid, parse_id};
-use sea_orm::ConnectionTrait;
 use service::Event;
 
 use super::{
     accounts::{account_of, require_bound_above},
     changes,
-    grants::{self, NewMembership},
+    consent::Addition,
     span::read_span,
     view,
 };
@@ -18,17 +14,13 @@ use crate::{
     audit::write::Record,
     call::Call,
     domain::{
-        invitation_policy::InvitationPolicy,
         permission::Permission,
-        rights::{Denied, Rights},
+        rights::Denied,
         role::{RoleKey, Roles},
     },
-    entity::{
-        application, membership,
-        organisation::{self, PLATFORM},
-        person, role,
-    },
+    entity::{membership, organisation::PLATFORM, person, role},
     error::Error,
+    grants::{Holding, NewMember},
     invitations::{acceptance, settlement},
     roles,
 };
@@ -41,9 +33,7 @@ const REGISTRATION_TIME: Duration = Duration::days(2);
 /// Needs `members.create` at the organisation and every permission of the given roles. A service account
 /// gives only invitable roles, and nobody can add themselves.
 ///
-/// A person must be able to sign in and must already belong to the same root, and the organisation must not
-/// require approvals. Other people must be invited, so that they can consent, unless they have signed up
-/// ([`counts_as_consent`]). At the platform, it is enough that the person can sign in, because everybody belongs to it.
+/// A person must be able to sign in, and must need no invitation ([`Addition::require_no_invitation`]).
 /// To change the roles of an existing member, update the membership.
 ///
 /// A pending invitation that offers nothing more is marked as accepted. A person gets a mail, which counts
@@ -78,7 +68,7 @@ pub(crate) async fn create(
     let (Some(subject), Some(roles), Some(span)) = (subject, roles, span) else {
         return Err(Error::Invalid(fields));
     };
-    rights.grant(roles.clone(), call.giver(), span.expires_at)?;
+    call.grantor(&rights, subject).require(&Holding::new(roles.clone(), span))?;
     if subject == call.subject {
         return Err(Denied::AboveCeiling(roles.to_string()).into());
     }
@@ -88,16 +78,14 @@ pub(crate) async fn create(
         require_bound_above(service, &account, organisation).await?;
         account
     } else {
-        let database = service.database.read();
         let account = account_of(service, subject, false).await;
         // Callers who may not add the person must not learn anything about the account.
-        let sign_up = account.as_ref().ok().and_then(|it| it.sign_up.as_ref());
-        let has_consented =
-            counts_as_consent(call, database, &rights, organisation, sign_up).await?;
-        let policy =
-            require_no_invitation(service, database, subject, organisation, has_consented).await?;
+        let now = service.clock.now();
+        let addition = Addition { call, rights: &rights, subject, organisation, now };
+        let terms =
+            addition.require_no_invitation(service.database.read(), account.as_ref().ok()).await?;
         let account = account?;
-        acceptance::require_domain(&policy, &account.email)?;
+        acceptance::require_domain(&terms.policy, &account.email)?;
         service.count_invitation(call, organisation, &account.email).await?;
         account
     };
@@ -110,25 +98,27 @@ pub(crate) async fn create(
     let roles = roles.ok_or(Error::RoleNotFound)?;
     let rights = service.rights(call, &*change, organisation).await?;
     rights.require(Permission::MembersCreate)?;
-    let grant = rights.grant(roles, call.giver(), span.expires_at)?;
+    let mut lacks_consent = false;
     if !is_service_account {
-        let sign_up = account.sign_up.as_ref();
-        let has_consented =
-            counts_as_consent(call, &*change, &rights, organisation, sign_up).await?;
-        let policy =
-            require_no_invitation(service, &*change, subject, organisation, has_consented).await?;
-        acceptance::require_domain(&policy, &account.email)?;
+        let addition = Addition { call, rights: &rights, subject, organisation, now: change.now };
+        let terms = addition.require_no_invitation(&*change, Some(&account)).await?;
+        acceptance::require_domain(&terms.policy, &account.email)?;
+        lacks_consent = terms.lacks_consent;
     }
-    let signed_up_at = account.sign_up.as_ref().and_then(|it| api::time(it.created_at.as_ref()?));
-    let is_registering = signed_up_at.is_some_and(|at| change.now < at + REGISTRATION_TIME)
-        && !membership::belongs_to_tree_of(&*change, subject, organisation, change.now).await?
-        && organisation != PLATFORM;
+    let id = service.clock.new_id();
+    let joined_at = change.now;
+    let new = NewMember { subject, organisation, id, is_service_account, lacks_consent, joined_at };
+    let grant = call.grantor(&rights, subject).admit(new, Holding::new(roles, span))?;
+    let is_registering =
+        account.signed_up_at().is_some_and(|at| change.now < at + REGISTRATION_TIME)
+            && !membership::belongs_to_tree_of(&*change, subject, organisation, change.now).await?
+            && organisation != PLATFORM;
     let email = &account.email;
     let name = &account.display_name;
     person::remember(&*change, subject, email, name, account.as_of.unwrap_or(change.now)).await?;
-    let new =
-        NewMembership { id: service.clock.new_id(), is_service_account, span, now: change.now };
-    grants::join(&change, subject, organisation, &grant, new).await?;
+    if !grant.write(&change, change.now).await? {
+        return Err(Error::AlreadyMember);
+    }
     settlement::settle_offered(&change, subject, organisation).await?;
     let key = "organisation.membership.created.v1";
     changes::announce(&change, key, subject, organisation).await?;
@@ -144,7 +134,7 @@ pub(crate) async fn create(
             .await?;
     }
     let record = Record::of("membership", subject, organisation);
-    change.record(record.detail(format!("roles={}", grant.roles()))).await?;
+    change.record(record.detail(format!("roles={}", grant.holding().roles))).await?;
     let membership = view::find_proto(&*change, subject, organisation, change.now).await?;
     change.commit(CreateMembershipResponse { membership }).await
 }
@@ -179,50 +169,4 @@ async fn find_roles(
     }
     let found = role::find(database, role::assignable_at(organisation), "roles", keys).await?;
     Ok(found.map_err(|unknown| fields.append(unknown)).ok())
-}
-
-/// Returns true if a person's sign-up lets the caller add them without an invitation.
-///
-/// The organisation must be able to use the application of the sign-up. The caller must be a service account that may
-/// add members where this application runs.
-async fn counts_as_consent(
-    call: &Call,
-    connection: &impl ConnectionTrait,
-    rights: &Rights,
-    organisation: Uuid,
-    sign_up: Option<&SignUp>,
-) -> Result<bool, Error> {
-    let sign_up = sign_up.filter(|_| !call.is_person() && call.acts_only_in.is_none());
-    let Some(id) = sign_up.and_then(|it| parse_id(&it.application_id).ok()) else {
-        return Ok(false);
-    };
-    let usable = application::find_usable(connection, id, organisation).await?;
-    Ok(usable.is_some_and(|it| rights.allow_from(it.distance, Permission::MembersCreate)))
-}
-
-/// Requires that a person can become a member without an invitation and without an approval. Returns the
-/// organisation's invitation policy.
-///
-/// This is always allowed at the platform, because everybody belongs to it.
-async fn require_no_invitation(
-    service: &Organisations,
-    connection: &impl ConnectionTrait,
-    subject: Uuid,
-    organisation: Uuid,
-    has_consented: bool,
-) -> Result<InvitationPolicy, Error> {
-    let policy = organisation::invitation_policy(connection, organisation).await?;
-    if organisation == PLATFORM {
-        return Ok(policy);
-    }
-    if policy.approval_required() {
-        return Err(Error::ApprovalRequired);
-    }
-    let now = service.clock.now();
-    if !has_consented
-        && !membership::belongs_to_tree_of(connection, subject, organisation, now).await?
-    {
-        return Err(Error::InvitationRequired);
-    }
-    Ok(policy)
 }

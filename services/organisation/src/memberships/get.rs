@@ -2,15 +2,16 @@ use api::organisation::v1::{
     AllowedMembershipChanges, GetMembershipRequest, GetMembershipResponse,
 };
 use kernel::Uuid;
-use sea_orm::{EntityTrait as _, QueryOrder as _, QuerySelect as _};
+use sea_orm::{QueryOrder as _, QuerySelect as _};
 
 use super::{parse_own_or_other_key, rules::Rules, view};
 use crate::{
     Organisations,
     call::Call,
     domain::permission::Permission,
-    entity::{membership, organisation, role},
+    entity::{organisation, role},
     error::Error,
+    grants::Member,
 };
 
 /// Returns one membership, and on request the changes that the caller may make.
@@ -54,10 +55,9 @@ async fn allowed_changes(
     organisation: Uuid,
 ) -> Result<AllowedMembershipChanges, Error> {
     let database = service.database.read();
-    let (rights, member, roles, assignable, policy) = tokio::try_join!(
+    let (rights, member, assignable, policy) = tokio::try_join!(
         service.rights(call, database, organisation),
-        membership::Entity::find_by_id((subject, organisation)).one(database),
-        membership::roles(database, subject, organisation),
+        Member::read(database, subject, organisation),
         role::assignable_at(organisation)
             .order_by_asc(role::Column::Id)
             .limit(MAX_ROLES)
@@ -65,7 +65,7 @@ async fn allowed_changes(
         organisation::invitation_policy(database, organisation),
     )?;
     let member = &member.ok_or(Error::MembershipNotFound)?;
-    let rules = Rules { call, rights: &rights, member, roles: &roles, now: service.clock.now() };
+    let rules = Rules { call, rights: &rights, member, now: service.clock.now() };
     let assignable: Vec<_> = assignable.iter().map(role::Model::role).collect();
     Ok(rules.allowed_changes(&assignable, policy.approval_required()))
 }

@@ -24,9 +24,14 @@ pub(crate) async fn get_sign_in_policy(
     }
 
     let database = service.database.read();
-    let mut policy = sign_in_policy::of_person(database, user, service.clock.now()).await?;
+    let demands = sign_in_policy::of_person(database, user, service.clock.now()).await?;
+    let mut policy = demands.policy();
     if let Some(joined) = joined {
         policy = policy.strictest(sign_in_policy::at(database, joined).await?);
     }
-    Ok(GetSignInPolicyResponse { sign_in_policy: Some(policy.into()) })
+    Ok(GetSignInPolicyResponse {
+        sign_in_policy: Some(policy.into()),
+        factor_demanded_by: demands.name_of_strictest(|it| it.factor),
+        phone_demanded_by: demands.name_of_strictest(|it| it.phone),
+    })
 }

@@ -1,14 +1,15 @@
 use api::organisation::v1::{RemoveMembershipRequest, RemoveMembershipResponse};
+use kernel::Time;
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 
 use super::{changes, parse_own_or_other_key, rules::Rules};
 use crate::{
     Organisations,
     call::Call,
-    change::Change,
-    domain::{permission::Permission, role::Roles},
-    entity::{application_access, membership, removal},
+    domain::permission::Permission,
+    entity::removal,
     error::Error,
+    grants::{Holding, Member},
     invitations::settlement,
 };
 
@@ -35,16 +36,13 @@ pub(crate) async fn remove(
         rights.require(Permission::MembersRemove)?;
     }
     settlement::lock_offered_below(&change, subject, organisation).await?;
-    if let Some((found, roles)) =
-        changes::lock_membership_and_roles(&change, subject, organisation).await?
-    {
-        Rules { call, rights: &rights, member: &found, roles: &roles, now: change.now }.remove()?;
-        let removal = describe(&change, call, &found, &roles).await?;
-        if !changes::end(&change, &found, &roles).await? {
+    if let Some(member) = &Member::lock(&change, subject, organisation).await? {
+        Rules { call, rights: &rights, member, now: change.now }.remove()?;
+        if !changes::end(&change, member.row(), &member.holding().roles).await? {
             return Err(Error::LastOwner);
         }
         if subject != call.subject {
-            removal::Entity::insert(removal.into_active_model())
+            removal::Entity::insert(describe(call, member, change.now).into_active_model())
                 .exec_without_returning(&*change)
                 .await?;
         }
@@ -53,28 +51,23 @@ pub(crate) async fn remove(
 }
 
 /// Returns all that undoing the removal needs.
-async fn describe(
-    change: &Change<'_>,
-    call: &Call,
-    member: &membership::Model,
-    roles: &Roles,
-) -> Result<removal::Model, DbErr> {
-    let access = application_access::Entity::find()
-        .filter(application_access::Column::SubjectId.eq(member.subject_id))
-        .filter(application_access::Column::OrganisationId.eq(member.organisation_id));
-    let access = access.all(&**change).await?;
-    let application_roles: Vec<_> = access.iter().map(|row| row.role_id.to_string()).collect();
-    Ok(removal::Model {
+fn describe(call: &Call, member: &Member, now: Time) -> removal::Model {
+    let Holding { roles, access, .. } = member.holding();
+    let application_roles = access.values().flat_map(|access| access.roles.iter());
+    let application_roles: Vec<_> = application_roles.map(|role| role.id.to_string()).collect();
+    let member = member.row();
+    removal::Model {
         subject_id: member.subject_id,
         organisation_id: member.organisation_id,
         state: member.state,
         is_service_account: member.is_service_account,
+        lacks_consent: member.lacks_consent,
         roles: roles.to_string(),
         application_roles: application_roles.join(" "),
         valid_from: member.valid_from,
         expires_at: member.expires_at,
         joined_at: member.created_at,
         removed_by: call.subject,
-        removed_at: change.now,
-    })
+        removed_at: now,
+    }
 }

@@ -2,31 +2,26 @@ use std::collections::BTreeMap;
 
 use api::organisation::v1::{RestoreMembershipRequest, RestoreMembershipResponse};
 use kernel::parse_id;
-use sea_orm::{
-    QuerySelect as _,
-    entity::prelude::*,
-    sea_query::{Expr, LockType},
-};
+use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
 use super::{
     accounts::{account_of, require_bound_above},
-    changes,
-    grants::{self, NewMembership},
-    parse_key, view,
+    changes, parse_key, view,
 };
 use crate::{
     Organisations,
-    applications::{Grantor, announce_access},
+    applications::announce_access,
     audit::write::Record,
     call::Call,
     change::Change,
     domain::{permission::Permission, rights::Denied, role::Role, span::Span},
     entity::{
-        application, application_access,
-        membership::{self, Column},
+        application,
+        membership::{self, State},
         organisation, removal, role,
     },
     error::Error,
+    grants::{Holding, NewMember},
     invitations::{acceptance, settlement},
 };
 
@@ -68,9 +63,15 @@ pub(crate) async fn restore(
     let found = removals.lock(LockType::Update).one(&*change).await?.ok_or(Error::NothingToUndo)?;
     let rights = service.rights(call, &*change, organisation).await?;
     rights.require(Permission::MembersCreate)?;
-    let roles =
-        role::find_stored(&*change, role::assignable_at(organisation), &found.roles).await?;
-    let grant = rights.grant(roles.ok_or(Error::RoleNotFound)?, call.giver(), found.expires_at)?;
+    let new = NewMember {
+        subject,
+        organisation,
+        id: service.clock.new_id(),
+        is_service_account: found.is_service_account,
+        lacks_consent: found.lacks_consent,
+        joined_at: found.joined_at,
+    };
+    let grant = call.grantor(&rights, subject).admit(new, lock_holding(&change, &found).await?)?;
     if subject == call.subject {
         return Err(Denied::AboveCeiling(found.roles).into());
     }
@@ -82,25 +83,18 @@ pub(crate) async fn restore(
         }
     }
 
-    let new = NewMembership {
-        id: service.clock.new_id(),
-        is_service_account: found.is_service_account,
-        span: Span { valid_from: found.valid_from, expires_at: found.expires_at },
-        now: change.now,
-    };
-    grants::join(&change, subject, organisation, &grant, new).await?;
-    membership::Entity::update_many()
-        .col_expr(Column::State, Expr::value(found.state))
-        .col_expr(Column::CreatedAt, Expr::value(found.joined_at))
-        .filter(Column::SubjectId.eq(subject))
-        .filter(Column::OrganisationId.eq(organisation))
-        .exec(&*change)
-        .await?;
+    if !grant.write(&change, change.now).await? {
+        return Err(Error::AlreadyMember);
+    }
     changes::announce(&change, "organisation.membership.created.v1", subject, organisation).await?;
     let record = Record::of("membership", subject, organisation);
-    change.record(record.detail(format!("roles={}", grant.roles()))).await?;
-    let grantor = Grantor { kind: call.giver(), rights: &rights, to_self: false };
-    give_access(&change, &grantor, &found).await?;
+    change.record(record.detail(format!("roles={}", grant.holding().roles))).await?;
+    for (id, access) in &grant.holding().access {
+        let key = "organisation.application_access.granted.v1";
+        announce_access(&change, key, (subject, organisation, *id)).await?;
+        let record = Record::of("application_access", subject, organisation);
+        change.record(record.detail(format!("application={id}\nroles={}", access.roles))).await?;
+    }
     settlement::settle_offered(&change, subject, organisation).await?;
     removal::Entity::delete_by_id((subject, organisation)).exec(&*change).await?;
 
@@ -108,33 +102,27 @@ pub(crate) async fn restore(
     change.commit(RestoreMembershipResponse { membership }).await
 }
 
-/// Gives back the access to applications. Roles and applications that are gone by now are left out.
-async fn give_access(
-    change: &Change<'_>,
-    grantor: &Grantor<'_>,
-    found: &removal::Model,
-) -> Result<(), Error> {
-    let removal::Model { subject_id: subject, organisation_id: organisation, .. } = *found;
+/// Returns all that the member had, and locks its applications against removal.
+///
+/// Applications that are gone by now are left out, and so are their deleted roles.
+async fn lock_holding(change: &Change<'_>, found: &removal::Model) -> Result<Holding, Error> {
+    let organisation = found.organisation_id;
+    let roles =
+        role::find_stored(&**change, role::assignable_at(organisation), &found.roles).await?;
+    let span = Span { valid_from: found.valid_from, expires_at: found.expires_at };
+    let mut holding = Holding::new(roles.ok_or(Error::RoleNotFound)?, span);
+    holding.is_suspended = found.state == State::Suspended;
     let ids = found.application_roles.split_whitespace().filter_map(|id| parse_id(id).ok());
     let mut by_application = BTreeMap::<Uuid, Vec<Role>>::new();
     for row in role::Entity::find().filter(role::Column::Id.is_in(ids)).all(&**change).await? {
         by_application.entry(row.owner_id).or_default().push(row.role());
     }
     for (id, roles) in by_application {
-        let Some(usable) = application::find_usable(&**change, id, organisation).await? else {
-            continue;
-        };
-        let grant = grantor.grant_access(&usable, roles.into_iter().collect())?;
-        if application::lock_against_removal(change, id).await? {
-            application_access::grant(&**change, subject, organisation, id, &grant, change.now)
-                .await?;
-            let key = "organisation.application_access.granted.v1";
-            announce_access(change, key, (subject, organisation, id)).await?;
-            let details = format!("application={id}\nroles={}", grant.roles());
-            change
-                .record(Record::of("application_access", subject, organisation).detail(details))
-                .await?;
+        if let Some(usable) = application::find_usable(&**change, id, organisation).await?
+            && application::lock_against_removal(change, id).await?
+        {
+            holding = holding.with_access(&usable, roles.into_iter().collect());
         }
     }
-    Ok(())
+    Ok(holding)
 }

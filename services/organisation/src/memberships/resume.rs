@@ -1,21 +1,15 @@
 use api::organisation::v1::{ResumeMembershipRequest, ResumeMembershipResponse};
-use sea_orm::sea_query::Expr;
 
 use super::{changes, parse_key, rules::Rules, view};
 use crate::{
-    Organisations,
-    audit::write::Record,
-    call::Call,
-    domain::permission::Permission,
-    entity::membership::{Column, State},
-    error::Error,
+    Organisations, audit::write::Record, call::Call, domain::permission::Permission, error::Error,
+    grants::Member,
 };
 
 /// Makes a suspended membership active again. If it is not suspended, nothing changes.
 ///
-/// Needs `members.suspend` at the organisation. The grant ceiling applies as if the caller gave the roles
-/// again: they need every permission of the roles, and a service account can resume only members with
-/// invitable roles. Nobody can resume themselves. Event: `organisation.membership.resumed.v1`.
+/// Needs `members.suspend` at the organisation. The grant ceiling applies as if the caller granted the roles and the
+/// access to applications again. Nobody can resume themselves. Event: `organisation.membership.resumed.v1`.
 pub(crate) async fn resume(
     service: &Organisations,
     call: &Call,
@@ -27,17 +21,11 @@ pub(crate) async fn resume(
     let change = service.begin(call).await?;
     let rights = service.rights(call, &*change, organisation).await?;
     rights.require(Permission::MembersSuspend)?;
-    let locked = changes::lock_membership_and_roles(&change, subject, organisation).await?;
-    let (found, roles) = locked.ok_or(Error::MembershipNotFound)?;
-    Rules { call, rights: &rights, member: &found, roles: &roles, now: change.now }.resume()?;
-    if found.state == State::Suspended {
-        let resumed = changes::update(&found)
-            .col_expr(Column::State, Expr::value(State::Active))
-            .exec(&*change)
-            .await?;
-        if resumed.rows_affected == 0 {
-            return Err(Error::EtagMismatch);
-        }
+    let member = Member::lock(&change, subject, organisation).await?;
+    let member = &member.ok_or(Error::MembershipNotFound)?;
+    let grant = Rules { call, rights: &rights, member, now: change.now }.resume()?;
+    if member.holding().is_suspended {
+        change.write(&grant).await?;
         let key = "organisation.membership.resumed.v1";
         changes::announce_change(&change, key, subject, organisation).await?;
         change.record(Record::of("membership", subject, organisation)).await?;

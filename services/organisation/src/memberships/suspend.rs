@@ -1,5 +1,4 @@
 use api::organisation::v1::{SuspendMembershipRequest, SuspendMembershipResponse};
-use sea_orm::sea_query::Expr;
 
 use super::{changes, parse_key, rules::Rules, view};
 use crate::{
@@ -7,8 +6,8 @@ use crate::{
     audit::write::Record,
     call::Call,
     domain::permission::Permission,
-    entity::membership::{Column, State},
     error::Error,
+    grants::{Member, withdrawal},
     invitations::settlement,
 };
 
@@ -32,18 +31,15 @@ pub(crate) async fn suspend(
     let rights = service.rights(call, &*change, organisation).await?;
     rights.require(Permission::MembersSuspend)?;
     settlement::lock_offered_below(&change, subject, organisation).await?;
-    let locked = changes::lock_membership_and_roles(&change, subject, organisation).await?;
-    let (found, roles) = locked.ok_or(Error::MembershipNotFound)?;
-    Rules { call, rights: &rights, member: &found, roles: &roles, now: change.now }.suspend()?;
-    if found.state == State::Active {
-        let suspended = changes::update(&found)
-            .col_expr(Column::State, Expr::value(State::Suspended))
-            .exec(&*change)
-            .await?;
-        if suspended.rows_affected == 0 {
+    let member = Member::lock(&change, subject, organisation).await?;
+    let member = &member.ok_or(Error::MembershipNotFound)?;
+    Rules { call, rights: &rights, member, now: change.now }.suspend()?;
+    if !member.holding().is_suspended {
+        if !withdrawal::suspend(&change, member.row()).await? {
             return Err(Error::EtagMismatch);
         }
-        if !changes::lock_and_check_owner(&change, &found, &roles, change.now).await? {
+        let roles = &member.holding().roles;
+        if !changes::lock_and_check_owner(&change, member.row(), roles, change.now).await? {
             return Err(Error::LastOwner);
         }
         changes::revoke_pending(&change, subject, organisation).await?;

@@ -5,13 +5,16 @@ mod adding;
 mod allowed;
 mod changing;
 mod consent;
+mod extending;
 mod last_owner;
 mod listing;
 mod mail;
 mod promises;
 mod restoring;
 mod searching;
+mod sign_up;
 mod staff;
+mod strangers;
 mod threats;
 mod time;
 

@@ -1,11 +1,6 @@
 use api::organisation::v1::{Membership, UpdateMembershipRequest, UpdateMembershipResponse};
 use kernel::{Fields, Malformed, Mask, Time, Uuid, parse_id};
 use prost_types::Timestamp;
-use sea_orm::{
-    ActiveValue::Set,
-    entity::prelude::*,
-    sea_query::{Expr, OnConflict},
-};
 
 use super::{
     changes,
@@ -17,18 +12,10 @@ use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
-    change::Change,
-    domain::{
-        permission::Permission,
-        rights::Grant,
-        role::{Role, RoleKey},
-        span::Span,
-    },
-    entity::{
-        membership::{Column, Model},
-        membership_role, organisation, role,
-    },
+    domain::{permission::Permission, role::RoleKey, span::Span},
+    entity::{organisation, role},
     error::Error,
+    grants::Member,
 };
 
 /// Changes the fields of a membership that the mask names: `roles`, `valid_from`, `expires_at` (AIP-134). A
@@ -36,7 +23,8 @@ use crate::{
 ///
 /// Needs `members.update` at the organisation and every permission of the roles, both before and after the
 /// change. A service account adds only invitable roles. Nobody can add permissions to their own membership or
-/// prolong it, and nobody can give rights for longer than they have them.
+/// prolong it, and nobody can give rights for longer than they have them. A longer membership also needs the
+/// right to grant the member's roles in applications.
 ///
 /// If the organisation requires approvals, a person must request additional rights instead. A longer
 /// membership with the same rights needs no approval. The last owner of a root must stay owner without an
@@ -75,15 +63,17 @@ pub(crate) async fn update(
     let (Some(subject), true) = (subject, fields.violations().is_empty()) else {
         return Err(Error::Invalid(fields));
     };
-    let locked = changes::lock_membership_and_roles(&change, subject, organisation).await?;
-    let (found, before) = locked.ok_or(Error::MembershipNotFound)?;
+    let member = Member::lock(&change, subject, organisation).await?;
+    let member = &member.ok_or(Error::MembershipNotFound)?;
+    let found = member.row();
+    let before = &member.holding().roles;
     let after = after.unwrap_or_else(|| before.clone());
     let span = Span {
         valid_from: valid_from.unwrap_or(found.valid_from),
         expires_at: expires_at.unwrap_or(found.expires_at),
     };
-    let rules = Rules { call, rights: &rights, member: &found, roles: &before, now: change.now };
-    let grant = rules.grant(&after, span)?;
+    let rules = Rules { call, rights: &rights, member, now: change.now };
+    let grant = rules.update(&after, span)?;
     if !db::etag_matches(&expected, found.version) {
         return Err(Error::EtagMismatch);
     }
@@ -98,10 +88,8 @@ pub(crate) async fn update(
             return Err(Error::ApprovalRequired);
         }
     }
-    set_span(&change, &found, span).await?;
-    let gone = before.iter().filter(|role| !after.contains(role.id)).map(|role| role.id);
-    set_roles(&change, &found, gone.collect(), &grant).await?;
-    if !changes::lock_and_check_owner(&change, &found, &before, change.now).await? {
+    change.write(&grant).await?;
+    if !changes::lock_and_check_owner(&change, found, before, change.now).await? {
         return Err(Error::LastOwner);
     }
     let key = "organisation.membership.updated.v1";
@@ -158,40 +146,4 @@ fn read_request(fields: &mut Fields, membership: Membership, mask: &Mask, now: T
     let valid_from = moment("valid_from", "membership.valid_from", valid_from);
     let expires_at = moment("expires_at", "membership.expires_at", expires_at);
     Requested { organisation, subject, keys: keys.flatten(), valid_from, expires_at, etag }
-}
-
-async fn set_span(change: &Change<'_>, found: &Model, span: Span) -> Result<(), Error> {
-    let updated = changes::update(found)
-        .col_expr(Column::ValidFrom, Expr::value(span.valid_from))
-        .col_expr(Column::ExpiresAt, Expr::value(span.expires_at))
-        .col_expr(Column::NextChangeAt, Expr::value(span.next_change(change.now)))
-        .exec(&**change)
-        .await?;
-    if updated.rows_affected == 1 { Ok(()) } else { Err(Error::EtagMismatch) }
-}
-
-async fn set_roles(
-    change: &Change<'_>,
-    found: &Model,
-    gone: Vec<Uuid>,
-    grant: &Grant,
-) -> Result<(), DbErr> {
-    use membership_role::{ActiveModel, Column, Entity};
-    Entity::delete_many()
-        .filter(Column::SubjectId.eq(found.subject_id))
-        .filter(Column::OrganisationId.eq(found.organisation_id))
-        .filter(Column::RoleId.is_in(gone))
-        .exec(&**change)
-        .await?;
-    let row = |role: &Role| ActiveModel {
-        subject_id: Set(found.subject_id),
-        organisation_id: Set(found.organisation_id),
-        role_id: Set(role.id),
-    };
-    let given: Vec<_> = grant.roles().iter().map(row).collect();
-    if !given.is_empty() {
-        let ignore = OnConflict::new().do_nothing().to_owned();
-        Entity::insert_many(given).on_conflict(ignore).exec_without_returning(&**change).await?;
-    }
-    Ok(())
 }

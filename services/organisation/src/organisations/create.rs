@@ -2,7 +2,7 @@ use api::organisation::v1::{
     CreateOrganisationRequest, CreateOrganisationResponse, OrganisationChanged,
 };
 use kernel::{DisplayName, Fields, Uuid, fold, parse_id};
-use sea_orm::{DbErr, EntityTrait as _, IntoActiveModel as _};
+use sea_orm::{EntityTrait as _, IntoActiveModel as _};
 use service::Event;
 
 use super::{
@@ -16,14 +16,14 @@ use crate::{
     audit::write::Record,
     call::Call,
     change::Change,
-    domain::{permission::Permission, rights::Grant, sign_in_policy::INHERIT, span::Span},
+    domain::{permission::Permission, sign_in_policy::INHERIT},
     entity::{
         ancestor,
         organisation::{self, ExistingAccount, PLATFORM},
         person,
     },
     error::Error,
-    memberships::grants::{self, NewMembership},
+    grants::{Grant, NewMember},
 };
 
 const POLICY: &str = "invitation_policy";
@@ -113,6 +113,9 @@ pub(crate) async fn create(
         is_phone_exception: false,
         password_accounts: INHERIT,
         is_password_exception: false,
+        minimum_factor: INHERIT,
+        minimum_phone: INHERIT,
+        minimum_passwords: INHERIT,
         help_text: String::new(),
         colour: String::new(),
         time_zone: String::new(),
@@ -142,13 +145,15 @@ async fn make_owner(
     call: &Call,
     change: &Change<'_>,
     root: Uuid,
-) -> Result<(), DbErr> {
+) -> Result<(), Error> {
     person::remember_caller(&**change, call).await?;
-    let new = NewMembership {
+    let grant = Grant::of_founder(NewMember {
+        subject: call.subject,
+        organisation: root,
         id: service.clock.new_id(),
         is_service_account: !call.is_person(),
-        span: Span::default(),
-        now: change.now,
-    };
-    grants::add_roles(&**change, call.subject, root, &Grant::of_founder(), new).await
+        lacks_consent: false,
+        joined_at: change.now,
+    });
+    change.write(&grant).await
 }

@@ -72,7 +72,9 @@ async fn add_sign_in_policy(
 ) -> Result<(), DbErr> {
     let inherited = sign_in_policy::above(connection, own.id).await?;
     to.inherited_sign_in_policy = Some(inherited.into());
-    to.effective_sign_in_policy = Some(inherited.below(sign_in_policy::settings(own)).into());
+    let settings = sign_in_policy::settings(own);
+    to.effective_sign_in_policy = Some(inherited.below(settings).into());
+    to.minimum_sign_in_policy = Some(settings.minimum().into());
     to.may_loosen_sign_in_policy = rights.allow_to_loosen();
     Ok(())
 }

@@ -12,7 +12,7 @@ use crate::{
     domain::{
         permission::Permission,
         rights::Denied,
-        role::{BuiltIn, Role, Roles},
+        role::{BuiltIn, Role},
     },
     entity::{
         ancestor, membership,
@@ -20,6 +20,7 @@ use crate::{
         role,
     },
     error::Error,
+    grants::{Grantor, Replacement},
     roles::usage,
 };
 
@@ -32,9 +33,8 @@ pub(crate) struct MovePlan {
     pub after: Vec<organisation::Model>,
     /// The sorted identifiers of all organisations that move, including the moved one.
     pub nodes: Vec<Uuid>,
-    /// The roles `user` and `approver` that differ under the new root: the identifier of the old role, and
-    /// the new role.
-    pub exchanged: Vec<(Uuid, Role)>,
+    /// The roles `user` and `approver` that differ under the new root.
+    pub exchanged: Vec<Replacement>,
 }
 
 impl MovePlan {
@@ -133,10 +133,10 @@ pub(crate) async fn plan(
     }
     let mut plan = find(connection, id, new_parent).await?.ok_or(Error::OrganisationNotFound)?;
     refuse(service, connection, &plan).await?;
-    plan.exchanged = exchanged_roles(connection, &plan).await?;
-    for (_, new) in &plan.exchanged {
-        // The members of the moved organisations get the permissions of these roles there.
-        at_new.grant(Roles::from_iter([new.clone()]), call.giver(), None)?;
+    // The members of the moved organisations get the permissions of these roles there.
+    let grantor = Grantor { kind: call.giver(), rights: &at_new, to_self: false };
+    for (old, new) in exchanged_roles(connection, &plan).await? {
+        plan.exchanged.push(grantor.replace(old, new)?);
     }
     Ok(plan)
 }

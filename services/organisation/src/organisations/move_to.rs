@@ -19,17 +19,17 @@ use crate::{
     entity::{
         access_request, ancestor, application, application_access,
         organisation::{self, Column, PLATFORM},
-        role,
+        role, sign_in_policy,
     },
     error::Error,
-    roles::usage,
+    grants::withdrawal,
 };
 
 /// Moves an organisation and all below it to a new parent. Without a new parent it becomes a root.
 ///
 /// Needs `organisations.move` at the old and the new parent (at the platform for a root), and the etag of a
 /// preview. If the tree has changed since the preview, the move is refused. [`move_plan::plan`] lists the
-/// other refusals.
+/// other refusals. A move that loosens the sign-in policy needs a session that satisfies it.
 ///
 /// Memberships do not change. Members of organisations that are no longer above the moved one lose their
 /// inherited rights, and members of organisations that are now above it gain them. The roles `user` and
@@ -67,9 +67,14 @@ pub(crate) async fn move_to(
         return Err(Error::EtagMismatch);
     }
     let withdrawn = withdraw_access(&change, &plan).await?;
+    let policy = sign_in_policy::at(&*change, id).await?;
     rewrite_tree(&change, &plan).await?;
-    for (old, new) in &plan.exchanged {
-        usage::replace_held(&*change, *old, new.id, id).await?;
+    let new_policy = sign_in_policy::at(&*change, id).await?;
+    if new_policy.strictest(policy) != new_policy {
+        call.require_strength(policy.strength())?;
+    }
+    for replacement in &plan.exchanged {
+        replacement.write_below(&change, id).await?;
     }
     delete_roles(&change, &plan).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
@@ -118,20 +123,18 @@ async fn withdraw_access(change: &Change<'_>, plan: &MovePlan) -> Result<usize, 
         .filter(application::Column::OrganisationId.is_in(plan.left()))
         .into_query();
     let inside = || ancestor::subtree(plan.moved.id);
+    let is_lost = Access::ApplicationId
+        .in_subquery(applications.clone())
+        .and(Access::OrganisationId.in_subquery(inside()));
     let lost = application_access::Entity::find()
         .select_only()
         .columns([Access::ApplicationId, Access::OrganisationId, Access::SubjectId])
-        .filter(Access::ApplicationId.in_subquery(applications.clone()))
-        .filter(Access::OrganisationId.in_subquery(inside()))
+        .filter(is_lost.clone())
         .distinct()
         .into_tuple::<(Uuid, Uuid, Uuid)>()
         .all(&**change)
         .await?;
-    application_access::Entity::delete_many()
-        .filter(Access::ApplicationId.in_subquery(applications.clone()))
-        .filter(Access::OrganisationId.in_subquery(inside()))
-        .exec(&**change)
-        .await?;
+    withdrawal::delete_access(change, is_lost).await?;
     for (application, organisation, subject) in &lost {
         let key = "organisation.application_access.withdrawn.v1";
         announce_access(change, key, (*subject, *organisation, *application)).await?;

@@ -5,7 +5,8 @@ use kernel::{Fields, Malformed, Mask};
 use sea_orm::{ConnectionTrait, Value};
 
 use crate::{
-    domain::rights::Rights,
+    call::Call,
+    domain::{rights::Rights, sign_in_policy::Setting},
     entity::{
         organisation::{self, Column},
         sign_in_policy::{self, level_of},
@@ -42,54 +43,89 @@ impl SignInChange {
         }
     }
 
-    /// Returns the columns to write, with their values.
+    /// Returns the columns to write, and the old and new values for the audit log.
     ///
-    /// Errors: [`Error::SignInPolicyLooser`] for a new value that is looser than the inherited one, unless the caller
-    /// manages the organisation above.
-    pub(super) async fn columns(
+    /// Errors: [`Error::SignInPolicyLooser`] for a value that is looser than the inherited one, or than one that was
+    /// set from above, unless the caller manages the organisation above. [`Error::SecondFactorRequired`] if a person's
+    /// session is weaker than the present policy.
+    pub(super) async fn plan(
         self,
         connection: &impl ConnectionTrait,
+        call: &Call,
         before: &organisation::Model,
         rights: &Rights,
-    ) -> Result<Vec<(Column, Value)>, Error> {
-        let mut columns = Vec::new();
+    ) -> Result<SignInPlan, Error> {
+        let mut plan = SignInPlan::default();
         if self.factor.is_none() && self.phone.is_none() && self.passwords.is_none() {
-            return Ok(columns);
+            return Ok(plan);
         }
-        let may_loosen = rights.allow_to_loosen();
         let inherited = sign_in_policy::above(connection, before.id).await?;
         let present = sign_in_policy::settings(before);
-        let rules = [
-            (
-                "sign_in_factor",
-                self.factor,
-                present.factor,
-                inherited.factor,
-                [Column::SignInFactor, Column::IsFactorException],
-            ),
-            (
-                "phone_number",
-                self.phone,
-                present.phone,
-                inherited.phone,
-                [Column::PhoneNumber, Column::IsPhoneException],
-            ),
-            (
-                "password_accounts",
-                self.passwords,
-                present.passwords,
-                inherited.passwords,
-                [Column::PasswordAccounts, Column::IsPasswordException],
-            ),
+        let changes = [
+            (&FACTOR, self.factor, present.factor, inherited.factor),
+            (&PHONE, self.phone, present.phone, inherited.phone),
+            (&PASSWORDS, self.passwords, present.passwords, inherited.passwords),
         ];
-        for (field, wanted, present, inherited, [level, is_exception]) in rules {
+        for (rule, wanted, old, inherited) in changes {
             let Some(wanted) = wanted else { continue };
-            let after = present
-                .change(wanted, inherited, may_loosen)
-                .ok_or(Error::SignInPolicyLooser { field })?;
-            columns
-                .extend([(level, after.level.into()), (is_exception, after.is_exception.into())]);
+            let new = old.change(wanted, inherited, rights.allow_to_loosen());
+            plan.add(rule, old, new.ok_or(Error::SignInPolicyLooser { field: rule.field })?);
         }
-        Ok(columns)
+        if !plan.columns.is_empty() {
+            call.require_strength(inherited.below(present).strength())?;
+        }
+        Ok(plan)
     }
 }
+
+/// The effect of a [`SignInChange`].
+#[derive(Default)]
+pub(super) struct SignInPlan {
+    pub columns: Vec<(Column, Value)>,
+    /// The details for the audit log, such as `sign_in_factor_before=strong` and `sign_in_factor=none`.
+    pub details: Vec<String>,
+}
+
+impl SignInPlan {
+    fn add(&mut self, rule: &Rule, old: Setting, new: Setting) {
+        if new == old {
+            return;
+        }
+        let [level, is_exception, minimum] = rule.columns;
+        self.columns.extend([
+            (level, new.level.into()),
+            (is_exception, new.is_exception.into()),
+            (minimum, new.minimum.into()),
+        ]);
+        let value = |level| usize::try_from(level).ok().and_then(|it| rule.values.get(it));
+        for (suffix, setting) in [("_before", old), ("", new)] {
+            let value = value(setting.level).unwrap_or(&"unknown");
+            self.details.push(format!("{}{suffix}={value}", rule.field));
+        }
+    }
+}
+
+/// One setting of the policy: its name in the API, the names of its levels, and its columns.
+struct Rule {
+    field: &'static str,
+    values: &'static [&'static str],
+    columns: [Column; 3],
+}
+
+const FACTOR: Rule = Rule {
+    field: "sign_in_factor",
+    values: &["inherit", "none", "code", "strong"],
+    columns: [Column::SignInFactor, Column::IsFactorException, Column::MinimumFactor],
+};
+
+const PHONE: Rule = Rule {
+    field: "phone_number",
+    values: &["inherit", "optional", "required"],
+    columns: [Column::PhoneNumber, Column::IsPhoneException, Column::MinimumPhone],
+};
+
+const PASSWORDS: Rule = Rule {
+    field: "password_accounts",
+    values: &["inherit", "allowed", "refused"],
+    columns: [Column::PasswordAccounts, Column::IsPasswordException, Column::MinimumPasswords],
+};

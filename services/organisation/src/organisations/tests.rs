@@ -9,6 +9,7 @@ pub(crate) use moves::stage_application;
 mod policy;
 mod races;
 mod scenarios;
+pub(crate) mod sign_in;
 
 use api::organisation::v1::*;
 
@@ -37,6 +38,7 @@ fn as_listed(organisation: Organisation) -> Organisation {
         effective_appearance: None,
         effective_sign_in_policy: None,
         inherited_sign_in_policy: None,
+        minimum_sign_in_policy: None,
         may_loosen_sign_in_policy: false,
         can_have_sub_organisations: false,
         root: false,

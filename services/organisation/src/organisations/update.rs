@@ -112,7 +112,8 @@ pub(crate) async fn update(
     }
     let rights = service.rights(call, &*change, id).await?;
     rights.require(Permission::OrganisationsUpdate)?;
-    let found = organisation::Entity::find_by_id(id).one(&*change).await?;
+    // The lock keeps the sign-in policy as it is checked below.
+    let found = organisation::lock_organisation(&change, id).await?;
     let found = found.ok_or(Error::OrganisationNotFound)?;
     if external_id.is_some() {
         rights.require_to_set_external_id(found.depth)?;
@@ -120,7 +121,8 @@ pub(crate) async fn update(
     if !db::etag_matches(&expected, found.version) {
         return Err(Error::EtagMismatch);
     }
-    columns.extend(sign_in.columns(&*change, &found, &rights).await?);
+    let sign_in = sign_in.plan(&*change, call, &found, &rights).await?;
+    columns.extend(sign_in.columns);
     let only_this = (!expected.is_empty()).then_some(found.version);
     let is_renamed = name.as_ref().is_some_and(|it| it.as_str() != found.display_name);
     if is_renamed || external_id.as_ref().is_some_and(|it| *it != found.external_id) {
@@ -129,7 +131,8 @@ pub(crate) async fn update(
     write(&change, id, only_this, name, external_id, policy, columns).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.updated.v1", id, &event)]).await?;
-    change.record(Record::of("organisation", id, id).detail(mask.to_string())).await?;
+    let record = Record::of("organisation", id, id).detail(mask.to_string());
+    change.record(sign_in.details.into_iter().fold(record, Record::detail)).await?;
     let answer = match id {
         PLATFORM => organisation::platform(&*change).await?,
         _ => find_proto(&*change, id, &rights).await?,

@@ -11,12 +11,13 @@ use crate::{
         rights::{HeldRole, Rights},
     },
     entity::{ancestor, membership, membership_role, organisation, person, role},
-    testing::{Account, Stage, reason, violations},
+    testing::{Account, Dice, Stage, reason, violations},
 };
 
 testkit::on_both_databases!(
     answers_to_a_batch_are_in_the_order_of_its_checks,
     a_batch_names_every_wrong_field,
+    t10_both_checks_tell_an_application_only_of_its_organisation,
     the_list_contains_exactly_the_organisations_where_checks_succeed,
     an_explanation_names_the_deciding_or_the_closest_role,
     an_explanation_hides_roles_above_where_the_caller_reads_no_members,
@@ -338,21 +339,6 @@ async fn a_removed_permission_is_gone_at_the_next_check(bench: Bench) {
     }
 }
 
-/// A small random number generator with the same numbers in each run.
-struct Dice(u64);
-
-impl Dice {
-    fn roll(&mut self, sides: usize) -> usize {
-        self.0 =
-            self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
-        usize::try_from(self.0 >> 33).unwrap() % sides
-    }
-
-    fn pick<'a, T>(&mut self, among: &'a [T]) -> &'a T {
-        &among[self.roll(among.len())]
-    }
-}
-
 /// The rows of all tables that rights depend on.
 struct Tables {
     memberships: Vec<membership::Model>,
@@ -481,4 +467,24 @@ async fn disturb(
         }
         _ => stage.pass(Duration::minutes(30)),
     }
+}
+
+async fn t10_both_checks_tell_an_application_only_of_its_organisation(bench: Bench) {
+    let stage = Stage::of_depth(bench, 3).await;
+    let (owner, root) = stage.root("Trust").await;
+    let school = stage.organisation(&owner, "School", &root).await;
+    let class = stage.organisation(&owner, "Class", &school).await;
+    let application = stage.application_for(&owner, &school);
+    let mut checks = Vec::new();
+    for at in [&root, &school, &class] {
+        assert_eq!(stage.allows(&application, at, "members.read").await, *at == school);
+        checks.push(CheckPermissionRequest {
+            subject_id: String::new(),
+            organisation_id: at.clone(),
+            permission: "members.read".to_owned(),
+        });
+    }
+    let request = BatchCheckPermissionsRequest { checks };
+    let answer = application.permissions().batch_check_permissions(request).await.unwrap();
+    assert_eq!(answer.into_inner().allowed, [false, true, false]);
 }

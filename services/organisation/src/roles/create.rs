@@ -5,7 +5,7 @@ use sea_orm::{
 };
 use service::Event;
 
-use super::{definition, usage};
+use super::definition;
 use crate::{
     Organisations, applications,
     audit::write::Record,
@@ -21,6 +21,7 @@ use crate::{
         role,
     },
     error::Error,
+    grants::{Grantor, Replacement},
 };
 
 /// The owner of a new role.
@@ -99,8 +100,9 @@ pub(crate) async fn create(
         ..created
     };
     let replaced = created.replaces().map(BuiltIn::role);
-    rights.require_to_define(replaced.as_ref(), &created.role(), call.giver())?;
-    insert(&change, &created).await?;
+    let grantor = Grantor { kind: call.giver(), rights: &rights, to_self: false };
+    let replacement = grantor.define(replaced.as_ref(), created.role())?;
+    insert(&change, &created, replacement).await?;
     let event = RoleChanged { role_id: created.id.to_string() };
     change.publish([Event::optional("organisation.role.created.v1", created.id, &event)]).await?;
     let record = Record::of("role", created.id, organisation)
@@ -178,7 +180,11 @@ async fn authorise(
 }
 
 /// Inserts a role. If it replaces a built-in one, everybody in the tree with that role gets the new one.
-async fn insert(change: &Change<'_>, created: &role::Model) -> Result<(), Error> {
+async fn insert(
+    change: &Change<'_>,
+    created: &role::Model,
+    replacement: Option<Replacement>,
+) -> Result<(), Error> {
     let mut built_in = BuiltIn::ALL.iter().map(|role| role.key());
     let is_taken = built_in.any(|key| key == created.folded_key) && created.replaces().is_none();
     if !created.is_application_role && is_taken {
@@ -192,9 +198,9 @@ async fn insert(change: &Change<'_>, created: &role::Model) -> Result<(), Error>
     if insert.exec_without_returning(&**change).await? != 1 {
         return Err(Error::RoleExists);
     }
-    if let Some(replaced) = created.replaces() {
+    if let Some(replacement) = replacement {
         // Invitations, requests and defaults name the role by its key, which stays the same.
-        usage::replace_held(&**change, replaced.id(), created.id, created.owner_id).await?;
+        replacement.write_below(change, created.owner_id).await?;
     }
     Ok(())
 }

@@ -11,16 +11,14 @@ use crate::{
     audit::write::Record,
     call::Call,
     change::Change,
-    domain::{
-        rights::Grant,
-        role::{BuiltIn, Role, RoleKey, Roles},
-    },
+    domain::role::{BuiltIn, Role, RoleKey, Roles},
     entity::{
         access_request::State,
         organisation::{self, PLATFORM},
         role,
     },
     error::Error,
+    grants::{Grantor, Replacement},
     roles,
 };
 
@@ -67,17 +65,16 @@ pub(crate) async fn delete(
     found.rights.require_to_hold(&Roles::from_iter([found.role.role()]))?;
     let mut record =
         Record::of("role", id, found.organisation).detail(format!("key={}", found.role.key));
+    let grantor = Grantor { kind: call.giver(), rights: &found.rights, to_self: false };
     match (replacement, found.role.replaces()) {
         (None, Some(built_in)) => {
-            let roles = Roles::from(built_in);
-            found.rights.grant(roles, call.giver(), None)?;
-            usage::replace_held(&*change, id, built_in.id(), found.role.owner_id).await?;
+            grantor.replace(id, built_in.role())?.write_below(&change, found.role.owner_id).await?;
         }
         (Some(key), _) => {
-            let new = find_replacement(&change, &found, &key).await?;
-            let grant = found.rights.grant(Roles::from_iter([new]), call.giver(), None)?;
-            record = record.detail(format!("replacement={}", grant.roles()));
-            replace(&change, &found, &grant).await?;
+            let replacement =
+                grantor.replace(id, find_replacement(&change, &found, &key).await?)?;
+            record = record.detail(format!("replacement={}", replacement.role().key));
+            replace(&change, &found, &replacement).await?;
         }
         (None, None) if in_use(&change, &found).await? => return Err(Error::RoleHeld),
         (None, None) => {}
@@ -118,13 +115,13 @@ async fn find_replacement(
     })
 }
 
-async fn replace(change: &Change<'_>, found: &VisibleRole, new: &Grant) -> Result<(), DbErr> {
+async fn replace(change: &Change<'_>, found: &VisibleRole, new: &Replacement) -> Result<(), DbErr> {
     let VisibleRole { role: old, organisation, .. } = found;
     if old.is_application_role {
         let now = change.now;
-        return usage::replace_in_application(&**change, old, new, *organisation, now).await;
+        return usage::replace_in_application(change, old, new, *organisation, now).await;
     }
-    for request in usage::replace(&**change, old, new, change.now).await? {
+    for request in usage::replace(change, old, new, change.now).await? {
         lifecycle::conclude(change, &request, State::Withdrawn, Decision::because("role_deleted"))
             .await?;
     }

@@ -4,8 +4,7 @@ use kernel::{Fields, Malformed, Uuid, parse_id};
 use sea_orm::entity::prelude::*;
 
 use crate::{
-    Organisations,
-    applications::{self, Grantor},
+    Organisations, applications,
     call::Call,
     domain::{permission::Permission, rights::Rights},
     entity::{
@@ -14,6 +13,7 @@ use crate::{
         role::{self, Column},
     },
     error::Error,
+    grants::{Grantor, Holding},
 };
 
 /// Lists the roles that can be given at an organisation, or the roles of an application, in order of
@@ -88,8 +88,10 @@ pub(crate) async fn list(
         page.rows.retain(|row| {
             let role = [row.role()].into_iter().collect();
             match &used {
-                Some(application) => grantor.grant_access(application, role).is_ok(),
-                None => rights.grant(role, call.giver(), until).is_ok(),
+                Some(application) => {
+                    grantor.require(&Holding::default().with_access(application, role)).is_ok()
+                }
+                None => rights.require_to_give(&role, call.giver(), until).is_ok(),
             }
         });
     }

@@ -5,18 +5,18 @@
 
 use kernel::{Time, Uuid};
 use sea_orm::{
-    ConnectionTrait, DbErr, EntityTrait as _, ExprTrait as _, IntoSimpleExpr, QueryFilter as _,
-    QuerySelect as _, QueryTrait as _, Select,
-    entity::prelude::*,
-    sea_query::{Expr, OnConflict, Query},
+    ConnectionTrait, DatabaseTransaction, DbErr, EntityTrait as _, ExprTrait as _, IntoSimpleExpr,
+    QueryFilter as _, QuerySelect as _, QueryTrait as _, Select, entity::prelude::*,
+    sea_query::Expr,
 };
 
 use crate::{
-    domain::{rights::Grant, role::Role},
+    domain::role::Role,
     entity::{
-        access_request, ancestor, application, application_access, invitation, membership,
-        membership_role, organisation, role,
+        access_request, ancestor, application, application_access, invitation, membership_role,
+        organisation, role,
     },
+    grants::Replacement,
 };
 
 /// Returns the key of one of these roles that is in use at an organisation or below it. `None` if none is.
@@ -62,58 +62,20 @@ pub(crate) async fn application_role_in_use(
     Ok(held.is_some() || default.is_some() || texts.iter().any(|text| names(text, &role.key)))
 }
 
-/// Gives members another role in place of one that they have, at an organisation and below it.
-pub(crate) async fn replace_held(
-    tx: &impl ConnectionTrait,
-    old: Uuid,
-    new: Uuid,
-    top: Uuid,
-) -> Result<(), DbErr> {
-    use membership_role::Column as HeldRole;
-    let holders = || {
-        membership_role::Entity::find()
-            .select_only()
-            .columns([HeldRole::SubjectId, HeldRole::OrganisationId])
-            .filter(HeldRole::RoleId.eq(old))
-            .filter(HeldRole::OrganisationId.in_subquery(ancestor::subtree(top)))
-    };
-    let both = holders().expr(Expr::value(new)).into_query();
-    let insert = Query::insert()
-        .into_table(membership_role::Entity)
-        .columns([HeldRole::SubjectId, HeldRole::OrganisationId, HeldRole::RoleId])
-        .select_from(both)
-        .map_err(|error| DbErr::Custom(error.to_string()))?
-        .on_conflict(OnConflict::new().do_nothing().to_owned())
-        .to_owned();
-    tx.execute(&insert).await?;
-    let key = [membership::Column::SubjectId, membership::Column::OrganisationId].map(Expr::col);
-    membership::Entity::update_many()
-        .col_expr(membership::Column::Version, Expr::col(membership::Column::Version).add(1))
-        .filter(Expr::tuple(key).in_subquery(holders().into_query()))
-        .exec(tx)
-        .await?;
-    membership_role::Entity::delete_many()
-        .filter(HeldRole::RoleId.eq(old))
-        .filter(HeldRole::OrganisationId.in_subquery(ancestor::subtree(top)))
-        .exec(tx)
-        .await
-        .map(|_| ())
-}
-
 /// Replaces a custom role of a root for members, in pending invitations and access requests, and as a default
 /// role.
 ///
 /// Returns the pending requests that have become duplicates, because the same person has already requested
 /// the new role. The caller must withdraw them.
 pub(crate) async fn replace(
-    tx: &impl ConnectionTrait,
+    tx: &DatabaseTransaction,
     old: &role::Model,
-    new: &Grant,
+    replacement: &Replacement,
     now: Time,
 ) -> Result<Vec<access_request::Model>, DbErr> {
-    let Some(new) = new.roles().iter().next() else { return Ok(Vec::new()) };
+    let new = replacement.role();
     let root = old.owner_id;
-    replace_held(tx, old.id, new.id, root).await?;
+    replacement.write_below(tx, root).await?;
     let version = |version: Expr| version.add(1);
     organisation::Entity::update_many()
         .col_expr(organisation::Column::DefaultRole, Expr::value(new.key.as_str()))
@@ -155,36 +117,14 @@ pub(crate) async fn replace(
 /// Replaces a role of an application for its users, in open invitations and access requests, and as the default
 /// role.
 pub(crate) async fn replace_in_application(
-    tx: &impl ConnectionTrait,
+    tx: &DatabaseTransaction,
     old: &role::Model,
-    new: &Grant,
+    replacement: &Replacement,
     organisation: Uuid,
     now: Time,
 ) -> Result<(), DbErr> {
-    let Some(new) = new.roles().iter().next() else { return Ok(()) };
-    use application_access::Column as Access;
-    let both = Query::select()
-        .columns([Access::SubjectId, Access::OrganisationId, Access::ApplicationId])
-        .expr(Expr::value(new.id))
-        .column(Access::CreatedAt)
-        .from(application_access::Entity)
-        .and_where(Access::RoleId.eq(old.id))
-        .to_owned();
-    let insert = Query::insert()
-        .into_table(application_access::Entity)
-        .columns([
-            Access::SubjectId,
-            Access::OrganisationId,
-            Access::ApplicationId,
-            Access::RoleId,
-            Access::CreatedAt,
-        ])
-        .select_from(both)
-        .map_err(|error| DbErr::Custom(error.to_string()))?
-        .on_conflict(OnConflict::new().do_nothing().to_owned())
-        .to_owned();
-    tx.execute(&insert).await?;
-    application_access::Entity::delete_many().filter(Access::RoleId.eq(old.id)).exec(tx).await?;
+    let new = replacement.role();
+    replacement.write_access(tx).await?;
     application::Entity::update_many()
         .col_expr(application::Column::DefaultRoleId, Expr::value(new.id))
         .col_expr(application::Column::UpdatedAt, Expr::value(now))

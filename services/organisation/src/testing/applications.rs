@@ -38,6 +38,7 @@ pub(crate) fn application_row(
         api_application_id: None,
         has_registration: false,
         has_directory_registration: false,
+        registration_closed_at: None,
         version: 1,
         created_at: now,
         updated_at: now,

@@ -117,13 +117,14 @@ async fn run_table(kind: &str, words: Words) {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
     let organisation = node(&owner, kind).await;
+    let program = platform.program_admin().await;
     let admin = Browser::start("en").await;
     admin.open(&platform.anonymous().url("/sign-in")).await;
     admin.sign_in(OWNER).await;
     let browser = Browser::start(words.language).await;
     for (row, (phone, factor)) in ROWS.into_iter().enumerate() {
         let rule = json!({ "sign_in_policy": { "phone_number": phone, "sign_in_factor": factor } });
-        owner.patch(&format!("/api/organisations/{organisation}"), &rule).await.expect(200);
+        program.patch(&format!("/api/organisations/{organisation}"), &rule).await.expect(200);
         if kind == "admin" && row == 1 {
             // The owner is an admin user, too.
             admin.open(&owner.url("/account")).await;

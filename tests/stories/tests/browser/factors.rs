@@ -279,3 +279,51 @@ async fn two_administrators_ask_for_a_reset_and_the_person_stops_it() {
     let listed = owner.get(&format!("/api/users/{id}/factors")).await.expect(200);
     assert_eq!((&listed["factors"][0]["kind"], &listed["reset"]), (&json!("app"), &json!(null)));
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_weak_session_proves_its_factor_before_it_changes_a_policy_or_a_password() {
+    let platform = Platform::on_localhost().await;
+    let owner = platform.owner().await;
+    let school = owner.create_organisation("School", None).await;
+    let class = owner.create_organisation("Class", Some(&school)).await;
+    platform.member(&owner, &school, ADA, "admin").await;
+    want(&owner, &class, "code").await;
+    let browser = Browser::start("en").await;
+    let enter_code = async |count| {
+        browser.fill("code", &platform.nth_code_to(ADA, count).await).await;
+        browser.press("Continue").await;
+    };
+    browser.open(&owner.url(&format!("/organisations/{class}/settings/sign-in"))).await;
+    browser.sign_in(ADA).await;
+    browser
+        .value("document.querySelector('[name=sign_in_factor][value=none]').checked = true")
+        .await;
+    browser.press("Save").await;
+    enter_code(1).await;
+    // The form comes back with her choice.
+    browser.press("Save").await;
+    browser.sees("Your changes are saved.").await;
+    let read = owner.get(&format!("/api/organisations/{class}")).await.expect(200);
+    assert_eq!(read["sign_in_policy"]["sign_in_factor"], "none");
+
+    want(&owner, &school, "code").await;
+    platform.clock.as_ref().expect("a clock").advance(Duration::minutes(6));
+    let change_password = async || {
+        browser.fill("current_password", PASSWORD).await;
+        browser.fill("password", "an old grey mare").await;
+        browser.fill("password_again", "an old grey mare").await;
+        browser.press("Change your password").await;
+    };
+    browser.open(&owner.url("/account")).await;
+    change_password().await;
+    enter_code(2).await;
+    browser.sees("Your password has not changed yet").await;
+    change_password().await;
+
+    browser.press("Sign out").await;
+    browser.open(&owner.url("/sign-in")).await;
+    browser.fill("email", ADA).await;
+    browser.fill("password", "an old grey mare").await;
+    browser.press("Sign in").await;
+    browser.sees("School requires this step").await;
+}

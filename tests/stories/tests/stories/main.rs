@@ -20,6 +20,7 @@ mod refusals;
 mod second_factors;
 mod sessions;
 mod sign_up;
+mod slow_tenants;
 mod source_000;
 mod source_001;
 mod source_002;

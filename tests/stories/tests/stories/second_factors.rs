@@ -43,7 +43,13 @@ async fn service_and_portal(platform: &Platform) -> (Client, String, String) {
 
 async fn only_the_manager_above_loosens_a_rule(platform: Platform) {
     let (owner, service, portal) = service_and_portal(&platform).await;
-    let admin = platform.member(&owner, &portal, ADA, "admin").await;
+    // Service accounts need no second factor for these changes.
+    let (id, token) = platform.service_account("portal", &[]).await;
+    let member = json!({ "user_id": id, "roles": ["admin"], "is_service_account": true });
+    owner.post(&format!("/api/organisations/{portal}/members"), &member).await.expect(201);
+    let admin = owner.with_token(&token);
+    let person = platform.member(&owner, &portal, ADA, "admin").await;
+    let owner = platform.program_admin().await;
     // A loose rule that the portal sets first gives way to the service's.
     set(&admin, &portal, json!({ "sign_in_factor": "none" })).await.expect(200);
     set(&owner, &service, json!({ "sign_in_factor": "code", "phone_number": "required" }))
@@ -53,6 +59,8 @@ async fn only_the_manager_above_loosens_a_rule(platform: Platform) {
 
     set(&admin, &portal, json!({ "sign_in_factor": "strong" })).await.expect(200);
     assert_eq!(factor_at(&admin, &portal).await, "strong");
+    let weak = set(&person, &portal, json!({ "sign_in_factor": "code" })).await;
+    assert_eq!((weak.status, weak.reason()), (409, "SECOND_FACTOR_REQUIRED"));
     for looser in [json!({ "sign_in_factor": "none" }), json!({ "phone_number": "optional" })] {
         assert_eq!(set(&admin, &portal, looser).await.reason(), "SIGN_IN_POLICY_LOOSER");
     }
@@ -132,8 +140,9 @@ async fn t24_an_enrolment_changes_nothing_before_its_factor() {
         ..Default::default()
     };
     let mut users = UserServiceClient::new(platform.identity());
+    let program = platform.program_admin().await;
     for policy in policies {
-        set(&owner, &portal, policy.clone()).await.expect(200);
+        set(&program, &portal, policy.clone()).await.expect(200);
         let refusal = users.enrol_user(request.clone()).await.expect_err("a refusal");
         assert_eq!(
             refusal.get_details_error_info().expect("a reason").reason,

@@ -35,6 +35,8 @@ pub(in crate::pages) enum DeadEnd {
     Withdrawn,
     /// The organisation is archived, or does not allow the domain of the address.
     Closed,
+    /// The organisation refuses password accounts, and the invitee's account is not linked to their directory.
+    NeedsDirectory,
     /// The invitee's account is suspended or disposed.
     AccountUnusable,
     /// The invitee is a member whose membership is suspended.
@@ -54,17 +56,18 @@ impl DeadEnd {
             "ORGANISATION_ARCHIVED" | "DOMAIN_NOT_ALLOWED" | "PASSWORD_ACCOUNTS_REFUSED" => {
                 Self::Closed
             }
+            "DIRECTORY_REQUIRED" => Self::NeedsDirectory,
             "ACCOUNT_UNUSABLE" => Self::AccountUnusable,
             "MEMBERSHIP_SUSPENDED" => Self::Suspended,
             _ => return None,
         })
     }
 
-    /// Returns 404 for an unknown link, 403 for a suspended account or membership, and 410 otherwise.
+    /// Returns 404 for an unknown link, 403 for an account or membership that is in the way, and 410 otherwise.
     fn status(self) -> StatusCode {
         match self {
             Self::Invalid => StatusCode::NOT_FOUND,
-            Self::AccountUnusable | Self::Suspended => StatusCode::FORBIDDEN,
+            Self::NeedsDirectory | Self::AccountUnusable | Self::Suspended => StatusCode::FORBIDDEN,
             _ => StatusCode::GONE,
         }
     }
@@ -87,11 +90,14 @@ impl DeadEnd {
             Self::Declined => "end-declined",
             Self::Withdrawn => "end-withdrawn",
             Self::Closed => "end-closed",
+            Self::NeedsDirectory => "end-needs-directory",
             Self::AccountUnusable => "end-account-unusable",
             Self::Suspended => "end-suspended",
         };
         let part = |name: &str| say(&format!("{message}.{name}"));
-        DeadEndPage { heading: say(message), why: part("why"), next: part("next"), onward: None }
+        let onward =
+            (self == Self::NeedsDirectory).then(|| ("/account".to_owned(), part("account")));
+        DeadEndPage { heading: say(message), why: part("why"), next: part("next"), onward }
     }
 }
 

@@ -14,6 +14,9 @@ testkit::on_both_databases!(
     a_program_gets_no_more_than_the_browser_that_approves_it,
     t35_a_remembered_browser_answers_no_stronger_demand,
     a_browser_is_forgotten_when_factors_or_password_change,
+    t35_a_remembered_browser_changes_no_password_and_erases_no_account,
+    a_step_names_the_organisation_that_demands_it,
+    a_new_password_keeps_the_time_of_the_first,
     without_a_gateway_for_text_messages_codes_go_by_mail,
 );
 
@@ -261,4 +264,53 @@ async fn at_most_20_browsers_are_remembered(bench: Bench) {
         stage.complete(&stage.begin(&tokens, FactorGoal::Strengthen).await).await.unwrap();
     }
     assert_eq!(stage.list(&tokens).await.remembered_browsers, 20);
+}
+
+async fn t35_a_remembered_browser_changes_no_password_and_erases_no_account(bench: Bench) {
+    let stage = stage(bench).await;
+    stage.want_factor(SignInFactor::Code);
+    let token = stage.challenge().await;
+    stage.enter_code(&token).await;
+    let remembered_token = stage.complete(&token).await.unwrap().remembered_token;
+    let request = CreateSessionRequest {
+        email: OWNER.0.to_owned(),
+        password: OWNER.1.to_owned(),
+        device: Some(Device { is_browser: true, remembered_token, ..Default::default() }),
+    };
+    let tokens =
+        stage.sessions().create_session(request).await.unwrap().into_inner().tokens.unwrap();
+    let mut users = stage.own(&tokens).users();
+    let erase = EraseUserRequest { id: String::new(), password: OWNER.1.to_owned() };
+    let change = ChangePasswordRequest {
+        current_password: OWNER.1.to_owned(),
+        new_password: NEW.to_owned(),
+    };
+    challenge_of(users.erase_user(erase.clone()).await);
+    let token = challenge_of(users.change_password(change.clone()).await);
+
+    stage.enter_code(&token).await;
+    stage.complete(&token).await.unwrap();
+    // The next check refuses this account.
+    assert_eq!(reason(users.erase_user(erase).await), "PLATFORM_OWNER");
+    users.change_password(change).await.unwrap();
+}
+
+async fn a_step_names_the_organisation_that_demands_it(bench: Bench) {
+    let stage = stage(bench).await;
+    stage.want(SignInFactor::Code, PhoneNumberPolicy::Required);
+    let token = stage.challenge().await;
+    assert_eq!(stage.read(&token).await.unwrap().demanded_by, "School A");
+    stage.enter_code(&token).await;
+    assert_eq!(stage.read(&token).await.unwrap().demanded_by, "School B");
+    stage.organisations().policy_failure = Some(Code::Unavailable);
+    assert_eq!(stage.read(&token).await.unwrap().demanded_by, "");
+}
+
+async fn a_new_password_keeps_the_time_of_the_first(bench: Bench) {
+    let stage = stage(bench).await;
+    let first = stage.sign_in(OWNER).await.unwrap().user.unwrap().password_since;
+    assert!(first.is_some());
+    stage.pass(Duration::hours(1));
+    reset(&stage, &password_link(&stage).await, "").await.unwrap();
+    assert_eq!(stage.sign_in((OWNER.0, NEW)).await.unwrap().user.unwrap().password_since, first);
 }

@@ -12,7 +12,10 @@ use testkit::{HttpSink, eventually};
 
 use super::*;
 use crate::{
-    consumers::{application_logout::handle, lost_access},
+    consumers::{
+        application_logout::{QUEUE, handle},
+        lost_access,
+    },
     entity::{client_session, user},
     testing::violations,
 };
@@ -224,8 +227,13 @@ async fn a_repeated_event_causes_one_logout_token(bench: Bench) {
     };
     let message = message(&scene, "identity.session.logout.v1", event.encode_to_vec());
     let webhooks = Webhooks::new(&scene.stage.bench.infra.settings);
+    let slots = service::RootSlots::new(QUEUE);
+    let taken = Vec::from_iter(std::iter::from_fn(|| slots.take(PORTAL.parse().unwrap()).ok()));
+    let deferred = handle(&scene.identity, &webhooks, &slots, message.clone()).await;
+    assert!(matches!(deferred, Err(service::Refusal::Later(..))), "its root has no free slot");
+    drop(taken);
     for _ in 0..2 {
-        handle(&scene.identity, &webhooks, message.clone()).await.unwrap();
+        handle(&scene.identity, &webhooks, &slots, message.clone()).await.unwrap();
     }
     assert_eq!(portal.got().len(), 1);
 }

@@ -33,6 +33,8 @@ testkit::on_both_databases!(
     an_access_token_with_the_scope_api_opens_one_organisation,
     tokens_take_two_statements_and_one_call,
     what_is_over_is_deleted,
+    t12_no_kind_of_token_is_active_after_a_stricter_policy_or_without_access,
+    userinfo_names_no_organisation_whose_policy_the_sign_in_lacks,
 );
 
 const OFFLINE: &str = "openid offline_access";
@@ -480,4 +482,34 @@ async fn what_is_over_is_deleted(bench: Bench) {
     let left = client_session::Entity::find().all(database.read()).await.unwrap();
     assert_eq!(left.len(), 2, "an open session knows the applications that it has reached");
     assert_eq!(scene.use_both(&current).await, ["OK", "OK"]);
+}
+
+async fn t12_no_kind_of_token_is_active_after_a_stricter_policy_or_without_access(bench: Bench) {
+    use api::organisation::v1::SignInFactor;
+    let scene = Scene::set(bench).await;
+    let opaque = scene.sign_in("openid").await;
+    scene.change(|it| it.application.jwt_access_tokens = true);
+    let jwt = scene.sign_in("openid").await.access_token;
+    let all_are = async |is_active: bool| {
+        for token in [&opaque.access_token, &opaque.refresh_token, &jwt] {
+            let lookups = scene.stage.organisations().client_lookups;
+            assert_eq!(introspect(&scene, PORTAL, token).await.active, is_active, "{token}");
+            assert_eq!(scene.stage.organisations().client_lookups, lookups + 1);
+        }
+    };
+    scene.stage.organisations().sign_in_policy.set_sign_in_factor(SignInFactor::Code);
+    all_are(false).await;
+    scene.stage.organisations().sign_in_policy.set_sign_in_factor(SignInFactor::None);
+    all_are(true).await;
+    scene.change(|it| it.access.clear());
+    all_are(false).await;
+}
+
+async fn userinfo_names_no_organisation_whose_policy_the_sign_in_lacks(bench: Bench) {
+    let scene = Scene::set(bench).await;
+    let sign_in_factor = api::organisation::v1::SignInFactor::Code.into();
+    scene.change(|it| it.access.push(ClientAccess { sign_in_factor, ..access(2) }));
+    let tokens = scene.sign_in("openid organisations").await;
+    let known = scene.user_info(&tokens.access_token).await.unwrap().organisations;
+    assert_eq!(Vec::from_iter(known.iter().map(|it| &*it.display_name)), ["School 1"]);
 }

@@ -4,15 +4,19 @@ use api::organisation::v1::*;
 use kernel::Duration;
 use prost_types::FieldMask;
 use serde_json::Value;
-use testkit::{Bench, HttpRequest, HttpSink, eventually};
+use testkit::{Bench, DeadLetters, HttpRequest, HttpSink, eventually};
 
-use crate::testing::{Account, Stage, violations};
+use crate::{
+    applications::callback,
+    testing::{Account, Stage, reason, violations},
+};
 
 testkit::on_both_databases!(
     each_change_of_a_person_calls_the_application,
     a_change_for_many_people_asks_for_a_comparison,
     the_end_of_a_membership_calls_the_application,
     the_host_of_the_access_url_stays_a_callback_host,
+    a_removed_application_learns_that_nobody_has_access,
 );
 
 /// An application with an access URL, to which Ada has access at a trust.
@@ -31,8 +35,13 @@ fn mask(path: &str) -> Option<FieldMask> {
 }
 
 impl Scene {
-    async fn set(mut bench: Bench) -> Self {
-        let (sink, access_url) = HttpSink::start(&[]).await;
+    async fn set(bench: Bench) -> Self {
+        Self::answering(bench, &[]).await
+    }
+
+    /// `answers` are the first ones of the application.
+    async fn answering(mut bench: Bench, answers: &[&str]) -> Self {
+        let (sink, access_url) = HttpSink::start(answers).await;
         Arc::make_mut(&mut bench.infra.settings).callback_private_networks = true;
         let stage = Stage::set(bench).await;
         let (owner, root) = stage.root("HEE").await;
@@ -94,6 +103,75 @@ impl Scene {
         let request =
             UpdateApplicationRequest { application, update_mask: mask(path), ..Default::default() };
         self.owner.applications().update_application(request).await.map(drop)
+    }
+}
+
+impl Scene {
+    async fn remove(&self) {
+        let id = self.application.id.clone();
+        let request = RemoveApplicationRequest { id, ..Default::default() };
+        self.owner.applications().remove_application(request).await.unwrap();
+    }
+
+    /// Returns the reason with which a caller is told about Ada's access.
+    async fn ask_about_ada(&self, by: &Account) -> String {
+        let request = GetPersonAccessRequest {
+            application_id: self.application.id.clone(),
+            user_id: self.ada.id.to_string(),
+            ..Default::default()
+        };
+        reason(self.stage.renew(by).applications().get_person_access(request).await)
+    }
+
+    /// Moves the clock until the application is forgotten. Each step lets the callback be tried again.
+    async fn wait_until_forgotten(&self) {
+        eventually("the end of the callback", async || {
+            self.stage.pass(Duration::seconds(5));
+            (self.ask_about_ada(&self.owner).await == "APPLICATION_NOT_FOUND").then_some(())
+        })
+        .await;
+    }
+}
+
+async fn a_removed_application_learns_that_nobody_has_access(bench: Bench) {
+    let scene = Scene::answering(bench, &["204 No Content", "503 Later\r\nretry-after: 60"]).await;
+    scene.remove().await;
+    let call = eventually("a call", async || scene.sink.got().into_iter().nth(1)).await;
+    let data = serde_json::json!({ "application_id": scene.application.id, "removed": true });
+    assert_eq!(serde_json::from_str::<Value>(&call.body).unwrap()["data"], data);
+    let seed = kernel::Sealed { id: scene.application.id.parse().unwrap(), generation: 1 };
+    let signed = [call.header("webhook-id"), call.header("webhook-timestamp"), call.body.clone()];
+    let signature =
+        callback::sign(&scene.stage.service.callback_key.secret(seed), &signed.join("."));
+    assert_eq!(call.header("webhook-signature"), signature);
+
+    assert_eq!(scene.ask_about_ada(&scene.owner).await, "ACCESS_NOT_FOUND");
+    assert_eq!(scene.ask_about_ada(&scene.ada).await, "APPLICATION_NOT_FOUND");
+    let request = ListApplicationAccessRequest {
+        application_id: scene.application.id.clone(),
+        organisation_id: scene.application.organisation_id.clone(),
+        recursive: true,
+        ..Default::default()
+    };
+    let listed = scene.owner.applications().list_application_access(request).await.unwrap();
+    assert_eq!(listed.into_inner().access, []);
+    scene.wait_until_forgotten().await;
+    assert_eq!(scene.sink.got().len(), 3);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_removed_application_is_forgotten_when_its_callback_is_dead_lettered() {
+    for answers in [&["204 No Content", "410 Gone"][..], &["204 No Content", "500 No", "500 No"]] {
+        let mut bench = Bench::sqlite().await;
+        let steps = bus::RetrySteps(vec![std::time::Duration::from_secs(1)]);
+        Arc::make_mut(&mut bench.infra.settings).retry_steps = steps.clone();
+        bench.infra.bus = bus::Bus::open(&bus::BusUrl::Memory, None, steps);
+        let dead = DeadLetters::keep(&bench.infra.bus);
+        let scene = Scene::answering(bench, answers).await;
+        scene.remove().await;
+        scene.wait_until_forgotten().await;
+        eventually("a dead letter", async || dead.all().pop()).await;
+        assert_eq!(scene.sink.got().len(), answers.len());
     }
 }
 

@@ -197,7 +197,7 @@ async fn a_repeated_event_causes_one_callback(bench: Bench) {
         redelivered: false,
     };
     for _ in 0..2 {
-        handle(service, message.clone()).await.unwrap();
+        handle(service, &service::RootSlots::new(super::QUEUE), message.clone()).await.unwrap();
     }
     assert_eq!(listener.got().len(), 1);
 }

@@ -18,6 +18,7 @@ use crate::{
 };
 
 testkit::on_both_databases!(
+    a_password_from_after_the_invitation_does_not_replace_the_directory,
     the_invitee_becomes_a_member_with_exactly_the_offered_roles,
     t05_fifty_acceptances_make_one_member_and_one_event,
     t02_only_the_invitee_accepts,
@@ -590,4 +591,35 @@ async fn an_acceptance_waits_for_the_removal_of_the_inviter() {
     tx.commit().await.unwrap();
     assert_eq!(reason(accepting.await.unwrap()), "INVITER_LOST_RIGHT");
     assert_eq!(membership_of(&stage, &ada, &root).await, None);
+}
+
+async fn a_password_from_after_the_invitation_does_not_replace_the_directory(bench: Bench) {
+    use crate::entity::{directory, organisation};
+    let stage = Stage::set(bench).await;
+    let (owner, root) = stage.root("ABC Holdings").await;
+    let outsider = invite(&owner, &root, "eve@elsewhere.example", &[]).await.unwrap();
+    let staff = directory::Model { id: Uuid::max(), version: 1, domains: "example.com".to_owned() };
+    directory::remember(stage.service.database.write(), staff).await.unwrap();
+    let refuse = |row: &mut organisation::Model| row.password_accounts = 2;
+    crate::invitations::tests::policy(&stage, &root, refuse).await;
+    let choose_password = |email: &str| {
+        let who = stage.person(email);
+        stage.pass(kernel::Duration::seconds(1));
+        let now = Some(api::timestamp(stage.now()));
+        stage.change_account(&who, |user| user.password_since = now);
+        stage.pass(kernel::Duration::seconds(1));
+        who
+    };
+
+    let early = choose_password("early@example.com");
+    accept(&early, &invite(&owner, &root, &early.email, &[]).await.unwrap().id).await.unwrap();
+    accept(&choose_password("eve@elsewhere.example"), &outsider.id).await.unwrap();
+
+    let id = invite(&owner, &root, "late@example.com", &[]).await.unwrap().id;
+    let late = choose_password("late@example.com");
+    reissue(&owner, &id).await.unwrap();
+    assert_eq!(reason(accept(&late, &id).await), "DIRECTORY_REQUIRED");
+    assert_eq!(get(&owner, &id).await.state(), InvitationState::Pending);
+    stage.change_account(&late, |user| user.directory_id = Uuid::max().to_string());
+    accept(&late, &id).await.unwrap();
 }

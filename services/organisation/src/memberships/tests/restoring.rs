@@ -63,11 +63,8 @@ async fn a_removal_is_undone_with_roles_dates_state_and_access(bench: Bench) {
     let after = restore(&owner, &root, &ada).await.unwrap();
     assert_eq!(Membership { etag: before.etag.clone(), ..after }, before);
     let database = stage.service.database.read();
-    assert!(
-        application_access::exists(database, ada.id, root.parse().unwrap(), shop.parse().unwrap())
-            .await
-            .unwrap()
-    );
+    let access = application_access::of(ada.id, root.parse().unwrap(), shop.parse().unwrap());
+    assert!(access.one(database).await.unwrap().is_some());
     assert_eq!(removed(&owner, &root).await, [""; 0]);
     assert_eq!(reason(restore(&owner, &root, &ada).await), "NOTHING_TO_UNDO");
 }

@@ -5,10 +5,7 @@ use testkit::Bench;
 
 use super::{archive, as_listed, create_role, deep, get, move_organisation, preview};
 use crate::{
-    domain::{
-        rights::Grant,
-        role::{BuiltIn, Roles},
-    },
+    domain::role::BuiltIn,
     entity::{application, application_access, membership, role},
     testing::{Account, Stage, application_row, reason, violations},
 };
@@ -284,18 +281,14 @@ async fn a_move_ends_access_to_applications_that_are_no_longer_above(bench: Benc
         let application = stage_application(&stage, owner).await;
         let trust = trust.parse().unwrap();
         let database = stage.service.database.write();
-        let now = stage.now();
-        let role = Roles::from_iter([BuiltIn::User.role()]);
-        application_access::grant(
-            database,
-            ada.id,
-            trust,
-            application,
-            &Grant::unchecked(role),
-            now,
-        )
-        .await
-        .unwrap();
+        let row = application_access::Model {
+            subject_id: ada.id,
+            organisation_id: trust,
+            application_id: application,
+            role_id: BuiltIn::User.id(),
+            created_at: stage.now(),
+        };
+        application_access::ActiveModel::from(row).insert(database).await.unwrap();
         applications.push(application);
     }
     let etag = preview(&platform, &trust, &south).await.unwrap().etag;

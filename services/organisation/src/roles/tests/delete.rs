@@ -5,10 +5,10 @@ use testkit::Bench;
 
 use super::{create, delete, get};
 use crate::{
-    domain::{rights::Grant, role::Roles, span::Span},
+    domain::{role::Roles, span::Span},
     entity::{access_request, application, application_access, membership, role},
-    memberships::grants,
-    testing::{Account, Stage, reason, violations},
+    grants::Holding,
+    testing::{Account, Stage, add_unchecked, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -186,18 +186,15 @@ async fn a_replacement_for_an_applications_role_goes_to_all_its_holders(bench: B
     };
     let writer = owner.roles().create_role(request).await.unwrap().into_inner().role.unwrap();
     let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let old = role::by_id(database, [default]).await.unwrap();
     let organisation = root.parse().unwrap();
-    application_access::grant(
-        database,
-        ada.id,
-        organisation,
-        id,
-        &Grant::unchecked(old),
-        stage.now(),
-    )
-    .await
-    .unwrap();
+    let row = application_access::Model {
+        subject_id: ada.id,
+        organisation_id: organisation,
+        application_id: id,
+        role_id: default,
+        created_at: stage.now(),
+    };
+    row.into_active_model().insert(database).await.unwrap();
     let asks = ask(&stage, &ada, &root, "reader", Some(id)).await;
     // A role of the organisation cannot replace one of the application.
     assert_eq!(violations(delete(&owner, &default.to_string(), "user").await), ["replacement"]);
@@ -226,16 +223,10 @@ async fn a_role_cannot_be_given_and_deleted_at_once(bench: Bench) {
                 if index == 0 {
                     return delete(&owner, &id, "").await.is_ok();
                 }
-                let new = grants::NewMembership {
-                    id: service.clock.new_id(),
-                    is_service_account: true,
-                    span: Span::default(),
-                    now: service.clock.now(),
-                };
+                let offer = Holding::new(roles, Span::default());
                 let tx = service.database.begin().await.unwrap();
                 let granted =
-                    grants::add_roles(&*tx, subject, organisation, &Grant::unchecked(roles), new)
-                        .await;
+                    add_unchecked(&tx, subject, organisation, true, offer, &service.clock).await;
                 granted.is_ok() && tx.commit().await.is_ok()
             }
         });

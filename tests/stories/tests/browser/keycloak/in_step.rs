@@ -319,6 +319,18 @@ async fn source_003_keycloak_follows_usher_and_is_mended() {
         .await
         .expect(200);
     keycloak.has(&ada, "disabled").await;
+    let root = format!("/api/organisations/{}", hee.root);
+    hee.owner.patch(&root, &json!({"archived": false})).await.expect(200);
+    keycloak.has(&ada, "/trusts/T2 ada@example.com trust-admin").await;
+
+    // Without the application, nobody has access. The comparison succeeds, so Usher forgets the application.
+    hee.owner.delete(&format!("/api/applications/{}", hee.application)).await.expect(204);
+    keycloak.has(&ada, "disabled").await;
+    let access = format!("/api/applications/{}/access/{ada}", hee.application);
+    eventually("the end of the last call", async || {
+        (hee.owner.get(&access).await.reason() == "APPLICATION_NOT_FOUND").then_some(())
+    })
+    .await;
 
     let unsigned = Client::anonymous(&format!("http://{listen}"))
         .post("/access", &json!({"data": {"application_id": hee.application}}))

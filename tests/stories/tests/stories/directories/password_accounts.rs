@@ -112,3 +112,23 @@ async fn an_old_invitation_or_session_does_not_get_around_the_rule() {
     staff.scene.pass(kernel::Duration::days(3)).await;
     assert_eq!(staff.scene.owner.post(&path, &json!({})).await.reason(), REFUSED);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_password_from_the_invitation_of_another_tenant_does_not_get_around_the_rule() {
+    let staff = Staff::set().await;
+    let Scene { owner, platform, trust, .. } = &staff.scene;
+    set_rule(owner, trust, "refused").await.expect(200);
+    let link = staff.invite_as_staff().await;
+    let club = owner.create_organisation("Club", None).await;
+    owner.invite(&club, GRACE, "user").await;
+    platform.clock.as_ref().expect("a clock").advance(kernel::Duration::seconds(1));
+    let other = platform.nth_link_mailed_to(GRACE, 2).await;
+    assert_eq!(platform.anonymous().enrol(&other, "Grace Hopper", PASSWORD).await.0, 200);
+
+    let mut browser = staff.browser();
+    browser.sign_in_with_password(GRACE).await;
+    let refused = browser.submit(&format!("{link}/accept"), &[]).await;
+    assert_says(&refused, 403, "Connect your work account first");
+    staff.entra.answer_with(vouched("grace", GRACE), Signature::Genuine);
+    assert_says(&staff.browser().submit(&format!("{link}/directory"), &[]).await, 200, "Welcome");
+}

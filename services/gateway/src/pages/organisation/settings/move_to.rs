@@ -23,6 +23,7 @@ use crate::{
         head::name_or_address,
         refusals,
         rights::{list_roles, role_names},
+        second_factor::{Onward, strengthen},
     },
     say, say_count,
     web::{errors::Errors, form::Submitted, layout::page, refusal::Refusal, session::SignedIn},
@@ -229,6 +230,10 @@ pub(super) async fn move_to(
     {
         Ok(_) => return Ok(saved(&id, "")),
         Err(refusal) if refusal.is("ETAG_MISMATCH") => Errors::one("preview", say("move-changed")),
+        Err(Refusal::Service(problem)) if problem.reason == "SECOND_FACTOR_REQUIRED" => {
+            let onward = Onward::to(&format!("/organisations/{id}/settings/move")).with("to", &to);
+            return strengthen(&gateway, &person, problem, onward).await;
+        }
         Err(Refusal::Service(problem)) if problem.status == StatusCode::CONFLICT => {
             return choose(&gateway, &person, &id, String::new(), String::new(), Some(problem))
                 .await;

@@ -11,9 +11,13 @@ use service::Auth;
 use super::saved;
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
-    pages::{head::Head, refusals},
+    pages::{
+        head::Head,
+        refusals,
+        second_factor::{Onward, strengthen},
+    },
     say,
-    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
+    web::{errors::Errors, form::Submitted, layout::page, refusal::Refusal, session::SignedIn},
 };
 
 #[derive(Template)]
@@ -35,6 +39,8 @@ struct Rule {
     values: &'static [&'static str],
     chosen: i32,
     inherited: i32,
+    /// The value that was set from above.
+    minimum: i32,
 }
 
 const FACTORS: &[&str] = &["inherit", "none", "code", "strong"];
@@ -51,6 +57,7 @@ impl SignInRules {
 
     fn rules(&self) -> [Rule; 3] {
         let inherited = self.head.organisation.inherited_sign_in_policy.unwrap_or_default();
+        let minimum = self.head.organisation.minimum_sign_in_policy.unwrap_or_default();
         [
             Rule {
                 field: "sign_in_factor",
@@ -58,6 +65,7 @@ impl SignInRules {
                 values: FACTORS,
                 chosen: self.chosen.sign_in_factor,
                 inherited: inherited.sign_in_factor,
+                minimum: minimum.sign_in_factor,
             },
             Rule {
                 field: "phone_number",
@@ -65,6 +73,7 @@ impl SignInRules {
                 values: PHONES,
                 chosen: self.chosen.phone_number,
                 inherited: inherited.phone_number,
+                minimum: minimum.phone_number,
             },
             Rule {
                 field: "password_accounts",
@@ -72,6 +81,7 @@ impl SignInRules {
                 values: PASSWORDS,
                 chosen: self.chosen.password_accounts,
                 inherited: inherited.password_accounts,
+                minimum: minimum.password_accounts,
             },
         ]
     }
@@ -83,8 +93,11 @@ impl SignInRules {
         let option = |(number, value): (i32, &&'static str)| {
             let lowest =
                 if rule.chosen > 1 { rule.chosen.min(rule.inherited) } else { rule.inherited };
-            let is_looser = number < lowest && !self.head.organisation.may_loosen_sign_in_policy;
+            // Inheriting counts as the loosest value, because the value above can fall.
+            let is_lower = (2..lowest).contains(&number) || number.max(2) < rule.minimum;
+            let is_looser = is_lower && !self.head.organisation.may_loosen_sign_in_policy;
             let (label, about) = match number {
+                1 if is_looser => (say("sign-in-rule-inherit"), say("sign-in-rule-looser")),
                 1 => (
                     say("sign-in-rule-inherit"),
                     inherited.map(|(_, it)| words(it)).unwrap_or_default(),
@@ -128,6 +141,8 @@ pub(super) async fn show(
 
 /// `POST /organisations/{id}/settings/sign-in`: saves the rules, and leads back to the page (303).
 ///
+/// A session that is weaker than the present policy is asked for its second factor first.
+///
 /// Errors: 422 with the page if a rule is looser than the person may set it.
 pub(super) async fn change(
     State(gateway): State<Gateway>,
@@ -168,6 +183,14 @@ pub(super) async fn change(
     let Err(refusal) = form.submit(organisations.update_organisation(request)).await else {
         return Ok(saved(&id, "sign-in"));
     };
+    if let Refusal::Service(problem) = &refusal
+        && refusal.is("SECOND_FACTOR_REQUIRED")
+    {
+        let path = format!("/organisations/{id}/settings/sign-in");
+        let keep = |onward: Onward, rule: &Rule| onward.with(rule.field, form.text(rule.field));
+        let onward = before.rules().iter().fold(Onward::to(&path), keep);
+        return strengthen(&gateway, &person, Problem::clone(problem), onward).await;
+    }
     let errors = refusal.explain(refusals::SIGN_IN_POLICY)?;
     Ok(page(errors.status(), SignInRules { chosen, errors, ..before }))
 }

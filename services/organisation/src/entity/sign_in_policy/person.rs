@@ -1,0 +1,146 @@
+//! The sign-in policies that bind one person.
+
+use std::collections::BTreeMap;
+
+use kernel::{Time, Uuid};
+use sea_orm::{
+    ConnectionTrait, FromQueryResult, JoinType, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*, sea_query::Expr,
+};
+
+use super::{SettingsRow, settings_above};
+use crate::{
+    domain::{permission::Permission, sign_in_policy::SignInPolicy},
+    entity::{ancestor, membership, organisation},
+};
+
+/// The policies of a person's organisations, by organisation. Organisations without a policy are left out.
+pub(crate) struct Demands(BTreeMap<Uuid, Demand>);
+
+/// The policy of one organisation of which a person is an active member.
+struct Demand {
+    /// The policy that applies where the person acts for the organisation.
+    policy: SignInPolicy,
+    /// The part of it that applies to every sign-in.
+    everywhere: SignInPolicy,
+    name: String,
+    root: Uuid,
+    is_archived: bool,
+    lacks_consent: bool,
+}
+
+#[derive(FromQueryResult)]
+struct DemandRow {
+    #[sea_orm(nested)]
+    above: SettingsRow,
+    /// The depth of the ancestor that has these settings.
+    depth: i32,
+    organisation_id: Uuid,
+    root_id: Uuid,
+    lacks_consent: bool,
+    display_name: String,
+    archived_by: Option<Uuid>,
+}
+
+/// Returns the policies of the organisations in which a person is an active member. It usually makes one query.
+///
+/// An archived organisation binds only those who can restore it. A membership without consent binds only where the
+/// person acts for that organisation. If the person has no other kind in its root, the root's own policy binds them
+/// everywhere: otherwise leaving one organisation would free them from it.
+pub(crate) async fn of_person(
+    connection: &impl ConnectionTrait,
+    user: Uuid,
+    now: Time,
+) -> Result<Demands, DbErr> {
+    let to_membership = ancestor::Entity::belongs_to(membership::Entity)
+        .from(ancestor::Column::OrganisationId)
+        .to(membership::Column::OrganisationId);
+    let rows = settings_above()
+        .column(ancestor::Column::OrganisationId)
+        .column(organisation::Column::Depth)
+        .column(membership::Column::LacksConsent)
+        .expr_as(Expr::col(("own", organisation::Column::RootId)), "root_id")
+        .expr(Expr::col(("own", organisation::Column::DisplayName)))
+        .expr(Expr::col(("own", organisation::Column::ArchivedBy)))
+        .join(JoinType::InnerJoin, to_membership.into())
+        .join_as(JoinType::InnerJoin, organisation::of_ancestor_row(), "own")
+        .filter(membership::Column::SubjectId.eq(user))
+        .filter(membership::is_active(now));
+    let mut demands = BTreeMap::new();
+    for row in rows.into_model::<DemandRow>().all(connection).await? {
+        let demand = demands.entry(row.organisation_id).or_insert(Demand {
+            policy: SignInPolicy::default(),
+            everywhere: SignInPolicy::default(),
+            name: row.display_name,
+            root: row.root_id,
+            is_archived: row.archived_by.is_some(),
+            lacks_consent: row.lacks_consent,
+        });
+        demand.policy = demand.policy.below(row.above.settings());
+        if !row.lacks_consent || row.depth <= 1 {
+            demand.everywhere = demand.policy;
+        }
+    }
+
+    let archived = demands.iter().filter(|(_, it)| it.is_archived).map(|(id, _)| (user, *id));
+    let rights = membership::rights_of_all(connection, &Vec::from_iter(archived), now).await?;
+    let can_read = |id: Uuid| {
+        rights.get(&(user, id)).is_some_and(|it| it.allow(Permission::OrganisationsArchive))
+    };
+    demands.retain(|id, demand| !demand.is_archived || can_read(*id));
+
+    if demands.values().any(|demand| demand.lacks_consent) {
+        let roots = roots_with_consent(connection, user, now).await?;
+        for demand in demands.values_mut().filter(|demand| demand.lacks_consent) {
+            demand.everywhere = match roots.contains(&demand.root) {
+                true => SignInPolicy::default(),
+                false => demand.everywhere.loosest(demand.policy),
+            };
+        }
+    }
+    Ok(Demands(demands))
+}
+
+/// Returns the roots in which a person has an active membership with consent, at an organisation that is open.
+async fn roots_with_consent(
+    connection: &impl ConnectionTrait,
+    user: Uuid,
+    now: Time,
+) -> Result<Vec<Uuid>, DbErr> {
+    let own = membership::Entity::find()
+        .select_only()
+        .column(membership::Column::OrganisationId)
+        .filter(membership::Column::SubjectId.eq(user))
+        .filter(membership::Column::LacksConsent.eq(false))
+        .filter(membership::is_active(now));
+    let roots = organisation::Entity::find()
+        .select_only()
+        .column(organisation::Column::RootId)
+        .distinct()
+        .filter(organisation::Column::Id.in_subquery(own.into_query()))
+        .filter(organisation::Column::ArchivedBy.is_null());
+    roots.into_tuple().all(connection).await
+}
+
+impl Demands {
+    /// The policy for every sign-in of the person: the strictest.
+    pub(crate) fn policy(&self) -> SignInPolicy {
+        self.0
+            .values()
+            .map(|it| it.everywhere)
+            .fold(SignInPolicy::default(), SignInPolicy::strictest)
+    }
+
+    /// The policy for a sign-in in which the person acts for this organisation.
+    pub(crate) fn policy_at(&self, organisation: Uuid) -> SignInPolicy {
+        self.policy().strictest(self.0.get(&organisation).map(|it| it.policy).unwrap_or_default())
+    }
+
+    /// The name of the organisation that demands most of one setting. Empty if none demands anything.
+    pub(crate) fn name_of_strictest(&self, level: fn(&SignInPolicy) -> i32) -> String {
+        let strictest = self.0.values().max_by_key(|it| level(&it.everywhere));
+        let demanding =
+            strictest.filter(|it| level(&it.everywhere) > level(&SignInPolicy::default()));
+        demanding.map(|it| it.name.clone()).unwrap_or_default()
+    }
+}

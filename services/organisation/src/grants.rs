@@ -1,0 +1,24 @@
+//! The only code that writes rights: memberships, their roles, and access to applications.
+//!
+//! 1. A use case locks the [`Member`], and describes their [`Holding`] after the change.
+//! 2. A [`Grantor`] compares it with the holding before. They must be allowed to grant all that is gained.
+//! 3. Only that check returns a [`Grant`], and only a grant can write the change.
+//!
+//! So a longer or resumed membership is checked like a new one, with its roles in applications. Taking rights away
+//! needs no proof ([`withdrawal`]). `tests/architecture` fails if other code writes the three tables.
+
+pub(crate) mod bookkeeping;
+mod check;
+mod holding;
+mod member;
+mod replacement;
+#[cfg(test)]
+mod tests;
+pub(crate) mod withdrawal;
+mod write;
+
+pub(crate) use self::{
+    check::{Grant, Grantor, Replacement},
+    holding::Holding,
+    member::{Member, NewMember},
+};

@@ -1,0 +1,54 @@
+//! The columns of a membership that no grantor decides: the copy of the account, the timer, and the consent.
+
+use kernel::{Uuid, fold};
+use sea_orm::{ConnectionTrait, ExprTrait as _, UpdateMany, entity::prelude::*, sea_query::Expr};
+
+use crate::entity::membership::{Column, Entity, Model};
+
+/// Copies the suspension of an account to its memberships.
+pub(crate) async fn copy_suspension(
+    tx: &impl ConnectionTrait,
+    user: Uuid,
+    is_suspended: bool,
+) -> Result<(), DbErr> {
+    let copy = Entity::update_many()
+        .col_expr(Column::IsAccountSuspended, Expr::value(is_suspended))
+        .filter(Column::SubjectId.eq(user));
+    copy.exec(tx).await.map(drop)
+}
+
+/// Copies the name of an account to its memberships, because lists of members are ordered by it.
+pub(crate) async fn copy_name(
+    tx: &impl ConnectionTrait,
+    subject: Uuid,
+    display_name: &str,
+) -> Result<(), DbErr> {
+    let copy = Entity::update_many()
+        .col_expr(Column::SearchName, Expr::value(fold(display_name).into_bytes()))
+        .filter(Column::SubjectId.eq(subject));
+    copy.exec(tx).await.map(drop)
+}
+
+/// Sets the timer of a membership that has begun to its end.
+pub(crate) async fn schedule_end(tx: &impl ConnectionTrait, member: &Model) -> Result<(), DbErr> {
+    let scheduled = update(member).col_expr(Column::NextChangeAt, Expr::value(member.expires_at));
+    scheduled.exec(tx).await.map(drop)
+}
+
+/// Notes that a member has agreed to their membership. See [`Model::lacks_consent`].
+pub(crate) async fn note_consent(tx: &impl ConnectionTrait, member: &Model) -> Result<(), DbErr> {
+    let agreed = Entity::update_many()
+        .col_expr(Column::LacksConsent, Expr::value(false))
+        .filter(Column::SubjectId.eq(member.subject_id))
+        .filter(Column::OrganisationId.eq(member.organisation_id));
+    agreed.exec(tx).await.map(drop)
+}
+
+/// Builds an update that increases the version. It applies only if the membership is still as it was read.
+pub(super) fn update(member: &Model) -> UpdateMany<Entity> {
+    Entity::update_many()
+        .col_expr(Column::Version, Expr::col(Column::Version).add(1))
+        .filter(Column::SubjectId.eq(member.subject_id))
+        .filter(Column::OrganisationId.eq(member.organisation_id))
+        .filter(Column::Version.eq(member.version))
+}

@@ -1,0 +1,141 @@
+//! The grant ceiling, and the proofs that it was checked.
+
+use kernel::{Time, Uuid};
+
+use super::{Holding, Member, NewMember, holding::Access};
+use crate::domain::{
+    permission::Permission,
+    rights::{Denied, Giver, Rights},
+    role::{BuiltIn, Role, Roles},
+    span::Span,
+};
+
+/// A person or service account that grants rights at an organisation, with their own rights there.
+pub(crate) struct Grantor<'a> {
+    pub kind: Giver,
+    pub rights: &'a Rights,
+    /// True if they grant the rights to themselves.
+    pub to_self: bool,
+}
+
+/// A change of one membership that has passed the grant ceiling. Only this file can make one.
+#[derive(Debug)]
+pub(crate) struct Grant {
+    target: Target,
+    after: Holding,
+}
+
+/// The membership that a grant is for.
+#[derive(Debug)]
+pub(super) enum Target {
+    New(NewMember),
+    Existing(Member),
+}
+
+/// The exchange of one role for another that has passed the grant ceiling. Only this file can make one.
+#[derive(Debug)]
+pub(crate) struct Replacement {
+    old: Uuid,
+    role: Role,
+}
+
+impl Grantor<'_> {
+    /// Requires that the grantor may grant all of an offer.
+    ///
+    /// [`Rights::require_to_give`] has the rule for its roles. Access to an application needs `applications.grant`.
+    /// Without that at the application's own organisation or above, only roles that are given below can be granted.
+    /// Access for oneself needs `applications.manage` there.
+    pub(crate) fn require(&self, offer: &Holding) -> Result<(), Denied> {
+        self.rights.require_to_give(&offer.roles, self.kind, offer.span.expires_at)?;
+        offer.access.values().try_for_each(|access| self.require_access(access))
+    }
+
+    /// Grants a new membership.
+    pub(crate) fn admit(&self, new: NewMember, offer: Holding) -> Result<Grant, Denied> {
+        self.require(&offer)?;
+        Ok(Grant { target: Target::New(new), after: offer })
+    }
+
+    /// Grants a member another holding. The grantor must be allowed to grant all that the member gains by it.
+    pub(crate) fn change(
+        &self,
+        member: &Member,
+        after: Holding,
+        now: Time,
+    ) -> Result<Grant, Denied> {
+        self.require(&after.gained_since(member.holding(), now))?;
+        Ok(Grant { target: Target::Existing(member.clone()), after })
+    }
+
+    /// Grants a role to all holders of another one, without an end.
+    ///
+    /// For a role of an application, the caller must have checked `applications.manage`.
+    pub(crate) fn replace(&self, old: Uuid, role: Role) -> Result<Replacement, Denied> {
+        self.require(&Holding::new(Roles::from_iter([role.clone()]), Span::default()))?;
+        Ok(Replacement { old, role })
+    }
+
+    /// Checks a new role. If it takes the place of a built-in one, that one's holders gain its further permissions.
+    pub(crate) fn define(
+        &self,
+        built_in: Option<&Role>,
+        role: Role,
+    ) -> Result<Option<Replacement>, Denied> {
+        self.rights.require_to_define(built_in, &role, self.kind)?;
+        Ok(built_in.map(|old| Replacement { old: old.id, role }))
+    }
+
+    fn require_access(&self, access: &Access) -> Result<(), Denied> {
+        let Access { roles, distance, default_role, since: _ } = access;
+        self.rights.require(Permission::ApplicationsGrant)?;
+        if self.to_self && !self.rights.allow_from(*distance, Permission::ApplicationsManage) {
+            return Err(Denied::AboveCeiling(roles.to_string()));
+        }
+        let is_given_below = |role: &Role| role.given_below.unwrap_or(role.id == *default_role);
+        if !self.rights.allow_from(*distance, Permission::ApplicationsGrant)
+            && let Some(role) = roles.iter().find(|role| !is_given_below(role))
+        {
+            return Err(Denied::NotGivenBelow(role.key.clone()));
+        }
+        self.rights.require_to_give(roles, self.kind, None)
+    }
+}
+
+impl Grant {
+    /// Grants the role `owner` to the creator of a root, or to the platform owner. Nobody had rights there before.
+    pub(crate) fn of_founder(new: NewMember) -> Self {
+        let after = Holding::new(BuiltIn::Owner.into(), Span::default());
+        Self { target: Target::New(new), after }
+    }
+
+    /// Grants an offer without any check, in addition to the holding of a member.
+    #[cfg(test)]
+    pub(crate) fn unchecked(member: Option<Member>, new: NewMember, offer: Holding) -> Self {
+        match member {
+            Some(member) => {
+                Self { after: member.holding().plus(&offer), target: Target::Existing(member) }
+            }
+            None => Self { target: Target::New(new), after: offer },
+        }
+    }
+
+    pub(super) fn target(&self) -> &Target {
+        &self.target
+    }
+
+    /// The holding that the member has after the change.
+    pub(crate) fn holding(&self) -> &Holding {
+        &self.after
+    }
+}
+
+impl Replacement {
+    pub(super) fn old(&self) -> Uuid {
+        self.old
+    }
+
+    /// The role that takes the place of the old one.
+    pub(crate) fn role(&self) -> &Role {
+        &self.role
+    }
+}

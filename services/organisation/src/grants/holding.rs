@@ -1,0 +1,85 @@
+use std::collections::BTreeMap;
+
+use kernel::{Time, Uuid};
+
+use crate::{
+    domain::{role::Roles, span::Span},
+    entity::application::UsableApplication,
+};
+
+/// All that one membership gives, or that an offer would give.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Holding {
+    pub roles: Roles,
+    /// The access to each application. It lasts as long as the membership.
+    pub access: BTreeMap<Uuid, Access>,
+    pub span: Span,
+    pub is_suspended: bool,
+}
+
+/// The roles in one application, with the facts that decide who may grant them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Access {
+    pub roles: Roles,
+    /// The number of tiers between the membership's organisation and the one that runs the application.
+    pub(super) distance: i32,
+    pub(super) default_role: Uuid,
+    /// The time since which the member has had access. `None` for new access.
+    pub since: Option<Time>,
+}
+
+impl Holding {
+    /// Creates an active holding without access to applications.
+    pub(crate) fn new(roles: Roles, span: Span) -> Self {
+        Self { roles, span, ..Self::default() }
+    }
+
+    /// Returns the holding with exactly these roles in an application.
+    pub(crate) fn with_access(mut self, to: &UsableApplication, roles: Roles) -> Self {
+        let since = self.access.remove(&to.application.id).and_then(|earlier| earlier.since);
+        if !roles.is_empty() {
+            let default_role = to.application.default_role_id;
+            let access = Access { roles, distance: to.distance, default_role, since };
+            self.access.insert(to.application.id, access);
+        }
+        self
+    }
+
+    /// Returns the holding with the roles and the access of an offer in addition. Its validity and status stay.
+    pub(crate) fn plus(&self, offer: &Self) -> Self {
+        let union = |one: &Roles, other: &Roles| one.iter().chain(other.iter()).cloned().collect();
+        let mut sum = Self { roles: union(&self.roles, &offer.roles), ..self.clone() };
+        for (application, offered) in &offer.access {
+            let held = sum.access.entry(*application).or_insert_with(|| offered.clone());
+            held.roles = union(&held.roles, &offered.roles);
+        }
+        sum
+    }
+
+    /// Returns the roles and the access that `other` lacks.
+    pub(super) fn without(&self, other: &Self) -> Self {
+        let difference = |one: &Roles, other: &Roles| -> Roles {
+            one.iter().filter(|role| !other.contains(role.id)).cloned().collect()
+        };
+        let mut rest = Self { roles: difference(&self.roles, &other.roles), ..self.clone() };
+        rest.access.retain(|application, access| {
+            if let Some(theirs) = other.access.get(application) {
+                access.roles = difference(&access.roles, &theirs.roles);
+            }
+            !access.roles.is_empty()
+        });
+        rest
+    }
+
+    /// Returns all that a member gains if their holding changes from `before` to this one.
+    ///
+    /// A longer or resumed membership gives everything again, for the additional time.
+    pub(super) fn gained_since(&self, before: &Self, now: Time) -> Self {
+        let is_resumed = before.is_suspended && !self.is_suspended;
+        if is_resumed || self.span.exceeds(before.span, now) {
+            self.clone()
+        } else {
+            self.without(before)
+        }
+    }
+}

@@ -1,0 +1,117 @@
+use kernel::{Time, Uuid};
+use sea_orm::{
+    ConnectionTrait, DatabaseTransaction, FromQueryResult, JoinType, QueryOrder as _,
+    QuerySelect as _, entity::prelude::*, sea_query::LockType,
+};
+
+use super::{Holding, holding::Access};
+use crate::{
+    domain::{role::Roles, span::Span},
+    entity::{
+        ancestor, application, application_access,
+        membership::{self, Entity, Model, State},
+        role,
+    },
+};
+
+/// A membership as it is stored, with all that it gives.
+#[derive(Clone, Debug)]
+pub(crate) struct Member {
+    row: Model,
+    holding: Holding,
+}
+
+/// The properties of a new membership, besides its [`Holding`].
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct NewMember {
+    pub subject: Uuid,
+    pub organisation: Uuid,
+    pub id: Uuid,
+    pub is_service_account: bool,
+    /// See [`Model::lacks_consent`].
+    pub lacks_consent: bool,
+    pub joined_at: Time,
+}
+
+#[derive(FromQueryResult)]
+struct AccessRow {
+    #[sea_orm(nested)]
+    role: role::Model,
+    distance: i32,
+    default_role_id: Uuid,
+    since: DateTimeUtc,
+}
+
+impl Member {
+    /// Reads a membership, to find out which changes would be allowed. `None` if the subject is no member.
+    pub(crate) async fn read(
+        connection: &impl ConnectionTrait,
+        subject: Uuid,
+        organisation: Uuid,
+    ) -> Result<Option<Self>, DbErr> {
+        Self::find(connection, Entity::find_by_id((subject, organisation))).await
+    }
+
+    /// Reads a membership, and locks it until the transaction ends. `None` if the subject is no member.
+    pub(crate) async fn lock(
+        tx: &DatabaseTransaction,
+        subject: Uuid,
+        organisation: Uuid,
+    ) -> Result<Option<Self>, DbErr> {
+        Self::find(tx, Entity::find_by_id((subject, organisation)).lock(LockType::NoKeyUpdate))
+            .await
+    }
+
+    pub(crate) fn row(&self) -> &Model {
+        &self.row
+    }
+
+    pub(crate) fn holding(&self) -> &Holding {
+        &self.holding
+    }
+
+    async fn find(
+        connection: &impl ConnectionTrait,
+        query: Select<Entity>,
+    ) -> Result<Option<Self>, DbErr> {
+        let Some(row) = query.one(connection).await? else { return Ok(None) };
+        let roles = membership::roles(connection, row.subject_id, row.organisation_id).await?;
+        let span = Span { valid_from: row.valid_from, expires_at: row.expires_at };
+        let mut holding = Holding::new(roles, span);
+        holding.is_suspended = row.state == State::Suspended;
+        for found in access_of(&row).into_model::<AccessRow>().all(connection).await? {
+            let access = holding.access.entry(found.role.owner_id).or_insert(Access {
+                roles: Roles::default(),
+                distance: found.distance,
+                default_role: found.default_role_id,
+                since: Some(found.since),
+            });
+            access.roles = access.roles.iter().cloned().chain([found.role.role()]).collect();
+        }
+        Ok(Some(Self { row, holding }))
+    }
+}
+
+/// Selects a member's roles in applications, the oldest first.
+///
+/// An application that is closed to the organisations below counts too, because it can be opened again.
+fn access_of(member: &Model) -> Select<role::Entity> {
+    use application_access::Column as Access;
+    let to_application = application_access::Entity::belongs_to(application::Entity)
+        .from(Access::ApplicationId)
+        .to(application::Column::Id);
+    let to_ancestor = application::Entity::belongs_to(ancestor::Entity)
+        .from(application::Column::OrganisationId)
+        .to(ancestor::Column::AncestorId);
+    role::Entity::find()
+        .column(ancestor::Column::Distance)
+        .column(application::Column::DefaultRoleId)
+        .column_as(Access::CreatedAt, "since")
+        .join_rev(JoinType::InnerJoin, application_access::Relation::Role.def())
+        .join(JoinType::InnerJoin, to_application.into())
+        .join(JoinType::InnerJoin, to_ancestor.into())
+        .filter(Access::SubjectId.eq(member.subject_id))
+        .filter(Access::OrganisationId.eq(member.organisation_id))
+        .filter(ancestor::Column::OrganisationId.eq(member.organisation_id))
+        .order_by_asc(Access::CreatedAt)
+}

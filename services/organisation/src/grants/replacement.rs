@@ -1,0 +1,71 @@
+use kernel::Uuid;
+use sea_orm::{
+    DatabaseTransaction, ExprTrait as _, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*,
+    sea_query::{Expr, Query},
+};
+
+use super::{Replacement, write::ignore};
+use crate::entity::{ancestor, application_access, membership, membership_role};
+
+impl Replacement {
+    /// Exchanges a role for the members of an organisation, and of those below it.
+    pub(crate) async fn write_below(
+        &self,
+        tx: &DatabaseTransaction,
+        top: Uuid,
+    ) -> Result<(), DbErr> {
+        use membership_role::Column as HeldRole;
+        let is_held = HeldRole::RoleId
+            .eq(self.old())
+            .and(HeldRole::OrganisationId.in_subquery(ancestor::subtree(top)));
+        let holders = membership_role::Entity::find()
+            .select_only()
+            .columns([HeldRole::SubjectId, HeldRole::OrganisationId])
+            .filter(is_held.clone());
+        let insert = Query::insert()
+            .into_table(membership_role::Entity)
+            .columns([HeldRole::SubjectId, HeldRole::OrganisationId, HeldRole::RoleId])
+            .select_from(holders.clone().expr(Expr::value(self.role().id)).into_query())
+            .map_err(|error| DbErr::Custom(error.to_string()))?
+            .on_conflict(ignore())
+            .to_owned();
+        tx.execute(&insert).await?;
+        let key =
+            [membership::Column::SubjectId, membership::Column::OrganisationId].map(Expr::col);
+        membership::Entity::update_many()
+            .col_expr(membership::Column::Version, Expr::col(membership::Column::Version).add(1))
+            .filter(Expr::tuple(key).in_subquery(holders.into_query()))
+            .exec(tx)
+            .await?;
+        membership_role::Entity::delete_many().filter(is_held).exec(tx).await.map(drop)
+    }
+
+    /// Exchanges a role of an application for all who have it.
+    pub(crate) async fn write_access(&self, tx: &DatabaseTransaction) -> Result<(), DbErr> {
+        use application_access::Column as Access;
+        let holders = Query::select()
+            .columns([Access::SubjectId, Access::OrganisationId, Access::ApplicationId])
+            .expr(Expr::value(self.role().id))
+            .column(Access::CreatedAt)
+            .from(application_access::Entity)
+            .and_where(Access::RoleId.eq(self.old()))
+            .to_owned();
+        let insert = Query::insert()
+            .into_table(application_access::Entity)
+            .columns([
+                Access::SubjectId,
+                Access::OrganisationId,
+                Access::ApplicationId,
+                Access::RoleId,
+                Access::CreatedAt,
+            ])
+            .select_from(holders)
+            .map_err(|error| DbErr::Custom(error.to_string()))?
+            .on_conflict(ignore())
+            .to_owned();
+        tx.execute(&insert).await?;
+        let old = application_access::Entity::delete_many().filter(Access::RoleId.eq(self.old()));
+        old.exec(tx).await.map(drop)
+    }
+}

@@ -1,0 +1,187 @@
+//! The rules that hold after every step. `docs/rights.md` states them, with their exceptions.
+
+use api::organisation::v1::{
+    BatchCheckPermissionsRequest, CheckPermissionRequest, ExplainPermissionRequest,
+};
+use kernel::Uuid;
+
+use super::{
+    World,
+    snapshot::{Held, Snapshot},
+    steps::{Kind, Step},
+};
+use crate::domain::permission::{CATALOGUE, Permission};
+
+type Outcome = Result<(), String>;
+
+fn require(holds: bool, why: impl FnOnce() -> String) -> Outcome {
+    if holds { Ok(()) } else { Err(why()) }
+}
+
+impl World {
+    pub(super) async fn check(
+        &self,
+        step: &Step,
+        answer: &str,
+        before: &Snapshot,
+        after: &Snapshot,
+    ) -> Outcome {
+        require(!["Internal", "Unknown"].contains(&answer), || "the service failed".to_owned())?;
+        if answer != "OK" {
+            require(before.has_rights_of(after), || "a refused call changed rights".to_owned())?;
+        } else if step.kind != Kind::PassTime {
+            self.nobody_gained_too_much(step, before, after)?;
+            self.no_stranger_was_affected(step, before, after)?;
+        }
+        self.all_checks_agree(step).await
+    }
+
+    /// Notes which memberships their people have wanted, or a manager of theirs.
+    pub(super) fn note_consent(&mut self, step: &Step, before: &Snapshot) {
+        let key = (step.subject, step.at);
+        let is_new = !before.memberships.contains_key(&key);
+        let is_by_manager = self.consents.iter().any(|place @ (subject, at)| {
+            *subject == step.subject
+                && before.memberships.contains_key(place)
+                && before.has(step.actor, *at, Permission::MembersCreate)
+        });
+        let request = before.requests.iter().find(|it| it.id == step.id);
+        let is_wanted = request
+            .is_some_and(|it| it.invitation_id.is_some() || is_new && it.proposed_by.is_none());
+        match step.kind {
+            Kind::Add if !is_by_manager => drop(self.consents.remove(&key)),
+            Kind::Approve if !is_wanted => {}
+            Kind::Add | Kind::Accept | Kind::Approve => drop(self.consents.insert(key)),
+            _ => {}
+        }
+    }
+
+    /// (a) Nobody has gained a role, or time with it, that the grantor could not grant.
+    fn nobody_gained_too_much(&self, step: &Step, before: &Snapshot, after: &Snapshot) -> Outcome {
+        // Those who accept an invitation get its rights from the inviter.
+        let inviter =
+            before.invitations.iter().find(|it| step.kind == Kind::Accept && it.id == step.id);
+        let grantor = inviter.map_or(step.actor, |it| it.inviter_id);
+        for (key @ (subject, at), held) in &after.memberships {
+            let earlier = before.memberships.get(key);
+            for role in held.roles.iter().filter(|role| is_gain(**role, earlier, held)) {
+                require(self.may_grant(grantor, *key, *role, held, before, after), || {
+                    let name = &self.accounts[subject].0;
+                    format!("{name} gained {} at {}", after.roles[role].key, self.organisations[at])
+                })?;
+            }
+        }
+        for (id, role) in after.roles.iter().filter(|(id, _)| before.roles.contains_key(id)) {
+            let added = role.role().permissions.without(before.roles[id].role().permissions);
+            let is_held =
+                || added.is_subset_of(before.permissions_until(grantor, role.owner_id, None));
+            require(added.bits() == 0 || is_held(), || format!("{} gained {added}", role.key))?;
+        }
+        Ok(())
+    }
+
+    fn may_grant(
+        &self,
+        grantor: Uuid,
+        (subject, at): (Uuid, Uuid),
+        role: Uuid,
+        held: &Held,
+        before: &Snapshot,
+        after: &Snapshot,
+    ) -> bool {
+        let role = after.roles[&role].role();
+        if !self.is_person(grantor) && !role.invitable {
+            return false;
+        }
+        let owner = after.roles[&role.id].owner_id;
+        let Some(application) = before.applications.iter().find(|it| it.id == owner) else {
+            let lasting = before.permissions_until(grantor, at, held.expires_at);
+            return role.permissions.is_subset_of(lasting);
+        };
+        let run_by = application.organisation_id;
+        let is_for_all = role.given_below.unwrap_or(role.id == application.default_role_id);
+        before.has(grantor, if is_for_all { at } else { run_by }, Permission::ApplicationsGrant)
+            && (subject != grantor || before.has(grantor, run_by, Permission::ApplicationsManage))
+    }
+
+    /// (b) An actor changes nothing for the people of an organisation where they have no rights.
+    fn no_stranger_was_affected(
+        &self,
+        step: &Step,
+        before: &Snapshot,
+        after: &Snapshot,
+    ) -> Outcome {
+        let has_rights = |at: Uuid| before.active_at(step.actor, at).next().is_some();
+        for key @ (subject, at) in before.memberships.keys().chain(after.memberships.keys()) {
+            let is_unchanged = before.memberships.get(key) == after.memberships.get(key);
+            require(is_unchanged || *subject == step.actor || has_rights(*at), || {
+                format!("the membership of {} has changed", self.accounts[subject].0)
+            })?;
+        }
+        for (id, name) in &self.organisations {
+            let is_unchanged = before.organisations[id] == after.organisations[id];
+            require(is_unchanged || has_rights(*id), || format!("{name} has changed"))?;
+        }
+        for (person, policy) in &before.policies {
+            let own = Vec::from_iter(self.consents.iter().filter(|(subject, _)| subject == person));
+            if *person == step.actor || own.iter().any(|(_, at)| has_rights(*at)) {
+                continue;
+            }
+            // The root's own policy binds a person without another membership in that root.
+            let root = &before.organisations[&before.organisations[&step.at].root_id];
+            let belongs_to_root = own.iter().any(|key @ (_, at)| {
+                let place = &before.organisations[at];
+                let held = before.memberships.get(key);
+                place.root_id == root.id
+                    && place.archived_by.is_none()
+                    && held.is_some_and(|it| !it.is_suspended && it.valid_from.is_none())
+            });
+            let may_change = !belongs_to_root
+                && (root.sign_in_factor > 1 || root.phone_number > 1 || has_rights(root.id));
+            require(may_change || after.policies[person] == *policy, || {
+                format!("the sign-in of {} has changed", self.accounts[person].0)
+            })?;
+        }
+        Ok(())
+    }
+
+    /// (c) The single check, the batch check and the explanation give the same answer. So do both checks for an
+    /// application that acts for the subject.
+    async fn all_checks_agree(&self, step: &Step) -> Outcome {
+        let permission = CATALOGUE[step.number % CATALOGUE.len()].1;
+        let subject = self.account(step.subject);
+        let check = CheckPermissionRequest {
+            subject_id: String::new(),
+            organisation_id: step.at.to_string(),
+            permission: permission.to_owned(),
+        };
+        let mut callers = vec![subject.clone()];
+        if self.is_person(step.subject) {
+            callers.push(self.stage.application_for(&subject, &step.other.to_string()));
+        }
+        let mut answers = Vec::new();
+        for caller in callers {
+            let single = caller.permissions().check_permission(check.clone()).await.unwrap();
+            let batch = BatchCheckPermissionsRequest { checks: vec![check.clone()] };
+            let batch = caller.permissions().batch_check_permissions(batch).await.unwrap();
+            answers.push(single.into_inner().allowed);
+            require(batch.into_inner().allowed.last() == answers.last(), || {
+                format!("the batch check differs about {permission}")
+            })?;
+        }
+        let CheckPermissionRequest { subject_id, organisation_id, permission } = check;
+        let request = ExplainPermissionRequest { subject_id, organisation_id, permission };
+        let explained = subject.permissions().explain_permission(request).await.unwrap();
+        require(explained.into_inner().allowed == answers[0], || {
+            "the explanation differs".to_owned()
+        })
+    }
+}
+
+/// Returns true if a member has a role that they did not have, or has it at a time at which they did not.
+fn is_gain(role: Uuid, earlier: Option<&Held>, held: &Held) -> bool {
+    let Some(earlier) = earlier.filter(|it| it.roles.contains(&role)) else { return true };
+    let ends_later = earlier.expires_at.is_some()
+        && held.expires_at.is_none_or(|end| Some(end) > earlier.expires_at);
+    held.valid_from < earlier.valid_from || ends_later || earlier.is_suspended && !held.is_suspended
+}

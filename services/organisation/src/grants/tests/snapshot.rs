@@ -1,0 +1,143 @@
+//! The rights at one moment, read from the tables without the queries of the service.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use api::organisation::v1::SignInPolicy;
+use kernel::{Time, Uuid};
+use sea_orm::{EntityTrait, QueryOrder as _};
+
+use super::World;
+use crate::{
+    domain::permission::{Permission, Permissions},
+    entity::{
+        access_request, application, application_access, invitation, membership, membership_role,
+        organisation, removal, role,
+    },
+};
+
+/// One membership that has not ended.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Held {
+    /// The roles at the organisation, and those in applications.
+    pub roles: BTreeSet<Uuid>,
+    pub valid_from: Option<Time>,
+    pub expires_at: Option<Time>,
+    pub is_suspended: bool,
+}
+
+pub(super) struct Snapshot {
+    pub now: Time,
+    /// By subject and organisation.
+    pub memberships: BTreeMap<(Uuid, Uuid), Held>,
+    pub organisations: BTreeMap<Uuid, organisation::Model>,
+    pub roles: BTreeMap<Uuid, role::Model>,
+    pub applications: Vec<application::Model>,
+    pub invitations: Vec<invitation::Model>,
+    pub requests: Vec<access_request::Model>,
+    pub removals: Vec<removal::Model>,
+    /// The sign-in policy of each person, as the service answers.
+    pub policies: BTreeMap<Uuid, SignInPolicy>,
+}
+
+impl Snapshot {
+    /// Reads the tables. The policies are those of `earlier`, if nothing that they depend on has changed.
+    pub(super) async fn read(world: &World, earlier: Option<&Self>) -> Self {
+        let database = world.stage.service.database.read();
+        let now = world.stage.now();
+        let (members, held, access, organisations, roles, applications, invitations, requests) =
+            tokio::try_join!(
+                membership::Entity::find().all(database),
+                membership_role::Entity::find().all(database),
+                application_access::Entity::find().all(database),
+                organisation::Entity::find().all(database),
+                role::Entity::find().all(database),
+                application::Entity::find().order_by_asc(application::Column::Id).all(database),
+                invitation::Entity::find().order_by_asc(invitation::Column::Id).all(database),
+                access_request::Entity::find()
+                    .order_by_asc(access_request::Column::Id)
+                    .all(database),
+            )
+            .unwrap();
+        let mut memberships = BTreeMap::new();
+        for row in members.iter().filter(|it| it.expires_at.is_none_or(|end| end > now)) {
+            let key = (row.subject_id, row.organisation_id);
+            let held = held.iter().filter(|it| (it.subject_id, it.organisation_id) == key);
+            let access = access.iter().filter(|it| (it.subject_id, it.organisation_id) == key);
+            let roles = held.map(|it| it.role_id).chain(access.map(|it| it.role_id)).collect();
+            let valid_from = row.valid_from.filter(|from| *from > now);
+            let is_suspended = row.state == membership::State::Suspended;
+            memberships
+                .insert(key, Held { roles, valid_from, expires_at: row.expires_at, is_suspended });
+        }
+        let mut snapshot = Self {
+            now,
+            memberships,
+            organisations: organisations.into_iter().map(|it| (it.id, it)).collect(),
+            roles: roles.into_iter().map(|it| (it.id, it)).collect(),
+            applications,
+            invitations,
+            requests,
+            removals: removal::Entity::find()
+                .order_by_asc(removal::Column::RemovedAt)
+                .all(database)
+                .await
+                .unwrap(),
+            policies: BTreeMap::new(),
+        };
+        snapshot.policies = match earlier {
+            Some(earlier)
+                if earlier.has_rights_of(&snapshot)
+                    && earlier.invitations == snapshot.invitations =>
+            {
+                earlier.policies.clone()
+            }
+            _ => read_policies(world).await,
+        };
+        snapshot
+    }
+
+    pub(super) fn has_rights_of(&self, other: &Self) -> bool {
+        self.memberships == other.memberships
+            && self.organisations == other.organisations
+            && self.roles == other.roles
+    }
+
+    /// Returns an organisation and all above it.
+    pub(super) fn path(&self, id: Uuid) -> Vec<Uuid> {
+        std::iter::successors(Some(id), |id| self.organisations[id].parent_id).collect()
+    }
+
+    /// Returns the subject's active memberships at an organisation and above it.
+    pub(super) fn active_at(&self, subject: Uuid, id: Uuid) -> impl Iterator<Item = &Held> {
+        let found =
+            self.path(id).into_iter().filter_map(move |at| self.memberships.get(&(subject, at)));
+        found.filter(|held| !held.is_suspended && held.valid_from.is_none())
+    }
+
+    /// Returns the permissions that a subject has at an organisation until a time, or for ever.
+    pub(super) fn permissions_until(
+        &self,
+        subject: Uuid,
+        id: Uuid,
+        until: Option<Time>,
+    ) -> Permissions {
+        let lasts =
+            |held: &&Held| held.expires_at.is_none_or(|end| until.is_some_and(|it| it <= end));
+        let roles = self.active_at(subject, id).filter(lasts).flat_map(|held| &held.roles);
+        roles
+            .map(|id| self.roles[id].role().permissions)
+            .fold(Permissions::NONE, Permissions::union)
+    }
+
+    /// Returns true if a subject's roles have a permission at an organisation, archived or not.
+    pub(super) fn has(&self, subject: Uuid, id: Uuid, permission: Permission) -> bool {
+        self.permissions_until(subject, id, Some(self.now)).contains(permission)
+    }
+}
+
+async fn read_policies(world: &World) -> BTreeMap<Uuid, SignInPolicy> {
+    let people = world.accounts.keys().filter(|id| world.is_person(**id));
+    let read =
+        people.map(async |id| (*id, world.stage.sign_in_policy(*id).await.sign_in_policy.unwrap()));
+    futures::future::join_all(read).await.into_iter().collect()
+}

@@ -1,0 +1,149 @@
+use kernel::{Time, Uuid, fold};
+use sea_orm::{
+    DatabaseTransaction, IntoActiveModel as _, QuerySelect as _,
+    entity::prelude::*,
+    sea_query::{Expr, LockType, OnConflict},
+};
+
+use super::{Grant, Holding, NewMember, bookkeeping::update, check::Target};
+use crate::entity::{
+    application_access,
+    membership::{self, Column, State},
+    membership_role, person,
+};
+
+impl Grant {
+    /// Writes the change. Returns false, and writes nothing, if another call has created or changed the membership.
+    pub(crate) async fn write(&self, tx: &DatabaseTransaction, now: Time) -> Result<bool, DbErr> {
+        let after = self.holding();
+        let nothing = Holding::default();
+        let (key, before, is_written) = match self.target() {
+            Target::New(new) => {
+                ((new.subject, new.organisation), &nothing, insert(tx, new, after, now).await?)
+            }
+            Target::Existing(member) => {
+                let row = member.row();
+                let before = member.holding();
+                // Access to applications is no part of the membership's etag.
+                let is_unchanged = before.roles == after.roles
+                    && before.span == after.span
+                    && before.is_suspended == after.is_suspended;
+                let is_written = is_unchanged || save(tx, row, before, after, now).await?;
+                ((row.subject_id, row.organisation_id), before, is_written)
+            }
+        };
+        if is_written {
+            delete_roles(tx, key, &before.without(after)).await?;
+            insert_roles(tx, key, &after.without(before), now).await?;
+        }
+        Ok(is_written)
+    }
+}
+
+async fn insert(
+    tx: &DatabaseTransaction,
+    new: &NewMember,
+    holding: &Holding,
+    now: Time,
+) -> Result<bool, DbErr> {
+    // The lock waits for a change of the account, and makes the next one wait.
+    let person = person::Entity::find_by_id(new.subject).lock(LockType::Share).one(tx).await?;
+    let row = membership::Model {
+        subject_id: new.subject,
+        organisation_id: new.organisation,
+        id: new.id,
+        state: state_of(holding),
+        is_account_suspended: person.as_ref().is_some_and(|person| person.is_suspended),
+        is_service_account: new.is_service_account,
+        lacks_consent: new.lacks_consent,
+        valid_from: holding.span.valid_from,
+        expires_at: holding.span.expires_at,
+        next_change_at: holding.span.next_change(now),
+        search_name: person.map(|it| fold(&it.display_name)).unwrap_or_default().into_bytes(),
+        version: 1,
+        created_at: new.joined_at,
+    };
+    let insert = membership::Entity::insert(row.into_active_model()).on_conflict(ignore());
+    Ok(insert.exec_without_returning(tx).await? == 1)
+}
+
+async fn save(
+    tx: &DatabaseTransaction,
+    row: &membership::Model,
+    before: &Holding,
+    after: &Holding,
+    now: Time,
+) -> Result<bool, DbErr> {
+    let mut update = update(row).col_expr(Column::State, Expr::value(state_of(after)));
+    if after.span != before.span {
+        update = update
+            .col_expr(Column::ValidFrom, Expr::value(after.span.valid_from))
+            .col_expr(Column::ExpiresAt, Expr::value(after.span.expires_at))
+            .col_expr(Column::NextChangeAt, Expr::value(after.span.next_change(now)));
+    }
+    Ok(update.exec(tx).await?.rows_affected == 1)
+}
+
+async fn delete_roles(
+    tx: &DatabaseTransaction,
+    (subject, organisation): (Uuid, Uuid),
+    lost: &Holding,
+) -> Result<(), DbErr> {
+    if !lost.roles.is_empty() {
+        membership_role::Entity::delete_many()
+            .filter(membership_role::Column::SubjectId.eq(subject))
+            .filter(membership_role::Column::OrganisationId.eq(organisation))
+            .filter(membership_role::Column::RoleId.is_in(lost.roles.iter().map(|role| role.id)))
+            .exec(tx)
+            .await?;
+    }
+    if !lost.access.is_empty() {
+        let roles = lost.access.values().flat_map(|access| access.roles.iter());
+        application_access::Entity::delete_many()
+            .filter(application_access::Column::SubjectId.eq(subject))
+            .filter(application_access::Column::OrganisationId.eq(organisation))
+            .filter(application_access::Column::RoleId.is_in(roles.map(|role| role.id)))
+            .exec(tx)
+            .await?;
+    }
+    Ok(())
+}
+
+async fn insert_roles(
+    tx: &DatabaseTransaction,
+    (subject_id, organisation_id): (Uuid, Uuid),
+    added: &Holding,
+    now: Time,
+) -> Result<(), DbErr> {
+    if !added.roles.is_empty() {
+        let rows = added.roles.iter().map(|role| {
+            membership_role::Model { subject_id, organisation_id, role_id: role.id }
+                .into_active_model()
+        });
+        let insert = membership_role::Entity::insert_many(rows).on_conflict(ignore());
+        insert.exec_without_returning(tx).await?;
+    }
+    for (application_id, access) in &added.access {
+        let rows = access.roles.iter().map(|role| {
+            let row = application_access::Model {
+                subject_id,
+                organisation_id,
+                application_id: *application_id,
+                role_id: role.id,
+                created_at: access.since.unwrap_or(now),
+            };
+            row.into_active_model()
+        });
+        let insert = application_access::Entity::insert_many(rows).on_conflict(ignore());
+        insert.exec_without_returning(tx).await?;
+    }
+    Ok(())
+}
+
+fn state_of(holding: &Holding) -> State {
+    if holding.is_suspended { State::Suspended } else { State::Active }
+}
+
+pub(super) fn ignore() -> OnConflict {
+    OnConflict::new().do_nothing().to_owned()
+}

@@ -1,0 +1,123 @@
+//! Grants the offer of an invitation or an access request, and announces that.
+
+use kernel::Uuid;
+use sea_orm::DbErr;
+
+use super::changes;
+use crate::{
+    Organisations,
+    applications::{access_calls, announce_access},
+    audit::write::Record,
+    change::Change,
+    error::Error,
+    grants::{Grantor, Holding, Member, NewMember, bookkeeping, withdrawal},
+};
+
+/// A person who gets roles or access at an organisation.
+pub(crate) struct Recipient {
+    pub subject: Uuid,
+    pub organisation: Uuid,
+    pub origin: Origin,
+    /// True if the person gets no further role in an application to which they have access.
+    pub keeps_access: bool,
+}
+
+/// The origin of a grant. The audit log names it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Origin {
+    /// An accepted invitation.
+    Invitation(Uuid),
+    /// An approved access request.
+    AccessRequest(Uuid),
+}
+
+impl Recipient {
+    /// Grants an offer to the person.
+    ///
+    /// A member gets it in addition, and keeps the validity of their membership. Anybody else becomes a member for the
+    /// time of the offer. An ended membership is replaced by a new one without the old rights.
+    ///
+    /// Events: `organisation.membership.created.v1` or `organisation.membership.updated.v1` for roles, and
+    /// `organisation.application_access.granted.v1` for access.
+    pub(crate) async fn give(
+        &self,
+        service: &Organisations,
+        change: &Change<'_>,
+        grantor: &Grantor<'_>,
+        mut offer: Holding,
+    ) -> Result<(), Error> {
+        let mut member = self.lock(change).await?;
+        if member.is_none() {
+            let new = NewMember {
+                subject: self.subject,
+                organisation: self.organisation,
+                id: service.clock.new_id(),
+                is_service_account: false,
+                lacks_consent: false,
+                joined_at: change.now,
+            };
+            if grantor.admit(new, offer.clone())?.write(change, change.now).await? {
+                return Ok(self.announce(change, &offer, true).await?);
+            }
+            // Another call has just created the membership.
+            member = self.lock(change).await?;
+        }
+        let member = member.ok_or(Error::EtagMismatch)?;
+        if self.keeps_access {
+            offer.access.retain(|id, _| !member.holding().access.contains_key(id));
+        }
+        change.write(&grantor.change(&member, member.holding().plus(&offer), change.now)?).await?;
+        if member.row().lacks_consent && matches!(self.origin, Origin::Invitation(_)) {
+            bookkeeping::note_consent(&**change, member.row()).await?;
+        }
+        Ok(self.announce(change, &offer, false).await?)
+    }
+
+    /// Locks the person's membership. One that has ended is deleted.
+    async fn lock(&self, change: &Change<'_>) -> Result<Option<Member>, DbErr> {
+        match Member::lock(change, self.subject, self.organisation).await? {
+            Some(ended) if ended.row().expires_at.is_some_and(|end| end <= change.now) => {
+                access_calls::about_member(change, self.subject, self.organisation).await?;
+                withdrawal::delete(change, ended.row()).await?;
+                Ok(None)
+            }
+            member => Ok(member),
+        }
+    }
+
+    async fn announce(
+        &self,
+        change: &Change<'_>,
+        offer: &Holding,
+        is_new: bool,
+    ) -> Result<(), DbErr> {
+        let Self { subject, organisation, .. } = *self;
+        if !offer.roles.is_empty() {
+            if is_new {
+                let key = "organisation.membership.created.v1";
+                changes::announce(change, key, subject, organisation).await?;
+            } else {
+                let key = "organisation.membership.updated.v1";
+                changes::announce_change(change, key, subject, organisation).await?;
+            }
+            change
+                .record(self.record("membership").detail(format!("roles={}", offer.roles)))
+                .await?;
+        }
+        for (application, access) in &offer.access {
+            let key = "organisation.application_access.granted.v1";
+            announce_access(change, key, (subject, organisation, *application)).await?;
+            let details = format!("application={application}\nroles={}", access.roles);
+            change.record(self.record("application_access").detail(details)).await?;
+        }
+        Ok(())
+    }
+
+    fn record(&self, kind: &'static str) -> Record {
+        let record = Record::of(kind, self.subject, self.organisation);
+        match self.origin {
+            Origin::Invitation(id) => record.invitation(id),
+            Origin::AccessRequest(id) => record.access_request(id),
+        }
+    }
+}

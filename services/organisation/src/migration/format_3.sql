@@ -1,0 +1,22 @@
+-- Each column has a constant default or none, so no row is rewritten. Each table is locked for a moment.
+
+-- True if the person was added without being asked, by a caller who managed none of their organisations.
+ALTER TABLE memberships ADD COLUMN lacks_consent boolean NOT NULL DEFAULT false;
+ALTER TABLE removals ADD COLUMN lacks_consent boolean NOT NULL DEFAULT false;
+
+-- The levels of the sign-in policy that a manager from above has set. 0 if none is known to have done so.
+ALTER TABLE organisations ADD COLUMN minimum_factor integer NOT NULL DEFAULT 0;
+ALTER TABLE organisations ADD COLUMN minimum_phone integer NOT NULL DEFAULT 0;
+ALTER TABLE organisations ADD COLUMN minimum_passwords integer NOT NULL DEFAULT 0;
+
+-- The last time at which the registration was closed. Earlier sign-ups no longer count as consent.
+ALTER TABLE applications ADD COLUMN registration_closed_at timestamptz;
+
+-- Removed applications, until their last access callback is delivered or dead-lettered.
+CREATE TABLE removed_applications (
+    id uuid NOT NULL PRIMARY KEY,
+    organisation_id uuid NOT NULL,
+    access_url text NOT NULL,
+    secret_generation integer NOT NULL,
+    removed_at timestamptz NOT NULL
+);

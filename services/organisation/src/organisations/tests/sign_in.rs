@@ -1,0 +1,144 @@
+//! Who may change a sign-in policy, and whom it binds.
+
+use api::organisation::v1::{SignInFactor::*, *};
+use kernel::Strength;
+use prost_types::FieldMask;
+use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _};
+use testkit::Bench;
+
+use crate::{
+    entity::{audit_record, organisation},
+    invitations::tests::policy,
+    testing::{Account, Stage, reason},
+};
+
+testkit::on_both_databases!(
+    a_person_needs_the_strength_of_the_policy_to_change_it,
+    a_value_from_above_is_loosened_only_from_above,
+    a_value_of_an_earlier_release_stays_changeable,
+    a_move_that_loosens_the_policy_needs_its_strength,
+    an_archived_organisation_binds_only_those_who_can_restore_it,
+);
+
+/// Sets the fields of an organisation's sign-in policy that are not zero. Returns the reason of the answer.
+pub(crate) async fn set_policy(by: &Account, id: &str, policy: SignInPolicy) -> String {
+    let fields = [
+        ("sign_in_factor", policy.sign_in_factor),
+        ("phone_number", policy.phone_number),
+        ("password_accounts", policy.password_accounts),
+    ];
+    let named = fields.into_iter().filter(|(_, value)| *value != 0);
+    let paths = named.map(|(field, _)| format!("sign_in_policy.{field}")).collect();
+    let organisation =
+        Organisation { id: id.to_owned(), sign_in_policy: Some(policy), ..Default::default() };
+    let request = UpdateOrganisationRequest {
+        organisation: Some(organisation),
+        update_mask: Some(FieldMask { paths }),
+        request_id: String::new(),
+    };
+    reason(by.organisations().update_organisation(request).await)
+}
+
+pub(crate) async fn set_factor(by: &Account, id: &str, factor: SignInFactor) -> String {
+    set_policy(by, id, SignInPolicy { sign_in_factor: factor.into(), ..Default::default() }).await
+}
+
+pub(crate) async fn factor_of(stage: &Stage, who: &Account) -> SignInFactor {
+    stage.sign_in_policy(who.id).await.sign_in_policy.unwrap().sign_in_factor()
+}
+
+/// Returns the owner of a root, a portal below it, and the portal's administrator.
+async fn portal(stage: &Stage) -> (Account, String, Account) {
+    let (owner, root) = stage.root("Service").await;
+    let portal = stage.organisation(&owner, "Portal", &root).await;
+    let admin = stage.member("admin@example.com", &portal, &["admin"]).await;
+    (owner, portal, admin)
+}
+
+async fn a_person_needs_the_strength_of_the_policy_to_change_it(bench: Bench) {
+    let stage = Stage::set(bench).await;
+    let (owner, portal, admin) = portal(&stage).await;
+    assert_eq!(set_factor(&admin, &portal, Strong).await, "OK");
+    for weak in [&admin, &owner, &stage.person_with(&admin.email, Strength::Code)] {
+        assert_eq!(set_factor(weak, &portal, None).await, "SECOND_FACTOR_REQUIRED");
+    }
+    assert_eq!(set_factor(&admin, &portal, Strong).await, "OK", "nothing changes");
+    assert_eq!(set_factor(&stage.renew(&admin), &portal, Code).await, "OK");
+
+    let records = audit_record::Entity::find()
+        .filter(audit_record::Column::Action.eq("organisations.update"))
+        .order_by_desc(audit_record::Column::Id);
+    let details = records.one(stage.service.database.read()).await.unwrap().unwrap().details;
+    assert!(details.ends_with("sign_in_factor_before=strong\nsign_in_factor=code"), "{details}");
+
+    let program = stage.account("program", "");
+    stage.grant(&program, portal.parse().unwrap(), &["admin"]).await;
+    assert_eq!(set_factor(&program, &portal, None).await, "OK");
+}
+
+async fn a_value_from_above_is_loosened_only_from_above(bench: Bench) {
+    let stage = Stage::set(bench).await;
+    let (owner, portal, admin) = portal(&stage).await;
+    let [owner, admin] = [&owner, &admin].map(|who| stage.renew(who));
+    assert_eq!(set_factor(&owner, &portal, Code).await, "OK");
+    // Saving the value again, or a stricter one, does not make it the administrator's own.
+    for allowed in [Code, Strong, Code] {
+        assert_eq!(set_factor(&admin, &portal, allowed).await, "OK");
+        for looser in [None, Inherit] {
+            assert_eq!(set_factor(&admin, &portal, looser).await, "SIGN_IN_POLICY_LOOSER");
+        }
+    }
+    let read =
+        admin.organisations().get_organisation(GetOrganisationRequest { id: portal.clone() }).await;
+    let minimum = read.unwrap().into_inner().organisation.unwrap().minimum_sign_in_policy.unwrap();
+    assert_eq!(minimum.sign_in_factor(), Code);
+
+    assert_eq!(set_factor(&owner, &portal, Inherit).await, "OK");
+    for allowed in [Strong, None] {
+        assert_eq!(set_factor(&admin, &portal, allowed).await, "OK");
+    }
+}
+
+async fn a_value_of_an_earlier_release_stays_changeable(bench: Bench) {
+    let stage = Stage::set(bench).await;
+    let (_, portal, admin) = portal(&stage).await;
+    policy(&stage, &portal, |row: &mut organisation::Model| {
+        row.sign_in_factor = 2;
+        row.is_factor_exception = true;
+    })
+    .await;
+    assert_eq!(set_factor(&stage.renew(&admin), &portal, None).await, "OK");
+}
+
+async fn an_archived_organisation_binds_only_those_who_can_restore_it(bench: Bench) {
+    let stage = Stage::of_depth(bench, 3).await;
+    let (owner, portal, admin) = portal(&stage).await;
+    let team = stage.organisation(&owner, "Team", &portal).await;
+    let ada = stage.member("ada@example.com", &team, &["user"]).await;
+    set_factor(&admin, &portal, Strong).await;
+    assert_eq!(stage.sign_in_policy(ada.id).await.factor_demanded_by, "Team");
+
+    let request = ArchiveOrganisationRequest { id: portal.clone(), ..Default::default() };
+    owner.organisations().archive_organisation(request).await.unwrap();
+    assert_eq!(factor_of(&stage, &ada).await, None);
+    assert_eq!(factor_of(&stage, &admin).await, Strong);
+
+    let request = RestoreOrganisationRequest { id: portal, ..Default::default() };
+    owner.organisations().restore_organisation(request).await.unwrap();
+    assert_eq!(factor_of(&stage, &ada).await, Strong);
+}
+
+async fn a_move_that_loosens_the_policy_needs_its_strength(bench: Bench) {
+    let stage = Stage::of_depth(bench, 3).await;
+    let (owner, root) = stage.root("Service").await;
+    let staff = stage.organisation(&owner, "Staff", &root).await;
+    let team = stage.organisation(&owner, "Team", &root).await;
+    set_factor(&owner, &staff, Strong).await;
+    let move_to = async |by: &Account, parent: &str| {
+        let etag = super::preview(by, &team, parent).await.unwrap().etag;
+        reason(super::move_organisation(by, &team, parent, &etag).await)
+    };
+    assert_eq!(move_to(&owner, &staff).await, "OK");
+    assert_eq!(move_to(&owner, &root).await, "SECOND_FACTOR_REQUIRED");
+    assert_eq!(move_to(&stage.renew(&owner), &root).await, "OK");
+}

@@ -1,0 +1,51 @@
+use api::organisation::v1::{
+    access_request_service_client::AccessRequestServiceClient,
+    application_service_client::ApplicationServiceClient, audit_service_client::AuditServiceClient,
+    invitation_import_service_client::InvitationImportServiceClient,
+    invitation_service_client::InvitationServiceClient,
+    membership_service_client::MembershipServiceClient,
+    organisation_service_client::OrganisationServiceClient,
+    permission_service_client::PermissionServiceClient, role_service_client::RoleServiceClient,
+};
+use testkit::Connection;
+
+use super::Account;
+
+/// Clients of the gRPC services with this account's token.
+impl Account {
+    pub(crate) fn organisations(&self) -> OrganisationServiceClient<Connection> {
+        OrganisationServiceClient::new(self.connection.clone())
+    }
+
+    pub(crate) fn invitation_imports(&self) -> InvitationImportServiceClient<Connection> {
+        InvitationImportServiceClient::new(self.connection.clone())
+    }
+
+    pub(crate) fn memberships(&self) -> MembershipServiceClient<Connection> {
+        MembershipServiceClient::new(self.connection.clone())
+    }
+
+    pub(crate) fn roles(&self) -> RoleServiceClient<Connection> {
+        RoleServiceClient::new(self.connection.clone())
+    }
+
+    pub(crate) fn permissions(&self) -> PermissionServiceClient<Connection> {
+        PermissionServiceClient::new(self.connection.clone())
+    }
+
+    pub(crate) fn invitations(&self) -> InvitationServiceClient<Connection> {
+        InvitationServiceClient::new(self.connection.clone())
+    }
+
+    pub(crate) fn access_requests(&self) -> AccessRequestServiceClient<Connection> {
+        AccessRequestServiceClient::new(self.connection.clone())
+    }
+
+    pub(crate) fn applications(&self) -> ApplicationServiceClient<Connection> {
+        ApplicationServiceClient::new(self.connection.clone())
+    }
+
+    pub(crate) fn audit(&self) -> AuditServiceClient<Connection> {
+        AuditServiceClient::new(self.connection.clone())
+    }
+}
