@@ -7,6 +7,7 @@ pub mod dependencies;
 pub mod domain;
 pub mod engines;
 pub mod frozen;
+pub mod grants;
 pub mod licences;
 pub mod rooms;
 pub mod sizes;

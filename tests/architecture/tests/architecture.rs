@@ -5,7 +5,7 @@
 use std::{panic::catch_unwind, sync::LazyLock};
 
 use architecture::{
-    dependencies, domain, engines, frozen, licences, rooms, sizes, sleeps, slices,
+    dependencies, domain, engines, frozen, grants, licences, rooms, sizes, sleeps, slices,
     workspace::{Member, Workspace},
 };
 
@@ -24,6 +24,7 @@ fn the_workspace_follows_every_rule() {
         ring_is_the_only_provider_of_cryptography_for_tls,
         all_dependencies_have_allowed_licences,
         slices_never_call_slices,
+        only_grants_writes_rights,
         the_rooms_of_the_gateway_form_no_circle,
         files_can_be_read_in_one_go,
         released_tables_stay_as_they_are,
@@ -116,6 +117,13 @@ fn slices_never_call_slices() {
         "A use case must not call another one, and shared code must not call use cases. Move shared code to its own file in the noun's folder, or to \
          `domain/` if it has no I/O.",
         &slices::calls_between_slices(&WORKSPACE.sources),
+    );
+}
+
+fn only_grants_writes_rights() {
+    assert_rule(
+        "Only `services/organisation/src/grants` writes memberships, their roles and access to applications. Get a `Grant` from a `Grantor`.",
+        &grants::written_elsewhere(&WORKSPACE.sources),
     );
 }
 
