@@ -1,4 +1,4 @@
-use api::organisation::v1::{self as proto, ClientAccess, GetClientRequest, GetClientResponse};
+use api::organisation::v1::{ClientAccess, GetClientRequest, GetClientResponse};
 use kernel::{Fields, parse_id};
 use sea_orm::{QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
@@ -67,7 +67,8 @@ pub(crate) async fn get_client(
             .limit(MAX_ORGANISATIONS as u64 + 1);
         access = held::access_at(database, &found, user, first).await?;
         let demands = sign_in_policy::of_person(database, user, now).await?;
-        policy = Some(apply_demands(&demands, &found, &mut access, only_at.is_some()).into());
+        held::add_factors(&mut access, &demands);
+        policy = Some(policy_for(&demands, &found, &access, only_at.is_some()).into());
         roles = match (access.first(), only_at) {
             (None, _) => Vec::new(),
             (Some(chosen), Some(_)) if found.is_organisation_needed => chosen.roles.clone(),
@@ -96,26 +97,23 @@ pub(crate) async fn get_client(
     })
 }
 
-/// Notes the factor that each access needs, and returns the policy for the sign-in as a whole.
+/// Returns the policy for a sign-in to an application.
 ///
-/// An organisation's policy counts for it if the application is its own, or if the person cannot sign in on behalf
-/// of a laxer one.
-fn apply_demands(
+/// An organisation's policy also counts if the application is its own, or if the person cannot sign in on behalf of a
+/// looser one.
+fn policy_for(
     demands: &Demands,
     application: &application::Model,
-    access: &mut [ClientAccess],
+    access: &[ClientAccess],
     is_chosen: bool,
 ) -> SignInPolicy {
-    let mut policies = Vec::new();
-    for access in access {
-        let policy = demands.policy_at(parse_id(&access.organisation_id).unwrap_or_default());
-        access.sign_in_factor = proto::SignInPolicy::from(policy).sign_in_factor;
-        policies.push(policy);
+    let policy = demands.policy().strictest(demands.policy_at(application.organisation_id));
+    if application.is_open && !application.is_organisation_needed && !is_chosen {
+        return policy;
     }
-    let needs_access = is_chosen || !application.is_open || application.is_organisation_needed;
-    let laxest =
-        policies.into_iter().filter(|_| needs_access).min_by_key(|it| (it.factor, it.phone));
-    demands.policy_at(application.organisation_id).strictest(laxest.unwrap_or_default())
+    let organisations = access.iter().filter_map(|it| parse_id(&it.organisation_id).ok());
+    let loosest = organisations.map(|id| demands.policy_at(id)).reduce(SignInPolicy::loosest);
+    policy.strictest(loosest.unwrap_or_default())
 }
 
 #[cfg(test)]

@@ -8,7 +8,7 @@ use crate::{
     Organisations,
     call::Call,
     domain::{permission::Permission, rights::Denied},
-    entity::{application, organisation::Column, person, role},
+    entity::{application, organisation::Column, person, role, sign_in_policy},
     error::Error,
 };
 
@@ -52,6 +52,7 @@ pub(crate) async fn get_person_access(
     if access.is_empty() && (page.after.is_none() || all.one(database).await?.is_none()) {
         return Err(Error::AccessNotFound);
     }
+    held::add_factors(&mut access, &sign_in_policy::of_person(database, user, now).await?);
     access.sort_by(|a, b| a.organisation_id.cmp(&b.organisation_id));
     let page = page.cut(access, |it| parse_id(&it.organisation_id).unwrap_or_default());
     let own = held::own_access(database, &found, user, now).await?;

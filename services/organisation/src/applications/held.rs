@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use api::organisation::v1::ClientAccess;
-use kernel::{Time, Uuid};
+use api::organisation::v1::{ClientAccess, SignInPolicy};
+use kernel::{Time, Uuid, parse_id};
 use sea_orm::{
     ConnectionTrait, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
@@ -15,6 +15,7 @@ use crate::entity::{
     membership::{self, Column as Membership},
     organisation::{self, Column as Organisation},
     role,
+    sign_in_policy::Demands,
 };
 
 /// Selects the organisations at which a person has access to an application.
@@ -72,6 +73,14 @@ pub(super) async fn access_at(
         .order_by_asc(Organisation::SearchName)
         .order_by_asc(Organisation::Id);
     Ok(group(rows.into_tuple().all(connection).await?))
+}
+
+/// Notes in each access the second factor that its organisation demands.
+pub(super) fn add_factors(access: &mut [ClientAccess], demands: &Demands) {
+    for access in access {
+        let policy = demands.policy_at(parse_id(&access.organisation_id).unwrap_or_default());
+        access.sign_in_factor = SignInPolicy::from(policy).sign_in_factor;
+    }
 }
 
 /// Returns the access of a person at the application's own organisation: one entry, or none.

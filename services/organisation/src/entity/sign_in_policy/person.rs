@@ -131,9 +131,9 @@ impl Demands {
             .fold(SignInPolicy::default(), SignInPolicy::strictest)
     }
 
-    /// The policy for a sign-in in which the person acts for this organisation.
+    /// The policy of one of the person's organisations. It applies where they act for that organisation.
     pub(crate) fn policy_at(&self, organisation: Uuid) -> SignInPolicy {
-        self.policy().strictest(self.0.get(&organisation).map(|it| it.policy).unwrap_or_default())
+        self.0.get(&organisation).map(|it| it.policy).unwrap_or_default()
     }
 
     /// The name of the organisation that demands most of one setting. Empty if none demands anything.
