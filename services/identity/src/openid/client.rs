@@ -147,9 +147,13 @@ impl Client {
             && claims::are_allowed(&session.id_token_claims, allowed)
     }
 
-    /// Leaves out the access at organisations whose policy a sign-in does not satisfy.
+    /// Leaves out the access and the roles for which a sign-in is too weak.
     pub(super) fn retain_access_of(&mut self, session: &client_session::Model) {
         let strength = Methods::read(&session.methods).strength();
+        if strength < self.rules.strength {
+            self.access.clear();
+            self.roles.clear();
+        }
         self.access.retain(|access| {
             let policy =
                 SignInPolicy { sign_in_factor: access.sign_in_factor, ..Default::default() };

@@ -512,4 +512,6 @@ async fn userinfo_names_no_organisation_whose_policy_the_sign_in_lacks(bench: Be
     let tokens = scene.sign_in("openid organisations").await;
     let known = scene.user_info(&tokens.access_token).await.unwrap().organisations;
     assert_eq!(Vec::from_iter(known.iter().map(|it| &*it.display_name)), ["School 1"]);
+    scene.stage.organisations().sign_in_policy.sign_in_factor = sign_in_factor;
+    assert_eq!(scene.user_info(&tokens.access_token).await.unwrap().organisations, []);
 }
