@@ -118,7 +118,9 @@ async fn the_secret_of_a_service_account_is_shown_once() {
     let request = double.last_request::<RotateServiceAccountSecretRequest>();
     assert_eq!(request.overlap.unwrap().seconds, 86_400);
     submit_signed_in(&double.gateway, path, "action=disable").await;
-    assert!(double.last_request::<UpdateServiceAccountRequest>().disabled);
+    let request = double.last_request::<UpdateServiceAccountRequest>();
+    assert!(request.disabled);
+    assert_eq!(request.update_mask.unwrap().paths, ["disabled"]);
     double.calls();
     submit_signed_in(&double.gateway, path, "action=unknown").await;
     assert!(!double.calls().iter().any(|call| call.starts_with("UpdateServiceAccount")));

@@ -147,6 +147,7 @@ pub(crate) fn is_nullable(field: &FieldDescriptor) -> bool {
             "effective_appearance",
             "effective_sign_in_policy",
             "inherited_sign_in_policy",
+            "minimum_sign_in_policy",
         ],
         "Role" => &["organisation_id", "application_id", "given_below"],
         "Template" => &["organisation_id", "application_id"],
