@@ -104,6 +104,7 @@ const FOR_APPLICATIONS: &[&str] = &[
     "usher.organisation.v1.MembershipService/SuspendMembership",
     "usher.organisation.v1.MembershipService/UpdateMembership",
     "usher.organisation.v1.OrganisationService/GetOrganisation",
+    "usher.organisation.v1.PermissionService/BatchCheckPermissions",
     "usher.organisation.v1.PermissionService/CheckPermission",
     "usher.organisation.v1.RoleService/ListRoles",
 ];
@@ -350,6 +351,8 @@ fn plausible_request(method: &MethodDescriptor, organisation: &str, invitation: 
         "permission" => "organisations.read",
         "action" => "invitations.create",
         "order_by" => "created_at",
+        "paths" if method.name() == "UpdateServiceAccount" => "disabled",
+        "paths" => "display_name",
         "access_url" => "",
         "initiate_login_url" | "backchannel_logout_url" => "https://shop.example/login",
         "id_token_algorithm" => "RS256",
@@ -358,7 +361,11 @@ fn plausible_request(method: &MethodDescriptor, organisation: &str, invitation: 
 }
 
 fn malformed_request(method: &MethodDescriptor) -> Bytes {
-    fill(method, |_| "\u{0}\r\nnot anything\u{202e}")
+    fill(method, |field| match field {
+        // A valid mask lets the service look at the other fields.
+        "paths" => "display_name",
+        _ => "\u{0}\r\nnot anything\u{202e}",
+    })
 }
 
 fn fill<'a>(method: &MethodDescriptor, text: impl Fn(&str) -> &'a str + Copy) -> Bytes {
@@ -376,7 +383,7 @@ fn message<'a>(
         let value = match field.kind() {
             _ if field.is_map() => variables(),
             Kind::String if field.name() == "paths" => {
-                Value::List(vec![Value::String("display_name".to_owned())])
+                Value::List(vec![Value::String(text("paths").to_owned())])
             }
             // No plausible text is a valid scope or role, so leave the defaults.
             Kind::String if field.is_list() => continue,
