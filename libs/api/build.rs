@@ -60,8 +60,15 @@ fn share_unary_calls(code: &str) -> String {
     let mut shared = parts.next().unwrap_or_default().to_owned();
     for part in parts {
         match CALLS.iter().find(|(call, _)| part.contains(call)) {
-            Some((call, new)) => {
-                shared.extend(["crate::unary::BytesCodec", &part.replace(call, new)])
+            Some(entry @ (call, new)) => {
+                // The shared code of a client waits until the service is ready, and needs `Send`.
+                if *entry == CALLS[0]
+                    && let Some(wait) = shared.rfind("self.inner")
+                    && let Some(body) = shared[..wait].rfind('{')
+                {
+                    shared.replace_range(body.., "where T: Send, T::Future: Send { let codec = ");
+                }
+                shared.extend(["crate::unary::BytesCodec", &part.replace(call, new)]);
             }
             None => shared.extend([CODEC, part]),
         }

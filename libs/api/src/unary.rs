@@ -3,6 +3,8 @@
 //! That code is generic over the messages, and has about 40 kB for each RPC, in each client and each server. Here,
 //! tonic sees only bytes. `build.rs` makes the generated clients and servers use this module.
 
+use std::pin::Pin;
+
 use prost::{
     Message,
     bytes::{Buf as _, BufMut as _, Bytes},
@@ -23,13 +25,31 @@ pub(crate) async fn call<T, In: Message, Out: Message + Default>(
     codec: BytesCodec,
 ) -> Result<Response<Out>, Status>
 where
-    T: GrpcService<tonic::body::Body>,
+    T: GrpcService<tonic::body::Body, Future: Send> + Send,
     T::ResponseBody: Body<Error: Into<StdError>> + Send + 'static,
 {
-    // Boxed, so that the futures of the callers stay small.
-    let response = Box::pin(client.unary(request.map(encode), path, codec)).await?;
+    let response = call_encoded(client, request.map(encode), path, codec).await?;
     let (metadata, message, extensions) = response.into_parts();
     Ok(Response::from_parts(metadata, decode(message)?, extensions))
+}
+
+/// The future is a trait object. So those of the callers stay small, and the compiler proves only here that it is
+/// `Send`.
+fn call_encoded<T>(
+    client: &mut Grpc<T>,
+    request: Request<Bytes>,
+    path: PathAndQuery,
+    codec: BytesCodec,
+) -> Pin<Box<dyn Future<Output = Result<Response<Bytes>, Status>> + Send + '_>>
+where
+    T: GrpcService<tonic::body::Body, Future: Send> + Send,
+    T::ResponseBody: Body<Error: Into<StdError>> + Send + 'static,
+{
+    Box::pin(async move {
+        let not_ready = |error: T::Error| format!("Service was not ready: {}", error.into());
+        client.ready().await.map_err(not_ready).map_err(Status::unknown)?;
+        client.unary(request, path, codec).await
+    })
 }
 
 /// One RPC of a server, which takes and returns encoded messages.
