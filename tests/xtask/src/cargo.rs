@@ -8,7 +8,12 @@ use std::{
 
 /// Returns a command that runs cargo.
 pub(crate) fn command() -> Command {
-    subcommand(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()))
+    let mut command = subcommand(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+    if cfg!(target_os = "linux") && env::var_os("MALLOC_CONF").is_none() {
+        // With huge pages that its allocator keeps, rustc causes far fewer page faults.
+        command.env("MALLOC_CONF", "thp:always,metadata_thp:always,dirty_decay_ms:-1,narenas:1");
+    }
+    command
 }
 
 /// Returns a command for a program that runs cargo, without the variables that `cargo run` has set for this one.

@@ -223,12 +223,15 @@ fn test(
         // Tests kill processes, not machines, so their files need no sync. Few are about the cost of a hash.
         .env("FAULT_OFF", "fsync,hash-cost")
         .stdout(File::create(&events)?);
+    if plan.tests_any(&END_TO_END) {
+        command.env("USHER_TEST_MIGRATED", "1");
+    }
     if plan.suite == Suite::Main {
         command.env("USHER_TEST_QUICK", "1");
     }
     if env::var_os(THREADS).is_none() {
         // Some tests mostly wait, so there are more of them at once than cores.
-        command.env(THREADS, (thread::available_parallelism()?.get() + 2).to_string());
+        command.env(THREADS, (thread::available_parallelism()?.get() + 4).to_string());
     }
     let status = Group::start("nextest", &mut command, Signal::TERM)?.wait(interruption)?;
     Ok((status, fs::read_to_string(events)?))
