@@ -2,13 +2,14 @@
 
 use std::{
     fs,
+    ops::RangeInclusive,
     path::PathBuf,
     sync::{Arc, LazyLock, Mutex, PoisonError},
     time::{Duration, Instant},
 };
 
 use anyhow::{Context as _, anyhow, bail, ensure};
-use kernel::Time;
+use kernel::{Clock, Time};
 use tokio_rustls::rustls::{
     ClientConfig, RootCertStore, ServerConfig,
     crypto::ring,
@@ -16,7 +17,7 @@ use tokio_rustls::rustls::{
     server::WebPkiClientVerifier,
 };
 use tonic::transport::{ClientTlsConfig, Endpoint, Identity};
-use x509_parser::{certificate::X509Certificate, prelude::FromDer as _};
+use x509_parser::{certificate::X509Certificate, prelude::FromDer as _, time::ASN1Time};
 
 use crate::Settings;
 
@@ -108,13 +109,32 @@ fn certificates(pem: &[u8]) -> anyhow::Result<Vec<CertificateDer<'static>>> {
 
 /// Returns when the first of the certificates in a PEM text ends.
 pub fn certificate_end(pem: &[u8]) -> anyhow::Result<Time> {
-    let ends = certificates(pem)?.into_iter().map(|certificate| {
+    validities(pem)?.iter().map(|validity| *validity.end()).min().context("it has no certificate")
+}
+
+fn validities(pem: &[u8]) -> anyhow::Result<Vec<RangeInclusive<Time>>> {
+    let validity = |certificate: CertificateDer<'_>| {
         let (_, certificate) =
             X509Certificate::from_der(&certificate).map_err(|_| anyhow!("it is no certificate"))?;
-        let end = certificate.validity().not_after.timestamp();
-        Time::from_timestamp(end, 0).context("its end is no valid time")
-    });
-    ends.collect::<anyhow::Result<Vec<_>>>()?.into_iter().min().context("it has no certificate")
+        let time = |time: ASN1Time| {
+            Time::from_timestamp(time.timestamp(), 0).context("its validity is no valid time")
+        };
+        Ok(time(certificate.validity().not_before)?..=time(certificate.validity().not_after)?)
+    };
+    certificates(pem)?.into_iter().map(validity).collect()
+}
+
+/// Fails unless the whole chain and one of the authorities are valid at this time.
+fn require_valid(pem: &Pem, now: Time) -> anyhow::Result<()> {
+    for validity in validities(pem.certificate.as_deref().unwrap_or_default())? {
+        ensure!(now <= *validity.end(), "a certificate expired at {}", validity.end());
+        ensure!(now >= *validity.start(), "a certificate is not valid until {}", validity.start());
+    }
+    if let Some(authorities) = &pem.authorities {
+        let has_valid = validities(authorities)?.iter().any(|validity| validity.contains(&now));
+        ensure!(has_valid, "none of the authorities is valid now");
+    }
+    Ok(())
 }
 
 /// Something that is made of certificates, and made again when their files have changed.
@@ -131,6 +151,8 @@ struct Last<T> {
     made: Arc<T>,
     /// When the files were last read.
     read: Instant,
+    /// The last warning about newer files, which is not repeated.
+    warning: String,
 }
 
 /// How long the files are not read again.
@@ -143,34 +165,42 @@ impl<T> FromFiles<T> {
     ) -> anyhow::Result<Self> {
         let pem = files.read()?;
         let made = Arc::new(make(&pem).with_context(|| files.cannot_be_used())?);
-        let last = Mutex::new(Last { pem, made, read: Instant::now() });
+        let last = Mutex::new(Last { pem, made, read: Instant::now(), warning: String::new() });
         Ok(Self { files, make: Box::new(make), last })
     }
 
-    /// Returns the newest one. While the files do not fit together, the last good one stays in use.
+    /// Returns the newest one. While the files do not fit together or are expired, the last good one stays in use.
     pub fn get(&self) -> Arc<T> {
         let mut last = self.last.lock().unwrap_or_else(PoisonError::into_inner);
         if last.read.elapsed() < FRESH {
             return last.made.clone();
         }
         last.read = Instant::now();
-        let made = match self.files.read() {
-            Ok(pem) if pem == last.pem => return last.made.clone(),
-            Ok(pem) => {
-                let made = (self.make)(&pem).with_context(|| self.files.cannot_be_used());
-                last.pem = pem;
-                made
-            }
-            Err(error) => Err(error),
-        };
-        match made {
-            Ok(made) => {
+        match self.renew(&last.pem) {
+            Ok(None) => last.warning.clear(),
+            Ok(Some((pem, made))) => {
                 tracing::info!("the certificates have changed");
-                last.made = Arc::new(made);
+                (last.pem, last.made) = (pem, Arc::new(made));
             }
-            Err(error) => tracing::warn!("the earlier certificates stay in use: {error:#}"),
+            Err(error) => {
+                let warning = format!("the earlier certificates stay in use: {error:#}");
+                if warning != last.warning {
+                    tracing::warn!("{warning}");
+                    last.warning = warning;
+                }
+            }
         }
         last.made.clone()
+    }
+
+    /// Returns `None` if the files still hold what is in use.
+    fn renew(&self, in_use: &Pem) -> anyhow::Result<Option<(Pem, T)>> {
+        let pem = self.files.read()?;
+        if pem == *in_use {
+            return Ok(None);
+        }
+        let made = require_valid(&pem, Clock::System.now()).and_then(|()| (self.make)(&pem));
+        Ok(Some((pem, made.with_context(|| self.files.cannot_be_used())?)))
     }
 }
 
@@ -243,7 +273,7 @@ mod tests {
     use std::net::Ipv4Addr;
 
     use testkit::{
-        certificates::{FIRST, SECOND},
+        certificates::{EXPIRED, FIRST, SECOND},
         eventually,
     };
     use tokio::net::{TcpListener, TcpStream};
@@ -325,6 +355,29 @@ mod tests {
         for (file, text) in [(1, SECOND.key), (2, "")] {
             let [before, now] = change(|files| fs::write(&files[file], text).unwrap());
             assert!(Arc::ptr_eq(&before, &now), "{file}");
+        }
+    }
+
+    #[tokio::test]
+    async fn an_expired_certificate_does_not_replace_a_good_one() {
+        let [before, now] = change(|files| drop(EXPIRED.write(files[0].parent().unwrap())));
+        assert!(Arc::ptr_eq(&before, &now));
+        let pem = |files: [&str; 3]| Pem::from(files.map(|text| text.as_bytes().to_vec()));
+        let expired = pem([EXPIRED.certificate, EXPIRED.key, EXPIRED.authority]);
+        server_config(&expired).expect("nothing but its time is wrong");
+        let good = [FIRST.certificate, FIRST.key];
+        // While authorities are replaced, the file has the old one, too.
+        let both = [EXPIRED.certificate, FIRST.authority].concat();
+        let now = Clock::System.now();
+        require_valid(&pem([good[0], good[1], &both]), now).unwrap();
+        for (pem, now, expected) in [
+            (expired, now, "expired at 2020-02-01"),
+            (pem([&[good[0], EXPIRED.certificate].concat(), good[1], &both]), now, "expired at"),
+            (pem([good[0], good[1], FIRST.authority]), Time::UNIX_EPOCH, "not valid until"),
+            (pem([good[0], good[1], EXPIRED.certificate]), now, "none of the authorities"),
+        ] {
+            let error = require_valid(&pem, now).unwrap_err().to_string();
+            assert!(error.contains(expected), "{error}");
         }
     }
 

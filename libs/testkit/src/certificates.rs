@@ -46,3 +46,9 @@ macro_rules! folder {
 pub const FIRST: Certificates = folder!("first");
 /// Another authority signed the second.
 pub const SECOND: Certificates = folder!("second");
+/// A self-signed certificate that ended in 2020, beside the first authority.
+pub const EXPIRED: Certificates = Certificates {
+    certificate: include_str!("../certificates/expired/tls.crt"),
+    key: include_str!("../certificates/expired/tls.key"),
+    ..FIRST
+};
