@@ -21,6 +21,34 @@ tests:
       - { expr: *firing, eval_time: 9m }
       - { expr: *firing, eval_time: 10m, exp_samples: [{ labels: '{alertname="UsherMailsWait"}', value: 1 }] }
 
+  - name: Greylisted mails cause no alert while others flow
+    interval: 1m
+    input_series:
+      - { series: usher_invitations_oldest_seconds, values: 0+60x20 }
+      - { series: usher_invitations_waiting, values: 1x20 }
+      - { series: 'usher_queue_messages{queue="mailer.accounts"}', values: 1x20 }
+      - { series: 'usher_queue_consumers{queue="mailer.accounts"}', values: 2x20 }
+      - { series: 'usher_events_total{event="notification.delivery.sent.v1"}', values: 0+1x10 10x10 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 7m }
+      - { expr: *firing, eval_time: 10m }
+      - expr: *firing
+        eval_time: 20m
+        exp_samples: &both
+          - { labels: '{alertname="UsherInvitationsWait"}', value: 1 }
+          - { labels: '{alertname="UsherMailsWait"}', value: 1 }
+
+  - name: A trickle of mails hides neither a backlog nor a queue without a mailer
+    interval: 1m
+    input_series:
+      - { series: usher_invitations_oldest_seconds, values: 0+60x10 }
+      - { series: usher_invitations_waiting, values: 500x10 }
+      - { series: 'usher_queue_messages{queue="mailer.accounts"}', values: 1x10 }
+      - { series: 'usher_queue_consumers{queue="mailer.accounts"}', values: 0x10 }
+      - { series: 'usher_events_total{event="notification.delivery.sent.v1"}', values: 0+1x10 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 7m, exp_samples: *both }
+
   - name: UsherMailsFail
     interval: 1m
     input_series:

@@ -6,8 +6,12 @@
 groups:
   - name: usher
     rules:
+      # The server of one recipient may delay a mail for long (greylisting). So this alert and the next stay quiet while
+      # at least as many mails were sent in five minutes as wait.
       - alert: UsherInvitationsWait
-        expr: max(usher_invitations_oldest_seconds) > 300
+        expr: |
+          max(usher_invitations_oldest_seconds) > 300
+          unless max(usher_invitations_waiting) <= sum(increase(usher_events_total{event="notification.delivery.sent.v1"}[5m]))
         labels: { severity: critical }
         annotations:
           summary: Invitations do not go out
@@ -15,7 +19,12 @@ groups:
           runbook_url: https://example.com/usher/runbooks.md#usherinvitationswait
 
       - alert: UsherMailsWait
-        expr: max by (queue) (usher_queue_messages{queue!="mailer.invitations"}) > 0
+        expr: |
+          max by (queue) (usher_queue_messages{queue!="mailer.invitations"}) > 0
+          unless (
+            max by (queue) (usher_queue_messages) <= scalar(sum(increase(usher_events_total{event="notification.delivery.sent.v1"}[5m])))
+            and max by (queue) (usher_queue_consumers) > 0
+          )
         for: 4m
         labels: { severity: critical }
         annotations:
