@@ -33,7 +33,7 @@ pub type Handler = Arc<dyn Fn(Message) -> BoxFuture<'static, Result<(), Refusal>
 pub enum BusUrl {
     /// `memory:`, the bus inside this process, for embedded use.
     Memory,
-    /// `amqp://` or `amqps://`, a RabbitMQ broker.
+    /// `amqp://` or `amqps://`, a RabbitMQ broker. The nodes of a cluster are separated by commas.
     RabbitMq(String),
 }
 
@@ -42,8 +42,8 @@ impl BusUrl {
     pub fn parse(text: &str) -> Result<Self, Malformed> {
         match text {
             "memory:" => Ok(Self::Memory),
-            _ if text.parse::<lapin::uri::AMQPUri>().is_ok() => Ok(Self::RabbitMq(text.to_owned())),
-            _ => Err(Malformed("amqp://USER:PASSWORD@HOST/VHOST, amqps://… or memory:")),
+            _ if rabbitmq::parse_nodes(text).is_some() => Ok(Self::RabbitMq(text.to_owned())),
+            _ => Err(Malformed("amqp://USER:PASSWORD@HOST[,HOST…]/VHOST, amqps://… or memory:")),
         }
     }
 }
@@ -75,6 +75,8 @@ impl Unreachable {
 pub struct QueueDepth {
     /// The messages that wait, without those that a consumer has.
     pub messages: u32,
+    /// Those of them that wait for a consumer, and not for their next attempt.
+    pub ready: u32,
     /// The connected consumers.
     pub consumers: u32,
 }
@@ -95,7 +97,7 @@ impl Bus {
     pub fn open(url: &BusUrl, authorities: Option<&str>, steps: RetrySteps) -> Self {
         match url {
             BusUrl::Memory => Self::Memory(MemoryBus::new(steps)),
-            BusUrl::RabbitMq(url) => Self::RabbitMq(RabbitMq::new(url.clone(), authorities, steps)),
+            BusUrl::RabbitMq(url) => Self::RabbitMq(RabbitMq::new(url, authorities, steps)),
         }
     }
 

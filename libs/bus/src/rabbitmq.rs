@@ -9,7 +9,11 @@ mod topology;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    sync::{Arc, Mutex as StdMutex, PoisonError},
+    io,
+    sync::{
+        Arc, Mutex as StdMutex, PoisonError,
+        atomic::{AtomicUsize, Ordering},
+    },
     time::Duration,
 };
 
@@ -31,6 +35,11 @@ const ANSWER_TIMEOUT: Duration = Duration::from_secs(10);
 /// the message meanwhile, and each further try could add one more copy of it to the queue.
 const REFUSED_TIMEOUT: Duration = Duration::from_secs(60);
 
+/// The time limit for a connection to a node, while others are left to try.
+const NODE_TIMEOUT: Duration = Duration::from_secs(3);
+/// The heartbeat interval in seconds. Both sides give a silent connection up after two of them.
+const HEARTBEAT: u16 = 15;
+
 /// The size of a frame in bytes. lapin keeps buffers for 64 frames, which would be 8 MiB for each connection
 /// with the 128 KiB that RabbitMQ proposes. Our messages have a few hundred bytes.
 const FRAME_SIZE: u32 = 16 * 1024;
@@ -40,7 +49,9 @@ const FRAME_SIZE: u32 = 16 * 1024;
 /// The recovery of lapin itself stays off, because it gives up after some tries.
 #[derive(Clone)]
 pub struct RabbitMq {
-    url: String,
+    nodes: Arc<[AMQPUri]>,
+    /// The index of the node that accepted the last connection. It is tried first.
+    last_node: Arc<AtomicUsize>,
     /// Certificates in PEM.
     authorities: Option<String>,
     steps: RetrySteps,
@@ -61,6 +72,8 @@ pub struct RabbitMq {
 struct Link {
     connection: Connection,
     channel: Channel,
+    /// The index of its node.
+    node: usize,
     /// True after a publish was cancelled or timed out. Its confirmations and returned messages may still
     /// come, and would be taken for those of the next messages.
     is_spent: bool,
@@ -79,13 +92,15 @@ impl Link {
 }
 
 impl RabbitMq {
-    pub(crate) fn new(url: String, authorities: Option<&str>, steps: RetrySteps) -> Self {
+    pub(crate) fn new(url: &str, authorities: Option<&str>, steps: RetrySteps) -> Self {
         let haste = u32::from(fault::haste());
         let events = Arc::new(Publisher::new("publish", ANSWER_TIMEOUT / haste));
         let refused = Arc::new(Publisher::new("refuse", REFUSED_TIMEOUT / haste));
         let questions = Arc::new(Publisher::new("ask", ANSWER_TIMEOUT / haste));
         let authorities = authorities.map(str::to_owned);
-        Self { url, authorities, steps, events, refused, questions, obstacles: Arc::default() }
+        let nodes = parse_nodes(url).unwrap_or_default().into();
+        let (last_node, obstacles) = Default::default();
+        Self { nodes, last_node, authorities, steps, events, refused, questions, obstacles }
     }
 
     pub(crate) fn obstacle(&self) -> Option<String> {
@@ -117,27 +132,70 @@ impl RabbitMq {
         Ok(())
     }
 
+    /// Connects to the first node that answers.
     async fn connect(&self, purpose: &str) -> lapin::Result<Link> {
+        let (first, count) = (self.last_node.load(Ordering::Relaxed), self.nodes.len());
+        let mut failure = io_error(io::ErrorKind::InvalidInput, "bus_url is malformed");
+        for step in 0..count {
+            let index = (first + step) % count;
+            let limit = if step + 1 < count { NODE_TIMEOUT } else { ANSWER_TIMEOUT };
+            match within(limit, self.connect_to(index, purpose)).await {
+                Ok(link) => {
+                    self.last_node.store(index, Ordering::Relaxed);
+                    return Ok(link);
+                }
+                // A refused login tells an operator more than a node that is down.
+                Err(_) if matches!(failure.kind(), lapin::ErrorKind::ProtocolError(_)) => {}
+                Err(error) => failure = error,
+            }
+        }
+        Err(failure)
+    }
+
+    /// Makes the next connection try the other nodes first. A node that is cut off from its cluster may accept logins,
+    /// and confirm nothing.
+    fn avoid_node_of(&self, link: &Link) {
+        let (next, order) = ((link.node + 1) % self.nodes.len(), Ordering::Relaxed);
+        let _ = self.last_node.compare_exchange(link.node, next, order, order);
+    }
+
+    async fn connect_to(&self, node: usize, purpose: &str) -> lapin::Result<Link> {
         let properties =
             ConnectionProperties::default().with_connection_name(format!("usher {purpose}").into());
-        let connecting = async {
-            let invalid = |text| std::io::Error::new(std::io::ErrorKind::InvalidInput, text);
-            let uri: Result<AMQPUri, _> = self.url.parse();
-            let mut uri = uri.map_err(|text| lapin::ErrorKind::IOError(Arc::new(invalid(text))))?;
-            uri.query.frame_max.get_or_insert(FRAME_SIZE);
-            let tls = OwnedTLSConfig { identity: None, cert_chain: self.authorities.clone() };
-            let runtime = lapin::runtime::default_runtime()?;
-            let connection =
-                Connection::connect_uri_with_config(uri, properties, tls, runtime).await?;
-            let channel = connection.create_channel().await?;
-            channel.confirm_select(ConfirmSelectOptions::default()).await?;
-            Ok(Link { connection, channel, is_spent: false })
-        };
-        timeout(ANSWER_TIMEOUT, connecting).await.unwrap_or_else(|_| {
-            let slow = std::io::Error::new(std::io::ErrorKind::TimedOut, "no answer within 10 s");
-            Err(lapin::ErrorKind::IOError(Arc::new(slow)).into())
-        })
+        let tls = OwnedTLSConfig { identity: None, cert_chain: self.authorities.clone() };
+        let runtime = lapin::runtime::default_runtime()?;
+        let connection =
+            Connection::connect_uri_with_config(self.nodes[node].clone(), properties, tls, runtime)
+                .await?;
+        let channel = connection.create_channel().await?;
+        channel.confirm_select(ConfirmSelectOptions::default()).await?;
+        Ok(Link { connection, channel, node, is_spent: false })
     }
+}
+
+/// Returns the address of each node in a URL, or `None` if it is malformed.
+pub(crate) fn parse_nodes(url: &str) -> Option<Vec<AMQPUri>> {
+    let parse = |url: &String| {
+        let mut node: AMQPUri = url.parse().ok()?;
+        node.query.frame_max.get_or_insert(FRAME_SIZE);
+        node.query.heartbeat.get_or_insert(HEARTBEAT);
+        Some(node)
+    };
+    kernel::split_hosts(url)?.iter().map(parse).collect()
+}
+
+/// Waits for an answer of the broker, up to a time limit.
+async fn within<T>(
+    limit: Duration,
+    answer: impl Future<Output = lapin::Result<T>>,
+) -> lapin::Result<T> {
+    timeout(limit, answer).await.unwrap_or_else(|_| {
+        Err(io_error(io::ErrorKind::TimedOut, &format!("no answer within {} s", limit.as_secs())))
+    })
+}
+
+fn io_error(kind: io::ErrorKind, text: &str) -> lapin::Error {
+    lapin::ErrorKind::IOError(Arc::new(io::Error::new(kind, text))).into()
 }
 
 /// Returns the name of a message in log lines.

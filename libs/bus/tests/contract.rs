@@ -519,3 +519,42 @@ async fn on_rabbitmq_a_refused_login_differs_from_an_absent_broker() {
     let absent = log_in("amqp://127.0.0.1:1").await.unwrap_err();
     assert!(!absent.is_refused(), "{absent:?}");
 }
+
+#[tokio::test]
+async fn on_rabbitmq_any_node_of_the_url_is_used() {
+    let host = servers::rabbitmq().await;
+    let silent = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    let url = host.url.replacen('@', &format!("@127.0.0.1:1,{},", silent.local_addr().unwrap()), 1);
+    let bus = open(&BusUrl::parse(&url).unwrap());
+    let received = ReceivedMessages::default();
+    let _running = RunningConsumer::start(&bus, LEFT, received.handler());
+    let sent = message("test.created.v1");
+    publish(&bus, &sent).await;
+    eventually("the message arrives", async || received.ids().contains(&sent.id).then_some(()))
+        .await;
+
+    let wrong = host.url.replacen("guest:guest@", "guest:wrong@", 1);
+    let (node, virtual_host) = wrong.rsplit_once('/').unwrap();
+    let wrong = BusUrl::parse(&format!("{node},127.0.0.1:1/{virtual_host}")).unwrap();
+    assert!(open(&wrong).log_in().await.unwrap_err().is_refused());
+}
+
+#[tokio::test]
+async fn on_rabbitmq_a_node_that_confirms_nothing_is_left_for_the_next() {
+    let host = servers::rabbitmq().await;
+    let (first, _) = testkit::proxy::Proxy::before(&host.url).await;
+    let url = host.url.replacen('@', &format!("@{},", first.address()), 1);
+    let bus = open(&BusUrl::parse(&url).unwrap());
+    let send = async || {
+        let optional = Message { must_arrive: false, ..message("test.created.v1") };
+        bus.publish(vec![optional]).await.remove(0)
+    };
+    send().await.unwrap();
+    first.silence_open_connections();
+    send().await.unwrap_err();
+    eventually("the next connection confirms", async || send().await.ok()).await;
+    // The first node still accepts connections, but none of them is in use.
+    first.set(testkit::proxy::Mode::Cut);
+    eventually("another message is confirmed", async || send().await.ok()).await;
+    assert_eq!(first.held(), 0);
+}

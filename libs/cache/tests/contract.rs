@@ -1,5 +1,7 @@
 //! Tests of the contract that both caches keep.
 
+mod failover;
+
 use std::{fs, net::TcpListener, process::Stdio, time::Duration};
 
 use cache::{Cache, CacheUrl};

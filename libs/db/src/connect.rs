@@ -6,25 +6,26 @@ use std::{
 };
 
 use kernel::Malformed;
-use sea_orm::{
-    ConnectOptions, ConnectionTrait as _, DatabaseConnection, DbErr, SqliteTransactionMode,
-    TransactionOptions, TransactionTrait as _,
-};
-use sqlx::{
-    postgres::PgConnectOptions,
-    sqlite::{SqliteJournalMode, SqliteSynchronous},
-};
+use sea_orm::{ConnectOptions, ConnectionTrait as _, DatabaseConnection, DbErr};
+use sqlx::sqlite::{SqliteJournalMode, SqliteSynchronous};
 use tokio::sync::Notify;
 
-use crate::{Executed, Transaction, failover, transaction::Published};
+use crate::{
+    Connection, Executed, Transaction,
+    connection::{Observer, Target},
+    hosts::Hosts,
+    pool::{ANSWER_TIMEOUT, Pool},
+    transaction::Published,
+};
 
-/// The age at which a connection to PostgreSQL is closed. Its process on the server grows with time.
-const MAX_AGE: Duration = Duration::from_secs(30 * 60);
+const EXPECTED: &str = "postgres://USER:PASSWORD@HOST[,HOST…]/DATABASE or sqlite:DIRECTORY";
 
 /// The location of the services' tables.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DatabaseUrl {
     /// `postgres://user:password@host:port/database`. Each service uses the schema that has its name.
+    ///
+    /// With several hosts, separated by commas, the one that accepts writes is used.
     Postgres(String),
     /// `sqlite:DIRECTORY`, embedded. Each service uses the file in it that has its name.
     Sqlite(PathBuf),
@@ -34,13 +35,13 @@ impl DatabaseUrl {
     /// Parses the setting `database_url`.
     pub fn parse(text: &str) -> Result<Self, Malformed> {
         match text.split_once(':') {
-            Some(("postgres" | "postgresql", _)) if text.parse::<PgConnectOptions>().is_ok() => {
+            Some(("postgres" | "postgresql", _)) if Hosts::parse(text, "").is_some() => {
                 Ok(Self::Postgres(text.to_owned()))
             }
             Some(("sqlite", directory)) if !directory.is_empty() => {
                 Ok(Self::Sqlite(PathBuf::from(directory)))
             }
-            _ => Err(Malformed("postgres://USER:PASSWORD@HOST/DATABASE or sqlite:DIRECTORY")),
+            _ => Err(Malformed(EXPECTED)),
         }
     }
 
@@ -65,87 +66,81 @@ pub enum Engine {
 /// The database of one service. Clones share the connections.
 #[derive(Clone)]
 pub struct Database {
-    reader: DatabaseConnection,
-    /// On PostgreSQL, the same pool as `reader`. On SQLite, a single connection, for which callers queue: SQLite
-    /// has one writer at a time, and lets others only try again after a pause. Some would never get their turn.
-    writer: DatabaseConnection,
-    engine: Engine,
+    pools: Pools,
+    reader: Arc<Connection>,
+    writer: Arc<Connection>,
     published: Arc<Published>,
 }
 
+#[derive(Clone)]
+enum Pools {
+    Postgres(Arc<Pool>),
+    /// `writer` is a single connection, for which callers queue: SQLite has one writer at a time, and lets others
+    /// only try again after a pause. Some would never get their turn.
+    Sqlite {
+        reader: DatabaseConnection,
+        writer: DatabaseConnection,
+    },
+}
+
 impl Database {
+    fn new(pools: Pools, observer: Option<Observer>, published: Arc<Published>) -> Self {
+        let targets = match &pools {
+            Pools::Postgres(pool) => [pool, pool].map(|pool| Target::Postgres(pool.clone())),
+            Pools::Sqlite { reader, writer } => {
+                [reader, writer].map(|pool| Target::Sqlite(pool.clone()))
+            }
+        };
+        let [reader, writer] = targets.map(|it| Arc::new(Connection::new(it, observer.clone())));
+        Self { pools, reader, writer, published }
+    }
+
     /// Returns this connection with an observer that is called after each statement.
-    pub fn observed(mut self, observer: impl Fn(&Executed<'_>) + Send + Sync + 'static) -> Self {
-        let observer = Arc::new(observer);
-        for connection in [&mut self.reader, &mut self.writer] {
-            let observer = observer.clone();
-            connection.set_metric_callback(move |executed| observer(executed));
-        }
-        self
+    pub fn observed(self, observer: impl Fn(&Executed<'_>) + Send + Sync + 'static) -> Self {
+        Self::new(self.pools, Some(Arc::new(observer)), self.published)
     }
 
     /// Opens a pool of at most `pool` connections.
     ///
-    /// PostgreSQL is connected on first use, and again after a connection is lost. There, a statement may
-    /// take at most 10 s. The wait for a free connection ends after 5 s, and for SQLite's only writer after 60 s.
+    /// PostgreSQL is connected on first use, and again after a connection is lost. The server ends a statement
+    /// after 10 s, and the client gives up after 12 s. The wait for a free connection ends after 5 s, and for
+    /// SQLite's only writer after 60 s.
     pub async fn connect(url: &DatabaseUrl, service: &str, pool: u32) -> Result<Self, DbErr> {
-        match url {
-            DatabaseUrl::Postgres(url) => {
-                let mut options = postgres(url, service);
-                options.max_connections(pool);
-                Self::open(Engine::Postgres, options, None).await
-            }
+        let pools = match url {
+            DatabaseUrl::Postgres(url) => postgres(url, service, pool, ANSWER_TIMEOUT)?,
             DatabaseUrl::Sqlite(directory) => {
-                let writer = sqlite(directory, service, &[])?;
+                let writer = sea_orm::Database::connect(sqlite(directory, service, &[])?).await?;
                 let mut reader = sqlite(directory, service, &[("query_only", "ON")])?;
                 reader.max_connections(pool).acquire_timeout(Duration::from_secs(5));
-                Self::open(Engine::Sqlite, writer, Some(reader)).await
+                Pools::Sqlite { reader: sea_orm::Database::connect(reader).await?, writer }
             }
-        }
+        };
+        Ok(Self::new(pools, None, Arc::default()))
     }
 
-    /// Opens one connection for a migration.
+    /// Opens one connection for a migration or other long work. The client waits for answers without a limit.
     ///
     /// On SQLite it does not check the references between tables. Otherwise replacing a table would delete all
     /// rows that refer to it, and this cannot be changed within a transaction.
-    pub(crate) async fn connect_to_migrate(
-        url: &DatabaseUrl,
-        service: &str,
-    ) -> Result<Self, DbErr> {
-        match url {
-            DatabaseUrl::Postgres(url) => {
-                let mut options = postgres(url, service);
-                options.max_connections(1);
-                Self::open(Engine::Postgres, options, None).await
-            }
+    pub async fn connect_to_migrate(url: &DatabaseUrl, service: &str) -> Result<Self, DbErr> {
+        let pools = match url {
+            DatabaseUrl::Postgres(url) => postgres(url, service, 1, Duration::MAX)?,
             DatabaseUrl::Sqlite(directory) => {
                 let options = sqlite(directory, service, &[("foreign_keys", "OFF")])?;
-                Self::open(Engine::Sqlite, options, None).await
+                let writer = sea_orm::Database::connect(options).await?;
+                Pools::Sqlite { reader: writer.clone(), writer }
             }
-        }
-    }
-
-    /// Without `reader`, the writer's connections also read.
-    async fn open(
-        engine: Engine,
-        writer: ConnectOptions,
-        reader: Option<ConnectOptions>,
-    ) -> Result<Self, DbErr> {
-        let writer = sea_orm::Database::connect(writer).await?;
-        let reader = match reader {
-            Some(reader) => sea_orm::Database::connect(reader).await?,
-            None => writer.clone(),
         };
-        Ok(Self { reader, writer, engine, published: Arc::default() })
+        Ok(Self::new(pools, None, Arc::default()))
     }
 
     /// The connections for reads outside a transaction. On SQLite, they refuse to write.
-    pub fn read(&self) -> &DatabaseConnection {
+    pub fn read(&self) -> &Connection {
         &self.reader
     }
 
     /// The connections for a single statement that writes.
-    pub fn write(&self) -> &DatabaseConnection {
+    pub fn write(&self) -> &Connection {
         &self.writer
     }
 
@@ -154,18 +149,7 @@ impl Database {
     /// SQLite takes its only write lock here, because it ignores row locks. PostgreSQL runs at READ
     /// COMMITTED: a row can change after it was read. So lock the row, or repeat the condition in the update.
     pub async fn begin(&self) -> Result<Transaction, DbErr> {
-        // The connection sets PostgreSQL's isolation level, so no extra statement is needed.
-        let immediate = (self.engine == Engine::Sqlite).then_some(SqliteTransactionMode::Immediate);
-        let options =
-            TransactionOptions { sqlite_transaction_mode: immediate, ..Default::default() };
-        // Begin in a separate task, which finishes even if the caller goes away. sqlx does not roll back a
-        // BEGIN that its caller has dropped (transact-rs/sqlx#4393, in 0.9.0). The next user of the
-        // connection would write into a transaction that nobody commits. Here the transaction is dropped, and
-        // so rolled back.
-        let connection = self.writer.clone();
-        let beginning = tokio::spawn(async move { connection.begin_with_options(options).await });
-        let inner = beginning.await.map_err(|ended| DbErr::Custom(ended.to_string()))??;
-        Ok(Transaction::new(inner, self.published.clone()))
+        Ok(Transaction::new(Box::pin(self.writer.begin()).await?, self.published.clone()))
     }
 
     /// Begins a transaction that serves a number of calls.
@@ -174,7 +158,7 @@ impl Database {
     /// call does not hold up the others.
     pub async fn begin_for(&self, calls: usize) -> Result<Transaction, DbErr> {
         let tx = self.begin().await?;
-        if calls > 1 && self.engine == Engine::Postgres {
+        if calls > 1 && self.engine() == Engine::Postgres {
             tx.execute_unprepared("SET LOCAL lock_timeout = '100ms'").await?;
         }
         Ok(tx)
@@ -187,8 +171,13 @@ impl Database {
 
     /// Closes the connections.
     pub async fn close(&self) {
-        let _ = self.reader.clone().close().await;
-        let _ = self.writer.clone().close().await;
+        match &self.pools {
+            Pools::Postgres(pool) => pool.close().await,
+            Pools::Sqlite { reader, writer } => {
+                let _ = reader.close_by_ref().await;
+                let _ = writer.close_by_ref().await;
+            }
+        }
     }
 
     /// The signal that a transaction with published events has committed.
@@ -203,21 +192,21 @@ impl Database {
 
     /// Returns how many connections are in use, and how many there can be.
     pub fn connections(&self) -> [u32; 2] {
-        let (size, idle, most) = match self.engine {
-            Engine::Postgres => {
-                let pool = self.reader.get_postgres_connection_pool();
-                (pool.size(), pool.num_idle(), pool.options().get_max_connections())
+        match &self.pools {
+            Pools::Postgres(pool) => pool.connections(),
+            Pools::Sqlite { reader, .. } => {
+                let pool = reader.get_sqlite_connection_pool();
+                let idle = u32::try_from(pool.num_idle()).unwrap_or(u32::MAX);
+                [pool.size().saturating_sub(idle), pool.options().get_max_connections()]
             }
-            Engine::Sqlite => {
-                let pool = self.reader.get_sqlite_connection_pool();
-                (pool.size(), pool.num_idle(), pool.options().get_max_connections())
-            }
-        };
-        [size.saturating_sub(u32::try_from(idle).unwrap_or(u32::MAX)), most]
+        }
     }
 
     pub(crate) fn engine(&self) -> Engine {
-        self.engine
+        match self.pools {
+            Pools::Postgres(_) => Engine::Postgres,
+            Pools::Sqlite { .. } => Engine::Sqlite,
+        }
     }
 }
 
@@ -226,34 +215,11 @@ fn file(directory: &Path, service: &str) -> PathBuf {
     directory.join(format!("{service}.db"))
 }
 
-fn postgres(url: &str, service: &str) -> ConnectOptions {
-    let mut options = ConnectOptions::new(url);
-    let (schema, name) = (service.to_owned(), format!("usher-{service}"));
-    options.map_sqlx_postgres_opts(move |options| {
-        options.application_name(&name).options([
-            ("search_path", schema.as_str()),
-            ("default_transaction_isolation", "read committed"),
-            ("statement_timeout", "10s"),
-            ("idle_in_transaction_session_timeout", "30s"),
-        ])
-    });
-    options
-        .min_connections(1)
-        .acquire_timeout(Duration::from_secs(5))
-        .test_before_acquire(false)
-        .sqlx_logging(false)
-        .connect_lazy(true)
-        // In sqlx 0.9.0, the check for old connections can loop for ever. So none of the pools has it, and an old
-        // connection to PostgreSQL is replaced when somebody needs it.
-        .idle_timeout(None)
-        .max_lifetime(None)
-        .map_sqlx_postgres_pool_opts(|options| {
-            options.before_acquire(|_, connection| {
-                let is_good = connection.age < MAX_AGE && !failover::is_before(connection.age);
-                Box::pin(async move { Ok(is_good) })
-            })
-        });
-    options
+fn postgres(url: &str, service: &str, size: u32, timeout: Duration) -> Result<Pools, DbErr> {
+    let malformed = || DbErr::Custom(format!("expected {EXPECTED}"));
+    let hosts = Hosts::parse(url, service).ok_or_else(malformed)?;
+    let timeout = if fault::is_off("answer-timeout") { Duration::MAX } else { timeout };
+    Ok(Pools::Postgres(Pool::new(hosts, size, timeout)))
 }
 
 /// Returns the options for one connection, and creates the folder.
@@ -286,6 +252,7 @@ fn sqlite(
         .acquire_timeout(Duration::from_secs(60))
         .test_before_acquire(false)
         .sqlx_logging(false)
+        // In sqlx 0.9.0, the check for old connections can loop for ever.
         .idle_timeout(None)
         .max_lifetime(None);
     Ok(options)

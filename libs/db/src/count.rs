@@ -9,7 +9,7 @@ const MAX_COUNTED: u64 = 1000;
 
 /// Returns the number of rows that a query finds, at most 1000. So 1000 means 1000 or more.
 pub async fn count<E: EntityTrait>(
-    connection: &impl ConnectionTrait,
+    connection: &crate::Connection,
     rows: Select<E>,
 ) -> Result<i32, DbErr> {
     let one = SimpleExpr::Constant(Value::from(1));

@@ -8,12 +8,14 @@
 
 pub mod attempts;
 mod connect;
+mod connection;
 mod count;
-mod failover;
+mod hosts;
 pub mod inbox;
 pub mod migration;
 pub mod outbox;
 mod page;
+mod pool;
 mod probe;
 mod prune;
 mod refused;
@@ -22,11 +24,12 @@ mod transaction;
 mod words;
 
 pub use connect::{Database, DatabaseUrl, Engine};
+pub use connection::Connection;
 pub use count::{count, period_of};
 pub use page::{Page, PageRequest};
 pub use probe::{among, by_keys, filter_first, key_table, probe};
 pub use prune::prune;
-pub use refused::{last_refusal, note_refusal, refused_writes};
+pub use refused::{last_refusal, refused_writes};
 pub use transaction::Transaction;
 pub use words::Words;
 
@@ -79,10 +82,7 @@ fn reported(error: &DbErr) -> Option<&dyn sqlx::error::DatabaseError> {
 /// Possible causes: The connection broke, or none was free. The server lacks a resource, shuts down or
 /// restarts. A statement took too long, or SQLite's only writer was busy. Or another server is the primary now:
 /// then the next calls get new connections.
-///
-/// It also notes a refused write, as [`note_refusal`] does.
 pub fn is_unavailable(error: &DbErr) -> bool {
-    note_refusal(error);
     use sqlx::Error::{Database, Io, PoolClosed, PoolTimedOut, Protocol, Tls, WorkerCrashed};
     let error = match error {
         DbErr::ConnectionAcquire(_) | DbErr::Conn(_) => return true,

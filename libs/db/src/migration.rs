@@ -27,7 +27,7 @@ mod stored;
 
 use std::pin::Pin;
 
-use sea_orm::{DatabaseTransaction, DbErr};
+use sea_orm::DbErr;
 
 use crate::Engine;
 pub use outcome::{Kept, Migration, MigrationError, Plan};
@@ -77,7 +77,7 @@ pub struct Format0 {
 }
 
 /// Copies the data of format 0. The old tables are in the schema that [`Tables::schema_of_format_0`] names.
-pub type Fill = for<'a> fn(&'a DatabaseTransaction) -> Filling<'a>;
+pub type Fill = for<'a> fn(&'a crate::Transaction) -> Filling<'a>;
 
 /// The future of a [`Fill`].
 pub type Filling<'a> = Pin<Box<dyn Future<Output = Result<(), DbErr>> + Send + 'a>>;

@@ -10,13 +10,12 @@ use kernel::{Duration, Time, Uuid};
 use sea_orm::{
     ActiveValue::Set,
     Condition, ExprTrait as _, FromQueryResult as _, QueryOrder as _, QuerySelect as _,
-    QueryTrait as _, RuntimeErr,
+    QueryTrait as _,
     entity::prelude::*,
     sea_query::{
         Alias, Expr, IntoIden, LockBehavior, LockType, OnConflict, PostgresQueryBuilder, Query,
     },
 };
-use sqlx::AssertSqlSafe;
 
 use crate::{Database, Engine, Transaction};
 
@@ -159,7 +158,8 @@ pub async fn claim(
                 "{THROUGH_INDEXES} SET LOCAL synchronous_commit = off; \
                  {update} WHERE id = ANY(ARRAY({first})) RETURNING *"
             );
-            in_one_round_trip(database, sql).await?
+            let rows = database.write().query_in_one_round_trip(sql).await?;
+            rows.iter().map(|row| Model::from_query_result(row, "")).collect::<Result<_, _>>()?
         }
     };
     rows.sort_by_key(|row| (row.created_at, row.id));
@@ -172,14 +172,6 @@ pub async fn claim(
 /// them, it plans for the table as it last saw it, mostly empty. Such a plan reads the whole backlog again for each
 /// event in it.
 pub const THROUGH_INDEXES: &str = "SET LOCAL enable_seqscan = off; SET LOCAL enable_bitmapscan = off; SET LOCAL enable_sort = off;";
-
-/// Sends several statements in one message, which PostgreSQL runs as one transaction. Returns their rows.
-async fn in_one_round_trip(database: &Database, sql: String) -> Result<Vec<Model>, DbErr> {
-    let pool = database.write().get_postgres_connection_pool();
-    let rows = sqlx::raw_sql(AssertSqlSafe(sql)).fetch_all(pool).await;
-    let rows = rows.map_err(|error| DbErr::Query(RuntimeErr::SqlxError(error.into())))?;
-    rows.into_iter().map(|row| Model::from_query_result(&row.into(), "")).collect()
-}
 
 /// Selects the events that can be sent now.
 ///

@@ -15,7 +15,7 @@ use sea_orm::{
 /// For a list after `IN`, PostgreSQL reads a whole table or organisation if it last saw few rows there. It goes on
 /// doing so while an import adds thousands.
 pub fn by_keys<E: EntityTrait, K: IntoValueTuple + Ord>(
-    connection: &impl ConnectionTrait,
+    connection: &crate::Connection,
     columns: &[E::Column],
     keys: impl IntoIterator<Item = K>,
 ) -> Select<E> {
@@ -51,7 +51,7 @@ pub fn key_table<K: IntoValueTuple + Ord>(keys: impl IntoIterator<Item = K>) -> 
 /// A lateral subquery with an offset prevents this: PostgreSQL must run it for each row, with the whole
 /// condition. SQLite uses all columns of the index anyway.
 pub fn probe<E: EntityTrait, T: EntityTrait>(
-    connection: &impl ConnectionTrait,
+    connection: &crate::Connection,
     mut rows: Select<E>,
     table: T,
     key: Condition,
@@ -76,7 +76,7 @@ pub fn probe<E: EntityTrait, T: EntityTrait>(
 /// For `IN`, PostgreSQL may run the subquery for each row, or compare each row with each result. It does so if it
 /// expects few of them.
 pub fn among(
-    connection: &impl ConnectionTrait,
+    connection: &crate::Connection,
     column: impl ColumnTrait,
     results: SelectStatement,
 ) -> Expr {
@@ -93,10 +93,7 @@ pub fn among(
 ///
 /// Otherwise PostgreSQL walks along the index of the order, and expects matches to be spread evenly. Names that
 /// begin with the same letter are not: it would test all rows before them.
-pub fn filter_first<E: EntityTrait>(
-    connection: &impl ConnectionTrait,
-    rows: Select<E>,
-) -> Select<E> {
+pub fn filter_first<E: EntityTrait>(connection: &crate::Connection, rows: Select<E>) -> Select<E> {
     if connection.get_database_backend() != DbBackend::Postgres {
         return rows;
     }

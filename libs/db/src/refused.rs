@@ -5,7 +5,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use kernel::Clock;
 use sea_orm::DbErr;
 
-use crate::{failover, reported};
+use crate::reported;
 
 static FULL: AtomicU64 = AtomicU64::new(0);
 static READ_ONLY: AtomicU64 = AtomicU64::new(0);
@@ -22,17 +22,12 @@ pub fn refused_writes() -> [(&'static str, u64); 2] {
         .map(|(reason, count)| (reason, count.load(Ordering::Relaxed)))
 }
 
-/// Notes whether the server has refused to write.
-///
-/// [`is_unavailable`](crate::is_unavailable) does this, too. Call it for errors that nobody gets as an answer.
-pub fn note_refusal(error: &DbErr) {
+/// Counts the error if it is a refused write.
+pub(crate) fn note_refusal(error: &DbErr) {
     let code = reported(error).and_then(|error| error.code());
     match code.as_deref() {
         // Another server is the primary now.
-        Some("25006") => {
-            READ_ONLY.fetch_add(1, Ordering::Relaxed);
-            failover::note();
-        }
+        Some("25006") => drop(READ_ONLY.fetch_add(1, Ordering::Relaxed)),
         // The disk is full, on PostgreSQL and on SQLite.
         Some("53100" | "13") => drop(FULL.fetch_add(1, Ordering::Relaxed)),
         _ => return,

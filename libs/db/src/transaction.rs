@@ -7,8 +7,10 @@ use std::{
     },
 };
 
-use sea_orm::{DatabaseTransaction, DbErr};
+use sea_orm::DbErr;
 use tokio::sync::Notify;
+
+use crate::Connection;
 
 /// What the transactions of a database have published.
 #[derive(Default)]
@@ -21,7 +23,7 @@ pub(crate) struct Published {
 
 /// A transaction for writing. It is rolled back if it is dropped without [`Transaction::commit`].
 pub struct Transaction {
-    inner: DatabaseTransaction,
+    inner: Connection,
     /// The routing keys of its new events.
     events: Mutex<Vec<String>>,
     wakes_relay: AtomicBool,
@@ -29,13 +31,13 @@ pub struct Transaction {
 }
 
 impl Transaction {
-    pub(crate) fn new(inner: DatabaseTransaction, published: Arc<Published>) -> Self {
+    pub(crate) fn new(inner: Connection, published: Arc<Published>) -> Self {
         Self { inner, events: Mutex::default(), wakes_relay: AtomicBool::new(false), published }
     }
 
     /// Commits, and wakes the relay if there is something for it in the outbox.
     pub async fn commit(self) -> Result<(), DbErr> {
-        self.inner.commit().await?;
+        Box::pin(self.inner.commit()).await?;
         if self.wakes_relay.into_inner() {
             fault::point("after-commit");
             let events = self.events.into_inner().unwrap_or_else(PoisonError::into_inner);
@@ -60,9 +62,9 @@ impl Transaction {
 }
 
 impl Deref for Transaction {
-    type Target = DatabaseTransaction;
+    type Target = Connection;
 
-    fn deref(&self) -> &DatabaseTransaction {
+    fn deref(&self) -> &Connection {
         &self.inner
     }
 }

@@ -18,7 +18,7 @@ impl Words {
     /// Replaces the words of a row.
     pub async fn replace(
         &self,
-        tx: &impl ConnectionTrait,
+        tx: &crate::Connection,
         owner: Uuid,
         name: &str,
     ) -> Result<(), DbErr> {
@@ -31,7 +31,7 @@ impl Words {
     /// Adds the words of new rows. A name without letters and digits has none, and no search finds it.
     pub async fn insert<'a>(
         &self,
-        tx: &impl ConnectionTrait,
+        tx: &crate::Connection,
         names: impl IntoIterator<Item = (Uuid, &'a str)>,
     ) -> Result<(), DbErr> {
         let mut rows = Vec::new();

@@ -47,9 +47,9 @@ pub use mail::{
 };
 pub use management::Management;
 pub use metrics::{Counter, Gauge, Seconds};
-pub use module::{Check, Chore, Consumer, Module, SessionCheck};
+pub use module::{Check, Chore, Consumer, Drain, Module, SessionCheck};
 pub use peers::{Auth, Peer, Peers};
-pub use publish::{Event, publish};
+pub use publish::{Event, publish, republish};
 pub use recipient::{RECIPIENT_WINDOW, recipient_key};
 pub use root_slots::{RootSlot, RootSlots};
 pub use run::{Listeners, run, stop_on_signal};

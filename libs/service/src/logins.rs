@@ -78,7 +78,7 @@ impl Logins {
             if server != CACHE {
                 self.lock().insert(server, error);
             } else if self.lock().remove(server).is_some() {
-                tracing::warn!(%error, "the cache does not answer: nobody slows down wrong passwords");
+                tracing::warn!(%error, "the cache does not answer: each process counts rate limits alone");
             }
             tokio::time::sleep(Duration::from_secs(1)).await;
         }

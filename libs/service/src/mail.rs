@@ -1,5 +1,6 @@
 mod account;
 mod dkim;
+mod dot_stuffing;
 mod hello;
 mod return_tag;
 mod smtp;
@@ -16,6 +17,7 @@ use kernel::{Clock, EmailAddress, Malformed, Time, Uuid};
 use lettre::{Address, Message, message::header::ContentType};
 use mail_parser::{MessageParser, MimeHeaders as _};
 use serde::Serialize;
+use tokio_util::sync::CancellationToken;
 
 use crate::Settings;
 
@@ -64,6 +66,9 @@ pub enum MailError {
     /// The mail can never be sent: the server refuses it (5xx), or SMTP or the server does not support it.
     #[error("refused: {0}")]
     Refused(MailReply),
+    /// The process shuts down, and the server has not received the mail.
+    #[error("stopped: the process shuts down")]
+    Stopped,
 }
 
 /// The answer of a mail server.
@@ -97,6 +102,14 @@ impl Mail {
             MailUrl::Smtp(url) => Self::Smtp(Smtp::open(url, settings, clock)?),
             MailUrl::Mailbox(directory) => Self::Mailbox(Mailbox::new(directory, clock.clone())),
         })
+    }
+
+    /// Returns a transport that gives mails up when `stop` is cancelled, unless they are past DATA.
+    pub fn stopped_by(self, stop: CancellationToken) -> Self {
+        match self {
+            Self::Smtp(smtp) => Self::Smtp(smtp.stopped_by(stop)),
+            mailbox => mailbox,
+        }
     }
 
     /// Creates the folder of a mailbox, so that one that cannot be written is noticed at the start.
@@ -138,7 +151,7 @@ impl Mail {
     /// Sends a mail. `Ok` means that the server is now responsible for it.
     pub async fn send(&self, mail: Message) -> Result<(), MailError> {
         match self {
-            Self::Smtp(smtp) => smtp.send(&mail).await,
+            Self::Smtp(smtp) => Box::pin(smtp.send(&mail)).await,
             Self::Mailbox(mailbox) => {
                 mailbox.keep(&mail).map_err(|error| MailError::Delayed(error.into()))
             }

@@ -5,6 +5,7 @@ use db::{Database, DbErr};
 use futures::future::BoxFuture;
 use kernel::Uuid;
 use tokio::time::Instant;
+use tokio_util::{sync::CancellationToken, task::TaskTracker};
 use tonic::service::Routes;
 use tracing::Instrument as _;
 
@@ -50,6 +51,36 @@ pub struct Module {
     pub timers: Vec<Timer>,
     /// Work that records metrics, every ten seconds.
     pub measurements: Vec<Chore>,
+    /// The work for which a shutdown waits longer than for the rest.
+    pub drain: Option<Drain>,
+}
+
+/// Work that would be done twice if a shutdown cut it off, such as a mail that the mail server has received.
+#[derive(Clone)]
+pub struct Drain {
+    /// Is cancelled when the shutdown begins. Then no more such work may start.
+    pub stopping: CancellationToken,
+    /// The work in progress.
+    pub work: TaskTracker,
+    /// The longest wait for it.
+    pub timeout: Duration,
+}
+
+impl Drain {
+    pub(crate) async fn finish(&self) {
+        if fault::is_off("drain") {
+            return;
+        }
+        self.stopping.cancel();
+        self.work.close();
+        if tokio::time::timeout(self.timeout, self.work.wait()).await.is_err() {
+            let (count, seconds) = (self.work.len(), self.timeout.as_secs());
+            tracing::warn!(
+                count,
+                "work that may be repeated is still unfinished after {seconds} s"
+            );
+        }
+    }
 }
 
 impl Module {
@@ -68,6 +99,7 @@ impl Module {
             chores: Vec::new(),
             timers: Vec::new(),
             measurements: Vec::new(),
+            drain: None,
         }
     }
 }

@@ -6,6 +6,7 @@ use crate::current_traceparent;
 
 /// An event that is about to be published. It continues the trace in which it was created.
 pub struct Event {
+    id: Option<Uuid>,
     routing_key: &'static str,
     subject: Uuid,
     payload: Vec<u8>,
@@ -17,6 +18,7 @@ impl Event {
     /// Creates an event that a consumer needs. It stays in the outbox until a queue has accepted it.
     pub fn required(routing_key: &'static str, subject: Uuid, data: &impl Message) -> Self {
         Self {
+            id: None,
             routing_key,
             subject,
             payload: data.encode_to_vec(),
@@ -29,6 +31,25 @@ impl Event {
     pub fn optional(routing_key: &'static str, subject: Uuid, data: &impl Message) -> Self {
         Self { must_arrive: false, ..Self::required(routing_key, subject, data) }
     }
+
+    /// Sets the event's identifier, for a publisher that stores it.
+    pub fn with_id(self, id: Option<Uuid>) -> Self {
+        Self { id, ..self }
+    }
+
+    fn into_row(self, clock: &Clock) -> outbox::Event {
+        outbox::Event {
+            id: self.id.unwrap_or_else(|| clock.new_id()),
+            routing_key: self.routing_key.to_owned(),
+            subject: self.subject,
+            payload: self.payload,
+            traceparent: self.traceparent,
+            at: clock.now(),
+            must_arrive: self.must_arrive,
+            queue: None,
+            source: None,
+        }
+    }
 }
 
 /// Writes events to the outbox, in one statement. They leave after `tx` has committed.
@@ -37,16 +58,10 @@ pub async fn publish(
     clock: &Clock,
     events: impl Into<Vec<Event>>,
 ) -> Result<(), DbErr> {
-    let to_row = |event: Event| outbox::Event {
-        id: clock.new_id(),
-        routing_key: event.routing_key.to_owned(),
-        subject: event.subject,
-        payload: event.payload,
-        traceparent: event.traceparent,
-        at: clock.now(),
-        must_arrive: event.must_arrive,
-        queue: None,
-        source: None,
-    };
-    outbox::insert(tx, events.into().into_iter().map(to_row).collect()).await
+    outbox::insert(tx, events.into().into_iter().map(|event| event.into_row(clock)).collect()).await
+}
+
+/// Writes an event to the outbox under the identifier that it had before, unless it is still there.
+pub async fn republish(tx: &Transaction, clock: &Clock, event: Event) -> Result<(), DbErr> {
+    outbox::insert_again(tx, event.into_row(clock)).await.map(drop)
 }

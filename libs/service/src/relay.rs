@@ -120,7 +120,6 @@ impl Relay {
                     });
                 }
                 Err(error) => {
-                    db::note_refusal(&error);
                     tracing::warn!(service = relay.service, %error, "the outbox cannot be read");
                     pause_for(POLL, &stop).await;
                 }

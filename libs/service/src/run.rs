@@ -17,7 +17,7 @@ use tonic::{service::Routes, transport::Server};
 use tower::{ServiceExt as _, service_fn};
 
 use crate::{
-    Check, Chore, Infra, Module,
+    Check, Chore, Drain, Infra, Module,
     attempts::Attempts,
     boundary::{self, Boundary},
     http,
@@ -82,7 +82,7 @@ pub fn stop_on_signal() -> anyhow::Result<CancellationToken> {
 /// Runs modules until `stop` is cancelled.
 ///
 /// Then the process reports that it is not ready, finishes the work in progress, and closes its connections.
-/// This takes at most ten seconds.
+/// This takes at most ten seconds, after the wait for the modules' [`Drain`].
 pub async fn run(
     infra: Infra,
     modules: Vec<Module>,
@@ -97,6 +97,7 @@ pub async fn run(
     let checks = modules.iter().flat_map(|module| checks(module, &infra.bus));
     readiness.run(checks.chain([("first login", logins.check())]).collect());
     let databases: Vec<_> = modules.iter().filter_map(|module| module.database.clone()).collect();
+    let drains: Vec<_> = modules.iter().filter_map(|module| module.drain.clone()).collect();
     let (mut edges, mut services) = (JoinSet::new(), JoinSet::new());
     let stop_services = CancellationToken::new();
     services.spawn(logins.complete(infra.clone(), stop_services.clone()));
@@ -188,6 +189,7 @@ pub async fn run(
     };
     stop.cancel();
     readiness.stop();
+    futures::future::join_all(drains.iter().map(Drain::finish)).await;
     finish("edges", &mut edges, GRACE_EDGES).await;
     stop_services.cancel();
     finish("services", &mut services, GRACE_SERVICES).await;

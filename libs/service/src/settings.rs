@@ -179,7 +179,9 @@ impl Settings {
         ];
         for (name, part, is_embedded) in parts {
             let is_allowed = self.allow_embedded.iter().any(|allowed| allowed == part);
-            if is_embedded && !is_allowed && reader.has(name) && reader.reads(name) {
+            // A malformed value has its own error. The embedded part only stands in for it.
+            let is_chosen = reader.has(name) && !reader.has_rejected(name);
+            if is_embedded && !is_allowed && is_chosen && reader.reads(name) {
                 reader.wrong.push(format!(
                     "{}: production refuses an embedded {part}; expected a server, or \
                      USHER_ALLOW_EMBEDDED={part}, or USHER_ENVIRONMENT=development",
@@ -257,6 +259,20 @@ mod tests {
         let warning =
             "USHER_RPC_TIMEOUT_SECONDS has no effect any more: set rpc_timeout, such as 10s";
         assert_eq!(settings.warnings, [warning]);
+    }
+
+    #[test]
+    fn a_malformed_url_is_not_called_an_embedded_part() {
+        let pairs = [
+            ("DATABASE_URL", "postgres://a,/usher"),
+            ("BUS_URL", "amqp://a,b:port/usher"),
+            ("CACHE_URL", "redis://a,b"),
+        ];
+        let text = refusal(&pairs, Role::Identity);
+        for (name, _) in pairs {
+            assert!(text.contains(&format!("USHER_{name}: expected")), "{text}");
+        }
+        assert!(!text.contains("embedded"), "{text}");
     }
 
     #[test]

@@ -27,6 +27,7 @@ type Work = Arc<dyn Fn() -> BoxFuture<'static, Result<bool, DbErr>> + Send + Syn
 pub struct Timer {
     name: &'static str,
     work: Work,
+    poll: Duration,
 }
 
 impl Timer {
@@ -35,12 +36,17 @@ impl Timer {
     where
         F: Fn() -> BoxFuture<'static, Result<bool, DbErr>> + Send + Sync + 'static,
     {
-        Self { name, work: Arc::new(work) }
+        Self { name, work: Arc::new(work), poll: POLL }
+    }
+
+    /// Sets the pause when nothing is due, instead of one second.
+    pub fn every(self, poll: Duration) -> Self {
+        Self { poll, ..self }
     }
 
     /// Runs the work until `stop` is cancelled, and finishes a run that has begun.
     ///
-    /// The next run follows at once while there is more to do, otherwise after 1 s. After several failures in
+    /// The next run follows at once while there is more to do, otherwise after the pause. After several failures in
     /// a row, the pauses grow to about 30 s.
     pub(crate) async fn run(self, instruments: Instruments, stop: CancellationToken) {
         let failed = [label("timer", self.name), label("outcome", "failed")];
@@ -58,10 +64,9 @@ impl Timer {
             let pause = match outcome {
                 Ok(more) => {
                     failures = 0;
-                    if more { Duration::ZERO } else { POLL }
+                    if more { Duration::ZERO } else { self.poll }
                 }
                 Err(error) => {
-                    db::note_refusal(&error);
                     // Pauses are random, so that instances that lost the database together do not all return
                     // at once.
                     let pause = pause_after(failures).mul_f64(rand::random_range(0.5..1.5));

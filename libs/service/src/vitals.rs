@@ -92,7 +92,7 @@ impl Vitals {
             record("broker", is_done(bus.answers()).await);
         };
         let cache = async {
-            let answers = async { self.cache.value("usher:vitals").await.is_ok() };
+            let answers = async { self.cache.check_health().await.is_ok() };
             record("cache", is_done(answers).await);
         };
         let measurements = async {

@@ -108,6 +108,12 @@ impl Bench {
         self.database.is_some()
     }
 
+    /// Returns true if the database is a copy of one with the tables of every service. A migration would change
+    /// nothing then, and cost PostgreSQL as much as a short test.
+    pub fn has_tables(&self) -> bool {
+        self.is_on_postgres() && std::env::var_os("USHER_TEST_MIGRATED").is_some()
+    }
+
     /// Creates tables with this SQL and those that every service has, and connects to them.
     pub async fn tables(&self, sql: &'static str) -> Database {
         let tables = Tables::new("test", sql);

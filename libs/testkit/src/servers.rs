@@ -88,6 +88,16 @@ impl Servers {
         VirtualHost { url: url(&self.rabbitmq), url_with_tls, resource }
     }
 
+    /// Deletes a virtual host with all its queues and messages, and creates it again.
+    pub async fn empty_rabbitmq(&self, rabbitmq_url: &str) {
+        let (_, vhost) = rabbitmq_url.rsplit_once('/').expect("a virtual host in the URL");
+        let (client, resource) =
+            (reqwest::Client::new(), format!("{}/api/vhosts/{vhost}", self.management));
+        for request in [client.delete(&resource), client.put(&resource)] {
+            request.send().await.and_then(reqwest::Response::error_for_status).expect("a new host");
+        }
+    }
+
     /// Returns the number of messages in the queues of a virtual host, including those in progress.
     ///
     /// The number is up to five seconds old. `None` means that the management API gives no number.
@@ -209,7 +219,7 @@ async fn execute(server: String, statement: String) -> Result<(), db::DbErr> {
 
 async fn connect(server: &str) -> Result<db::Database, db::DbErr> {
     let url = db::DatabaseUrl::parse(server).expect("PostgreSQL's URL");
-    let database = db::Database::connect(&url, "testkit", 1).await?;
+    let database = db::Database::connect_to_migrate(&url, "testkit").await?;
     // Some of these statements take longer than the usual limit when the disk is slow.
     database.write().execute_unprepared("SET statement_timeout = 0").await?;
     Ok(database)

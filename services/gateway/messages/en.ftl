@@ -1855,6 +1855,7 @@ mail-reason-superseded = the mail is no longer needed
 mail-reason-account_closed = the account is suspended or was deleted
 mail-reason-recipient_changed = the person has another address now
 mail-reason-resent = somebody has sent it again
+mail-reason-retried = it was delayed, and Usher is retrying it early
 mail-reason-recovered = the order to send it was lost, so Usher has repeated it
 
 ## People from a file

@@ -130,7 +130,7 @@ pub(crate) async fn send_password_link(
 ///
 /// `by` is the network that asks for a new password or an account, or else the person or the service. More than thirty
 /// requests an hour by one network or person are refused, and more than 1,000 from one of the `unlimited_networks`.
-/// A service has no such limit. If the cache is down, nothing is counted.
+/// A service has no such limit.
 pub(crate) async fn admit(
     identity: &Identity,
     purpose: Purpose,
@@ -147,25 +147,11 @@ pub(crate) async fn admit(
     let is_service = [Purpose::Code, Purpose::Registration].contains(&purpose);
     let is_shared =
         by.parse::<IpAddr>().is_ok_and(|ip| Source::from(ip).is_in(&identity.unlimited_networks));
-    let counted = async {
-        if !is_service {
-            let source = Throttle::new(
-                &format!("messages by {by}"),
-                if is_shared { 1_000 } else { 30 },
-                HOUR,
-            );
-            let (_, retry_after) = source.enter(&identity.cache).await?;
-            if !retry_after.is_zero() {
-                return Ok(Err(Error::TooManyAttempts { retry_after }));
-            }
-        }
-        let (_, wait) = address.enter(&identity.cache).await?;
-        Ok::<_, cache::Unavailable>(Ok(wait))
-    };
-    counted.await.unwrap_or_else(|error| {
-        tracing::warn!(%error, "messages to an address are not counted");
-        Ok(Duration::ZERO)
-    })
+    if !is_service {
+        let allowed = if is_shared { 1_000 } else { 30 };
+        Throttle::new(&format!("messages by {by}"), allowed, HOUR).require(&identity.cache).await?;
+    }
+    Ok(address.enter(&identity.cache).await.1)
 }
 
 /// Stores the addresses of a user, the dispute about them, and whether the person must choose a new password. The

@@ -38,8 +38,7 @@ fn hashed(code: UserCode) -> Sealed {
 
 /// Finds the device login with a typed code, if it waits for the caller.
 ///
-/// Ten wrong codes a day are allowed for a person. After that, there is a pause before each further one. If the
-/// cache is down, nothing is counted.
+/// Ten wrong codes a day are allowed for a person. After that, there is a pause before each further one.
 async fn find(
     identity: &Identity,
     caller: &Caller,
@@ -48,11 +47,7 @@ async fn find(
     let session = own_session(caller)?;
     let code = UserCode::parse(typed).ok_or(Error::CodeWrong)?;
     let guesses = Throttle::new(&format!("device codes by {}", caller.subject), 10, DAY);
-    match guesses.enter(&identity.cache).await {
-        Ok((_, Duration::ZERO)) => {}
-        Ok((_, retry_after)) => return Err(Error::TooManyAttempts { retry_after }),
-        Err(error) => tracing::warn!(%error, "wrong codes are not counted"),
-    }
+    guesses.require(&identity.cache).await?;
     let hashes = identity.user_code_key.secrets(hashed(code)).map(|hash| hash.to_vec());
     let found = Entity::find()
         .filter(Column::CodeHash.is_in(hashes))
@@ -62,11 +57,8 @@ async fn find(
     let found = found.filter(|it| it.session_id.is_none_or(|decided_in| decided_in == session));
     let login = found.ok_or(Error::CodeWrong)?;
     // A right code is no guess. The earlier guesses still count, because everybody can get a right code.
-    let pause = guesses.pause();
-    let (lower, resume) = (identity.cache.lower(&guesses.key), identity.cache.clear(&pause));
-    if let Err(error) = tokio::try_join!(lower, resume) {
-        tracing::warn!(%error, "a right code is counted like a wrong one");
-    }
+    let (limits, pause) = (identity.cache.rate_limits(), guesses.pause());
+    tokio::join!(limits.lower(&guesses.key), limits.clear(&pause));
     Ok((login, code))
 }
 

@@ -52,7 +52,9 @@ impl Stage {
         let organisation = Module { grpc: Some(routes), ..Module::new("organisation") };
         let organisation = bench.serve(organisation).await;
         Arc::make_mut(&mut bench.infra.settings).organisation_url = organisation.url.clone();
-        crate::migrate(&bench.infra).await.unwrap();
+        if !bench.has_tables() {
+            crate::migrate(&bench.infra).await.unwrap();
+        }
         let (mut module, _owner) = crate::build(&bench.infra).await.unwrap();
         change(&mut module);
         let database = module.database.clone().unwrap();

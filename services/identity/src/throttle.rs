@@ -1,7 +1,7 @@
 use std::time::Duration;
 
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
-use cache::{Cache, Unavailable};
+use cache::Cache;
 use kernel::sha256;
 
 use crate::{Identity, error::Error, source::Source};
@@ -19,12 +19,7 @@ pub(crate) async fn count_anonymous(
         return Ok(());
     }
     let throttle = Throttle::new(&format!("{kind} from {from}"), 2_000, Duration::from_secs(3_600));
-    match throttle.enter(&identity.cache).await {
-        Ok((_, Duration::ZERO)) => {}
-        Ok((_, retry_after)) => return Err(Error::TooManyAttempts { retry_after }),
-        Err(error) => tracing::warn!(%error, kind, "sign-ins are not counted"),
-    }
-    Ok(())
+    throttle.require(&identity.cache).await
 }
 
 /// A counter of attempts in the cache, and the pauses that follow too many of them.
@@ -66,36 +61,44 @@ impl Throttle {
         format!("{}:pauses", self.key)
     }
 
-    /// Counts an attempt, unless there is a pause. Returns the count, and how long this attempt must wait.
-    pub(crate) async fn enter(&self, cache: &Cache) -> Result<(u64, Duration), Unavailable> {
-        let left = cache.remaining(&self.pause()).await?;
-        if !left.is_zero() {
-            return Ok((0, left));
+    /// Counts an attempt, and refuses it if it must wait.
+    pub(crate) async fn require(&self, cache: &Cache) -> Result<(), Error> {
+        match self.enter(cache).await {
+            (_, Duration::ZERO) => Ok(()),
+            (_, retry_after) => Err(Error::TooManyAttempts { retry_after }),
         }
-        let count = cache.count(&self.key, self.lifetime).await?;
-        Ok((count, self.admit(cache, count).await?))
+    }
+
+    /// Counts an attempt, unless there is a pause. Returns the count, and how long this attempt must wait.
+    pub(crate) async fn enter(&self, cache: &Cache) -> (u64, Duration) {
+        let left = cache.rate_limits().remaining(&self.pause()).await;
+        if !left.is_zero() {
+            return (0, left);
+        }
+        let count = cache.rate_limits().count(&self.key, self.lifetime).await;
+        (count, self.admit(cache, count).await)
     }
 
     /// Begins a pause if `count` is too high. Returns how long this attempt must wait.
     ///
     /// Of many attempts at once, only one may go on.
-    pub(crate) async fn admit(&self, cache: &Cache, count: u64) -> Result<Duration, Unavailable> {
+    pub(crate) async fn admit(&self, cache: &Cache, count: u64) -> Duration {
         if count < self.allowed {
-            return Ok(Duration::ZERO);
+            return Duration::ZERO;
         }
-        let before = cache.value(&self.pauses()).await?.min(7);
+        let limits = cache.rate_limits();
+        let before = limits.value(&self.pauses()).await.min(7);
         let pause = (FIRST_PAUSE * (1 << before)).min(self.longest_pause);
-        if cache.count(&self.pause(), pause).await? > 1 {
-            return cache.remaining(&self.pause()).await;
+        if limits.count(&self.pause(), pause).await > 1 {
+            return limits.remaining(&self.pause()).await;
         }
-        cache.count(&self.pauses(), self.lifetime).await?;
-        Ok(Duration::ZERO)
+        limits.count(&self.pauses(), self.lifetime).await;
+        Duration::ZERO
     }
 
     /// Forgets all attempts and pauses.
-    pub(crate) async fn clear(&self, cache: &Cache) -> Result<(), Unavailable> {
-        let (pause, pauses) = (self.pause(), self.pauses());
-        tokio::try_join!(cache.clear(&self.key), cache.clear(&pause), cache.clear(&pauses))?;
-        Ok(())
+    pub(crate) async fn clear(&self, cache: &Cache) {
+        let (limits, pause, pauses) = (cache.rate_limits(), self.pause(), self.pauses());
+        tokio::join!(limits.clear(&self.key), limits.clear(&pause), limits.clear(&pauses));
     }
 }

@@ -114,6 +114,9 @@ pub(crate) async fn deliver(
         link_end,
         group,
     } = request;
+    if mailer.drain.stopping.is_cancelled() {
+        return Err(Refusal::Later(Duration::ZERO, "the mailer shuts down".to_owned()));
+    }
     if !mailer.pause().admit(&recipient, mailer.clock.now()) {
         return Err(pause::put_off(cause));
     }
@@ -179,7 +182,10 @@ async fn attempt(
     cause: &Message,
     mut attempt: Attempt,
 ) -> Result<(), Refusal> {
+    // A shutdown waits until a mail that was sent is recorded.
+    let in_flight = mailer.drain.work.token();
     let failure = send(mailer, auth.clone(), &mut attempt).await.err();
+    let _in_flight = failure.is_none().then_some(in_flight);
     let Attempt { delivery, claim_id, link_end, .. } = attempt;
     let outcome = match &failure {
         None => AttemptOutcome::Sent,
@@ -212,6 +218,8 @@ async fn attempt(
         // The mail has bounced although sending it seemed to fail: the mail server had taken it, and then
         // broke the connection.
         Some(delivery) if delivery.state() == DeliveryState::Bounced => Ok(()),
+        // The event is a copy for an early retry. The first one still waits for the planned attempts.
+        _ if !cause.must_arrive => Ok(()),
         Some(delivery) => Err(given_up(&delivery).unwrap_or_else(|| retry(mailer, cause, kind))),
         None => Err(Refusal::Retry(kind.to_owned())),
     }

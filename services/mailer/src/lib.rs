@@ -5,6 +5,7 @@
 //! - [`calls`]: the calls for a mail, which mails that go out together share.
 //! - [`groups`]: lets invitation mails make those calls together.
 //! - [`message`]: the mail as the mail server gets it.
+//! - [`outage`]: notices that the mail server is back, and retries the delayed mails.
 //! - [`pause`]: stops sending while the mail server refuses the account.
 //!
 //! It has no tables. The notification service keeps the deliveries, so an event that arrives twice still
@@ -15,6 +16,7 @@ mod calls;
 mod consumers;
 mod groups;
 mod message;
+mod outage;
 mod pause;
 mod peers;
 #[cfg(test)]
@@ -29,7 +31,7 @@ use std::sync::{
 use anyhow::Context as _;
 use bus::RetrySteps;
 use kernel::{Clock, EmailAddress};
-use service::{Chore, Gauge, Infra, Mail, Module, Peers, Sms};
+use service::{Drain, Gauge, Infra, Mail, Module, Peers, Sms};
 
 use crate::{groups::Groups, pause::Pause};
 
@@ -51,6 +53,8 @@ struct Mailer {
     connected: Gauge,
     /// True if the mail server did not answer the last time.
     is_cut_off: AtomicBool,
+    /// The mails that the mail server may have received, until they are recorded.
+    drain: Drain,
 }
 
 impl Mailer {
@@ -71,30 +75,17 @@ impl Mailer {
     }
 }
 
-/// Asks a mail server that did not answer again and again. Otherwise only the next mail would show that it is back.
-fn ask_mail_server(mailer: &Arc<Mailer>) -> Chore {
-    let mailer = mailer.clone();
-    Arc::new(move || {
-        let mailer = mailer.clone();
-        Box::pin(async move {
-            // During a pause, only its trials reach the server.
-            let may_ask = mailer.is_cut_off.load(Ordering::Relaxed) && !mailer.pause().is_on();
-            if may_ask && mailer.mail.log_in().await.is_ok() {
-                mailer.note_mail_server(true);
-            }
-            Ok(())
-        })
-    })
-}
-
 /// Builds the worker.
 pub fn build(infra: &Infra) -> anyhow::Result<Module> {
+    let mail = infra.mail.clone().context("the mailer needs a mail server; set USHER_SMTP_URL")?;
+    let (stopping, work) = Default::default();
+    let drain = Drain { stopping, work, timeout: infra.settings.smtp_shutdown_timeout };
     let mailer = Arc::new(Mailer {
         peers: infra.peers(NAME)?,
         waiting: calls::Waiting::default(),
         groups: Groups::new(),
         message_bytes: infra.settings.message_bytes,
-        mail: infra.mail.clone().context("the mailer needs a mail server; set USHER_SMTP_URL")?,
+        mail: mail.stopped_by(drain.stopping.clone()),
         sms: Sms::open(&infra.settings, infra.mail.as_ref()),
         clock: infra.clock.clone(),
         from: infra.settings.mail_from.clone(),
@@ -103,9 +94,10 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
         paused: Gauge::new("usher_mail_paused", "1 while the mail server refuses the account"),
         connected: Gauge::connected(),
         is_cut_off: AtomicBool::new(false),
+        drain: drain.clone(),
     });
     mailer.mail.prepare().context("the mailbox cannot be used")?;
     let consumers = consumers::all(&mailer, infra.settings.mails_at_once);
-    let measurements = vec![ask_mail_server(&mailer)];
-    Ok(Module { consumers, measurements, ..Module::new(NAME) })
+    let measurements = vec![outage::watch(mailer)];
+    Ok(Module { consumers, measurements, drain: Some(drain), ..Module::new(NAME) })
 }

@@ -46,13 +46,15 @@ pub(crate) async fn transmit(
         Err(MailError::Delayed(reply)) if reply.is_about_account() => {
             mailer.pause().note_refusal(recipient, mailer.clock.now())
         }
+        // This says nothing about the server.
+        Err(MailError::Stopped) => return Err(send_failure(MailError::Stopped)),
         Err(_) => mailer.pause().note_other_failure(),
     }
     // An answer about this mail is an answer, too. Code 421 ends the connection, and 5xx refuses the login.
     let answers = match &sent {
         Ok(()) | Err(MailError::Refused(_)) => true,
         Err(MailError::Delayed(reply)) => reply.code.is_some_and(|it| it != 421 && it < 500),
-        Err(MailError::Late(_)) => false,
+        Err(MailError::Late(_) | MailError::Stopped) => false,
     };
     mailer.note_mail_server(answers);
     sent.map_err(send_failure).inspect_err(|failure| {
@@ -77,6 +79,9 @@ fn send_failure(error: MailError) -> Failure {
             "the mail server does not answer in time",
             error.to_string(),
         ),
+        MailError::Stopped => {
+            Failure::without_reply(false, "other", "the mailer shuts down", error.to_string())
+        }
         MailError::Delayed(reply) => Failure {
             is_permanent: false,
             reason: if reply.code.is_some() { "delayed" } else { "unreachable" },

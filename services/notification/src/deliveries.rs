@@ -14,6 +14,7 @@ pub(crate) mod recover;
 pub(crate) mod report_bounce;
 pub(crate) mod resend;
 mod retry;
+pub(crate) mod retry_now;
 mod wanted;
 pub(crate) mod withdraw;
 

@@ -15,7 +15,9 @@ use tonic::{Request, Response, Status, service::Routes};
 
 use crate::{
     Notification, dead_letters,
-    deliveries::{claim, extend, get, get_cause, list, record, report_bounce, resend, withdraw},
+    deliveries::{
+        claim, extend, get, get_cause, list, record, report_bounce, resend, retry_now, withdraw,
+    },
     senders, suppressions, templates,
 };
 
@@ -123,6 +125,14 @@ impl DeliveryService for Grpc {
     ) -> Result<Response<ResendDeliveryResponse>, Status> {
         let caller = Caller::of(&request)?;
         Ok(resend::resend_delivery(&self.0, &caller, request.into_inner()).await?.into())
+    }
+
+    async fn retry_deliveries(
+        &self,
+        request: Request<RetryDeliveriesRequest>,
+    ) -> Result<Response<RetryDeliveriesResponse>, Status> {
+        let caller = Caller::of(&request)?;
+        Ok(retry_now::retry_deliveries(&self.0, &caller, request.into_inner()).await?.into())
     }
 }
 

@@ -14,6 +14,7 @@ use crate::entity::delivery::{Model, State};
 pub(crate) struct Instruments {
     deliveries: Counter,
     failures_in_a_row: Arc<AtomicU32>,
+    last_sent: Gauge,
     to_smtp: Seconds,
     reports: Counter,
 }
@@ -39,6 +40,10 @@ impl Instruments {
         Self {
             deliveries,
             failures_in_a_row,
+            last_sent: Gauge::new(
+                "usher_delivery_sent_timestamp_seconds",
+                "When the mail server last accepted a mail, in seconds since 1970",
+            ),
             to_smtp: Seconds::new(
                 "usher_invitation_to_smtp",
                 "Time from an invitation until the mail server has its mail",
@@ -52,7 +57,10 @@ impl Instruments {
     pub(crate) fn delivery(&self, row: &Model) {
         self.deliveries.count(&[("state", row.state.as_str()), ("reason", &row.reason)]);
         match row.state {
-            State::Sent => self.failures_in_a_row.store(0, Ordering::Relaxed),
+            State::Sent => {
+                self.failures_in_a_row.store(0, Ordering::Relaxed);
+                self.last_sent.set(&[], row.updated_at.timestamp() as f64);
+            }
             State::Failed => drop(self.failures_in_a_row.fetch_add(1, Ordering::Relaxed)),
             _ => {}
         }

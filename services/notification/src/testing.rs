@@ -54,7 +54,9 @@ impl Stage {
         settings.identity_url = served_peers[0].url.clone();
         settings.organisation_url = served_peers[1].url.clone();
 
-        crate::migrate(&bench.infra).await.unwrap();
+        if !bench.has_tables() {
+            crate::migrate(&bench.infra).await.unwrap();
+        }
         let published = listen(&bench);
         let database = bench.infra.database("notification").await.unwrap();
         let notification = crate::Notification::new(&bench.infra, database).unwrap();

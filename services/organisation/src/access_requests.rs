@@ -23,7 +23,7 @@ pub(crate) mod withdraw;
 use api::organisation::v1 as proto;
 use db::DbErr;
 use kernel::{Time, Uuid};
-use sea_orm::{ConnectionTrait, EntityTrait as _};
+use sea_orm::EntityTrait as _;
 
 use crate::{
     call::Call,
@@ -48,7 +48,7 @@ async fn require_to_decide(
     found: &Model,
     rights: &Rights,
 ) -> Result<Option<Holding>, Error> {
-    let facts = RequestFacts::read(&**change, std::slice::from_ref(found), change.now).await?;
+    let facts = RequestFacts::read(change, std::slice::from_ref(found), change.now).await?;
     facts.require(found, call.subject, rights, call.giver())
 }
 
@@ -59,11 +59,11 @@ async fn require_domain(
     organisation: Uuid,
 ) -> Result<(), Error> {
     let now = change.now;
-    if membership::find_not_ended(&**change, requester, organisation, now).await?.is_some() {
+    if membership::find_not_ended(change, requester, organisation, now).await?.is_some() {
         return Ok(());
     }
-    let policy = organisation::invitation_policy(&**change, organisation).await?;
-    let person = person::Entity::find_by_id(requester).one(&**change).await?;
+    let policy = organisation::invitation_policy(change, organisation).await?;
+    let person = person::Entity::find_by_id(requester).one(change.connection()).await?;
     acceptance::require_domain(&policy, &person.ok_or(Error::UserNotFound)?.email)
 }
 
@@ -77,14 +77,14 @@ fn require_pending(found: &Model, now: Time) -> Result<(), Error> {
 
 /// Reads the request again after a change, and returns its API form.
 async fn reload(change: &Change<'_>, found: &Model) -> Result<proto::AccessRequest, Error> {
-    let again = Entity::find_by_id(found.id).one(&**change).await?;
+    let again = Entity::find_by_id(found.id).one(change.connection()).await?;
     let again = again.ok_or(Error::AccessRequestNotFound)?;
-    Ok(view::build_proto(&**change, again, change.now).await?)
+    Ok(view::build_proto(change, again, change.now).await?)
 }
 
 /// Returns the error for a request that another call has settled first.
 async fn already_settled(change: &Change<'_>, found: &Model) -> Result<Error, DbErr> {
-    let again = Entity::find_by_id(found.id).one(&**change).await?;
+    let again = Entity::find_by_id(found.id).one(change.connection()).await?;
     let state = again.map_or(found.state, |again| again.state_at(change.now));
     Ok(Error::AccessRequestSettled { state: state.as_str() })
 }
@@ -94,7 +94,7 @@ async fn already_settled(change: &Change<'_>, found: &Model) -> Result<Error, Db
 /// Requesters see their own requests. The person who proposed a request sees it as long as they see the
 /// organisation. Everybody else needs `requests.read` there.
 pub(crate) async fn find_visible_to(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     id: Uuid,
     call: &Call,
     now: Time,

@@ -28,7 +28,7 @@ use api::organisation::v1::{
     ApplicationRegistration::{Everybody, Nobody},
 };
 use kernel::{Fields, Malformed, Time, Uuid};
-use sea_orm::{ActiveValue::Set, ConnectionTrait, DbErr, EntityTrait as _};
+use sea_orm::{ActiveValue::Set, DbErr, EntityTrait as _};
 use service::{Event, Webhooks};
 use url::{Position, Url};
 
@@ -56,7 +56,7 @@ async fn find_managed(
     call: &Call,
     id: Uuid,
 ) -> Result<application::Model, Error> {
-    let visible = find_visible_to(&**change, id, call, change.now).await?;
+    let visible = find_visible_to(change, id, call, change.now).await?;
     let (found, rights) = visible.ok_or(Error::ApplicationNotFound)?;
     // A caller below can see the application but not its organisation.
     rights.require_at_known(Permission::ApplicationsManage)?;
@@ -79,7 +79,7 @@ async fn require_api(
     if !has_api(after) || has_api(before) {
         return Ok(());
     }
-    let rights = service.rights(call, &**change, PLATFORM).await?;
+    let rights = service.rights(call, change, PLATFORM).await?;
     if rights.allow(Permission::ApplicationsManage) { Ok(()) } else { Err(Error::ApiReserved) }
 }
 
@@ -124,7 +124,7 @@ async fn settle_registration(
             Fields::rejected(field, Malformed("nobody, unless the application is open")).into()
         );
     }
-    let rights = service.rights(call, &**change, PLATFORM).await?;
+    let rights = service.rights(call, change, PLATFORM).await?;
     if rights.allow(Permission::ApplicationsManage) {
         Ok(())
     } else {
@@ -141,7 +141,7 @@ async fn lock_api(
     organisation: Uuid,
 ) -> Result<bool, DbErr> {
     let Some(&Some(id)) = row.api_application_id.try_as_ref() else { return Ok(true) };
-    let found = application::Entity::find_by_id(id).one(&**change).await?;
+    let found = application::Entity::find_by_id(id).one(change.connection()).await?;
     Ok(found.is_some_and(|api| api.organisation_id == organisation)
         && application::lock_against_removal(change, id).await?)
 }
@@ -177,7 +177,7 @@ fn require_callable(
 /// The caller needs `organisations.read` at that organisation, or at one below that can use the application. If
 /// they have it only below, the returned rights do not let them see the application's organisation.
 pub(crate) async fn find_visible_to(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     id: Uuid,
     call: &Call,
     now: Time,
@@ -202,7 +202,7 @@ pub(crate) async fn find_visible_to(
 /// Its back end must be able to learn that nobody has access. It is false for callers without `members.read` at the
 /// application's organisation.
 async fn is_removed(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     call: &Call,
     id: Uuid,
     now: Time,

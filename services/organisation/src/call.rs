@@ -3,7 +3,7 @@ use std::{ops::Deref, sync::OnceLock};
 use db::request::Key;
 use kernel::{Fields, Malformed, Strength, Time, Uuid, parse_id};
 use prost::Message;
-use sea_orm::{ConnectionTrait, DbErr};
+use sea_orm::DbErr;
 use service::{Caller, CallerKind};
 use tonic::{Request, Status};
 use tracing::Span;
@@ -152,7 +152,7 @@ impl Call {
     /// Returns the caller's current rights at an organisation.
     pub(crate) async fn rights(
         &self,
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         organisation: Uuid,
         now: Time,
     ) -> Result<Rights, DbErr> {

@@ -3,7 +3,7 @@ use std::ops::Deref;
 use db::{Transaction, request::RequestStatus};
 use kernel::Time;
 use prost::Message;
-use sea_orm::{DatabaseTransaction, DbErr};
+use sea_orm::DbErr;
 use service::Event;
 
 use crate::{
@@ -72,6 +72,11 @@ impl Organisations {
 }
 
 impl Change<'_> {
+    /// Returns the transaction as sea-orm takes it.
+    pub(crate) fn connection(&self) -> &db::Connection {
+        &self.tx
+    }
+
     /// Writes a grant. Fails if another call has changed the membership since the check.
     pub(crate) async fn write(&self, grant: &Grant) -> Result<(), Error> {
         if grant.write(&self.tx, self.now).await? { Ok(()) } else { Err(Error::EtagMismatch) }
@@ -93,7 +98,7 @@ impl Change<'_> {
             By::Caller(call) => caller_row(self.service, call, record, self.now),
             By::Usher(action) => self.usher_row_for(action, record),
         };
-        insert(&*self.tx, records.into_iter().map(row).collect()).await
+        insert(&self.tx, records.into_iter().map(row).collect()).await
     }
 
     /// Writes a record of something that Usher does by itself during a caller's change.
@@ -104,17 +109,12 @@ impl Change<'_> {
         action: &'static str,
         record: Record,
     ) -> Result<(), DbErr> {
-        insert(&*self.tx, vec![self.usher_row_for(action, record)]).await
+        insert(&self.tx, vec![self.usher_row_for(action, record)]).await
     }
 
     fn usher_row_for(&self, action: &'static str, record: Record) -> audit_record::Model {
         let action = action.to_owned();
         audit_record::Model { action, ..usher_row(self.service, record, self.now) }
-    }
-
-    /// The underlying transaction.
-    pub(crate) fn tx(&self) -> &Transaction {
-        &self.tx
     }
 
     /// Commits, and returns the answer. A repetition of the call gets the same answer.
@@ -135,9 +135,9 @@ impl Change<'_> {
 }
 
 impl Deref for Change<'_> {
-    type Target = DatabaseTransaction;
+    type Target = Transaction;
 
-    fn deref(&self) -> &DatabaseTransaction {
+    fn deref(&self) -> &Transaction {
         &self.tx
     }
 }

@@ -89,8 +89,7 @@ impl Organisations {
     pub(crate) async fn note_refusal(&self, call: &Call, reason: &str) {
         const MOST: u64 = 600;
         let key = format!("usher:refusals:{}", call.subject);
-        let counted = self.cache.count(&key, Duration::from_secs(60)).await;
-        if counted.is_ok_and(|count| count > MOST) {
+        if self.cache.rate_limits().count(&key, Duration::from_secs(60)).await > MOST {
             return;
         }
         if let Err(error) = record_refusal(self, call, reason).await {

@@ -17,10 +17,7 @@ mod tests;
 
 use api::organisation::v1::InvitationImport;
 use kernel::Uuid;
-use sea_orm::{
-    ConnectionTrait, DatabaseTransaction, EntityTrait as _, QuerySelect as _, Select,
-    sea_query::LockType,
-};
+use sea_orm::{EntityTrait as _, QuerySelect as _, Select, sea_query::LockType};
 
 use crate::{
     Organisations,
@@ -39,7 +36,7 @@ pub(crate) const MAX_REQUEST_BYTES: usize = file::MAX_BYTES + 64 * 1_024;
 /// Finds an import for a caller with `invitations.create` at its organisation.
 async fn find_visible_to(
     service: &Organisations,
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     id: Uuid,
     call: &Call,
 ) -> Result<Model, Error> {
@@ -51,7 +48,7 @@ async fn find_visible_to(
 /// The batch that is being processed waits for the lock, too.
 async fn lock_visible_to(
     service: &Organisations,
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     id: Uuid,
     call: &Call,
 ) -> Result<Model, Error> {
@@ -60,7 +57,7 @@ async fn lock_visible_to(
 
 async fn visible(
     service: &Organisations,
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     query: Select<Entity>,
     call: &Call,
 ) -> Result<Model, Error> {
@@ -73,7 +70,7 @@ async fn visible(
 /// Converts an import to its protobuf form, with the name of its inviter and the roles that it will give.
 async fn to_proto(
     service: &Organisations,
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     import: Model,
 ) -> Result<Option<InvitationImport>, Error> {
     let inviters = person::of(connection, &[import.inviter_id]).await?;

@@ -20,6 +20,7 @@ pub(crate) mod list;
 pub(crate) mod list_own;
 mod next_issue;
 pub(crate) mod offer;
+pub(crate) mod reconcile;
 pub(crate) mod reissue;
 pub(crate) mod remind;
 pub(crate) mod renew_link;
@@ -35,10 +36,7 @@ pub(crate) mod update;
 
 use db::DbErr;
 use kernel::{Time, Uuid};
-use sea_orm::{
-    ConnectionTrait, DatabaseTransaction, EntityTrait as _, QuerySelect as _, Select,
-    sea_query::LockType,
-};
+use sea_orm::{EntityTrait as _, QuerySelect as _, Select, sea_query::LockType};
 
 use crate::{
     audit::write::Record,
@@ -51,7 +49,7 @@ use crate::{
 ///
 /// If the call is refused later, the history names this organisation.
 pub(crate) async fn find_visible_to(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     id: Uuid,
     call: &Call,
     now: Time,
@@ -61,7 +59,7 @@ pub(crate) async fn find_visible_to(
 
 /// Locks an invitation until the transaction ends, and finds it as [`find_visible_to`] does.
 pub(crate) async fn lock_visible_to(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     id: Uuid,
     call: &Call,
     now: Time,
@@ -71,7 +69,7 @@ pub(crate) async fn lock_visible_to(
 }
 
 async fn visible(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     query: Select<invitation::Entity>,
     call: &Call,
     now: Time,

@@ -51,7 +51,6 @@ use bus::RetrySteps;
 use cache::Cache;
 use db::{Database, DbErr, migration::Migration};
 use kernel::{Clock, Duration, SealKey, Time, Uuid};
-use sea_orm::ConnectionTrait;
 use service::{Check, Chore, Infra, Module, Peers, Webhooks, batch::Batches};
 
 use crate::{
@@ -141,7 +140,7 @@ impl Organisations {
     async fn rights(
         &self,
         call: &Call,
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         organisation: Uuid,
     ) -> Result<Rights, DbErr> {
         call.rights(connection, organisation, self.clock.now()).await
@@ -183,6 +182,7 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
         audit::seal::timer(organisations.clone()),
         invitation_imports::run::timer(organisations.clone()),
         invitations::expire::timer(organisations.clone()),
+        invitations::reconcile::timer(organisations.clone(), infra.bus.clone()),
         invitations::remind::timer(organisations.clone()),
         memberships::begin_and_end::timer(organisations.clone()),
     ];

@@ -15,7 +15,7 @@ mod tests;
 use api::organisation::v1 as proto;
 use db::DbErr;
 use kernel::{Malformed, Time, Uuid};
-use sea_orm::{ConnectionTrait, EntityTrait as _};
+use sea_orm::EntityTrait as _;
 
 use crate::{
     applications,
@@ -70,7 +70,7 @@ impl VisibleRole {
 /// The caller needs `organisations.read` at the role's organisation or below it. Everybody may see built-in
 /// roles.
 pub(crate) async fn find_visible_to(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     id: Uuid,
     call: &Call,
     now: Time,
@@ -99,7 +99,7 @@ pub(crate) async fn find_visible_to(
 /// It is the default role of this organisation, or of the nearest one above that has a default. If none has
 /// one, it is `user`. The platform has no default role, because its roles apply everywhere.
 pub(crate) async fn default_role(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     organisation: Uuid,
 ) -> Result<Result<Roles, Malformed>, DbErr> {
     if organisation == PLATFORM {
@@ -111,7 +111,7 @@ pub(crate) async fn default_role(
 
 /// Returns the [`default_role`] of the first organisation of a [`organisation::chain`].
 pub(crate) async fn default_role_of(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     chain: &[organisation::Model],
 ) -> Result<Roles, DbErr> {
     let Some(organisation) = chain.first() else { return Ok(BuiltIn::User.into()) };

@@ -6,13 +6,11 @@ mod accounts;
 mod applications;
 mod clients;
 mod dice;
+mod events;
 mod refusals;
 mod tree;
 
-use std::{
-    collections::BTreeMap,
-    sync::{Arc, Mutex},
-};
+use std::sync::Arc;
 
 use api::{
     identity::v1::{
@@ -21,20 +19,16 @@ use api::{
     },
     organisation::v1::{invitation_service_client::InvitationServiceClient, *},
 };
-use bus::{Handler, Queue};
 use kernel::{Clock, Duration, Strength, Time, Uuid};
-use sea_orm::{
-    ColumnTrait as _, DatabaseTransaction, DbErr, EntityTrait as _, PaginatorTrait as _,
-    QueryFilter as _,
-};
+use sea_orm::{ColumnTrait as _, DbErr, EntityTrait as _, PaginatorTrait as _, QueryFilter as _};
 use service::{Claims, Module};
 use testkit::{Bench, Connection, Served, eventually};
-use tokio_util::sync::CancellationToken;
 use tonic::service::Routes;
 
 use accounts::Accounts;
 pub(crate) use applications::{ACTING, application_row};
 pub(crate) use dice::Dice;
+pub(crate) use events::ReceivedEvents;
 pub(crate) use refusals::{reason, violations};
 
 use crate::{
@@ -85,8 +79,13 @@ impl Stage {
         let public = &["/usher.identity.v1.ServiceAccountService/IssueServiceToken"];
         let identity = Module { grpc: Some(routes), public, ..Module::new("identity") };
         let identity = bench.serve(identity).await;
-        Arc::make_mut(&mut bench.infra.settings).identity_url = identity.url.clone();
-        crate::migrate(&bench.infra).await.unwrap();
+        let settings = Arc::make_mut(&mut bench.infra.settings);
+        settings.identity_url = identity.url.clone();
+        // It answers UNIMPLEMENTED, so that the timer reconciles nothing behind the back of a test.
+        settings.notification_url = identity.url.clone();
+        if !bench.has_tables() {
+            crate::migrate(&bench.infra).await.unwrap();
+        }
         let (service, served) = start(&bench).await;
         Self { bench, served, service, accounts, _identity: identity }
     }
@@ -108,29 +107,6 @@ impl Stage {
         self.served.halt().await;
         self.pass(time);
         (self.service, self.served) = start(&self.bench).await;
-    }
-
-    /// Collects events about invitations and memberships from now on.
-    pub(crate) fn listen(&self) -> ReceivedEvents {
-        const KEYS: &[&str] = &[
-            "organisation.invitation.created.v1",
-            "organisation.invitation.reissued.v1",
-            "organisation.invitation.reminded.v1",
-            "organisation.invitation.expired.v1",
-            "organisation.invitation.settled.v1",
-            "organisation.membership.begun.v1",
-            "organisation.membership.ended.v1",
-            "organisation.membership.mail.v1",
-        ];
-        let received = ReceivedEvents::default();
-        let messages = received.0.clone();
-        let handler: Handler = Arc::new(move |message| {
-            messages.lock().unwrap().push(message);
-            Box::pin(async { Ok(()) })
-        });
-        let queue = Queue { name: "listener", bindings: KEYS, concurrency: 8 };
-        tokio::spawn(self.bench.infra.bus.consume(queue, handler, CancellationToken::new()));
-        received
     }
 
     /// Waits until all events have been sent to the bus.
@@ -328,10 +304,10 @@ impl Stage {
         let tx = service.database.begin().await.unwrap();
         let keys: Vec<_> = roles.iter().map(|key| RoleKey::parse(key).unwrap()).collect();
         let among = role::assignable_at(organisation);
-        let roles: Roles = role::find(&*tx, among, "roles", &keys).await.unwrap().unwrap();
+        let roles: Roles = role::find(&tx, among, "roles", &keys).await.unwrap().unwrap();
         if !who.email.is_empty() {
             let name = who.email.split('@').next().unwrap_or_default();
-            person::remember(&*tx, who.id, &who.email, name, self.now()).await.unwrap();
+            person::remember(&tx, who.id, &who.email, name, self.now()).await.unwrap();
         }
         let offer = Holding::new(roles, Span::default());
         add_unchecked(&tx, who.id, organisation, who.email.is_empty(), offer, &service.clock)
@@ -353,7 +329,7 @@ impl Stage {
 
 /// Adds an offer to a membership, or creates one. No rules are checked.
 pub(crate) async fn add_unchecked(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     subject: Uuid,
     organisation: Uuid,
     is_service_account: bool,
@@ -381,20 +357,4 @@ async fn start(bench: &Bench) -> (Organisations, Served) {
     let service = Organisations::new(&bench.infra, database).unwrap();
     let served = bench.serve(crate::module(&bench.infra, service.clone())).await;
     (service, served)
-}
-
-/// The events that a test has received.
-#[derive(Clone, Default)]
-pub(crate) struct ReceivedEvents(Arc<Mutex<Vec<bus::Message>>>);
-
-impl ReceivedEvents {
-    /// Returns the payloads of the events with this routing key and subject. An event that came twice is
-    /// included once.
-    pub(crate) fn events(&self, key: &str, subject: &str) -> Vec<Vec<u8>> {
-        let messages = self.0.lock().unwrap();
-        let events = messages.iter().filter(|message| message.routing_key == key);
-        let events = events.filter(|message| message.subject.to_string() == subject);
-        let different: BTreeMap<_, _> = events.map(|it| (it.id, it.payload.clone())).collect();
-        different.into_values().collect()
-    }
 }

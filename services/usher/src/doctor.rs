@@ -5,6 +5,7 @@
 mod certificates;
 mod directories;
 mod finding;
+mod replication;
 mod secrets;
 mod servers;
 mod tables;
@@ -104,9 +105,9 @@ async fn examine(
     settings: Settings,
     mail_to: Option<&EmailAddress>,
 ) -> Vec<Finding> {
-    let management = match patient {
-        Patient::Up(folder) => lock::last_holder(folder),
-        Patient::Service(_) => Some(settings.management_listen),
+    let (management, should_run) = match patient {
+        Patient::Up(folder) => (lock::last_holder(folder), lock::was_abandoned(folder)),
+        Patient::Service(_) => (Some(settings.management_listen), false),
     };
     let mut findings = vec![Finding::of_complete_settings(&settings.warnings)];
     findings.extend(secrets::check(raw, &settings));
@@ -129,7 +130,7 @@ async fn examine(
         servers::cache(&infra),
         servers::mail(&infra, mail_to),
         servers::services(infra.settings.role, &peers),
-        servers::process(management),
+        servers::process(management, should_run),
         directories::check(&infra),
     );
     findings.extend(tables.into_iter().chain(broker).chain(cache).chain(mail));

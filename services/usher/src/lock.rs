@@ -19,19 +19,41 @@ pub(crate) fn last_holder(data_dir: &Path) -> Option<SocketAddr> {
     std::fs::read_to_string(data_dir.join(NAME)).ok()?.lines().nth(1)?.parse().ok()
 }
 
-/// Locks a data folder, until the returned file is dropped or the process ends.
+/// The third line of the file, until its process releases the lock.
+const RUNNING: &str = "\nrunning";
+
+/// Returns true if the last process that had the lock was killed, or has crashed.
+pub(crate) fn was_abandoned(data_dir: &Path) -> bool {
+    let Ok(file) = File::open(data_dir.join(NAME)) else { return false };
+    io::read_to_string(&file).is_ok_and(|text| text.ends_with(RUNNING))
+        && file.try_lock_shared().is_ok()
+}
+
+/// The lock on a data folder.
+#[derive(Debug)]
+pub(crate) struct Lock(File);
+
+impl Drop for Lock {
+    fn drop(&mut self) {
+        if let Ok(metadata) = self.0.metadata() {
+            let _ = self.0.set_len(metadata.len().saturating_sub(RUNNING.len() as u64));
+        }
+    }
+}
+
+/// Locks a data folder, until the returned value is dropped or the process ends.
 ///
 /// Each `usher up` gives its services new secrets. A second one on the same folder would lock out the first.
 /// Other commands may work on the folder at the same time.
 ///
-/// The file has two lines: the pages and the number of the process, and its management address.
+/// The first two lines of the file are the pages and the number of the process, and its management address.
 ///
 /// Errors: another process has the lock. The error has the first line.
 pub(crate) fn lock(
     data_dir: &Path,
     http: SocketAddr,
     management: SocketAddr,
-) -> anyhow::Result<File> {
+) -> anyhow::Result<Lock> {
     let path = data_dir.join(NAME);
     let mut options = OpenOptions::new();
     options.read(true).write(true).create(true).truncate(false).mode(0o600);
@@ -47,11 +69,11 @@ pub(crate) fn lock(
             Err(TryLockError::Error(_)) | Ok(()) => {}
         }
         file.set_len(0)?;
-        write!(file, "http://{http}, process {}\n{management}", process::id())?;
+        write!(file, "http://{http}, process {}\n{management}{RUNNING}", process::id())?;
         Ok(Ok(file))
     };
     match locked().with_context(|| path.display().to_string())? {
-        Ok(file) => Ok(file),
+        Ok(file) => Ok(Lock(file)),
         Err(holder) => bail!(
             "{} is in use by another Usher ({}). Stop it first, or choose another --data-dir",
             data_dir.display(),

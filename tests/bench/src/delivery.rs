@@ -7,7 +7,6 @@ use api::organisation::v1::{
     CreateInvitationRequest, Invitation, invitation_service_client::InvitationServiceClient,
 };
 use db::{Database, DatabaseUrl, outbox};
-use faults::proxy::{Mode, Proxy};
 use futures::{
     StreamExt as _, TryStreamExt as _,
     stream::{self, FuturesUnordered},
@@ -21,6 +20,7 @@ use lapin::{
 use sea_orm::{ConnectionTrait as _, Statement};
 use service::RawSettings;
 use stories::Platform;
+use testkit::proxy::{Mode, Proxy};
 use testkit::{SmtpSink, servers, with_token};
 use tokio::{task::JoinSet, time::Instant};
 

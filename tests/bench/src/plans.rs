@@ -8,7 +8,7 @@ use std::{
 };
 
 use anyhow::{Context as _, Result};
-use sea_orm::{ConnectionTrait as _, DatabaseConnection};
+use sea_orm::ConnectionTrait as _;
 
 /// The log of the database server, and how far it was read.
 pub struct Plans {
@@ -48,14 +48,14 @@ impl Plans {
     ///
     /// This changes settings of the whole server. So it must be a private one, whose log this process can
     /// read.
-    pub async fn prepare(database: &DatabaseConnection) -> Result<Option<Self>> {
+    pub async fn prepare(database: &db::Connection) -> Result<Option<Self>> {
         let Some(log) = std::env::var_os("USHER_TEST_POSTGRES_LOG") else { return Ok(None) };
         set(database, "session_preload_libraries = 'auto_explain'").await?;
         Ok(Some(Self { log: log.into(), read: 0 }))
     }
 
     /// Starts logging the plan of every query, with the number of pages that it reads.
-    pub async fn begin(&mut self, database: &DatabaseConnection) -> Result<()> {
+    pub async fn begin(&mut self, database: &db::Connection) -> Result<()> {
         // The server accepts the settings of `auto_explain` only after it is loaded.
         database.execute_unprepared("LOAD 'auto_explain'").await?;
         for setting in [
@@ -103,7 +103,7 @@ fn reported(entry: &str) -> Option<(String, String)> {
 }
 
 /// Changes a setting of the whole server.
-async fn set(database: &DatabaseConnection, setting: &str) -> Result<()> {
+async fn set(database: &db::Connection, setting: &str) -> Result<()> {
     database.execute_unprepared(&format!("ALTER SYSTEM SET {setting}")).await?;
     database.execute_unprepared("SELECT pg_reload_conf()").await?;
     Ok(())

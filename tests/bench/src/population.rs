@@ -1,7 +1,7 @@
 //! Writes many people, organisations and invitations directly to the database.
 
 use anyhow::Result;
-use sea_orm::{ConnectionTrait as _, DatabaseConnection};
+use sea_orm::ConnectionTrait as _;
 
 /// A root organisation with members, invitations and organisations below it.
 #[derive(Clone)]
@@ -67,7 +67,7 @@ impl Population {
     }
 
     /// Writes all records, and updates the statistics of the database.
-    pub async fn write(&self, database: &DatabaseConnection) -> Result<()> {
+    pub async fn write(&self, database: &db::Connection) -> Result<()> {
         let statements = [self.members(), self.children(), self.invitations()].concat();
         for statement in statements {
             database.execute_unprepared(&statement).await?;

@@ -11,7 +11,7 @@ use api::organisation::v1::{
     CheckPermissionRequest, permission_service_client::PermissionServiceClient,
 };
 use db::{Database, DatabaseUrl};
-use sea_orm::{ConnectionTrait as _, DatabaseConnection};
+use sea_orm::ConnectionTrait as _;
 use service::RawSettings;
 use stories::{PASSWORD, Platform};
 use testkit::{
@@ -57,7 +57,8 @@ impl Stage {
         let own = servers::postgres().await;
         let url = own.url();
         // This connection uses the tables of the organisation service, and has no limit for long statements.
-        let database = Database::connect(&DatabaseUrl::parse(&url)?, "organisation", 1).await?;
+        let database =
+            Database::connect_to_migrate(&DatabaseUrl::parse(&url)?, "organisation").await?;
         for setting in ["statement_timeout = 0", "application_name = 'bench'"] {
             database.write().execute_unprepared(&format!("SET {setting}")).await?;
         }
@@ -72,7 +73,7 @@ impl Stage {
     }
 
     /// Returns the direct connection to the database.
-    pub fn connection(&self) -> &DatabaseConnection {
+    pub fn connection(&self) -> &db::Connection {
         self.database.read()
     }
 

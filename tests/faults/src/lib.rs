@@ -6,7 +6,6 @@
 //! - [`scene`]: the platform, and the wait until all mails have arrived.
 //! - [`load`]: the client that invites people, and its ledger.
 //! - [`outcome`]: the result of a trial, from the ledgers of the client and of the mail server.
-//! - [`proxy`]: a network connection that can be cut.
 //! - [`visitor`]: people who use the platform during a fault.
 //! - [`lists`]: the lists that an operator sees.
 //! - [`own_servers`]: servers that a trial may kill.
@@ -16,6 +15,5 @@ mod lists;
 pub mod load;
 pub mod outcome;
 pub mod own_servers;
-pub mod proxy;
 pub mod scene;
 mod visitor;

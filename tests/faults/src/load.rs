@@ -154,6 +154,32 @@ impl Load {
         }
     }
 
+    /// Waits until invitations are acknowledged again after a fault, and returns the time since `start`.
+    ///
+    /// The platform has recovered when `count` more are acknowledged, and no call has failed for two seconds.
+    pub async fn recovery(
+        &self,
+        start: Instant,
+        count: usize,
+        limit: Duration,
+    ) -> Option<Duration> {
+        let mut look = interval(Duration::from_millis(100));
+        let failures = || self.ledger.repeated().values().sum::<usize>();
+        let (mut failed, mut since) = (failures(), Instant::now());
+        while start.elapsed() < limit {
+            look.tick().await;
+            if failures() > failed {
+                (failed, since) = (failures(), Instant::now());
+            }
+            let later: Vec<_> =
+                self.ledger.acknowledged().into_values().filter(|at| *at > since).collect();
+            if later.len() >= count && since.elapsed() >= Duration::from_secs(2) {
+                return later.into_iter().min().map(|first| first - start);
+            }
+        }
+        None
+    }
+
     /// Stops the load, and gives up the calls in progress.
     pub fn abort(self) {
         self.running.abort();

@@ -10,14 +10,17 @@ use std::{
 
 use faults::{
     faults::{
-        AlertOutcome, CAUSES, CRASH_POINTS, Cluster, DISTURBANCES, NETWORKS, SERVICES,
+        AlertOutcome, CAUSES, CRASH_POINTS, Cluster, DISTURBANCES, NETWORKS, RedisFault, SERVICES,
         crash_after_each_mail, crash_at_point, crash_in_a_loop, cut_off, cut_off_clients,
-        deliver_to_inbox_twice, deliver_to_mailer_twice, fill_disk_of_broker, kill_embedded,
-        kill_server, kill_service, leave_broker_down, overtake_a_mailer, poison, raise_alerts,
-        run_faulty_mail_server, share_an_outbox, swallow_events, unbind_the_queue, upgrade,
+        deliver_to_inbox_twice, deliver_to_mailer_twice, empty_broker, end_smtp_outage, fail_redis,
+        fill_disk_of_broker, kill_embedded, kill_server, kill_service, leave_broker_down,
+        overtake_a_mailer, poison, raise_alerts, run_faulty_mail_server, share_an_outbox,
+        silence_primary, stop_mailer, swallow_events, switch_patroni_over, unbind_the_queue,
+        upgrade,
     },
     outcome::Outcome,
     own_servers::Kind,
+    scene::Layout,
 };
 use futures::FutureExt as _;
 use tokio::signal::{
@@ -28,7 +31,7 @@ use tokio::signal::{
 /// `cargo xtask` prints this text, too.
 const HELP: &str = include_str!("../help.txt");
 
-const FAULTS: [&str; 19] = [
+const FAULTS: [&str; 21] = [
     "alerts",
     "cluster",
     "kills",
@@ -36,6 +39,8 @@ const FAULTS: [&str; 19] = [
     "broker",
     "database",
     "cache",
+    "failover",
+    "patroni",
     "smtp",
     "poison",
     "network",
@@ -158,6 +163,29 @@ impl Run {
         }
     }
 
+    async fn failovers(&mut self) {
+        let (layout, rate) = (Layout::Services, self.rate);
+        let within = |outcome: &Outcome, seconds| {
+            outcome.recovery.is_some_and(|it| it <= Duration::from_secs(seconds))
+        };
+        if self.has("failover") {
+            let outcome = self.record(silence_primary(layout, rate, "")).await;
+            self.expect(within(&outcome, 30), &outcome);
+            for fault in [RedisFault::Demoted, RedisFault::Silent, RedisFault::Down] {
+                let result = fail_redis(fault, layout, rate, "").await;
+                self.record(async { result.outcome.clone() }).await;
+                self.expect(result.is_right() && within(&result.outcome, 10), &result);
+            }
+            self.record(empty_broker(200, true, "")).await;
+            self.record(stop_mailer(layout, Duration::from_secs(15), "")).await;
+            self.record(end_smtp_outage(layout, 200)).await;
+        }
+        if self.has("patroni") {
+            let outcome = self.record(switch_patroni_over(rate)).await;
+            self.expect(within(&outcome, 30), &outcome);
+        }
+    }
+
     async fn mails_and_networks(&mut self) {
         let rate = self.rate;
         if self.has("smtp") {
@@ -260,6 +288,7 @@ async fn main() -> ExitCode {
     let all = async {
         run.on_a_cluster().await;
         run.services_and_servers().await;
+        run.failovers().await;
         run.mails_and_networks().await;
         run.guarded().await;
         run.alerts().await;

@@ -46,6 +46,8 @@ pub struct Outcome {
     pub percentile_99: Duration,
     /// The time from the start of the drain, after the load has ended, to the last mail.
     pub drain: Duration,
+    /// The time from a failover until the platform worked again. `None` if it did not, or for other faults.
+    pub recovery: Option<Duration>,
 }
 
 impl Outcome {
@@ -72,8 +74,8 @@ impl Outcome {
     /// The header of the table.
     pub const HEAD: &str = "\
 | fault | times | load | attempted | acknowledged | repeated calls | delivered | given up | lost | \
-unreported | duplicates | permitted | median | 99 % | drain |
-|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|";
+unreported | duplicates | permitted | median | 99 % | drain | recovery |
+|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|";
 }
 
 impl fmt::Display for Outcome {
@@ -98,7 +100,9 @@ impl fmt::Display for Outcome {
             median,
             percentile_99,
             drain,
+            recovery,
         } = self;
+        let recovery = recovery.map_or(String::new(), |it| format!("{:.1} s", it.as_secs_f64()));
         let kinds: Vec<_> = repeated.iter().map(|(why, count)| format!("{why}: {count}")).collect();
         let repeated = if kinds.is_empty() { "0".to_owned() } else { kinds.join(", ") };
         let [median, percentile_99, drain] =
@@ -107,7 +111,7 @@ impl fmt::Display for Outcome {
             f,
             "| {fault} | {times} | {load} | {attempted} | {acknowledged} | {repeated} | \
              {delivered} | {given_up} | {lost} | {unreported} | {duplicates} | {permitted} | {median:.2} s | \
-             {percentile_99:.2} s | {drain:.1} s |"
+             {percentile_99:.2} s | {drain:.1} s | {recovery} |"
         )
     }
 }

@@ -10,14 +10,13 @@ use std::{
 use api::{notification::v1::DeliveryState, organisation::v1::InvitationDeliveryState};
 use rustix::process::Signal;
 use stories::{Client, Platform};
-use testkit::{SmtpSink, eventually, servers::Servers, settled};
+use testkit::{SmtpSink, eventually, proxy::Proxy, servers::Servers, settled};
 use tokio::time::{Instant, interval};
 
 use crate::{
     lists,
     load::{Inviter, Ledger, Load},
     outcome::Outcome,
-    proxy::Proxy,
 };
 
 /// The waits before the retries of a refused message.
@@ -43,6 +42,15 @@ pub const SETTINGS: [(&str, &str); 5] = [
 /// unless the test run shortens leases.
 fn longest_silence() -> Duration {
     Duration::from_secs(20) + Duration::from_secs(80) / u32::from(fault::haste())
+}
+
+/// How the platform under test runs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Layout {
+    /// `usher up`, with embedded parts where the settings name no server. It costs a fraction of the other.
+    OneProcess,
+    /// A process for each service.
+    Services,
 }
 
 /// A platform under test, with an organisation to invite people into.
@@ -78,9 +86,16 @@ impl Scene {
         Self::new(platform, Some(servers)).await
     }
 
-    /// Starts a platform in one process, on embedded parts.
-    pub async fn start_embedded() -> Self {
-        Self::new(Platform::up(&SETTINGS).await, None).await
+    /// Starts a platform with further settings.
+    pub async fn start_as(layout: Layout, settings: &[(&str, &str)]) -> Self {
+        let settings = [&SETTINGS, settings].concat();
+        match layout {
+            Layout::OneProcess => Self::new(Platform::up(&settings).await, None).await,
+            Layout::Services => {
+                let servers = Servers::of_this_run();
+                Self::new(Platform::on(&servers, &settings).await, Some(servers)).await
+            }
+        }
     }
 
     /// Takes a platform that runs elsewhere, on these servers.
@@ -163,6 +178,12 @@ impl Scene {
     pub async fn until_consumed(&self, service: &str, count: usize) {
         let is_done = |line: &str| line.contains("handled");
         self.until_counted(service, "usher_messages_consumed_total", is_done, count).await;
+    }
+
+    /// Waits until the current process of a service has answered a call of this RPC.
+    pub async fn until_called(&self, service: &str, rpc: &str) {
+        let is_rpc = |line: &str| line.contains(rpc);
+        self.until_counted(service, "usher_rpc_server_duration_seconds_count", is_rpc, 1).await;
     }
 
     /// Waits until a queue is bound to the exchange, which happens shortly after its service is ready.
@@ -266,6 +287,7 @@ impl Scene {
             median: wait(50),
             percentile_99: wait(99),
             drain: Duration::ZERO,
+            recovery: None,
         }
     }
 

@@ -4,7 +4,7 @@
 
 use std::time::Duration;
 
-use faults::{faults::*, outcome::Outcome, own_servers::Kind};
+use faults::{faults::*, outcome::Outcome, own_servers::Kind, scene::Layout::OneProcess};
 use testkit::size;
 
 /// Declares a test for each trial, which must lose no mail and send none more often than it may.
@@ -47,7 +47,14 @@ trials! {
     an_overtaken_mailer_does_no_harm: overtake_a_mailer(""),
     an_outbox_with_two_relays_does_no_harm: share_an_outbox(50, ""),
     an_event_that_the_inbox_gets_twice_does_no_harm: deliver_to_inbox_twice(3, ""),
+    a_silent_primary_does_no_harm: silence_primary(OneProcess, 2, ""),
+    an_emptied_broker_does_no_harm: empty_broker(5, false, ""),
+    a_shutdown_during_slow_mails_does_no_harm: stop_mailer(OneProcess, SLOW, ""),
+    an_smtp_outage_ends_for_all_mails_at_once: end_smtp_outage(OneProcess, 3),
 }
+
+/// A delay of the mail server that is longer than a process otherwise takes to stop.
+const SLOW: Duration = Duration::from_secs(8);
 
 // A new service, crash point or network needs its trial above.
 const _: () = assert!(SERVICES.len() == 5 && CRASH_POINTS.len() == 7 && NETWORKS.len() == 6);
@@ -57,6 +64,14 @@ async fn a_crash_after_the_mail_server_accepts_a_mail_causes_one_duplicate() {
     let outcome = crash_after_each_mail(3).await;
     outcome.expect_right();
     assert_eq!(outcome.duplicates, 3, "{outcome}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_redis_failover_keeps_the_rate_limits() {
+    for fault in size(&[RedisFault::Demoted][..], &[RedisFault::Silent, RedisFault::Down]) {
+        let result = fail_redis(*fault, OneProcess, 2, "").await;
+        assert!(result.is_right(), "{result:#?}");
+    }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -88,6 +103,31 @@ async fn every_call_succeeds_at_once_while_the_broker_is_full() {
     assert_no_call_failed(&fill_disk_of_broker(50, 10).await);
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn commits_that_wait_for_a_lost_standby_do_not_pile_up() {
+    use sea_orm::ConnectionTrait as _;
+    let own = faults::own_servers::OwnServers::start(&[Kind::Postgres]).await;
+    let server = own.urls().empty_postgres().await;
+    let url = db::DatabaseUrl::parse(&server.url()).unwrap();
+    let connect = async || db::Database::connect(&url, "public", 1).await.unwrap();
+    let (database, operator) = (connect().await, connect().await);
+    let set_standbys = async |names: &str| {
+        let set = format!("ALTER SYSTEM SET synchronous_standby_names = '{names}'");
+        for statement in [&set, "SELECT pg_reload_conf()"] {
+            operator.write().execute_unprepared(statement).await.unwrap();
+        }
+    };
+    let write = async || database.write().execute_unprepared("INSERT INTO notes VALUES (1)").await;
+    database.write().execute_unprepared("CREATE TABLE notes (id integer)").await.unwrap();
+    set_standbys("gone").await;
+    testkit::eventually("a commit is not answered", async || write().await.err()).await;
+    let refused = write().await.unwrap_err();
+    assert!(db::is_unavailable(&refused), "{refused}");
+    assert!(refused.to_string().contains("wait for a synchronous standby"), "{refused}");
+    set_standbys("").await;
+    testkit::eventually("commits succeed again", async || write().await.ok()).await;
+}
+
 fn assert_no_call_failed(outcome: &Outcome) {
     outcome.expect_right();
     assert_eq!(outcome.acknowledged, outcome.attempted, "{outcome}");
@@ -102,6 +142,30 @@ fn each_alert_has_a_fault_that_fires_it() {
 /// With a guard switched off, the trials notice the damage.
 mod without {
     use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn a_time_limit_a_silent_primary_holds_the_pool() {
+        let outcome = silence_primary(OneProcess, 2, "answer-timeout").await;
+        assert_eq!(outcome.recovery, None, "{outcome}");
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn reconnect_and_fallback_a_demoted_redis_allows_every_guess() {
+        let result = fail_redis(RedisFault::Demoted, OneProcess, 2, "reconnect,fallback").await;
+        assert_eq!((result.outcome.recovery, result.guesses), (None, 14), "{result:#?}");
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn reconcile_the_events_of_an_emptied_broker_are_lost() {
+        let outcome = empty_broker(5, false, "reconcile").await;
+        assert_eq!((outcome.lost, outcome.unreported), (4, 5), "{outcome}");
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn the_drain_a_shutdown_sends_slow_mails_twice() {
+        let outcome = stop_mailer(OneProcess, SLOW, "drain").await;
+        assert_eq!((outcome.lost, outcome.duplicates), (0, 5), "{outcome}");
+    }
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn mandatory_an_unroutable_event_is_lost() {

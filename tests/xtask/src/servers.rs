@@ -1,5 +1,6 @@
 //! The private servers of the tests, and `cargo xtask servers`, which keeps them running.
 
+mod patroni;
 mod ports;
 mod postgres;
 mod rabbitmq;
@@ -21,6 +22,8 @@ use std::{
 use anyhow::{Context, Result, anyhow, bail};
 use rustix::process::Signal;
 use tempfile::TempDir;
+
+pub use patroni::Patroni;
 
 use crate::{
     group::Group,

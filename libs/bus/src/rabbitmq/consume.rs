@@ -2,7 +2,7 @@ use std::{fmt, sync::Arc, time::Duration};
 
 use futures::{FutureExt as _, StreamExt as _, stream};
 use lapin::{
-    Acker,
+    Acker, Channel, Consumer,
     message::Delivery,
     options::{
         BasicAckOptions, BasicCancelOptions, BasicConsumeOptions, BasicNackOptions, BasicQosOptions,
@@ -19,6 +19,7 @@ use super::{
     ANSWER_TIMEOUT, Link, RabbitMq, label,
     publish::{self, Failure, Outgoing},
     topology::{self, DEAD_LETTERS},
+    within,
 };
 use crate::{
     DeadLetter, DeadLetterHandler, FailureReason, Handler, Message, PublishError, Queue, Refusal,
@@ -32,6 +33,9 @@ const LONGEST_PAUSE: Duration = Duration::from_secs(15);
 /// The time after which a message returns to its queue if it still cannot be stored elsewhere. It counts from
 /// the start of the handler. After half an hour without an acknowledgement, the broker closes the channel.
 const LONGEST_HOLD: Duration = Duration::from_secs(20 * 60);
+
+/// The time limit for declaring the queues of a subscription. A cluster elects a leader for each new one.
+const SUBSCRIBE_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// A queue and the handler of its messages.
 pub(crate) enum Subscription {
@@ -128,18 +132,8 @@ impl RabbitMq {
         let queue = subscription.queue();
         let link = Arc::new(self.connect(queue).await?);
         let channel = &link.channel;
-        let declared = match subscription {
-            Subscription::Queue(queue, _) => {
-                topology::declare_queue(channel, queue, &self.steps).await
-            }
-            Subscription::DeadLetters(_) => topology::declare_dead_letters(channel).await,
-        };
-        self.note_obstacle(queue, &declared);
-        declared.map_err(|failed| failed.error)?;
-        channel.basic_qos(subscription.concurrency(), BasicQosOptions::default()).await?;
-        let options = BasicConsumeOptions::default();
-        let mut deliveries =
-            channel.basic_consume(queue.into(), "".into(), options, FieldTable::default()).await?;
+        let subscribed = within(SUBSCRIBE_TIMEOUT, self.subscribe(channel, subscription)).await;
+        let mut deliveries = subscribed.inspect_err(|_| self.avoid_node_of(&link))?;
         tracing::info!(queue, "consuming");
         let tag = deliveries.tag();
         // The stream of deliveries ends with the channel, or when `stop` cancels the consumer.
@@ -153,14 +147,34 @@ impl RabbitMq {
         };
         let cancelling = async {
             stop.cancelled().await;
-            let _ = channel.basic_cancel(tag, BasicCancelOptions::default()).await;
+            within(ANSWER_TIMEOUT, channel.basic_cancel(tag, BasicCancelOptions::default()))
+                .await?;
             std::future::pending().await
         };
         let ended: lapin::Result<()> = tokio::select! {
             received = receiving => received,
-            never = cancelling => never,
+            failed = cancelling => failed,
         };
         ended.map(|()| link)
+    }
+
+    async fn subscribe(
+        &self,
+        channel: &Channel,
+        subscription: &Subscription,
+    ) -> lapin::Result<Consumer> {
+        let queue = subscription.queue();
+        let declared = match subscription {
+            Subscription::Queue(queue, _) => {
+                topology::declare_queue(channel, queue, &self.steps).await
+            }
+            Subscription::DeadLetters(_) => topology::declare_dead_letters(channel).await,
+        };
+        self.note_obstacle(queue, &declared);
+        declared.map_err(|failed| failed.error)?;
+        channel.basic_qos(subscription.concurrency(), BasicQosOptions::default()).await?;
+        let options = BasicConsumeOptions::default();
+        channel.basic_consume(queue.into(), "".into(), options, FieldTable::default()).await
     }
 
     async fn handle(
@@ -255,7 +269,7 @@ impl RabbitMq {
         if redelivered && acker.usable() {
             let copy = Outgoing::dead(properties.clone(), data.clone(), &failure);
             match self.send_refused(&copy).await {
-                Ok(()) => return acker.ack(BasicAckOptions::default()).await.map(drop),
+                Ok(()) => return ack(&acker).await,
                 Err(error) => tracing::warn!(%error, "a dead letter cannot be copied"),
             }
         }
@@ -286,16 +300,20 @@ where
     // elsewhere as well.
     while acker.usable() {
         let Err(error) = store().await else {
-            return acker.ack(BasicAckOptions::default()).await.map(drop);
+            return ack(&acker).await;
         };
         tracing::warn!(%error, "a message cannot be stored yet");
         pause_for(&mut pause, stop).await;
         if stop.is_cancelled() || begun.elapsed() > LONGEST_HOLD {
             let options = BasicNackOptions { requeue: true, multiple: false };
-            return acker.nack(options).await.map(drop);
+            return within(ANSWER_TIMEOUT, acker.nack(options)).await.map(drop);
         }
     }
     Ok(())
+}
+
+async fn ack(acker: &Acker) -> lapin::Result<()> {
+    within(ANSWER_TIMEOUT, acker.ack(BasicAckOptions::default())).await.map(drop)
 }
 
 /// Waits for about `pause` or until `stop`, and doubles `pause` for the next time.

@@ -129,14 +129,18 @@ impl RabbitMq {
                 "the broker accepts no messages now: it is short of memory or disk".to_owned(),
             ));
         }
-        link.take_if(|link| link.is_spent || !link.is_alive());
+        if let Some(old) = link.take_if(|link| link.is_spent || !link.is_alive()) {
+            self.avoid_node_of(&old);
+        }
         match link {
             Some(link) => Ok(link),
             None => {
                 let opened =
                     self.connect(publisher.name).await.map_err(|error| unavailable(&error))?;
                 let declaring = topology::declare_exchange(&opened.channel);
-                let declared = timeout(ANSWER_TIMEOUT, declaring).await.map_err(|_| late())?;
+                let declared = timeout(ANSWER_TIMEOUT, declaring).await;
+                let declared =
+                    declared.inspect_err(|_| self.avoid_node_of(&opened)).map_err(|_| late())?;
                 self.note_obstacle(publisher.name, &declared);
                 declared.map_err(|failed| unavailable(&failed.error))?;
                 Ok(link.insert(opened))

@@ -112,7 +112,7 @@ pub(super) async fn depth(
         let Ok(delayed) = ask(delay_queue(queue, *step)).await else { break };
         messages += delayed.message_count();
     }
-    Ok(QueueDepth { messages, consumers: own.consumer_count() })
+    Ok(QueueDepth { messages, ready: own.message_count(), consumers: own.consumer_count() })
 }
 
 /// Returns the name of the queue in which messages wait for their next attempt.

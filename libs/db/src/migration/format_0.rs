@@ -1,7 +1,7 @@
 //! Data of the first program that people used. Its tables were made in another way, so they are not changed:
 //! they are set aside, and their rows are copied into new tables.
 
-use sea_orm::{ConnectionTrait, DatabaseTransaction, DbErr, Statement};
+use sea_orm::{ConnectionTrait, DbErr, Statement};
 
 use super::{MigrationError, Tables, stored};
 use crate::{Database, Engine};
@@ -42,7 +42,7 @@ pub(super) async fn lock_out_others(
 
 /// Makes room for the new tables. Afterwards the old ones are in a schema of their own.
 pub(super) async fn set_aside(
-    tx: &DatabaseTransaction,
+    tx: &crate::Transaction,
     engine: Engine,
     tables: &Tables,
 ) -> Result<(), DbErr> {
@@ -72,7 +72,7 @@ pub(super) async fn set_aside(
 
 /// Copies the rows of the old tables into the new ones.
 pub(super) async fn fill(
-    tx: &DatabaseTransaction,
+    tx: &crate::Transaction,
     engine: Engine,
     tables: &Tables,
 ) -> Result<(), DbErr> {

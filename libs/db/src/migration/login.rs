@@ -9,7 +9,7 @@ use crate::reported;
 
 /// Checks that PostgreSQL accepts the login, and that the connection uses the schema of this service.
 pub(super) async fn check(
-    connection: &impl ConnectionTrait,
+    connection: &crate::Connection,
     service: &str,
 ) -> Result<(), MigrationError> {
     let select = format!("SELECT split_part(current_setting('search_path'), ',', 1) = '{service}'");
@@ -60,6 +60,6 @@ pub(super) fn explain(error: DbErr) -> MigrationError {
 fn pooler(cause: &str) -> MigrationError {
     MigrationError::Refused(format!(
         "PgBouncer, or another pooler, does not pass on which schema Usher needs ({cause}): \
-         connect to PostgreSQL itself, or see deploy/README.md"
+         connect to PostgreSQL itself, or see docs/setup/high-availability.md"
     ))
 }

@@ -1,6 +1,6 @@
 use std::time::Duration;
 
-use sea_orm::{ConnectionTrait, DatabaseTransaction, DbErr, Statement};
+use sea_orm::{ConnectionTrait, DbErr, Statement};
 
 use super::{
     Kept, Migration, MigrationError, Plan, Tables,
@@ -175,7 +175,7 @@ async fn change(
         );
         tx.execute_unprepared(&lock).await.map_err(login::explain)?;
     }
-    let from = Stored::read(&*tx, engine, tables).await?.format();
+    let from = Stored::read(&tx, engine, tables).await?.format();
     match from {
         None => create_first(&tx, engine, tables).await?,
         Some(0) => {
@@ -199,7 +199,7 @@ async fn change(
 }
 
 async fn create_first(
-    tx: &DatabaseTransaction,
+    tx: &crate::Transaction,
     engine: Engine,
     tables: &Tables,
 ) -> Result<(), DbErr> {
@@ -213,7 +213,7 @@ async fn create_first(
 }
 
 /// Executes all statements of a text.
-async fn run(tx: &DatabaseTransaction, sql: &str) -> Result<(), DbErr> {
+async fn run(tx: &crate::Transaction, sql: &str) -> Result<(), DbErr> {
     if !sql.trim().is_empty() {
         tx.execute_unprepared(sql).await?;
     }
@@ -221,7 +221,7 @@ async fn run(tx: &DatabaseTransaction, sql: &str) -> Result<(), DbErr> {
 }
 
 /// Checks the references of all rows. SQLite does not check them while tables are replaced.
-async fn check_references(tx: &DatabaseTransaction) -> Result<(), MigrationError> {
+async fn check_references(tx: &crate::Transaction) -> Result<(), MigrationError> {
     let check = Statement::from_string(tx.get_database_backend(), "PRAGMA foreign_key_check");
     match tx.query_one_raw(check).await? {
         None => Ok(()),

@@ -2,7 +2,7 @@
 
 use std::collections::HashSet;
 
-use sea_orm::{ConnectionTrait, DatabaseTransaction, DbErr, Statement};
+use sea_orm::{ConnectionTrait, DbErr, Statement};
 
 use super::{MigrationError, Tables, login};
 use crate::Engine;
@@ -22,7 +22,7 @@ struct AppliedStep {
 impl Stored {
     /// Reads the format of a service's tables, and refuses those that this program cannot work on.
     pub(super) async fn read(
-        connection: &impl ConnectionTrait,
+        connection: &crate::Connection,
         engine: Engine,
         tables: &Tables,
     ) -> Result<Self, MigrationError> {
@@ -75,7 +75,7 @@ impl Stored {
 
 /// Returns the names of the service's tables.
 pub(super) async fn names(
-    connection: &impl ConnectionTrait,
+    connection: &crate::Connection,
     engine: Engine,
     service: &str,
 ) -> Result<HashSet<String>, DbErr> {
@@ -92,7 +92,7 @@ pub(super) async fn names(
 
 /// Returns true if the service has this table, and the table has rows.
 pub(super) async fn has_rows(
-    connection: &impl ConnectionTrait,
+    connection: &crate::Connection,
     engine: Engine,
     service: &str,
     table: &str,
@@ -106,7 +106,7 @@ pub(super) async fn has_rows(
 }
 
 /// Returns the number of migrations that made the tables of format 0.
-async fn count_migrations(connection: &impl ConnectionTrait) -> Result<i64, DbErr> {
+async fn count_migrations(connection: &crate::Connection) -> Result<i64, DbErr> {
     let select = "SELECT count(*) FROM seaql_migrations";
     let select = Statement::from_string(connection.get_database_backend(), select);
     let row = connection.query_one_raw(select).await?;
@@ -114,7 +114,7 @@ async fn count_migrations(connection: &impl ConnectionTrait) -> Result<i64, DbEr
 }
 
 /// Returns the SQL that created format 1.
-async fn first(connection: &impl ConnectionTrait) -> Result<Option<String>, DbErr> {
+async fn first(connection: &crate::Connection) -> Result<Option<String>, DbErr> {
     let select = "SELECT sql FROM migrations";
     let select = Statement::from_string(connection.get_database_backend(), select);
     let row = connection.query_one_raw(select).await?;
@@ -122,7 +122,7 @@ async fn first(connection: &impl ConnectionTrait) -> Result<Option<String>, DbEr
 }
 
 /// Returns the applied steps, oldest first.
-async fn steps(connection: &impl ConnectionTrait) -> Result<Vec<AppliedStep>, DbErr> {
+async fn steps(connection: &crate::Connection) -> Result<Vec<AppliedStep>, DbErr> {
     let select = "SELECT format, sql, version, oldest_reader FROM formats ORDER BY format";
     let select = Statement::from_string(connection.get_database_backend(), select);
     let rows = connection.query_all_raw(select).await?;
@@ -139,7 +139,7 @@ async fn steps(connection: &impl ConnectionTrait) -> Result<Vec<AppliedStep>, Db
 
 /// Records a step that was applied.
 pub(super) async fn insert_step(
-    tx: &DatabaseTransaction,
+    tx: &crate::Transaction,
     format: i32,
     sql: &str,
     version: &str,

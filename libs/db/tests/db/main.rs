@@ -1,5 +1,6 @@
 //! Tests of the database layer, on both engines.
 
+mod failover;
 mod keys;
 mod login;
 mod migration;

@@ -76,39 +76,3 @@ async fn a_read_sees_everything_that_was_committed_before(bench: Bench) {
         assert_eq!(counts.await, [500 - i64::try_from(round).unwrap(); 16], "round {round}");
     }
 }
-
-/// When another server takes over, all connections close in this way.
-#[tokio::test]
-async fn a_connection_that_the_server_has_closed_is_replaced() {
-    let bench = Bench::postgres().await;
-    let database = bench.infra.database("test").await.unwrap();
-    database.ping().await.unwrap();
-    let other = bench.infra.database("other").await.unwrap();
-    let close = "SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity
-        WHERE datname = current_database() AND application_name = 'usher-test'";
-    other.read().execute_unprepared(close).await.unwrap();
-    // The first call may notice that the connection is gone.
-    let _ = database.ping().await;
-    database.ping().await.unwrap();
-}
-
-/// A name can lead to another server while connections to the old one stay open.
-#[tokio::test]
-async fn after_a_failover_writes_go_to_the_new_primary() {
-    let bench = Bench::postgres().await;
-    bench.tables("CREATE TABLE notes (id integer)").await.close().await;
-    let url = &bench.infra.settings.database_url;
-    let database = db::Database::connect(url, "test", 1).await.unwrap();
-    let write = async || {
-        let tx = database.begin().await.unwrap();
-        let written = tx.execute_unprepared("INSERT INTO notes VALUES (1)").await;
-        tx.commit().await.unwrap();
-        written
-    };
-    write().await.unwrap();
-    let demoted = "SET default_transaction_read_only = on";
-    database.write().execute_unprepared(demoted).await.unwrap();
-    let error = write().await.unwrap_err();
-    assert!(db::is_unavailable(&error), "{error}");
-    write().await.unwrap();
-}

@@ -7,7 +7,6 @@
 
 use std::{
     collections::VecDeque,
-    fmt,
     sync::{Arc, Mutex, MutexGuard, PoisonError, Weak},
     time::Duration,
 };
@@ -27,9 +26,12 @@ use lettre::{
 };
 use secrecy::ExposeSecret as _;
 use tokio::time::{Instant, interval, timeout};
+use tokio_util::sync::CancellationToken;
 
 use super::{
-    Dkim, MailError, MailReply, ReturnTag, hello,
+    Dkim, MailError, MailReply, ReturnTag,
+    dot_stuffing::DotStuffed,
+    hello,
     url::{Security, SmtpUrl},
 };
 use crate::Settings;
@@ -65,6 +67,7 @@ pub struct Smtp {
     idle: Arc<Mutex<VecDeque<IdleSession>>>,
     /// The number of unused connections that are kept.
     max_idle: usize,
+    stop: CancellationToken,
 }
 
 struct Server {
@@ -105,9 +108,14 @@ impl Smtp {
             bounce_address: settings.bounce_address.clone(),
         };
         let max_idle = settings.mails_at_once.into();
-        let smtp = Self { server: Arc::new(server), idle: Arc::default(), max_idle };
+        let (idle, stop) = Default::default();
+        let smtp = Self { server: Arc::new(server), idle, max_idle, stop };
         tokio::spawn(close_unused(Arc::downgrade(&smtp.idle)));
         Ok(smtp)
+    }
+
+    pub(super) fn stopped_by(self, stop: CancellationToken) -> Self {
+        Self { stop, ..self }
     }
 
     /// Connects and signs in, as for a mail, and leaves again.
@@ -124,8 +132,17 @@ impl Smtp {
     pub(super) async fn send(&self, mail: &Message) -> Result<(), MailError> {
         let envelope = &self.envelope(mail);
         let raw = self.signed(mail);
-        let mut session = self.begin(envelope, &raw).await?;
-        match transmit(&mut session, envelope, &raw).await {
+        let preparing = async {
+            let mut session = self.begin(envelope, &raw).await?;
+            match start_data(&mut session, envelope).await {
+                Ok(()) => Ok(session),
+                Err(failure) => Err(self.give_up(session, failure).await),
+            }
+        };
+        // Until the mail itself is sent, closing the connection leaves nothing at the server.
+        let prepared = self.stop.run_until_cancelled(Box::pin(preparing)).await;
+        let mut session = prepared.ok_or(MailError::Stopped)??;
+        match transmit(&mut session, &raw).await {
             Ok(()) => {
                 self.keep(session);
                 Ok(())
@@ -149,7 +166,7 @@ impl Smtp {
                 Err(failure) => return Err(self.give_up(session, failure).await),
             }
         }
-        let mut session = self.connect().await.map_err(CommandError::about_the_server)?;
+        let mut session = Box::pin(self.connect()).await.map_err(CommandError::about_the_server)?;
         match start_mail(&mut session, envelope, raw).await? {
             Ok(()) => Ok(session),
             Err(failure) => Err(self.give_up(session, failure).await),
@@ -263,42 +280,24 @@ async fn start_mail(
     Ok(ask(timeouts::MAIL, "MAIL", session.command(mail)).await.map(|_| ()))
 }
 
-/// Sends RCPT, DATA and the mail itself: the other three round trips.
-async fn transmit(
+/// Sends RCPT and DATA, the second and third round trip.
+async fn start_data(
     session: &mut AsyncSmtpConnection,
     envelope: &Envelope,
-    raw: &[u8],
 ) -> Result<(), CommandError> {
     for recipient in envelope.to() {
         let recipient = Rcpt::new(recipient.clone(), Vec::new());
         ask(timeouts::RCPT, "RCPT", session.command(recipient)).await?;
     }
     let go_on = ask(timeouts::DATA, "DATA", session.command(Data)).await?;
-    if !go_on.has_code(354) {
-        return Err(CommandError::Unexpected);
-    }
+    if go_on.has_code(354) { Ok(()) } else { Err(CommandError::Unexpected) }
+}
+
+/// Sends the mail itself.
+async fn transmit(session: &mut AsyncSmtpConnection, raw: &[u8]) -> Result<(), CommandError> {
     let taken = ask(timeouts::MESSAGE, "the mail", session.command(DotStuffed(raw))).await?;
     let is_taken = taken.code().severity == Severity::PositiveCompletion;
     if is_taken { Ok(()) } else { Err(CommandError::Unexpected) }
-}
-
-/// A mail in the form that follows DATA (RFC 5321, section 4.5.2).
-///
-/// A dot at the beginning of a line is doubled, and a single dot ends the mail. Everything is sent in one
-/// write. Otherwise the last packet would wait for the acknowledgement of the one before, which a server may
-/// delay by 40 ms.
-struct DotStuffed<'a>(&'a [u8]);
-
-impl fmt::Display for DotStuffed<'_> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let text = String::from_utf8_lossy(self.0);
-        let text = text.strip_suffix("\r\n").unwrap_or(&text);
-        for line in text.split("\r\n") {
-            let dot = if line.starts_with('.') { "." } else { "" };
-            write!(f, "{dot}{line}\r\n")?;
-        }
-        f.write_str(".\r\n")
-    }
 }
 
 /// Waits for the answer to a command, up to a time limit.

@@ -96,6 +96,12 @@ pub(super) fn parse_timeout(text: &str) -> Result<Duration, ()> {
     if (1..=60).contains(&span.as_secs()) { Ok(span) } else { Err(()) }
 }
 
+/// How long a mailer that stops waits for the mail server: one second to 15 minutes.
+pub(super) fn parse_shutdown_timeout(text: &str) -> Result<Duration, ()> {
+    let span = kernel::parse_span(text).and_then(|span| span.to_std().ok()).ok_or(())?;
+    if (1..=900).contains(&span.as_secs()) { Ok(span) } else { Err(()) }
+}
+
 pub(super) fn parse_secret(text: &str) -> Result<SecretString, ()> {
     if text.len() < 32 { Err(()) } else { Ok(SecretString::from(text)) }
 }

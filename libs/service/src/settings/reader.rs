@@ -34,6 +34,12 @@ impl Reader<'_> {
         self.raw.0.get(name).is_some_and(|found| !found.text.is_empty())
     }
 
+    /// Returns true if an error about the setting was noted.
+    pub(super) fn has_rejected(&self, name: &str) -> bool {
+        let place = format!("{}: ", self.place(name));
+        self.wrong.iter().any(|error| error.starts_with(&place))
+    }
+
     /// Returns the place to name in an error: the variable, the flag, or the name with its file.
     pub(super) fn place(&self, name: &str) -> String {
         let variable = || format!("USHER_{}", name.to_uppercase());

@@ -102,17 +102,17 @@ settings! {
         plain("some of database, bus, cache, mail, separated by commas", "", ALL),
         "Embedded parts that are allowed in production";
     database_url: DatabaseUrl = |it| it.needed(DatabaseUrl::parse, DatabaseUrl::Sqlite(PathBuf::new()));
-        secret("postgres://USER:PASSWORD@HOST/DATABASE or sqlite:DIRECTORY", "", STORING),
-        "The database. Each service uses the schema (or file) of its own name";
+        secret("postgres://USER:PASSWORD@HOST[,HOST…]/DATABASE or sqlite:DIRECTORY", "", STORING),
+        "The database. Of several hosts, the primary is used. Each service uses the schema (or file) of its own name";
     bus_url: BusUrl = |it| it.needed(BusUrl::parse, BusUrl::Memory);
-        secret("amqp://USER:PASSWORD@HOST/VHOST, amqps://… or memory:", "", QUEUEING),
-        "The message broker";
+        secret("amqp://USER:PASSWORD@HOST[,HOST…]/VHOST, amqps://… or memory:", "", QUEUEING),
+        "The message broker. Of several nodes, any that answers is used";
     bus_ca: Option<String> = |it| it.optional(parse_certificates);
         secret("certificates in PEM", "", QUEUEING),
         "Certificate authorities that the broker may use, in addition to the public ones";
     cache_url: CacheUrl = |it| it.needed(CacheUrl::parse, CacheUrl::Memory);
-        secret("redis://USER:PASSWORD@HOST/DB, rediss://… or memory:", "", CACHING),
-        "The cache";
+        secret("redis://USER:PASSWORD@HOST/DB, redis+sentinel://USER:PASSWORD@HOST[,HOST…]/NAME/DB, the same with rediss, or memory:", "", CACHING),
+        "The cache. With +sentinel, the hosts are Sentinels, and NAME is their name for the primary";
     cache_ca: Option<String> = |it| it.optional(parse_certificates);
         secret("certificates in PEM", "", CACHING),
         "Certificate authorities that the cache may use, instead of the public ones";
@@ -125,6 +125,9 @@ settings! {
     smtp_hello_name: Option<MailDomain> = |it| it.optional(MailDomain::parse);
         plain("a host name such as mail.example.com", "the host of public_url, or else the name of the machine", &[Mailer]),
         "The name with which Usher greets the mail server (EHLO)";
+    smtp_shutdown_timeout: Duration = |it| it.parse(parse_shutdown_timeout);
+        plain("a span from 1s to 15m such as 60s", "60s", &[Mailer]),
+        "After SIGTERM, how long the mailer waits for the mail server to confirm the mails that it has received. Allow the process ten seconds more before it is killed";
     bounce_address: Option<Address> = |it| it.optional(ReturnTag::parse_address);
         plain("a mail address with at most 15 characters before the @", "", &[Mailer]),
         "Mails are returned to this address, with +TAG before the @ (VERP). Set it if the mail server replaces the Message-ID";

@@ -21,7 +21,7 @@ pub(crate) async fn cancel_email_change(
 
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;
-    for waiting in challenge::email_changes(&*tx, user, now).await? {
+    for waiting in challenge::email_changes(&tx, user, now).await? {
         if waiting.api_purpose() == purpose {
             challenge::use_one(&tx, waiting.id, now).await?;
         }

@@ -79,11 +79,7 @@ pub(crate) async fn start(
 async fn admit(identity: &Identity, from: Source) -> Result<(), Error> {
     // Many people may share one IP address, so the pauses are short.
     let started = Throttle::new(&format!("device logins from {from}"), 100, HOUR);
-    match started.with_longest_pause(MINUTE).enter(&identity.cache).await {
-        Ok((_, Duration::ZERO)) => {}
-        Ok((_, retry_after)) => return Err(Error::TooManyAttempts { retry_after }),
-        Err(error) => tracing::warn!(%error, "device logins are not counted"),
-    }
+    started.with_longest_pause(MINUTE).require(&identity.cache).await?;
     let waiting = Entity::find().filter(Column::ExpiresAt.gt(identity.clock.now()));
     if waiting.count(identity.database.read()).await? >= MOST {
         return Err(Error::TooManyAttempts { retry_after: MINUTE });

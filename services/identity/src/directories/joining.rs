@@ -82,7 +82,7 @@ impl Arrival {
             let invited_name = Some(user.display_name.clone()).filter(|it| !it.is_empty());
             let local_part = || user.email.split('@').next().unwrap_or_default().to_owned();
             user.display_name = self.name.or(invited_name).unwrap_or_else(local_part);
-            user::WORDS.replace(&**tx, user.id, &user.display_name).await?;
+            user::WORDS.replace(tx, user.id, &user.display_name).await?;
         } else {
             identity.publish_mail(tx, AccountMail::DirectoryJoined, user.id).await?;
         }

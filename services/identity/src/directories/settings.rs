@@ -127,7 +127,7 @@ impl Settings {
             .on_conflict(taken)
             .exec_without_returning(&**tx)
             .await?;
-        let stored = directory_domain::of(&**tx, id).await?;
+        let stored = directory_domain::of(tx, id).await?;
         match self.domains.iter().find(|domain| !stored.contains(domain)) {
             Some(domain) => Err(Error::DirectoryDomainTaken(domain.clone())),
             None => Ok(()),

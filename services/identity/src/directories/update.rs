@@ -35,7 +35,7 @@ pub(crate) async fn update(
     if !db::etag_matches(&wanted.etag, row.version) {
         return Err(Error::EtagMismatch);
     }
-    let mut settings = Settings { row, domains: directory_domain::of(&*tx, id).await? };
+    let mut settings = Settings { row, domains: directory_domain::of(&tx, id).await? };
     settings.apply(identity, &wanted, &mask, &mut fields)?;
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));

@@ -181,7 +181,7 @@ pub(crate) fn replacements() -> Select<Entity> {
 
 /// Returns the changes of a user's addresses that wait.
 pub(crate) async fn email_changes(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     user: Uuid,
     now: Time,
 ) -> Result<Vec<Model>, DbErr> {

@@ -100,7 +100,7 @@ impl Model {
 /// Returns true if an application has got tokens of a user with all these scopes at once, and the sign-in has not
 /// been deleted yet.
 pub(crate) async fn is_known(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     user: Uuid,
     application: Uuid,
     scopes: impl IntoIterator<Item = &str>,
@@ -139,7 +139,7 @@ pub(crate) async fn advance(database: &Database, next: &Model) -> Result<bool, D
 /// A logout token ends all sign-ins with its `sid`. So a sign-in shares none with one for another organisation, or
 /// with one whose access was lost.
 pub(crate) async fn find_sid(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     session: &session::Model,
     application: Uuid,
     organisation: Option<Uuid>,
@@ -161,7 +161,7 @@ pub(crate) async fn find_sid(
 
 /// Returns true if an application knows a session by this `sid`.
 pub(crate) async fn has_sid(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     session: Uuid,
     sid: Uuid,
 ) -> Result<bool, DbErr> {
@@ -186,7 +186,7 @@ pub(crate) async fn hand_over(
 
 /// Revokes the codes and tokens of the client sessions with this property.
 pub(crate) async fn revoke(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     property: Expr,
     now: Time,
 ) -> Result<(), DbErr> {
@@ -208,7 +208,7 @@ pub(crate) async fn revoke_all(
     now: Time,
 ) -> Result<(), DbErr> {
     let of_user = Column::UserId.eq(user).and(Column::SessionId.ne(except.unwrap_or_default()));
-    revoke(&**tx, of_user, now).await
+    revoke(tx, of_user, now).await
 }
 
 /// Returns the condition that the application may take the person for signed in.

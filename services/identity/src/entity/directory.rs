@@ -39,13 +39,13 @@ pub(crate) enum Relation {}
 impl ActiveModelBehavior for ActiveModel {}
 
 /// Returns all directories, in the order of their creation.
-pub(crate) async fn all(connection: &impl ConnectionTrait) -> Result<Vec<Model>, DbErr> {
+pub(crate) async fn all(connection: &db::Connection) -> Result<Vec<Model>, DbErr> {
     Entity::find().order_by_asc(Column::Id).all(connection).await
 }
 
 /// Returns the directory that has the domain of an address.
 pub(crate) async fn of_address(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     email: &EmailAddress,
 ) -> Result<Option<Model>, DbErr> {
     let owner = directory_domain::Entity::find_by_id(email.domain())

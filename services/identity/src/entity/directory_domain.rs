@@ -15,10 +15,7 @@ pub(crate) enum Relation {}
 impl ActiveModelBehavior for ActiveModel {}
 
 /// Returns the domains of a directory, sorted.
-pub(crate) async fn of(
-    connection: &impl ConnectionTrait,
-    directory: Uuid,
-) -> Result<Vec<String>, DbErr> {
+pub(crate) async fn of(connection: &db::Connection, directory: Uuid) -> Result<Vec<String>, DbErr> {
     let own = Entity::find().filter(Column::DirectoryId.eq(directory)).order_by_asc(Column::Domain);
     Ok(own.all(connection).await?.into_iter().map(|it| it.domain).collect())
 }

@@ -59,9 +59,6 @@ impl Model {
 }
 
 /// Returns all factors of a user, the oldest first.
-pub(crate) async fn of_user(
-    connection: &impl ConnectionTrait,
-    user: Uuid,
-) -> Result<Vec<Model>, DbErr> {
+pub(crate) async fn of_user(connection: &db::Connection, user: Uuid) -> Result<Vec<Model>, DbErr> {
     Entity::find().filter(Column::UserId.eq(user)).order_by_asc(Column::Id).all(connection).await
 }

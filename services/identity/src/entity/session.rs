@@ -153,7 +153,7 @@ pub(crate) async fn end_of_directory(
         .filter(Column::EndsAt.is_not_null());
     let ended = lock_and_end(tx, limited, now).await?;
     let of_users = client_session::Column::UserId.is_in(users.iter().copied());
-    client_session::revoke(&**tx, of_users.and(client_session::Column::EndsAt.is_not_null()), now)
+    client_session::revoke(tx, of_users.and(client_session::Column::EndsAt.is_not_null()), now)
         .await?;
     Ok(ended)
 }

@@ -97,7 +97,7 @@ async fn apply(
             challenge.progress.prove(method, now);
         }
         (Step::Strong, Answer::Passkey(credential)) => {
-            let present = factor::of_user(&**tx, challenge.user.id).await?;
+            let present = factor::of_user(tx, challenge.user.id).await?;
             let used = passkey::finish_use(
                 identity,
                 challenge.progress.ceremony.as_ref(),
@@ -166,7 +166,7 @@ async fn lock_named_user(
     let user = user
         .filter(|it| it.status == user::Status::Active && it.has_strong_factor())
         .ok_or(Error::PasskeyInvalid)?;
-    let row = Challenge::find_row(identity, &*tx, token).await?;
+    let row = Challenge::find_row(identity, &tx, token).await?;
     let claim = challenge::Entity::update_many().col_expr(Column::UserId, Expr::value(id));
     let claimed =
         claim.filter(Column::Id.eq(row.id)).filter(Column::UserId.is_null()).exec(&*tx).await?;

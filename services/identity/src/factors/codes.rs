@@ -3,10 +3,7 @@
 use api::identity::v1::AccountMail;
 use db::Transaction;
 use kernel::{Duration, Malformed, Time, is_blank};
-use sea_orm::{
-    ActiveModelTrait, ColumnTrait, ConnectionTrait, DbErr, EntityTrait, IntoActiveModel,
-    QueryFilter,
-};
+use sea_orm::{ActiveModelTrait, ColumnTrait, DbErr, EntityTrait, IntoActiveModel, QueryFilter};
 
 use super::{
     app,
@@ -25,7 +22,7 @@ use crate::{
     verifications::is_code_of,
 };
 
-/// How many wrong codes an account may have before the first pause.
+/// How many wrong codes an account may have before the first lockout.
 const ALLOWED: i32 = 5;
 
 /// Parses a typed code. People type spaces, hyphens and capitals.
@@ -49,7 +46,7 @@ pub(super) fn recipient(challenge: &Challenge, step: Step) -> Option<&str> {
 
 /// Returns the codes of this challenge that were sent for this step, and still work.
 pub(super) async fn find_sent(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     challenge: &Challenge,
     step: Step,
     now: Time,
@@ -68,10 +65,10 @@ pub(super) async fn find_sent(
 /// Uses up the code of a step. Returns its method, or `None` if it is wrong. Commit in both cases.
 ///
 /// Wrong codes are counted in the locked row of the user, so the limit holds for all sources, and without the cache.
-/// The first pause lasts 30 seconds. Each further one is twice as long, up to an hour. The first one is
+/// The first lockout lasts 30 seconds. Each further one is twice as long, up to an hour. The first one is
 /// announced by email (`identity.account.mail.v1`).
 ///
-/// Errors: [`Error::TooManyAttempts`] during a pause.
+/// Errors: [`Error::TooManyAttempts`] during a lockout.
 pub(super) async fn use_code(
     identity: &Identity,
     tx: &Transaction,
@@ -80,7 +77,7 @@ pub(super) async fn use_code(
     code: &str,
 ) -> Result<Option<Method>, Error> {
     let now = identity.clock.now();
-    // Nobody can guess a recovery code. So it lets the person in, even if a thief of the password keeps up the pause.
+    // Nobody can guess a recovery code. So it lets the person in, even if a thief of the password keeps up the lockout.
     let is_recovery_code =
         step == Step::Strong && use_recovery_code(identity, tx, &challenge.user, code).await?;
     if !is_recovery_code
@@ -122,7 +119,7 @@ async fn use_sent_code(
     code: &str,
 ) -> Result<Option<Method>, Error> {
     let now = identity.clock.now();
-    let sent = find_sent(&**tx, challenge, step, now).await?;
+    let sent = find_sent(tx, challenge, step, now).await?;
     if !sent.iter().any(|it| is_code_of(identity, it.id, code)) {
         return Ok(None);
     }
@@ -137,7 +134,7 @@ async fn use_app_code(
     user: &user::Model,
     code: &str,
 ) -> Result<Option<Method>, Error> {
-    for row in factor::of_user(&**tx, user.id).await? {
+    for row in factor::of_user(tx, user.id).await? {
         if row.kind == Kind::App
             && let Some(last_step) = app::check(identity, &row, code)
         {

@@ -23,7 +23,7 @@ pub(crate) async fn prepare_passkey(
 
     let tx = identity.database.begin().await?;
     let mut challenge = Challenge::lock(identity, &tx, &challenge_token).await?;
-    let present = factor::of_user(&*tx, challenge.user.id).await?;
+    let present = factor::of_user(&tx, challenge.user.id).await?;
     let (ceremony, options) = match challenge.step(identity) {
         Step::Strong => passkey::begin_use(identity, &present)?,
         Step::SetUp => passkey::begin_creation(identity, &challenge.user, &present)?,

@@ -32,7 +32,7 @@ pub(crate) async fn remove(
 
     let tx = identity.database.begin().await?;
     let mut user = user::lock(&tx, caller.subject).await?.ok_or(Error::UserNotFound)?;
-    let mut present = factor::of_user(&*tx, user.id).await?;
+    let mut present = factor::of_user(&tx, user.id).await?;
     present.retain(|it| it.api_kind().is_some());
     let removed = present.iter().find(|it| it.id == id).ok_or(Error::FactorNotFound)?;
     if present.len() > 1 {

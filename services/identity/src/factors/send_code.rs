@@ -59,8 +59,6 @@ pub(crate) async fn send_code(
 }
 
 /// Limits the codes to a number that nobody has confirmed, over all accounts: its owner may not have asked for them.
-///
-/// If the cache is down, only the limit of the account holds.
 async fn limit_new_number(identity: &Identity, challenge: &Challenge) -> Result<(), Error> {
     let number = challenge
         .progress
@@ -69,12 +67,5 @@ async fn limit_new_number(identity: &Identity, challenge: &Challenge) -> Result<
         .filter(|_| challenge.step(identity) == Step::ConfirmPhone);
     let Some(number) = number else { return Ok(()) };
     let day = std::time::Duration::from_secs(24 * 3_600);
-    match Throttle::new(&format!("codes to {number}"), 5, day).enter(&identity.cache).await {
-        Ok((_, retry_after)) if !retry_after.is_zero() => {
-            return Err(Error::TooManyAttempts { retry_after });
-        }
-        Ok(_) => {}
-        Err(error) => tracing::warn!(%error, "codes to a new number are not counted"),
-    }
-    Ok(())
+    Throttle::new(&format!("codes to {number}"), 5, day).require(&identity.cache).await
 }

@@ -1,9 +1,7 @@
 use api::identity::v1::ChallengeState;
 use db::Transaction;
 use kernel::{Sealed, Uuid};
-use sea_orm::{
-    ColumnTrait, ConnectionTrait, EntityTrait, IntoActiveModel, QueryFilter, sea_query::Expr,
-};
+use sea_orm::{ColumnTrait, EntityTrait, IntoActiveModel, QueryFilter, sea_query::Expr};
 
 use super::{Goal, Progress, Step};
 use crate::{
@@ -42,7 +40,7 @@ impl Challenge {
     /// Reads the row of a token. In a sign-in with a passkey alone, it has no user yet.
     pub(crate) async fn find_row(
         identity: &Identity,
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         token: &str,
     ) -> Result<challenge::Model, Error> {
         let sealed = identity.gate_key.open(token).ok_or(Error::ChallengeInvalid)?;
@@ -66,10 +64,10 @@ impl Challenge {
         tx: &Transaction,
         token: &str,
     ) -> Result<Self, Error> {
-        let id = Self::find_row(identity, &**tx, token).await?.user_id;
+        let id = Self::find_row(identity, tx, token).await?.user_id;
         let user = user::lock(tx, id.unwrap_or_default()).await?;
-        let row = Self::find_row(identity, &**tx, token).await?;
-        Self::check(identity, &**tx, row, user).await
+        let row = Self::find_row(identity, tx, token).await?;
+        Self::check(identity, tx, row, user).await
     }
 
     /// Returns the challenge of a link for a locked user: the one that the token names, or else the new one.
@@ -84,7 +82,7 @@ impl Challenge {
         if token.is_empty() {
             return Ok(self);
         }
-        let row = Self::find_row(identity, &**tx, token).await?;
+        let row = Self::find_row(identity, tx, token).await?;
         let mut progress = Self::progress_of(&row)?;
         if row.user_id != Some(self.user.id) || progress.goal != Goal::UseLink {
             return Err(Error::ChallengeInvalid);
@@ -97,7 +95,7 @@ impl Challenge {
     /// Refuses a challenge whose account cannot sign in, or whose session has ended.
     async fn check(
         identity: &Identity,
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         row: challenge::Model,
         user: Option<user::Model>,
     ) -> Result<Self, Error> {

@@ -7,7 +7,7 @@ use api::{
 };
 use db::DbErr;
 use kernel::{Duration, Sealed, Time, parse_id};
-use sea_orm::{ConnectionTrait, IntoActiveModel as _, entity::prelude::*};
+use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use service::Caller;
 
 use super::{
@@ -248,7 +248,7 @@ async fn admit(
 /// People also agree once before an application uses Usher's API with their rights. For a public application
 /// they agree each time, because another program on the device could pretend to be it (RFC 8252, 8.6).
 async fn must_agree(
-    database: &impl ConnectionTrait,
+    database: &db::Connection,
     client: &Client,
     session: &session::Model,
     wanted: &Parameters,

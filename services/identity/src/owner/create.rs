@@ -78,7 +78,7 @@ pub(crate) async fn create(identity: &Identity, settings: &Settings) -> anyhow::
         })?;
         return Ok(Owner { email: owner.email, generated_password: None });
     }
-    user::WORDS.replace(&*tx, id, NAME).await?;
+    user::WORDS.replace(&tx, id, NAME).await?;
     let event = PlatformOwnerCreated { user_id: id.to_string() };
     service::publish(
         &tx,

@@ -15,7 +15,7 @@
 
 use std::time::Duration;
 
-use cache::{Cache, Unavailable};
+use cache::Cache;
 use ipnet::IpNet;
 use kernel::EmailAddress;
 
@@ -47,8 +47,6 @@ pub(crate) struct Attempt<'a> {
 impl<'a> Attempt<'a> {
     /// Counts an attempt, and refuses it if there were too many.
     ///
-    /// If the cache is down, nothing is counted. The hashing permits still limit how fast anybody can guess.
-    ///
     /// Errors: [`Error::TooManyAttempts`] with the time to wait.
     pub(crate) async fn begin(
         cache: &'a Cache,
@@ -74,41 +72,39 @@ impl<'a> Attempt<'a> {
         let mut attempt =
             Self { cache, own, others, count: 0, familiar, sources, skipped_pause: Duration::ZERO };
         match attempt.admit().await {
-            Ok(Duration::ZERO) => Ok(attempt),
-            Ok(retry_after) => Err(Error::TooManyAttempts { retry_after }),
-            Err(error) => {
-                tracing::warn!(%error, "failed sign-ins are not counted");
-                Ok(attempt)
-            }
+            Duration::ZERO => Ok(attempt),
+            retry_after => Err(Error::TooManyAttempts { retry_after }),
         }
     }
 
-    async fn admit(&mut self) -> Result<Duration, Unavailable> {
+    /// Returns how long the attempt must wait.
+    async fn admit(&mut self) -> Duration {
         let Self { cache, own, others, count, familiar, skipped_pause, .. } = self;
         let Some([account, source]) = others else {
-            let (counted, left) = own.enter(cache).await?;
+            let (counted, left) = own.enter(cache).await;
             *count = counted;
-            return Ok(left);
+            return left;
         };
+        let limits = cache.rate_limits();
         let pauses = [own.pause(), account.pause(), source.pause()];
-        let [first, second, third] = pauses.each_ref().map(|pause| cache.remaining(pause));
-        let (first, second, third) = tokio::try_join!(first, second, third)?;
+        let [first, second, third] = pauses.each_ref().map(|pause| limits.remaining(pause));
+        let (first, second, third) = tokio::join!(first, second, third);
         let mut left = first.max(second);
-        if !third.is_zero() && cache.value(familiar).await? > 0 {
+        if !third.is_zero() && limits.value(familiar).await > 0 {
             *skipped_pause = third;
         } else {
             left = left.max(third);
         }
         if !left.is_zero() {
-            return Ok(left);
+            return left;
         }
-        *count = cache.count(&own.key, own.lifetime).await?;
-        let left = own.admit(cache, *count).await?;
+        *count = limits.count(&own.key, own.lifetime).await;
+        let left = own.admit(cache, *count).await;
         if !left.is_zero() {
-            return Ok(left);
+            return left;
         }
         // An attempt that was refused above is no guess at the account's password.
-        let all = cache.count(&account.key, account.lifetime).await?;
+        let all = limits.count(&account.key, account.lifetime).await;
         account.admit(cache, all).await
     }
 
@@ -119,13 +115,8 @@ impl<'a> Attempt<'a> {
     /// IP address, and each mistypes a password now and then.
     pub(crate) async fn fail(self) -> Error {
         if let Some([_, source]) = self.others.as_ref().filter(|_| self.count == 1) {
-            let counted = async {
-                let count = self.cache.count(&source.key, source.lifetime).await?;
-                source.admit(self.cache, count).await
-            };
-            if let Err(error) = counted.await {
-                tracing::warn!(%error, "failed sign-ins are not counted");
-            }
+            let count = self.cache.rate_limits().count(&source.key, source.lifetime).await;
+            source.admit(self.cache, count).await;
         }
         match self.skipped_pause {
             Duration::ZERO => Error::CredentialsInvalid,
@@ -135,13 +126,10 @@ impl<'a> Attempt<'a> {
 
     /// Takes the attempt back: the password was not checked, so this was no guess.
     pub(crate) async fn take_back(self) {
-        let lowered = async {
-            self.cache.lower(&self.own.key).await?;
-            let Some([account, _]) = &self.others else { return Ok(()) };
-            self.cache.lower(&account.key).await
-        };
-        if let Err(error) = lowered.await {
-            tracing::warn!(%error, "a sign-in whose password was not checked stays counted");
+        let limits = self.cache.rate_limits();
+        limits.lower(&self.own.key).await;
+        if let Some([account, _]) = &self.others {
+            limits.lower(&account.key).await;
         }
     }
 
@@ -150,25 +138,23 @@ impl<'a> Attempt<'a> {
     /// Earlier failures of the device, or of this source for the account, no longer count. They stay in the
     /// count of the account from all sources together.
     pub(crate) async fn succeed(self) {
-        let cleared = async {
-            tokio::try_join!(self.own.clear(self.cache), self.become_familiar())?;
-            let Some([account, source]) = &self.others else { return Ok(()) };
-            self.cache.lower(&account.key).await?;
-            if self.count > 1 { self.cache.lower(&source.key).await } else { Ok(()) }
-        };
-        if let Err(error) = cleared.await {
-            tracing::warn!(%error, "failed sign-ins stay counted");
+        tokio::join!(self.own.clear(self.cache), self.become_familiar());
+        let Some([account, source]) = &self.others else { return };
+        let limits = self.cache.rate_limits();
+        limits.lower(&account.key).await;
+        if self.count > 1 {
+            limits.lower(&source.key).await;
         }
     }
 
     /// Remembers the source for the account. These are counters, because marks must keep their room in the cache.
-    async fn become_familiar(&self) -> Result<(), Unavailable> {
+    async fn become_familiar(&self) {
         let Self { cache, familiar, sources, .. } = self;
-        if cache.value(familiar).await? == 0 && cache.count(sources, FAMILIAR).await? <= MAX_SOURCES
+        let limits = cache.rate_limits();
+        if limits.value(familiar).await == 0 && limits.count(sources, FAMILIAR).await <= MAX_SOURCES
         {
-            cache.count(familiar, FAMILIAR).await?;
+            limits.count(familiar, FAMILIAR).await;
         }
-        Ok(())
     }
 }
 

@@ -57,7 +57,7 @@ pub(crate) async fn list(
 
 /// Returns the applications that people have signed in to with these sessions, in the order of their names.
 async fn find_applications(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     sessions: Vec<Uuid>,
 ) -> Result<HashMap<Uuid, Vec<SessionApplication>>, DbErr> {
     use client_session::Column;

@@ -69,6 +69,6 @@ pub(crate) async fn activate(
     if changed.rows_affected == 0 {
         return Err(Error::AlreadyEnrolled);
     }
-    user::WORDS.replace(&**tx, id, name.as_str()).await?;
+    user::WORDS.replace(tx, id, name.as_str()).await?;
     Ok(user)
 }

@@ -8,7 +8,7 @@ use kernel::{DisplayName, Duration, EmailAddress, Fields, Time};
 use ring::rand::{SecureRandom as _, SystemRandom};
 use sea_orm::{
     ActiveValue::Set,
-    ColumnTrait as _, ConnectionTrait, DbErr, EntityTrait as _, QueryFilter as _,
+    ColumnTrait as _, DbErr, EntityTrait as _, QueryFilter as _,
     sea_query::{Expr, OnConflict},
 };
 use secrecy::SecretString;
@@ -108,10 +108,10 @@ async fn find_or_create(
         let tx = identity.database.begin().await?;
         let created = insert.exec_with_returning(&*tx).await?;
         let names = created.iter().map(|user| (user.id, user.display_name.as_str()));
-        user::WORDS.insert(&*tx, names).await?;
+        user::WORDS.insert(&tx, names).await?;
         // If two calls invite the same address at once, one of them creates the account. The other reads it.
         if created.len() < new.len() {
-            known = of_emails(&*tx, &wanted).await?;
+            known = of_emails(&tx, &wanted).await?;
         }
         known.extend(created.into_iter().map(|user| (user.email.clone(), user)));
         tx.commit().await?;
@@ -152,7 +152,7 @@ async fn renew_invitations(
 }
 
 async fn of_emails(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     wanted: &[AccountRequest],
 ) -> Result<HashMap<String, user::Model>, DbErr> {
     let emails = wanted.iter().map(|it| it.email.as_str());

@@ -76,7 +76,7 @@ impl Invitee {
         }
         if self.wants_directory
             && let Ok(email) = EmailAddress::parse(&user.email)
-            && directory::of_address(&**tx, &email).await?.is_some()
+            && directory::of_address(tx, &email).await?.is_some()
         {
             return Err(Error::DirectoryRequired);
         }

@@ -37,7 +37,7 @@ pub(crate) async fn rename_invited(
         .exec(&*tx)
         .await?;
     if renamed.rows_affected == 1 {
-        user::WORDS.replace(&*tx, id, &name).await?;
+        user::WORDS.replace(&tx, id, &name).await?;
     }
     tx.commit().await?;
     Ok(RenameInvitedUserResponse {})

@@ -93,7 +93,7 @@ pub(crate) async fn update(
     let mut after = before.clone();
     if let Some(name) = name.flatten() {
         after.display_name = name.into();
-        user::WORDS.replace(&*tx, id, &after.display_name).await?;
+        user::WORDS.replace(&tx, id, &after.display_name).await?;
     }
     if let Some(locale) = locale.flatten() {
         after.locale = locale.into();

@@ -25,6 +25,8 @@ const CALL: &str = "GetDeliveryCause";
 /// The mail has the current contents. Each event sends one mail, whatever crashes. No mail is sent if it was
 /// sent already or is outdated. The same holds if the account is closed, or has another address by now.
 ///
+/// An early retry has one attempt: the mail's first event still waits for the planned ones.
+///
 /// Event: `notification.delivery.queued.v1`.
 pub(super) async fn delivery_resent(
     mailer: &Mailer,
@@ -41,6 +43,7 @@ pub(super) async fn delivery_resent(
     let cause = cause.map_err(|status| refusal(CALL, &status))?.into_inner();
     let recipient = cause.recipient.clone();
     let cause = event_of(cause, message)?;
+    let cause = Message { must_arrive: event.reason != "retried", ..cause };
     send(mailer, auth, &cause, Some(&recipient)).await
 }
 
@@ -81,6 +84,21 @@ mod tests {
             assert_eq!(claim.event_time, Some(api::timestamp(cause.time)));
             assert_eq!(claim.cause_routing_key, cause.routing_key);
         }
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn an_early_retry_that_fails_starts_no_second_series_of_attempts() {
+        let stage = Stage::set(World::default()).await;
+        stage.sink.reply(&[testkit::Reply::Delay; 2]);
+        let resent = stage.resend(&stage.event());
+        let mut change = DeliveryChanged::decode(&*resent.payload).unwrap();
+        change.reason = "retried".to_owned();
+        let retried = Message { payload: change.encode_to_vec(), ..resent.clone() };
+        stage.world().failures.insert("ClaimDelivery", VecDeque::from([Code::Unavailable]));
+        assert!(stage.consume(retried.clone()).await.is_err(), "no attempt was made");
+        assert_eq!(stage.consume(retried).await, Ok(()));
+        assert!(matches!(stage.consume(resent).await, Err(Refusal::Retry(_))));
+        assert_eq!(stage.sink.offered().len(), 2);
     }
 
     #[tokio::test(flavor = "multi_thread")]

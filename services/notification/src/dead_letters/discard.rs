@@ -22,8 +22,8 @@ pub(crate) async fn discard_dead_letter(
     rights::require_operator(notification, caller).await?;
     let tx = notification.database.begin().await?;
     let now = notification.clock.now();
-    let decided = dead_letter::decide(&*tx, id, State::Discarded, caller.subject, now).await?;
-    let row = dead_letter::find(&*tx, id).await?.ok_or(Error::DeadLetterNotFound)?;
+    let decided = dead_letter::decide(&tx, id, State::Discarded, caller.subject, now).await?;
+    let row = dead_letter::find(&tx, id).await?.ok_or(Error::DeadLetterNotFound)?;
     if !decided {
         return Err(Error::DeadLetterDecided);
     }

@@ -110,7 +110,7 @@ async fn store(
     };
     let subject = row.event_id.unwrap_or(row.id);
     let is_for_mailer = row.queue.starts_with(MAILER);
-    if !dead_letter::keep(&*tx, row).await? {
+    if !dead_letter::keep(&tx, row).await? {
         return Ok(Vec::new());
     }
     let key = "notification.dead_letter.kept.v1";

@@ -26,16 +26,16 @@ pub(crate) async fn replay_dead_letter(
     let id = Fields::only("id", parse_id(&id))?;
     rights::require_operator(notification, caller).await?;
     let tx = notification.database.begin().await?;
-    let row = dead_letter::find(&*tx, id).await?.ok_or(Error::DeadLetterNotFound)?;
+    let row = dead_letter::find(&tx, id).await?.ok_or(Error::DeadLetterNotFound)?;
     let event = event(row).ok_or(Error::DeadLetterUnreadable)?;
     let now = notification.clock.now();
-    if !dead_letter::decide(&*tx, id, State::Replayed, caller.subject, now).await? {
+    if !dead_letter::decide(&tx, id, State::Replayed, caller.subject, now).await? {
         return Err(Error::DeadLetterDecided);
     }
     if !outbox::insert_again(&tx, Event { at: now, ..event }).await? {
         return Err(Error::DeadLetterOnItsWay);
     }
-    let row = dead_letter::find(&*tx, id).await?.ok_or(Error::DeadLetterNotFound)?;
+    let row = dead_letter::find(&tx, id).await?.ok_or(Error::DeadLetterNotFound)?;
     tx.commit().await?;
     Ok(ReplayDeadLetterResponse { dead_letter: Some(row.into()) })
 }

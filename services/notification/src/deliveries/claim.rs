@@ -68,7 +68,7 @@ async fn claim_all(
     let now = notification.clock.now();
     let tx = notification.database.begin_for(mails.len()).await?;
     let recipients = mails.iter().map(|mail| mail.recipient.as_str());
-    let suppressed = suppression::find_reasons(&*tx, recipients).await?;
+    let suppressed = suppression::find_reasons(&tx, recipients).await?;
     let mut claims = Claims { notification, suppressed, now, changed: Vec::new() };
 
     // Most deliveries are new, so each is inserted with its claim.

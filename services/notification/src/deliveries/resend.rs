@@ -7,7 +7,6 @@ use api::{
     },
 };
 use kernel::{Fields, parse_id};
-use sea_orm::ConnectionTrait;
 use service::{Caller, RECIPIENT_WINDOW, recipient_key};
 
 use super::{find_to_resend, may_see_all, new_message_id, publish, to_api};
@@ -56,7 +55,7 @@ pub(crate) async fn resend_delivery(
 
     let tx = notification.database.begin().await?;
     let mut row = delivery::lock(&tx, id).await?.ok_or(Error::DeliveryNotFound)?;
-    require_resendable(&*tx, &row, force).await?;
+    require_resendable(&tx, &row, force).await?;
     // A worker may still be sending a mail that has bounced in the meantime. Its record is refused, because
     // the claim is lost.
     attempt::mark_lost(&tx, &row, now).await?;
@@ -74,25 +73,17 @@ pub(crate) async fn resend_delivery(
 /// Counts the mail towards the daily limit of its address.
 ///
 /// The limit counts invitations, added members and resends, because people ask for them. It does not count
-/// mails that Usher sends by itself, such as reminders, or further attempts. If the cache is down, let the
-/// mail through.
+/// mails that Usher sends by itself, such as reminders, or further attempts.
 async fn count_mail(notification: &Notification, recipient: &str) -> Result<(), Error> {
-    let (cache, key) = (&notification.cache, recipient_key(recipient));
-    match cache.count(&key, RECIPIENT_WINDOW).await {
-        Ok(count) if count > notification.mails_per_recipient_day => {
-            let left = cache.remaining(&key).await.unwrap_or(RECIPIENT_WINDOW);
-            Err(Error::TooManyMails(left.max(Duration::from_secs(1))))
-        }
-        Ok(_) => Ok(()),
-        Err(error) => {
-            tracing::warn!(%error, "the cache does not answer: a resend is not counted towards the daily limit");
-            Ok(())
-        }
+    let (limits, key) = (notification.cache.rate_limits(), recipient_key(recipient));
+    if limits.count(&key, RECIPIENT_WINDOW).await <= notification.mails_per_recipient_day {
+        return Ok(());
     }
+    Err(Error::TooManyMails(limits.remaining(&key).await.max(Duration::from_secs(1))))
 }
 
 async fn require_resendable(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     row: &Model,
     force: bool,
 ) -> Result<(), Error> {

@@ -80,7 +80,7 @@ pub(crate) async fn find_last(
     deliveries: &[delivery::Model],
 ) -> Result<HashMap<Uuid, Model>, DbErr> {
     let keys = deliveries.iter().map(|delivery| (delivery.id, delivery.attempts));
-    let rows = db::by_keys::<Entity, _>(&**tx, &[Column::DeliveryId, Column::Number], keys);
+    let rows = db::by_keys::<Entity, _>(tx, &[Column::DeliveryId, Column::Number], keys);
     Ok(rows.all(&**tx).await?.into_iter().map(|row| (row.delivery_id, row)).collect())
 }
 
@@ -142,7 +142,7 @@ pub(crate) async fn mark_lost(
 
 /// Returns the last attempts of a delivery, the oldest first.
 pub(crate) async fn list_last(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     delivery: Uuid,
 ) -> Result<Vec<Model>, DbErr> {
     let mut rows = Entity::find()

@@ -4,7 +4,7 @@ use db::PageRequest;
 use kernel::{Time, Uuid};
 use sea_orm::{
     ActiveValue::Set,
-    ConnectionTrait, ExprTrait as _,
+    ExprTrait as _,
     entity::prelude::*,
     sea_query::{Expr, OnConflict},
 };
@@ -52,7 +52,7 @@ impl ActiveModelBehavior for ActiveModel {}
 ///
 /// An event that is reported twice is stored once. If it was replayed, it waits again. If it was discarded,
 /// it stays discarded. A message that is not one of Usher's has no identifier, so it is stored each time.
-pub(crate) async fn keep(connection: &impl ConnectionTrait, row: Model) -> Result<bool, DbErr> {
+pub(crate) async fn keep(connection: &db::Connection, row: Model) -> Result<bool, DbErr> {
     let again = OnConflict::columns([Column::EventId, Column::Queue])
         .update_columns([
             Column::Reason,
@@ -70,20 +70,17 @@ pub(crate) async fn keep(connection: &impl ConnectionTrait, row: Model) -> Resul
 }
 
 /// Returns the number of dead letters that nobody has replayed or discarded.
-pub(crate) async fn count_waiting(connection: &impl ConnectionTrait) -> Result<u64, DbErr> {
+pub(crate) async fn count_waiting(connection: &db::Connection) -> Result<u64, DbErr> {
     Entity::find().filter(Column::State.eq(State::Waiting)).count(connection).await
 }
 
-pub(crate) async fn find(
-    connection: &impl ConnectionTrait,
-    id: Uuid,
-) -> Result<Option<Model>, DbErr> {
+pub(crate) async fn find(connection: &db::Connection, id: Uuid) -> Result<Option<Model>, DbErr> {
     Entity::find_by_id(id).one(connection).await
 }
 
 /// Returns a page of the dead letters in a state, the oldest first. An empty `queue` stands for all queues.
 pub(crate) async fn list(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     state: State,
     queue: &str,
     page: &PageRequest,
@@ -97,7 +94,7 @@ pub(crate) async fn list(
 
 /// Records the decision about a dead letter that waits. Returns false if it does not wait any more.
 pub(crate) async fn decide(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     id: Uuid,
     state: State,
     by: Uuid,
@@ -116,7 +113,7 @@ pub(crate) async fn decide(
 }
 
 /// Deletes the dead letters that were decided before `until`.
-pub(crate) async fn prune(connection: &impl ConnectionTrait, until: Time) -> Result<(), DbErr> {
+pub(crate) async fn prune(connection: &db::Connection, until: Time) -> Result<(), DbErr> {
     let decided = Entity::delete_many()
         .filter(Column::State.ne(State::Waiting))
         .filter(Column::UpdatedAt.lt(until));

@@ -162,10 +162,7 @@ impl Model {
 
 /// Returns a delivery of any organisation. Before the caller shows it to anybody, it checks the permission at
 /// `organisation_id`.
-pub(crate) async fn find(
-    connection: &impl ConnectionTrait,
-    id: Uuid,
-) -> Result<Option<Model>, DbErr> {
+pub(crate) async fn find(connection: &db::Connection, id: Uuid) -> Result<Option<Model>, DbErr> {
     Entity::find_by_id(id).one(connection).await
 }
 
@@ -209,7 +206,7 @@ pub(crate) async fn insert_if_absent(tx: &Transaction, rows: &[Model]) -> Result
 ///
 /// Nothing else changes, because other services need not know that a mail is still on its way.
 pub(crate) async fn extend_claim(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     id: Uuid,
     claim_id: Uuid,
     until: Time,
@@ -237,10 +234,7 @@ pub(crate) async fn lock_unfinished(tx: &Transaction, event_id: Uuid) -> Result<
 }
 
 /// Returns the unfinished deliveries whose message counts as lost by now.
-pub(crate) async fn overdue(
-    connection: &impl ConnectionTrait,
-    now: Time,
-) -> Result<Vec<Uuid>, DbErr> {
+pub(crate) async fn overdue(connection: &db::Connection, now: Time) -> Result<Vec<Uuid>, DbErr> {
     let ids = overdue_query(now).select_only().column(Column::Id).limit(BATCH as u64);
     ids.into_tuple().all(connection).await
 }
@@ -282,7 +276,7 @@ pub(crate) struct DeliveryFilter {
 
 /// Returns a page of deliveries, in the order that the page asks for.
 pub(crate) async fn list(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     DeliveryFilter { organisation_id, invitation_id, state, recipient }: DeliveryFilter,
     page: &PageRequest,
 ) -> Result<Vec<Model>, DbErr> {

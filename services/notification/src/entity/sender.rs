@@ -45,7 +45,7 @@ impl From<Model> for SenderSettings {
 
 /// Returns the sender that applies at a place: that of the nearest organisation with one.
 pub(crate) async fn find_applying(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     place: &Place,
 ) -> Result<Option<Model>, DbErr> {
     nearest(place).one(connection).await
@@ -53,7 +53,7 @@ pub(crate) async fn find_applying(
 
 /// Returns the sender that would apply if the organisation of the place had not set its own.
 pub(crate) async fn find_inherited(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     place: &Place,
 ) -> Result<Option<Model>, DbErr> {
     nearest(place).filter(Column::OrganisationId.ne(place.organisation())).one(connection).await
@@ -68,7 +68,7 @@ pub(super) fn nearest(place: &Place) -> Select<Entity> {
 
 /// Returns the organisation's own sender, without inherited ones.
 pub(crate) async fn find(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     organisation_id: Uuid,
 ) -> Result<Option<Model>, DbErr> {
     Entity::find_by_id(organisation_id).one(connection).await
@@ -76,7 +76,7 @@ pub(crate) async fn find(
 
 /// Saves the sender of an organisation. Returns `None` if it has changed since `before` was read.
 pub(crate) async fn save(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     organisation_id: Uuid,
     before: Option<&Model>,
     settings: SenderSettings,
@@ -116,10 +116,7 @@ pub(crate) async fn save(
 }
 
 /// Deletes the sender of an organisation. Returns false if it has changed since `before` was read.
-pub(crate) async fn delete(
-    connection: &impl ConnectionTrait,
-    before: &Model,
-) -> Result<bool, DbErr> {
+pub(crate) async fn delete(connection: &db::Connection, before: &Model) -> Result<bool, DbErr> {
     let delete = Entity::delete_many()
         .filter(Column::OrganisationId.eq(before.organisation_id))
         .filter(Column::Version.eq(before.version));

@@ -45,16 +45,13 @@ pub(crate) enum Relation {}
 impl ActiveModelBehavior for ActiveModel {}
 
 /// Returns the suppression of a normalised address.
-pub(crate) async fn find(
-    connection: &impl ConnectionTrait,
-    email: &str,
-) -> Result<Option<Model>, DbErr> {
+pub(crate) async fn find(connection: &db::Connection, email: &str) -> Result<Option<Model>, DbErr> {
     Entity::find_by_id(email.to_owned()).one(connection).await
 }
 
 /// Returns the reason why a normalised address gets no mail of a template. `None` if it gets the mail.
 pub(crate) async fn blocking_reason(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     email: &str,
     template: &str,
 ) -> Result<Option<Reason>, DbErr> {
@@ -64,7 +61,7 @@ pub(crate) async fn blocking_reason(
 
 /// Returns those of the normalised addresses that are on the list, each with its reason.
 pub(crate) async fn find_reasons(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     emails: impl Iterator<Item = &str>,
 ) -> Result<HashMap<String, Reason>, DbErr> {
     let rows = Entity::find().filter(Column::Email.is_in(emails)).all(connection).await?;
@@ -73,7 +70,7 @@ pub(crate) async fn find_reasons(
 
 /// Returns a page of all suppressions, or the suppression of one address.
 pub(crate) async fn list(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     email: Option<EmailAddress>,
     page: &PageRequest,
 ) -> Result<Vec<Model>, DbErr> {
@@ -147,7 +144,7 @@ pub(crate) async fn insert_recipient(
 
 /// Takes an address off the list. Returns false if it was not there.
 pub(crate) async fn delete(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     email: &EmailAddress,
 ) -> Result<bool, DbErr> {
     let deleted = Entity::delete_by_id(email.to_string()).exec(connection).await?;

@@ -67,7 +67,7 @@ impl OverrideKey {
 /// The first language that has any override decides. Among the overrides in this language, those for the
 /// application come first, and then those of the nearest organisation.
 pub(crate) async fn find_applying(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     place: &Place,
     template: Template,
     languages: &[Language],
@@ -77,7 +77,7 @@ pub(crate) async fn find_applying(
 
 /// Returns the override that would apply without the one that has this key.
 pub(crate) async fn find_inherited(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     place: &Place,
     key: &OverrideKey,
     languages: &[Language],
@@ -111,7 +111,7 @@ fn in_force(place: &Place) -> Select<Entity> {
 /// Returns the override and the sender that apply to a mail. One query reads both, because every mail needs
 /// them.
 pub(crate) async fn find_applying_with_sender(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     place: &Place,
     template: Template,
     languages: &[Language],
@@ -179,7 +179,7 @@ impl From<Model> for Override {
 
 /// Returns every override that exists at a place or above it, without its text.
 pub(crate) async fn all_in_force(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     place: &Place,
 ) -> Result<Vec<Model>, DbErr> {
     without_source(in_force(place)).all(connection).await
@@ -192,7 +192,7 @@ fn without_source(rows: Select<Entity>) -> Select<Entity> {
 
 /// Returns the newest version of an override, which may be its deletion.
 pub(crate) async fn newest(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     key: &OverrideKey,
 ) -> Result<Option<Model>, DbErr> {
     key.rows().filter(Column::IsCurrent.eq(true)).one(connection).await
@@ -200,7 +200,7 @@ pub(crate) async fn newest(
 
 /// Returns one version of an override.
 pub(crate) async fn version(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     key: &OverrideKey,
     version: i32,
 ) -> Result<Option<Model>, DbErr> {
@@ -209,7 +209,7 @@ pub(crate) async fn version(
 
 /// Returns a page of the versions of an override, without their texts.
 pub(crate) async fn versions(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     key: &OverrideKey,
     page: &db::PageRequest,
 ) -> Result<Vec<Model>, DbErr> {
@@ -219,7 +219,7 @@ pub(crate) async fn versions(
 
 /// Returns the number of overrides that an organisation or application has or had.
 pub(crate) async fn count(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     organisation_id: Uuid,
     application_id: Uuid,
 ) -> Result<u64, DbErr> {
@@ -247,7 +247,7 @@ pub(crate) struct NewVersion {
 ///
 /// Only the latest versions are kept.
 pub(crate) async fn save(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     key: &OverrideKey,
     before: Option<&Model>,
     saved: NewVersion,

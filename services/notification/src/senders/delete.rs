@@ -19,8 +19,8 @@ pub(crate) async fn delete_sender(
     rights::require_update(notification, caller, at).await?;
 
     let tx = notification.database.begin().await?;
-    let before = sender::find(&*tx, at).await?.ok_or(Error::SenderNotFound)?;
-    if !db::etag_matches(&etag, before.version) || !sender::delete(&*tx, &before).await? {
+    let before = sender::find(&tx, at).await?.ok_or(Error::SenderNotFound)?;
+    if !db::etag_matches(&etag, before.version) || !sender::delete(&tx, &before).await? {
         return Err(Error::EtagMismatch);
     }
     publish(&tx, notification, "notification.sender.deleted.v1", &before, caller).await?;

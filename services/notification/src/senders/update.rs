@@ -57,7 +57,7 @@ pub(crate) async fn update_sender(
     let now = notification.clock.now();
 
     let tx = notification.database.begin().await?;
-    let before = sender::find(&*tx, at).await?;
+    let before = sender::find(&tx, at).await?;
     if !db::etag_matches(&etag, before.as_ref().map_or(0, |row| row.version)) {
         return Err(Error::EtagMismatch);
     }
@@ -65,7 +65,7 @@ pub(crate) async fn update_sender(
     if !may_set_address && !is_kept {
         return Err(Error::SenderAddressNotAllowed(UPDATE_TEMPLATES));
     }
-    let row = sender::save(&*tx, at, before.as_ref(), settings, caller.subject, now).await?;
+    let row = sender::save(&tx, at, before.as_ref(), settings, caller.subject, now).await?;
     let row = row.ok_or(Error::EtagMismatch)?;
     publish(&tx, notification, "notification.sender.updated.v1", &row, caller).await?;
     tx.commit().await?;

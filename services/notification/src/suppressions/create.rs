@@ -40,7 +40,7 @@ pub(crate) async fn create_suppression(
 
     let tx = notification.database.begin().await?;
     suppression::insert_if_absent(&tx, row).await?;
-    let row = suppression::find(&*tx, email.as_str()).await?;
+    let row = suppression::find(&tx, email.as_str()).await?;
     // Another call may delete an earlier entry at this moment.
     let row = row.ok_or(Error::SuppressionNotFound)?;
     tx.commit().await?;

@@ -35,10 +35,10 @@ pub(crate) async fn delete_template(
     };
 
     let tx = notification.database.begin().await?;
-    let newest = template::newest(&*tx, &key).await?;
+    let newest = template::newest(&tx, &key).await?;
     let newest = newest.filter(|row| !row.is_deletion).ok_or(Error::TemplateNotFound)?;
     check_etag(&etag, Some(&newest))?;
-    let saved = template::save(&*tx, &key, Some(&newest), deletion).await?;
+    let saved = template::save(&tx, &key, Some(&newest), deletion).await?;
     let saved = saved.ok_or(Error::EtagMismatch)?;
     publish(&tx, notification, "notification.template.deleted.v1", &saved, caller).await?;
     tx.commit().await?;

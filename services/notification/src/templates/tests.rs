@@ -391,7 +391,7 @@ async fn an_organisation_has_a_limit_of_overrides(bench: Bench) {
         };
         let (id, by) = (stage.id(), stage.id());
         let saved = NewVersion { id, source: None, by, now: kernel::Time::UNIX_EPOCH };
-        save(&*tx, &key, None, saved).await.unwrap();
+        save(&tx, &key, None, saved).await.unwrap();
     }
     tx.commit().await.unwrap();
     let answer = tree.operator.templates().update_template(at(leaf).update(&source("x"))).await;

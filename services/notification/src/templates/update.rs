@@ -48,14 +48,14 @@ pub(crate) async fn update_template(
     };
 
     let tx = notification.database.begin().await?;
-    let newest = template::newest(&*tx, &key).await?;
+    let newest = template::newest(&tx, &key).await?;
     check_etag(&etag, newest.as_ref())?;
     if newest.is_none()
-        && template::count(&*tx, key.organisation_id, key.application_id).await? >= MOST_OVERRIDES
+        && template::count(&tx, key.organisation_id, key.application_id).await? >= MOST_OVERRIDES
     {
         return Err(Error::TemplateLimitReached(MOST_OVERRIDES));
     }
-    let saved = template::save(&*tx, &key, newest.as_ref(), saved).await?;
+    let saved = template::save(&tx, &key, newest.as_ref(), saved).await?;
     let saved = saved.ok_or(Error::EtagMismatch)?;
     publish(&tx, notification, "notification.template.updated.v1", &saved, caller).await?;
     tx.commit().await?;

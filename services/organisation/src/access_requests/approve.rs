@@ -46,7 +46,7 @@ pub(crate) async fn approve(
     };
 
     let change = service.begin(call).await?;
-    let visible = access_requests::find_visible_to(&*change, id, call, change.now).await?;
+    let visible = access_requests::find_visible_to(&change, id, call, change.now).await?;
     let found = visible.ok_or(Error::AccessRequestNotFound)?;
     let rights = lock_both(&change, call, &found).await?;
     let offer = authorise(&change, call, &found, &rights).await?;
@@ -57,7 +57,7 @@ pub(crate) async fn approve(
         return Err(already_settled(&change, &found).await?);
     }
     if let Some(id) = found.invitation_id {
-        let invitation = invitation::Entity::find_by_id(id).one(&*change).await?;
+        let invitation = invitation::Entity::find_by_id(id).one(change.connection()).await?;
         let invitation = invitation.ok_or(Error::InvitationNotFound)?;
         joining::fulfil(service, &change, &invitation, &grantor, offer).await?;
     } else {
@@ -100,7 +100,7 @@ async fn authorise(
     let offer = require_to_decide(change, call, found, rights).await?;
     require_pending(found, change.now)?;
     if let Some(application) = found.requested_application() {
-        let usable = application::find_usable(&**change, application, organisation_id).await?;
+        let usable = application::find_usable(change, application, organisation_id).await?;
         if usable.is_none() || !application::lock_against_removal(change, application).await? {
             return Err(Error::ApplicationNotFound);
         }
@@ -113,7 +113,7 @@ async fn authorise(
     }
     // A proposal is about one membership. The person has not asked for a new one.
     if found.proposed_by.is_some()
-        && membership::find_not_ended(&**change, requester_id, organisation_id, change.now)
+        && membership::find_not_ended(change, requester_id, organisation_id, change.now)
             .await?
             .is_none()
     {

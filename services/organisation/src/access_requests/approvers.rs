@@ -1,7 +1,7 @@
 //! Finds the people who can decide on an access request.
 
 use kernel::{Time, Uuid};
-use sea_orm::{ConnectionTrait, JoinType, QueryOrder as _, QuerySelect as _, entity::prelude::*};
+use sea_orm::{JoinType, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use super::decider::RequestFacts;
 use crate::{
@@ -43,7 +43,7 @@ pub(crate) struct Approvers {
 /// If no organisation has such people, the request goes to the platform's support: everybody who holds
 /// `requests.decide` at the platform, whatever else they hold.
 pub(crate) async fn find_approvers(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     request: &Model,
     now: Time,
 ) -> Result<Approvers, DbErr> {
@@ -79,7 +79,7 @@ pub(crate) async fn find_approvers(
 /// Returns the people with a role at exactly this organisation that allows `requests.decide`. Those who have
 /// been members longest come first.
 async fn find_holders(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     node: Uuid,
     excluded: &[Uuid],
     now: Time,

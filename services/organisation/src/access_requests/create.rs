@@ -79,13 +79,13 @@ pub(crate) async fn create(
         deadlines: Deadlines::starting_at(change.now, service.request_periods),
     };
     // The mails contain the caller's name.
-    person::remember_caller(&*change, call).await?;
+    person::remember_caller(&change, call).await?;
     if application.is_none() {
         require_domain(&change, requester, organisation).await?;
     }
     let opened = lifecycle::open(&change, new).await?;
     let opened = opened.map_err(|id| Error::AccessRequestPending { id })?;
-    let access_request = view::build_proto(&*change, opened, change.now).await?;
+    let access_request = view::build_proto(&change, opened, change.now).await?;
     change.commit(CreateAccessRequestResponse { access_request: Some(access_request) }).await
 }
 
@@ -160,7 +160,7 @@ async fn find_organisation_role(
     organisation: Uuid,
     key: &RoleKey,
 ) -> Result<Role, Error> {
-    let role = role::find_one(&**change, role::assignable_at(organisation), key).await?;
+    let role = role::find_one(change, role::assignable_at(organisation), key).await?;
     let role = role.ok_or_else(|| unknown_role("a role that can be given here"))?;
     let is_held = held.iter().any(|held| held.role == role.id);
     if is_held { Err(Error::AlreadyGranted) } else { Ok(role) }
@@ -180,7 +180,7 @@ async fn lock_member_and_find_role(
     rights.require(Permission::MembersUpdate)?;
     let held = membership::lock_rights(change, member, organisation, change.now).await?.held;
     let held: Vec<_> = held.into_iter().filter(|held| held.distance == 0).collect();
-    let found = membership::find_not_ended(&**change, member, organisation, change.now).await?;
+    let found = membership::find_not_ended(change, member, organisation, change.now).await?;
     let found = found.ok_or(Error::MembershipNotFound)?;
     if held.is_empty() || found.is_service_account {
         return Err(Error::MemberRequired);
@@ -200,23 +200,27 @@ async fn lock_application_and_find_role(
     application: Uuid,
     key: Option<RoleKey>,
 ) -> Result<Role, Error> {
-    let found = application::find_usable(&**change, application, organisation).await?;
+    let found = application::find_usable(change, application, organisation).await?;
     let found = found.ok_or(Error::ApplicationNotFound)?;
     // With this lock, a removal of the application finds the new request.
     if !application::lock_against_removal(change, application).await? {
         return Err(Error::ApplicationNotFound);
     }
     let role = match &key {
-        Some(key) => role::find_one(&**change, role::of_application(application), key).await?,
+        Some(key) => role::find_one(change, role::of_application(application), key).await?,
         None => {
             let default = role::Entity::find_by_id(found.application.default_role_id);
-            default.one(&**change).await?.map(|row| row.role())
+            default.one(change.connection()).await?.map(|row| row.role())
         }
     };
     let role = role.ok_or_else(|| unknown_role("a role of the application"))?;
     let held = application_access::of(call.subject, organisation, application)
         .filter(application_access::Column::RoleId.eq(role.id));
-    if held.one(&**change).await?.is_some() { Err(Error::AlreadyGranted) } else { Ok(role) }
+    if held.one(change.connection()).await?.is_some() {
+        Err(Error::AlreadyGranted)
+    } else {
+        Ok(role)
+    }
 }
 
 fn unknown_role(expected: &'static str) -> Error {

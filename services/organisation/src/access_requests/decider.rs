@@ -4,7 +4,7 @@ use std::collections::{HashMap, HashSet};
 
 use api::organisation::v1::AccessRequest;
 use kernel::{Time, Uuid};
-use sea_orm::{ConnectionTrait, QueryOrder as _, QuerySelect as _, entity::prelude::*};
+use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use super::{require_pending, view};
 use crate::{
@@ -41,7 +41,7 @@ pub(super) struct RequestFacts {
 impl RequestFacts {
     /// Reads the facts about these requests. Makes at most seven queries, however many requests there are.
     pub(super) async fn read(
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         rows: &[Model],
         now: Time,
     ) -> Result<Self, DbErr> {
@@ -177,7 +177,7 @@ struct Decider<'a> {
 
 impl<'a> Decider<'a> {
     async fn of(
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         call: &'a Call,
         rows: &[Model],
         now: Time,
@@ -201,7 +201,7 @@ impl<'a> Decider<'a> {
 
 /// Converts requests to their API form, each with the error that the caller would get if they decided now.
 pub(super) async fn build_protos(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     call: &Call,
     rows: Vec<Model>,
     now: Time,
@@ -223,7 +223,7 @@ pub(super) async fn build_protos(
 
 /// Returns those of the requests on which the caller may decide.
 pub(super) async fn filter_decidable(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     call: &Call,
     rows: Vec<Model>,
     now: Time,
@@ -239,7 +239,7 @@ pub(super) async fn filter_decidable(
 ///
 /// It reads 100 requests at a time. So the number on every page needs one step for nearly everybody.
 pub(super) async fn count_decidable(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     call: &Call,
     rows: &Select<Entity>,
     now: Time,

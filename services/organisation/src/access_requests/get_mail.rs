@@ -3,7 +3,7 @@ use api::organisation::v1::{
 };
 use db::DbErr;
 use kernel::{Fields, Malformed, Time, Uuid, in_language, parse_id};
-use sea_orm::{ConnectionTrait, EntityTrait as _};
+use sea_orm::EntityTrait as _;
 
 use super::{approvers::find_approvers, decider::RequestFacts, view};
 use crate::{
@@ -110,7 +110,7 @@ fn is_due(found: &Model, mail: AccessRequestMail, now: Time) -> bool {
 
 /// Returns true if this recipient may get the mail.
 async fn is_recipient(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     found: &Model,
     mail: AccessRequestMail,
     recipient: Uuid,

@@ -23,7 +23,7 @@ pub(crate) async fn withdraw_of_former_member(
 ) -> Result<(), DbErr> {
     // Invitees are not members yet, so their requests stay.
     let pending = pending_below(requester, organisation).filter(Column::InvitationId.is_null());
-    for request in pending.all(&**change).await? {
+    for request in pending.all(change.connection()).await? {
         if !lock_requester(change, &request).await? {
             conclude(change, &request, State::Withdrawn, Decision::because("membership_ended"))
                 .await?;
@@ -40,7 +40,7 @@ pub(crate) async fn withdraw_all(
     requester: Uuid,
     organisation: Uuid,
 ) -> Result<(), DbErr> {
-    for request in pending_below(requester, organisation).all(&**change).await? {
+    for request in pending_below(requester, organisation).all(change.connection()).await? {
         conclude(change, &request, State::Withdrawn, Decision::because("membership_ended")).await?;
     }
     Ok(())

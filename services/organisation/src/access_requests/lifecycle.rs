@@ -3,7 +3,7 @@
 use api::organisation::v1::{self as proto, AccessRequestChanged, AccessRequestMailDue};
 use kernel::{Time, Uuid};
 use sea_orm::{
-    DatabaseTransaction, IntoActiveModel as _,
+    IntoActiveModel as _,
     entity::prelude::*,
     sea_query::{Expr, OnConflict},
 };
@@ -79,7 +79,7 @@ impl NewAccessRequest {
     /// Returns true if somebody could decide on the request.
     pub(crate) async fn is_decidable(
         &self,
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         now: Time,
     ) -> Result<bool, DbErr> {
         Ok(!find_approvers(connection, &self.clone().row(now), now).await?.people.is_empty())
@@ -96,12 +96,12 @@ pub(crate) async fn open(
 ) -> Result<Result<Model, Uuid>, DbErr> {
     let mut opened = new.row(change.now);
     let Model { requester_id, organisation_id, .. } = opened;
-    let approvers = find_approvers(&**change, &opened, change.now).await?;
+    let approvers = find_approvers(change, &opened, change.now).await?;
     opened.no_approvers = approvers.none_near;
     let one_pending = OnConflict::new().do_nothing().to_owned();
     let insert = Entity::insert(opened.clone().into_active_model()).on_conflict(one_pending);
-    if insert.exec_without_returning(&**change).await? == 0 {
-        let pending = pending_of(&**change, requester_id, organisation_id).await?;
+    if insert.exec_without_returning(change.connection()).await? == 0 {
+        let pending = pending_of(change, requester_id, organisation_id).await?;
         let same = pending.into_iter().find(|pending| pending.target == opened.target);
         return Ok(Err(same.map_or(Uuid::nil(), |same| same.id)));
     }
@@ -155,7 +155,7 @@ pub(crate) async fn conclude(
         let decided = proto::AccessRequestMail::Decided;
         publish_mails(change, found, &[found.requester_id], decided).await?;
     }
-    let mut others = find_approvers(&**change, found, change.now).await?.people;
+    let mut others = find_approvers(change, found, change.now).await?.people;
     others.extend(found.proposed_by);
     others.retain(|other| Some(*other) != decision.by);
     publish_mails(change, found, &others, proto::AccessRequestMail::Settled).await?;
@@ -218,7 +218,7 @@ pub(crate) async fn announce(
 ///
 /// If its time is over, it can only become `Expired`; for other states this returns false.
 async fn save_decision(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     id: Uuid,
     state: State,
     decision: Decision<'_>,
@@ -236,7 +236,7 @@ async fn save_decision(
     if state != State::Expired {
         settled = settled.filter(Column::ExpiresAt.gt(now));
     }
-    Ok(settled.exec(tx).await?.rows_affected == 1)
+    Ok(settled.exec(&**tx).await?.rows_affected == 1)
 }
 
 /// The record about a request for the history.

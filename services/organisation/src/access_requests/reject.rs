@@ -32,7 +32,7 @@ pub(crate) async fn reject(
     };
 
     let change = service.begin(call).await?;
-    let visible = access_requests::find_visible_to(&*change, id, call, change.now).await?;
+    let visible = access_requests::find_visible_to(&change, id, call, change.now).await?;
     let found = visible.ok_or(Error::AccessRequestNotFound)?;
     let at = found.organisation_id;
     let rights = membership::lock_rights(&change, call.subject, at, change.now).await?;

@@ -53,7 +53,7 @@ pub(crate) async fn remind_and_expire(service: &Organisations) -> Result<bool, D
     let change = service.begin_as_usher("access_requests.remind_and_expire").await?;
     let claimed = due(change.now)
         .lock_with_behavior(LockType::NoKeyUpdate, LockBehavior::SkipLocked)
-        .all(&*change)
+        .all(change.connection())
         .await?;
     for request in &claimed {
         let Some(planned) = request.next_change_at else { continue };
@@ -69,10 +69,10 @@ pub(crate) async fn remind_and_expire(service: &Organisations) -> Result<bool, D
 }
 
 async fn remind(change: &Change<'_>, request: &Model, next: Option<Time>) -> Result<(), DbErr> {
-    let approvers = find_approvers(&**change, request, change.now).await?;
+    let approvers = find_approvers(change, request, change.now).await?;
     let reminded =
         plan(request, next).col_expr(Column::NoApprovers, Expr::value(approvers.none_near));
-    reminded.exec(&**change).await?;
+    reminded.exec(change.connection()).await?;
     publish_mails(change, request, &approvers.people, AccessRequestMail::Reminded).await
 }
 
@@ -81,11 +81,11 @@ async fn mark_overdue(
     request: &Model,
     next: Option<Time>,
 ) -> Result<(), DbErr> {
-    let approvers = find_approvers(&**change, request, change.now).await?;
+    let approvers = find_approvers(change, request, change.now).await?;
     let marked = plan(request, next)
         .col_expr(Column::Overdue, Expr::value(true))
         .col_expr(Column::NoApprovers, Expr::value(approvers.none_near));
-    marked.exec(&**change).await?;
+    marked.exec(change.connection()).await?;
     announce(change, "organisation.access_request.overdue.v1", request).await?;
     change.record(record_of(request).detail("overdue")).await
 }

@@ -31,7 +31,7 @@ pub(crate) async fn reopen(
 
     let change = service.begin(call).await?;
     let now = change.now;
-    let visible = access_requests::find_visible_to(&*change, id, call, now).await?;
+    let visible = access_requests::find_visible_to(&change, id, call, now).await?;
     let found = visible.ok_or(Error::AccessRequestNotFound)?;
     let rights = membership::lock_rights(&change, call.subject, found.organisation_id, now).await?;
     require_to_decide(&change, call, &found, &rights).await?;
@@ -43,7 +43,7 @@ pub(crate) async fn reopen(
             return Err(Error::MemberRequired);
         }
     } else if audit_record::has_changed_member(
-        &*change,
+        &change,
         found.requester_id,
         found.organisation_id,
         id,
@@ -53,7 +53,7 @@ pub(crate) async fn reopen(
         // Its approval makes a member, so it would undo a later removal or suspension.
         return Err(Error::NothingToUndo);
     }
-    let pending = access_request::pending_of(&*change, found.requester_id, found.organisation_id);
+    let pending = access_request::pending_of(&change, found.requester_id, found.organisation_id);
     if let Some(same) = pending.await?.iter().find(|it| it.target == found.target) {
         return Err(Error::AccessRequestPending { id: same.id });
     }
@@ -75,7 +75,7 @@ pub(crate) async fn reopen(
         .set(reopened.clone().into_active_model().reset_all())
         .filter(Column::Id.eq(id))
         .filter(Column::State.eq(State::Rejected));
-    match update.exec(&*change).await {
+    match update.exec(change.connection()).await {
         Ok(updated) if updated.rows_affected == 1 => {}
         Err(error) if !db::is_unique_violation(&error) => return Err(error.into()),
         // Another call has reopened it, or the requester has just asked again.
@@ -84,7 +84,7 @@ pub(crate) async fn reopen(
 
     lifecycle::announce(&change, "organisation.access_request.reopened.v1", &reopened).await?;
     change.record(lifecycle::record_of(&reopened)).await?;
-    let mut others = find_approvers(&*change, &reopened, now).await?.people;
+    let mut others = find_approvers(&change, &reopened, now).await?.people;
     others.retain(|other| *other != call.subject);
     let requester = [reopened.requester_id];
     lifecycle::publish_mails(&change, &reopened, &requester, AccessRequestMail::Received).await?;

@@ -118,7 +118,10 @@ async fn demote(stage: &Stage, who: &Account, organisation: &str) {
 /// Removes a membership and withdraws the member's requests.
 async fn leave(stage: &Stage, who: &Account, organisation: &str) {
     let change = stage.service.begin_as_usher("members.remove").await.unwrap();
-    membership::Entity::delete_by_id((who.id, id(organisation))).exec(&*change).await.unwrap();
+    membership::Entity::delete_by_id((who.id, id(organisation)))
+        .exec(change.connection())
+        .await
+        .unwrap();
     leaving::withdraw_of_former_member(&change, who.id, id(organisation)).await.unwrap();
     change.commit_as_usher().await.unwrap();
 }

@@ -2,7 +2,7 @@ use std::collections::HashMap;
 
 use api::organisation::v1 as proto;
 use kernel::{Time, Uuid};
-use sea_orm::{ColumnTrait as _, ConnectionTrait, DbErr, EntityTrait as _, QueryFilter as _};
+use sea_orm::{ColumnTrait as _, DbErr, EntityTrait as _, QueryFilter as _};
 
 use crate::entity::{
     access_request::{Model, find_roles},
@@ -14,7 +14,7 @@ use crate::entity::{
 ///
 /// It needs at most six queries for any number of requests.
 pub(super) async fn build_protos(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     rows: Vec<Model>,
     now: Time,
 ) -> Result<Vec<proto::AccessRequest>, DbErr> {
@@ -53,7 +53,7 @@ pub(super) async fn build_protos(
 
 /// Converts one request to its API form, with all names.
 pub(super) async fn build_proto(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     row: Model,
     now: Time,
 ) -> Result<proto::AccessRequest, DbErr> {
@@ -62,7 +62,7 @@ pub(super) async fn build_proto(
 
 /// Returns the inviter of each invitation that one of the requests belongs to.
 async fn find_inviters(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     rows: &[Model],
 ) -> Result<HashMap<Uuid, Uuid>, DbErr> {
     let ids: Vec<_> = rows.iter().filter_map(|row| row.invitation_id).collect();

@@ -23,7 +23,7 @@ pub(crate) async fn withdraw(
     let id = Fields::only("id", parse_id(&id))?;
 
     let change = service.begin(call).await?;
-    let visible = access_requests::find_visible_to(&*change, id, call, change.now).await?;
+    let visible = access_requests::find_visible_to(&change, id, call, change.now).await?;
     let found = visible.ok_or(Error::AccessRequestNotFound)?;
     if !found.people().any(|it| it == call.subject) {
         return Err(Error::RequesterRequired);

@@ -69,7 +69,7 @@ pub(super) async fn about_removal(
         removed_at: change.now,
     };
     removed_application::Entity::insert(row.into_active_model())
-        .exec_without_returning(&**change)
+        .exec_without_returning(change.connection())
         .await?;
     let event =
         AccessChanged { application_id: id.to_string(), user_id: String::new(), is_removed: true };
@@ -107,7 +107,7 @@ async fn publish(
         .filter(applications)
         .filter(Column::AccessUrl.ne(""));
     let user_id = subject.map(|id| id.to_string()).unwrap_or_default();
-    for id in called.into_tuple::<Uuid>().all(&**change).await? {
+    for id in called.into_tuple::<Uuid>().all(change.connection()).await? {
         let event = AccessChanged {
             application_id: id.to_string(),
             user_id: user_id.clone(),

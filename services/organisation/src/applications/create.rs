@@ -52,7 +52,7 @@ pub(crate) async fn create(
     let client_secret = if public { None } else { Some(new_client_secret()?) };
 
     let change = service.begin(call).await?;
-    let rights = service.rights(call, &*change, organisation).await?;
+    let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::ApplicationsManage)?;
     organisation::require_not_platform(organisation)?;
     require_api(service, call, &change, "", settings.row.scopes.as_ref()).await?;
@@ -81,9 +81,9 @@ pub(crate) async fn create(
     let created = created.try_into_model()?;
     let key = default.key.clone();
     let insert = role::Entity::insert(default.into_active_model());
-    insert.exec_without_returning(&*change).await?;
+    insert.exec_without_returning(change.connection()).await?;
     let insert = application::Entity::insert(created.clone().into_active_model());
-    insert.exec_without_returning(&*change).await?;
+    insert.exec_without_returning(change.connection()).await?;
     let event = ApplicationChanged {
         application_id: id.to_string(),
         organisation_id: organisation.to_string(),

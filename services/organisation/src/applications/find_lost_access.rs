@@ -2,9 +2,7 @@ use std::collections::HashSet;
 
 use api::organisation::v1::{FindLostAccessRequest, FindLostAccessResponse};
 use kernel::{Fields, Malformed, Time, Uuid, parse_id};
-use sea_orm::{
-    ConnectionTrait, JoinType, QuerySelect as _, RelationTrait as _, entity::prelude::*,
-};
+use sea_orm::{JoinType, QuerySelect as _, RelationTrait as _, entity::prelude::*};
 
 use super::SCOPE;
 use crate::{
@@ -78,7 +76,7 @@ fn parse(request: FindLostAccessRequest) -> Result<Vec<SignIn>, Fields> {
 
 /// Returns the access that these people have to these applications.
 async fn find_access(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     sign_ins: &[SignIn],
     now: Time,
 ) -> Result<HashSet<AccessKey>, DbErr> {
@@ -92,7 +90,7 @@ async fn find_access(
 
 /// Returns those of the applications to which everybody can sign in.
 async fn find_open(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     sign_ins: &[SignIn],
 ) -> Result<HashSet<Uuid>, DbErr> {
     let open = application::Entity::find()

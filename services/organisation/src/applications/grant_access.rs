@@ -54,9 +54,9 @@ pub(crate) async fn grant_access(
     };
 
     let change = service.begin(call).await?;
-    let rights = service.rights(call, &*change, organisation).await?;
+    let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::ApplicationsGrant)?;
-    let found = application::find_usable(&*change, application, organisation).await?;
+    let found = application::find_usable(&change, application, organisation).await?;
     let found = found.ok_or(Error::ApplicationNotFound)?;
     let roles = find_roles(&change, &found.application, &keys).await?;
     let offer = invited::lock_invitation(&change, subject, organisation).await?;
@@ -81,7 +81,7 @@ pub(crate) async fn grant_access(
     let gains = roles.iter().any(|role| held.is_none_or(|held| !held.roles.contains(role.id)));
     if gains
         && !member.row().is_service_account
-        && organisation::invitation_policy(&*change, organisation).await?.approval_required()
+        && organisation::invitation_policy(&change, organisation).await?.approval_required()
     {
         return Err(Error::ApprovalRequired);
     }
@@ -95,7 +95,7 @@ pub(crate) async fn grant_access(
     let record = Record::of("application_access", subject, organisation);
     let details = format!("application={application}\nroles={roles}");
     change.record(record.detail(details)).await?;
-    let person = person::Entity::find_by_id(subject).one(&*change).await?;
+    let person = person::Entity::find_by_id(subject).one(change.connection()).await?;
     let key = (subject, organisation, application);
     let access = application_access::to_proto(key, person, roles.keys(), since);
     change.commit(GrantApplicationAccessResponse { access: Some(access) }).await
@@ -108,8 +108,8 @@ async fn find_roles(
     keys: &[RoleKey],
 ) -> Result<Roles, Error> {
     if keys.is_empty() {
-        return Ok(role::by_id(&**change, [found.default_role_id]).await?);
+        return Ok(role::by_id(change, [found.default_role_id]).await?);
     }
     let among = role::of_application(found.id);
-    role::find(&**change, among, "roles", keys).await?.map_err(Error::Invalid)
+    role::find(change, among, "roles", keys).await?.map_err(Error::Invalid)
 }

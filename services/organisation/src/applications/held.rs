@@ -4,10 +4,7 @@ use std::collections::BTreeSet;
 
 use api::organisation::v1::{ClientAccess, SignInPolicy};
 use kernel::{Time, Uuid, parse_id};
-use sea_orm::{
-    ConnectionTrait, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _,
-    entity::prelude::*,
-};
+use sea_orm::{JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use crate::entity::{
     ancestor, application,
@@ -49,7 +46,7 @@ fn granted(application: &application::Model, user: Uuid) -> Select<application_a
 
 /// Returns the access of a person at some of their [`organisations`], in the order of the names.
 pub(super) async fn access_at(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     application: &application::Model,
     user: Uuid,
     at: Select<organisation::Entity>,
@@ -85,7 +82,7 @@ pub(super) fn add_factors(access: &mut [ClientAccess], demands: &Demands) {
 
 /// Returns the access of a person at the application's own organisation: one entry, or none.
 pub(super) async fn own_access(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     application: &application::Model,
     user: Uuid,
     now: Time,

@@ -24,7 +24,7 @@ pub(super) async fn lock_invitation(
         .filter(Column::State.eq(State::Pending))
         .filter(Column::ExpiresAt.gt(change.now))
         .lock(LockType::NoKeyUpdate)
-        .one(&**change)
+        .one(change.connection())
         .await
 }
 

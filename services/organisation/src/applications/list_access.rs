@@ -6,7 +6,7 @@ use api::organisation::v1::{
 use db::PageRequest;
 use kernel::{Fields, Malformed, Time, Uuid, fold, parse_id, words};
 use sea_orm::{
-    ConnectionTrait, ExprTrait as _, QuerySelect as _, QueryTrait as _,
+    ExprTrait as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
     sea_query::{Expr, Query, SelectStatement},
 };
@@ -101,7 +101,7 @@ pub(crate) async fn list_access(
 
 /// Finds an application that the organisation can use. With `recursive`, it can also be one of an organisation below.
 async fn find_application(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     id: Uuid,
     organisation: Uuid,
     recursive: bool,
@@ -132,7 +132,7 @@ enum Row {
 impl People {
     async fn page(
         &self,
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         page: PageRequest,
         include_invited: bool,
         now: Time,
@@ -252,7 +252,7 @@ impl People {
 
 /// Returns a page of the applications to which a member has access.
 async fn applications_of(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     user: Uuid,
     organisation: Uuid,
     page: PageRequest,
@@ -275,7 +275,7 @@ async fn applications_of(
 
 /// Returns the access at these places, with two queries.
 async fn build_protos(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     places: &[AccessKey],
 ) -> Result<HashMap<AccessKey, ApplicationAccess>, DbErr> {
     let subjects: Vec<_> = places.iter().map(|(subject, ..)| *subject).collect();

@@ -49,11 +49,11 @@ pub(crate) async fn remove(
     remove_as_api(&change, &found).await?;
     withdrawal::delete_access(&change, application_access::Column::ApplicationId.eq(id)).await?;
     access_calls::about_removal(&change, &found).await?;
-    application::Entity::delete_by_id(id).exec(&*change).await?;
+    application::Entity::delete_by_id(id).exec(change.connection()).await?;
     role::Entity::delete_many()
         .filter(role::Column::OwnerId.eq(id))
         .filter(role::Column::IsApplicationRole.eq(true))
-        .exec(&*change)
+        .exec(change.connection())
         .await?;
     let event = ApplicationChanged {
         application_id: id.to_string(),
@@ -68,7 +68,7 @@ async fn withdraw_requests(change: &Change<'_>, id: Uuid) -> Result<(), Error> {
     let pending = access_request::Entity::find()
         .filter(access_request::Column::ApplicationId.eq(id))
         .filter(access_request::Column::State.eq(access_request::State::Pending))
-        .all(&**change)
+        .all(change.connection())
         .await?;
     for request in pending {
         let withdrawn = access_request::State::Withdrawn;
@@ -88,7 +88,7 @@ async fn remove_from_invitations(change: &Change<'_>, id: Uuid) -> Result<(), Er
         .col_expr(Invitation::Version, Expr::col(Invitation::Version).add(1))
         .filter(Invitation::ApplicationId.eq(id))
         .filter(Invitation::State.is_in([invitation::State::Pending, invitation::State::Expired]))
-        .exec(&**change)
+        .exec(change.connection())
         .await?;
     Ok(())
 }
@@ -100,7 +100,7 @@ async fn remove_as_api(change: &Change<'_>, api: &application::Model) -> Result<
         .col_expr(Application::Version, Expr::col(Application::Version).add(1))
         .filter(Application::OrganisationId.eq(api.organisation_id))
         .filter(Application::ApiApplicationId.eq(api.id))
-        .exec(&**change)
+        .exec(change.connection())
         .await?;
     Ok(())
 }

@@ -31,9 +31,9 @@ pub(crate) async fn rotate_callback_secret(
         .col_expr(Column::Version, Expr::col(Column::Version).add(1))
         .col_expr(Column::UpdatedAt, Expr::value(change.now))
         .filter(Column::Id.eq(id))
-        .exec(&*change)
+        .exec(change.connection())
         .await?;
-    let rotated = application::Entity::find_by_id(id).one(&*change).await?;
+    let rotated = application::Entity::find_by_id(id).one(change.connection()).await?;
     let rotated = rotated.ok_or(Error::ApplicationNotFound)?;
     change.record(Record::of("application", id, found.organisation_id)).await?;
     // The answer is stored for repeated requests. The secret must not be stored.

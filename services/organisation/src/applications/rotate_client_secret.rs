@@ -52,12 +52,12 @@ pub(crate) async fn rotate_client_secret(
         .col_expr(Column::Version, Expr::col(Column::Version).add(1))
         .col_expr(Column::UpdatedAt, Expr::value(now))
         .filter(Column::Id.eq(id))
-        .exec(&*change)
+        .exec(change.connection())
         .await?;
-    let rotated = application::Entity::find_by_id(id).one(&*change).await?;
+    let rotated = application::Entity::find_by_id(id).one(change.connection()).await?;
     let rotated = rotated.ok_or(Error::ApplicationNotFound)?;
     change.record(Record::of("application", id, rotated.organisation_id)).await?;
-    let default = role::by_id(&*change, [rotated.default_role_id]).await?.to_string();
+    let default = role::by_id(&change, [rotated.default_role_id]).await?.to_string();
     let application = Some(rotated.into_proto(default, now));
     // The answer is stored for repeated requests. The secret must not be stored.
     let answer = RotateClientSecretResponse { application, client_secret: String::new() };

@@ -47,7 +47,7 @@ pub(crate) async fn update(
     let change = service.begin(call).await?;
     let found = find_managed(&change, call, id).await?;
     if let Some(key) = &settings.default_role {
-        match role::find_one(&*change, role::of_application(id), key).await? {
+        match role::find_one(&change, role::of_application(id), key).await? {
             Some(role) => settings.row.default_role_id = Set(role.id),
             None => {
                 fields.reject("application.default_role", Malformed("a role of the application"))
@@ -89,10 +89,10 @@ pub(crate) async fn update(
             update.filter(Column::AccessUrl.eq(url))
         })
         .apply_if(version, |update, version| update.filter(Column::Version.eq(version)));
-    if update.exec(&*change).await?.rows_affected == 0 {
+    if update.exec(change.connection()).await?.rows_affected == 0 {
         return Err(Error::EtagMismatch);
     }
-    let changed = application::Entity::find_by_id(id).one(&*change).await?;
+    let changed = application::Entity::find_by_id(id).one(change.connection()).await?;
     let changed = changed.ok_or(Error::ApplicationNotFound)?;
     let event = ApplicationChanged {
         application_id: id.to_string(),
@@ -107,7 +107,7 @@ pub(crate) async fn update(
     }
     let record = Record::of("application", id, changed.organisation_id);
     change.record(record.detail(mask.to_string())).await?;
-    let default = role::by_id(&*change, [changed.default_role_id]).await?.to_string();
+    let default = role::by_id(&change, [changed.default_role_id]).await?.to_string();
     let application = Some(changed.into_proto(default, change.now));
     change.commit(UpdateApplicationResponse { application }).await
 }

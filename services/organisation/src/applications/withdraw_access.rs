@@ -41,7 +41,7 @@ pub(crate) async fn withdraw_access(
     };
 
     let change = service.begin(call).await?;
-    let rights = service.rights(call, &*change, organisation).await?;
+    let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::ApplicationsGrant)?;
     let held = Access::SubjectId
         .eq(subject)
@@ -53,7 +53,7 @@ pub(crate) async fn withdraw_access(
         let record = Record::of("application_access", subject, organisation);
         change.record(record.detail(format!("application={application}"))).await?;
     } else {
-        let usable = application::find_usable(&*change, application, organisation).await?;
+        let usable = application::find_usable(&change, application, organisation).await?;
         usable.ok_or(Error::ApplicationNotFound)?;
     }
     change.commit(WithdrawApplicationAccessResponse {}).await

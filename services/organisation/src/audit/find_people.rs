@@ -85,7 +85,7 @@ pub(crate) async fn find_people(
 
 /// Finds the invitee of the newest invitation to an address. The query must be the whole address.
 async fn find_invitee(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     organisation: Uuid,
     query: &str,
 ) -> Result<Option<AuditPerson>, DbErr> {

@@ -5,8 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 use db::DbErr;
 use kernel::{Time, Uuid};
 use sea_orm::{
-    ColumnTrait, Condition, ConnectionTrait, EntityTrait as _, QueryFilter as _, QuerySelect as _,
-    QueryTrait as _,
+    ColumnTrait, Condition, EntityTrait as _, QueryFilter as _, QuerySelect as _, QueryTrait as _,
 };
 
 use crate::{
@@ -47,7 +46,7 @@ impl Reader<'_> {
     /// It makes at most eight queries for any number of records.
     pub(super) async fn read(
         &self,
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         rows: &[Model],
         now: Time,
     ) -> Result<(ById, ById), DbErr> {
@@ -81,7 +80,7 @@ impl Reader<'_> {
     /// Returns the names of organisations, roles, applications and invitations.
     async fn things(
         &self,
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         ids: &BTreeSet<Uuid>,
         now: Time,
     ) -> Result<HashMap<Uuid, String>, DbErr> {
@@ -119,7 +118,7 @@ impl Reader<'_> {
     /// Returns the requester of each access request.
     async fn requesters(
         &self,
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         ids: &BTreeSet<Uuid>,
     ) -> Result<HashMap<Uuid, Uuid>, DbErr> {
         if !self.rights.allow(Permission::RequestsRead) {
@@ -136,7 +135,7 @@ impl Reader<'_> {
     /// Returns the people who are members at the place, below it or above it. Others stay unnamed.
     async fn known(
         &self,
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         claimed: &BTreeSet<Uuid>,
     ) -> Result<Vec<Uuid>, DbErr> {
         if claimed.is_empty() {

@@ -2,7 +2,7 @@
 
 use db::Transaction;
 use kernel::{Time, Uuid};
-use sea_orm::{ConnectionTrait, DbErr, EntityTrait as _, IntoActiveModel as _};
+use sea_orm::{DbErr, EntityTrait as _, IntoActiveModel as _};
 use service::CallerKind;
 
 use crate::{
@@ -103,7 +103,7 @@ pub(crate) async fn record_remote_action(
         action: action.to_owned(),
         ..usher_row(service, record, at)
     };
-    insert(&**tx, vec![row]).await
+    insert(tx, vec![row]).await
 }
 
 /// Returns the row for an action of a caller.
@@ -154,7 +154,7 @@ pub(crate) fn usher_row(service: &Organisations, record: Record, now: Time) -> a
 
 /// Inserts rows into the history.
 pub(crate) async fn insert(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     rows: Vec<audit_record::Model>,
 ) -> Result<(), DbErr> {
     if rows.is_empty() {

@@ -38,7 +38,8 @@ pub(crate) fn consumer(service: Organisations) -> Consumer {
 async fn handle(service: &Organisations, message: Message) -> Result<(), Refusal> {
     let event = DeliveryChanged::decode(message.payload.as_slice());
     let event = event.map_err(|_| Refusal::unreadable())?;
-    if event.invitation_id.is_empty() {
+    // An early retry changes nothing: the mail has waited before, and still does.
+    if event.invitation_id.is_empty() || event.reason == "retried" {
         return Ok(());
     }
     let invitation = parse_id(&event.invitation_id).map_err(|_| Refusal::unreadable())?;
@@ -132,6 +133,7 @@ mod tests {
         each_event_of_a_batch_changes_its_own_invitation_once,
         the_version_decides_between_events_of_the_same_time,
         only_the_current_issue_counts,
+        an_early_retry_changes_no_invitation,
         a_delivery_event_does_not_change_the_etag,
         an_undecodable_event_counts_for_the_current_issue,
         invitations_can_be_filtered_by_delivery_state,
@@ -331,6 +333,14 @@ mod tests {
             scene.deliver_as(id, change.encode_to_vec()).await.unwrap();
         }
         assert_eq!(scene.state().await, InvitationDeliveryState::Failed);
+    }
+
+    async fn an_early_retry_changes_no_invitation(bench: Bench) {
+        let scene = Scene::set(bench).await;
+        scene.deliver(&scene.change(EventState::Sent, 1, 1)).await.unwrap();
+        let reminder = scene.change(EventState::Queued, 2, 2);
+        scene.deliver(&DeliveryChanged { reason: "retried".to_owned(), ..reminder }).await.unwrap();
+        assert_eq!(scene.state().await, InvitationDeliveryState::Sent);
     }
 
     async fn only_the_current_issue_counts(bench: Bench) {

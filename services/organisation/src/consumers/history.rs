@@ -91,7 +91,7 @@ async fn record(service: &Organisations, events: Vec<RemoteEvent>) -> Result<(),
     // Only the end of memberships is recorded under this action. Each event has its own.
     let change = service.begin_as_usher(ACCOUNT_DELETED).await?;
     let ids = events.iter().map(|event| event.id).collect();
-    let mut new = db::inbox::claim_all(change.tx(), QUEUE.name, ids, change.now).await?;
+    let mut new = db::inbox::claim_all(&change, QUEUE.name, ids, change.now).await?;
     for RemoteEvent { action, directory, .. } in
         events.into_iter().filter(|event| new.remove(&event.id))
     {
@@ -101,9 +101,9 @@ async fn record(service: &Organisations, events: Vec<RemoteEvent>) -> Result<(),
             changes::end_all(&change, account).await?;
         }
         if let Some(copy) = directory {
-            directory::remember(&*change, copy).await?;
+            directory::remember(&change, copy).await?;
         }
-        record_remote_action(service, change.tx(), action).await?;
+        record_remote_action(service, &change, action).await?;
     }
     change.commit_as_usher().await
 }

@@ -108,12 +108,12 @@ async fn follow(
     action: RemoteAction,
 ) -> Result<(), DbErr> {
     let change = service.begin_as_usher(action.action).await?;
-    let tx = change.tx();
+    let tx = &change;
     if db::inbox::claim(tx, QUEUE.name, event, change.now).await? {
         let as_of = user.updated_at.as_ref().and_then(api::time).unwrap_or(action.at);
-        person::remember(&**tx, id, &user.email, &user.display_name, as_of).await?;
+        person::remember(tx, id, &user.email, &user.display_name, as_of).await?;
         let is_suspended = user.status() == UserStatus::Suspended;
-        person::suspend(&**tx, id, is_suspended, as_of).await?;
+        person::suspend(tx, id, is_suspended, as_of).await?;
         if CHANGE_CLAIMS.contains(&action.action) {
             access_calls::about_person(&change, id).await?;
         }

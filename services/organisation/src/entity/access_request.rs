@@ -2,7 +2,7 @@ use std::collections::HashMap;
 
 use api::organisation::v1 as proto;
 use kernel::{Malformed, Time, Uuid};
-use sea_orm::{Condition, ConnectionTrait, entity::prelude::*};
+use sea_orm::{Condition, entity::prelude::*};
 
 use super::{person, role};
 use crate::domain::{UNDO_TIME, access_request::Deadlines};
@@ -150,7 +150,7 @@ impl Model {
 
 /// Finds the requested roles of many requests, with at most two queries.
 pub(crate) async fn find_roles(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     rows: &[Model],
 ) -> Result<role::ByPlace, DbErr> {
     let places = rows.iter().map(|row| match row.requested_application() {
@@ -192,7 +192,7 @@ pub(crate) fn is_pending(now: Time) -> Condition {
 
 /// Returns the pending requests of a subject at an organisation.
 pub(crate) async fn pending_of(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     requester: Uuid,
     organisation: Uuid,
 ) -> Result<Vec<Model>, DbErr> {

@@ -37,7 +37,7 @@ pub(crate) fn subtree(id: Uuid) -> SelectStatement {
 }
 
 /// Inserts the rows of a new organisation: the ancestors of its parent, one tier further away, and itself.
-pub(crate) async fn insert(tx: &impl ConnectionTrait, id: Uuid, parent: Uuid) -> Result<(), DbErr> {
+pub(crate) async fn insert(tx: &db::Connection, id: Uuid, parent: Uuid) -> Result<(), DbErr> {
     let of_parent = Entity::find()
         .select_only()
         .expr(Expr::value(id))
@@ -55,7 +55,7 @@ pub(crate) async fn insert(tx: &impl ConnectionTrait, id: Uuid, parent: Uuid) ->
     insert_itself(tx, id).await
 }
 
-async fn insert_itself(tx: &impl ConnectionTrait, id: Uuid) -> Result<(), DbErr> {
+async fn insert_itself(tx: &db::Connection, id: Uuid) -> Result<(), DbErr> {
     let itself = Model { organisation_id: id, ancestor_id: id, distance: 0 };
     Entity::insert(itself.into_active_model()).exec_without_returning(tx).await.map(|_| ())
 }
@@ -64,7 +64,7 @@ async fn insert_itself(tx: &impl ConnectionTrait, id: Uuid) -> Result<(), DbErr>
 ///
 /// Call it when an organisation has left the tree of this root. Calls that wait for a lock on the old row
 /// then look for the new root ([`super::organisation::lock_roles`]).
-pub(crate) async fn renew_root(tx: &impl ConnectionTrait, root: Uuid) -> Result<(), DbErr> {
+pub(crate) async fn renew_root(tx: &db::Connection, root: Uuid) -> Result<(), DbErr> {
     Entity::delete_by_id((root, root)).exec(tx).await?;
     insert_itself(tx, root).await
 }
@@ -74,7 +74,7 @@ pub(crate) async fn renew_root(tx: &impl ConnectionTrait, root: Uuid) -> Result<
 /// Each of them loses the ancestors above the moved organisation, and gets the new parent and its ancestors.
 /// Rows between two moved organisations stay as they are.
 pub(crate) async fn move_subtree(
-    tx: &impl ConnectionTrait,
+    tx: &db::Connection,
     id: Uuid,
     new_parent: Uuid,
 ) -> Result<(), DbErr> {

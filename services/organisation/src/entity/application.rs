@@ -4,8 +4,8 @@ use api::organisation::v1 as proto;
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use kernel::{SealKey, Sealed, Time, Uuid};
 use sea_orm::{
-    ConnectionTrait, DatabaseTransaction, ExprTrait as _, FromQueryResult, JoinType,
-    QuerySelect as _, entity::prelude::*, sea_query::LockType,
+    ExprTrait as _, FromQueryResult, JoinType, QuerySelect as _, entity::prelude::*,
+    sea_query::LockType,
 };
 use url::Url;
 
@@ -263,7 +263,7 @@ pub(crate) fn usable() -> Select<Entity> {
 
 /// Finds an application that an organisation can use.
 pub(crate) async fn find_usable(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     id: Uuid,
     organisation: Uuid,
 ) -> Result<Option<UsableApplication>, DbErr> {
@@ -275,7 +275,7 @@ pub(crate) async fn find_usable(
 /// Finds the applications that these organisations can use, with one query. The keys are an organisation and an
 /// application.
 pub(crate) async fn find_usable_at_each(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     places: &[(Uuid, Uuid)],
 ) -> Result<HashMap<(Uuid, Uuid), UsableApplication>, DbErr> {
     #[derive(FromQueryResult)]
@@ -300,7 +300,7 @@ pub(crate) async fn find_usable_at_each(
 
 /// Returns the names of applications.
 pub(crate) async fn names(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     ids: &[Uuid],
 ) -> Result<HashMap<Uuid, String>, DbErr> {
     if ids.is_empty() {
@@ -312,17 +312,14 @@ pub(crate) async fn names(
 
 /// Locks an application's row so that nobody removes it before the transaction ends. Returns false if it does
 /// not exist.
-pub(crate) async fn lock_against_removal(
-    tx: &DatabaseTransaction,
-    id: Uuid,
-) -> Result<bool, DbErr> {
-    Ok(Entity::find_by_id(id).lock(LockType::KeyShare).one(tx).await?.is_some())
+pub(crate) async fn lock_against_removal(tx: &db::Transaction, id: Uuid) -> Result<bool, DbErr> {
+    Ok(Entity::find_by_id(id).lock(LockType::KeyShare).one(&**tx).await?.is_some())
 }
 
 /// Locks an application's row to remove it. Waits for transactions that called [`lock_against_removal`].
 /// Returns false if it does not exist.
-pub(crate) async fn lock_for_removal(tx: &DatabaseTransaction, id: Uuid) -> Result<bool, DbErr> {
-    Ok(Entity::find_by_id(id).lock(LockType::Update).one(tx).await?.is_some())
+pub(crate) async fn lock_for_removal(tx: &db::Transaction, id: Uuid) -> Result<bool, DbErr> {
+    Ok(Entity::find_by_id(id).lock(LockType::Update).one(&**tx).await?.is_some())
 }
 
 #[cfg(test)]

@@ -2,7 +2,7 @@ use std::collections::{HashMap, HashSet};
 
 use api::organisation::v1 as proto;
 use kernel::{Time, Uuid};
-use sea_orm::{ConnectionTrait, ExprTrait as _, JoinType, QuerySelect as _, entity::prelude::*};
+use sea_orm::{ExprTrait as _, JoinType, QuerySelect as _, entity::prelude::*};
 
 use super::{ancestor, application, membership, organisation, person};
 use crate::domain::role::Roles;
@@ -80,7 +80,7 @@ pub(crate) type HeldAccess = HashMap<AccessKey, HashSet<Uuid>>;
 ///
 /// The result can also contain other combinations of the given identifiers.
 pub(crate) async fn held(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     places: &[AccessKey],
 ) -> Result<HeldAccess, DbErr> {
     let mut held = HeldAccess::new();

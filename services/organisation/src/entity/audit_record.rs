@@ -79,7 +79,7 @@ impl Model {
 
 /// Returns the time at which an action was last done to a target in an organisation.
 pub(crate) async fn last_time(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     action: &str,
     target: Uuid,
     organisation: Uuid,
@@ -95,7 +95,7 @@ pub(crate) async fn last_time(
 /// Returns true if, after the identifier `since` was made, a person was added to an organisation or changed there,
 /// or was suspended or removed there or above.
 pub(crate) async fn has_changed_member(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     person: Uuid,
     organisation: Uuid,
     since: Uuid,

@@ -21,7 +21,7 @@ pub(crate) enum Relation {}
 impl ActiveModelBehavior for ActiveModel {}
 
 /// Stores the domains of a directory, unless a later version is stored. Events can overtake each other.
-pub(crate) async fn remember(connection: &impl ConnectionTrait, copy: Model) -> Result<(), DbErr> {
+pub(crate) async fn remember(connection: &db::Connection, copy: Model) -> Result<(), DbErr> {
     let if_newer = OnConflict::column(Column::Id)
         .update_columns([Column::Version, Column::Domains])
         .action_and_where(Expr::col((Entity, Column::Version)).lt(copy.version))
@@ -34,7 +34,7 @@ pub(crate) async fn remember(connection: &impl ConnectionTrait, copy: Model) -> 
 }
 
 /// Returns the domains of all directories.
-pub(crate) async fn domains(connection: &impl ConnectionTrait) -> Result<Vec<String>, DbErr> {
+pub(crate) async fn domains(connection: &db::Connection) -> Result<Vec<String>, DbErr> {
     let all = Entity::find().filter(Column::Domains.ne("")).all(connection).await?;
     Ok(all.iter().flat_map(|it| it.domains.split_whitespace()).map(str::to_owned).collect())
 }

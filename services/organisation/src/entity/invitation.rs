@@ -6,18 +6,23 @@ mod pending;
 use api::organisation::v1 as proto;
 use kernel::{Time, Uuid, fold};
 use sea_orm::{
-    ConnectionTrait, DatabaseTransaction, QueryOrder as _, QuerySelect as _,
+    QueryOrder as _, QuerySelect as _,
     entity::prelude::*,
     sea_query::{LockBehavior, LockType},
 };
+use service::Event;
 
 use super::role;
 use crate::domain::{rights::Giver as DomainGiver, span::Span};
 
-pub(crate) use delivery::{DeliveryState, DeliveryUpdate, apply_delivery_updates, unsent};
+pub(crate) use delivery::{DeliveryState, DeliveryUpdate, apply_delivery_updates, queued, unsent};
 pub(crate) use details::InvitationDetails;
 pub(crate) use filters::{in_delivery_states, in_state, is_in_state, of_source};
 pub(crate) use pending::{PendingInvitation, find_all_pending, find_pending, of_recipients};
+
+/// The events that ask for the mail with a new link.
+pub(crate) const MAIL_EVENTS: [&str; 2] =
+    ["organisation.invitation.created.v1", "organisation.invitation.reissued.v1"];
 
 /// An invitation: it offers roles in an organisation to a mail address.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
@@ -70,6 +75,12 @@ pub(crate) struct Model {
     pub delivery_changed_at: Option<DateTimeUtc>,
     /// The version of the latest delivery update.
     pub delivery_version: i32,
+    /// The event that asked for the mail with the link.
+    pub mail_event_id: Option<Uuid>,
+    /// The issue of that event. Usher 0.2.0 reissues without storing its event, so it can be an earlier one.
+    pub mail_event_issue: i32,
+    /// The next time to reconcile a mail that is still queued. `None` before the first time.
+    pub reconcile_at: Option<DateTimeUtc>,
 }
 
 /// The state of an invitation: `pending → accepted | declined | revoked | expired`.
@@ -116,6 +127,23 @@ impl Model {
     /// The state at a given time.
     pub(crate) fn state_at(&self, now: Time) -> State {
         self.state.at(now, self.expires_at)
+    }
+
+    /// Returns the event that asks for the mail with the current link.
+    pub(crate) fn mail_event(&self) -> Event {
+        let (invitation_id, organisation_id) =
+            (self.id.to_string(), self.organisation_id.to_string());
+        let event = match self.issue {
+            issue @ 1 => {
+                let data = proto::InvitationCreated { invitation_id, organisation_id, issue };
+                Event::required(MAIL_EVENTS[0], self.id, &data)
+            }
+            issue => {
+                let data = proto::InvitationReissued { invitation_id, organisation_id, issue };
+                Event::required(MAIL_EVENTS[1], self.id, &data)
+            }
+        };
+        event.with_id(self.mail_event_id)
     }
 
     /// The validity period of the offered membership.
@@ -185,7 +213,7 @@ impl Model {
 
 /// Finds the offered roles of many invitations, with one query.
 pub(crate) async fn find_roles(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     rows: &[Model],
 ) -> Result<role::ByPlace, DbErr> {
     let places = rows.iter().map(|row| role::RoleSource::Organisation(row.organisation_id));
@@ -195,7 +223,7 @@ pub(crate) async fn find_roles(
 
 /// Finds the roles in applications that many invitations name, with one query if there are any.
 pub(crate) async fn find_application_roles(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     rows: &[Model],
 ) -> Result<role::ByPlace, DbErr> {
     let naming = rows.iter().filter(|row| !row.application_roles.is_empty());
@@ -211,7 +239,7 @@ pub(crate) fn search_name(display_name: &str, email: &str) -> Vec<u8> {
 
 /// Returns a person's language: the one of the newest accepted invitation that names a language.
 pub(crate) async fn language_of(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     invitee: Uuid,
 ) -> Result<Option<String>, DbErr> {
     let accepted = Entity::find()
@@ -236,7 +264,7 @@ pub(crate) fn due(moment: Column, now: Time) -> Select<Entity> {
 ///
 /// It skips rows that another transaction has locked.
 pub(crate) async fn lock_due(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     moment: Column,
     now: Time,
 ) -> Result<Vec<Model>, DbErr> {
@@ -244,7 +272,7 @@ pub(crate) async fn lock_due(
         .order_by_asc(moment)
         .limit(BATCH as u64)
         .lock_with_behavior(LockType::Update, LockBehavior::SkipLocked)
-        .all(tx)
+        .all(&**tx)
         .await
 }
 

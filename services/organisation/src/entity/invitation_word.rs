@@ -1,7 +1,7 @@
 use kernel::{Uuid, fold, words};
 use sea_orm::{
     ActiveValue::Set,
-    ConnectionTrait, QuerySelect as _, QueryTrait as _,
+    QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
     sea_query::{OnConflict, SelectStatement},
 };
@@ -29,7 +29,7 @@ impl ActiveModelBehavior for ActiveModel {}
 
 /// Replaces the words of invitations.
 pub(crate) async fn write(
-    tx: &impl ConnectionTrait,
+    tx: &db::Connection,
     invitations: &[&invitation::Model],
 ) -> Result<(), DbErr> {
     let ids = invitations.iter().map(|it| it.id);
@@ -39,7 +39,7 @@ pub(crate) async fn write(
 
 /// Adds the words of new invitations.
 pub(crate) async fn insert(
-    tx: &impl ConnectionTrait,
+    tx: &db::Connection,
     invitations: &[&invitation::Model],
 ) -> Result<(), DbErr> {
     let mut rows = Vec::new();

@@ -1,8 +1,7 @@
 use api::organisation::v1 as proto;
 use kernel::{Time, Uuid};
 use sea_orm::{
-    Condition, ConnectionTrait, DatabaseTransaction, ExprTrait as _, QuerySelect as _,
-    entity::prelude::*, sea_query::LockType,
+    Condition, ExprTrait as _, QuerySelect as _, entity::prelude::*, sea_query::LockType,
 };
 
 use super::{
@@ -106,7 +105,7 @@ pub(crate) fn is_active(now: Time) -> Condition {
 
 /// Returns the roles of a subject's membership in exactly this organisation, even if it is not active.
 pub(crate) async fn roles(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     organisation: Uuid,
 ) -> Result<Roles, DbErr> {
@@ -121,7 +120,7 @@ pub(crate) async fn roles(
 
 /// Finds a subject's membership, unless it has ended. It may be suspended or begin later.
 pub(crate) async fn find_not_ended(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     organisation: Uuid,
     now: Time,
@@ -133,7 +132,7 @@ pub(crate) async fn find_not_ended(
 /// Returns true if a subject is a member of any organisation under the same root. The platform does not
 /// count.
 pub(crate) async fn belongs_to_tree_of(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     organisation: Uuid,
     now: Time,
@@ -152,7 +151,7 @@ pub(crate) async fn belongs_to_tree_of(
 ///
 /// A call that removes an owner must lock the organisation first ([`organisation::lock_organisation`]).
 pub(crate) async fn has_permanent_owner(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     organisation: Uuid,
     now: Time,
 ) -> Result<bool, DbErr> {
@@ -167,7 +166,7 @@ pub(crate) async fn has_permanent_owner(
 
 /// Returns true if the platform has a permanent owner.
 pub(crate) async fn platform_has_owner(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     now: Time,
 ) -> Result<bool, DbErr> {
     has_permanent_owner(connection, PLATFORM, now).await
@@ -177,10 +176,10 @@ pub(crate) async fn platform_has_owner(
 ///
 /// Returns false if the subject is no member.
 pub(crate) async fn lock_membership(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     subject: Uuid,
     organisation: Uuid,
 ) -> Result<bool, DbErr> {
     let found = Entity::find_by_id((subject, organisation)).lock(LockType::NoKeyUpdate);
-    Ok(found.one(tx).await?.is_some())
+    Ok(found.one(&**tx).await?.is_some())
 }

@@ -6,8 +6,8 @@ use api::organisation::v1 as proto;
 use db::Words;
 use kernel::{Duration, Uuid};
 use sea_orm::{
-    Condition, ConnectionTrait, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _,
-    entity::prelude::*, sea_query::SelectStatement,
+    Condition, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
+    sea_query::SelectStatement,
 };
 
 pub(crate) use self::locks::{lock_organisation, lock_roles, lock_tree};
@@ -96,7 +96,7 @@ pub(crate) const WORDS: Words = Words { table: "organisation_words", owner: "org
 
 impl Model {
     /// Replaces the words by which a search finds the organisation.
-    pub(crate) async fn write_words(&self, tx: &impl ConnectionTrait) -> Result<(), DbErr> {
+    pub(crate) async fn write_words(&self, tx: &db::Connection) -> Result<(), DbErr> {
         // The words of a text are limited in number, and the identifier matters more than the end of a name.
         WORDS.replace(tx, self.id, &format!("{} {}", self.external_id, self.display_name)).await
     }
@@ -185,10 +185,7 @@ pub(crate) fn appearance(chain: &[Model]) -> proto::Appearance {
 }
 
 /// Returns the nearest text for links that do not work: that of an organisation, of one above it, or of the platform.
-pub(crate) async fn help_text(
-    connection: &impl ConnectionTrait,
-    id: Uuid,
-) -> Result<String, DbErr> {
+pub(crate) async fn help_text(connection: &db::Connection, id: Uuid) -> Result<String, DbErr> {
     let to_ancestor =
         Entity::belongs_to(ancestor::Entity).from(Column::Id).to(ancestor::Column::AncestorId);
     let nearest = Entity::find()
@@ -202,9 +199,7 @@ pub(crate) async fn help_text(
 }
 
 /// Returns the platform in its protobuf form.
-pub(crate) async fn platform(
-    connection: &impl ConnectionTrait,
-) -> Result<proto::Organisation, DbErr> {
+pub(crate) async fn platform(connection: &db::Connection) -> Result<proto::Organisation, DbErr> {
     let platform = Entity::find_by_id(PLATFORM).one(connection).await?;
     Ok(platform.map(|it| it.into_proto(Vec::new())).unwrap_or_default())
 }
@@ -229,10 +224,7 @@ pub(crate) fn of_ancestor_row() -> RelationDef {
 }
 
 /// Returns an organisation and all above it up to the root, the nearest first. The platform is not included.
-pub(crate) async fn chain(
-    connection: &impl ConnectionTrait,
-    id: Uuid,
-) -> Result<Vec<Model>, DbErr> {
+pub(crate) async fn chain(connection: &db::Connection, id: Uuid) -> Result<Vec<Model>, DbErr> {
     up_to_platform(id).filter(Column::Id.ne(PLATFORM)).all(connection).await
 }
 
@@ -249,7 +241,7 @@ fn up_to_platform(id: Uuid) -> Select<Entity> {
 /// Returns the [`chain`] of each of many organisations, with two queries. The chain of the platform contains
 /// only itself.
 pub(crate) async fn chains(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     ids: impl IntoIterator<Item = Uuid>,
 ) -> Result<HashMap<Uuid, Vec<Model>>, DbErr> {
     let above = ancestor::Entity::find()
@@ -275,7 +267,7 @@ pub(crate) async fn chains(
 
 /// Returns an external identifier that an organisation has, or one below it, and also one in another tree.
 pub(crate) async fn find_shared_external_id(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     organisation: Uuid,
     other_root: Uuid,
 ) -> Result<Option<String>, DbErr> {
@@ -293,7 +285,7 @@ pub(crate) async fn find_shared_external_id(
 
 /// Returns the names of organisations.
 pub(crate) async fn names(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     ids: &[Uuid],
 ) -> Result<HashMap<Uuid, String>, DbErr> {
     let found =
@@ -303,16 +295,13 @@ pub(crate) async fn names(
 
 /// Returns the identifiers of an organisation and of all above it, the root first. The platform is not
 /// included.
-pub(crate) async fn path(
-    connection: &impl ConnectionTrait,
-    id: Uuid,
-) -> Result<Vec<String>, DbErr> {
+pub(crate) async fn path(connection: &db::Connection, id: Uuid) -> Result<Vec<String>, DbErr> {
     Ok(paths(connection, BTreeSet::from([id])).await?.remove(&id).unwrap_or_default())
 }
 
 /// Returns the [`path`] of each organisation, with one query.
 pub(crate) async fn paths(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     ids: BTreeSet<Uuid>,
 ) -> Result<HashMap<Uuid, Vec<String>>, DbErr> {
     let above = ancestor::Entity::find()
@@ -334,7 +323,7 @@ pub(crate) fn require_not_platform(id: Uuid) -> Result<(), Denied> {
 
 /// Returns the rules for invitations to an organisation.
 pub(crate) async fn invitation_policy(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     id: Uuid,
 ) -> Result<InvitationPolicy, DbErr> {
     let nodes = up_to_platform(id).all(connection).await?;

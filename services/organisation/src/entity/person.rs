@@ -4,7 +4,7 @@ use db::Words;
 use kernel::{Time, Uuid, fold, words};
 use sea_orm::{
     ActiveValue::{NotSet, Set},
-    ConnectionTrait, ExprTrait as _, QuerySelect as _, QueryTrait as _,
+    ExprTrait as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
     sea_query::{Expr, OnConflict, SelectStatement},
 };
@@ -49,7 +49,7 @@ impl Model {
 
 /// Returns people by their identifiers.
 pub(crate) async fn of(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     ids: &[Uuid],
 ) -> Result<HashMap<Uuid, Model>, DbErr> {
     let rows = Entity::find().filter(Column::UserId.is_in(ids.iter().copied())).all(connection);
@@ -58,7 +58,7 @@ pub(crate) async fn of(
 
 /// Returns the identifiers of people by their addresses. It knows only people with a copy here.
 pub(crate) async fn of_emails(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     emails: &[&str],
 ) -> Result<HashMap<String, Uuid>, DbErr> {
     let rows =
@@ -82,10 +82,7 @@ pub(crate) fn named(text: &str) -> SelectStatement {
 }
 
 /// Stores the name and address from a person's access token. Does nothing for a service account.
-pub(crate) async fn remember_caller(
-    tx: &impl ConnectionTrait,
-    caller: &Caller,
-) -> Result<(), DbErr> {
+pub(crate) async fn remember_caller(tx: &db::Connection, caller: &Caller) -> Result<(), DbErr> {
     match &caller.kind {
         CallerKind::Person { email, display_name, .. } => {
             let as_of = caller.issued_at();
@@ -97,7 +94,7 @@ pub(crate) async fn remember_caller(
 
 /// Does what [`remember_caller`] does for each caller. One query is enough if nothing has changed.
 pub(crate) async fn remember_callers(
-    tx: &impl ConnectionTrait,
+    tx: &db::Connection,
     mut callers: Vec<&Caller>,
 ) -> Result<(), DbErr> {
     // All transactions write in the same order, so that they cannot deadlock. The newest token counts.
@@ -123,7 +120,7 @@ pub(crate) async fn remember_callers(
 ///
 /// This locks the row, so that changes of one account are applied one after another.
 pub(crate) async fn suspend(
-    tx: &impl ConnectionTrait,
+    tx: &db::Connection,
     user_id: Uuid,
     is_suspended: bool,
     as_of: Time,
@@ -146,7 +143,7 @@ pub(crate) async fn suspend(
 /// If they have not changed, it writes nothing, so that transactions of the same person do not wait for each
 /// other. An access token can be ten minutes old, so what is older than the copy is ignored.
 pub(crate) async fn remember(
-    tx: &impl ConnectionTrait,
+    tx: &db::Connection,
     user_id: Uuid,
     email: &str,
     display_name: &str,

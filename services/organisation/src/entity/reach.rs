@@ -4,7 +4,7 @@
 
 use kernel::{Time, Uuid};
 use sea_orm::{
-    ConnectionTrait, ExprTrait as _, JoinType, QuerySelect as _, QueryTrait as _,
+    ExprTrait as _, JoinType, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
     sea_query::{Expr, SelectStatement},
 };
@@ -16,7 +16,7 @@ use crate::domain::permission::Permission;
 ///
 /// The subject may lack the permission to see them.
 pub(crate) fn of(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     permission: Permission,
     now: Time,
@@ -33,7 +33,7 @@ pub(crate) fn of(
 /// The index `organisation_ancestors_ancestor` serves it. The cost grows with the number of organisations
 /// found.
 pub(crate) fn of_all(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     permission: Permission,
     now: Time,
@@ -60,7 +60,7 @@ pub(crate) fn of_all(
 ///
 /// Each row costs at most nine probes of two primary keys, however many other roles the subject holds.
 pub(crate) fn row(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     permission: Permission,
     now: Time,
@@ -77,7 +77,7 @@ pub(crate) fn row(
 /// Returns true if a subject has a permission at an organisation or anywhere below it. Archived organisations
 /// do not count.
 pub(crate) async fn into(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     permission: Permission,
     organisation: Uuid,
@@ -94,7 +94,7 @@ pub(crate) async fn into(
 /// Returns true if a subject can decide on access requests at any organisation. Archived organisations count,
 /// too.
 pub(crate) async fn decides_anywhere(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     now: Time,
 ) -> Result<bool, DbErr> {
@@ -104,7 +104,7 @@ pub(crate) async fn decides_anywhere(
 
 /// Selects the organisations where a subject has a permission, once for each role that gives it.
 fn given(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     permission: Permission,
     now: Time,
@@ -119,7 +119,7 @@ fn given(
 
 /// Selects the subject's active roles that have a permission. [`role::allowing`] says what the query needs.
 fn held(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     permission: Permission,
     now: Time,

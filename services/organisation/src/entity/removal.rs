@@ -40,7 +40,7 @@ pub(crate) fn undoable(organisation: Uuid, now: Time) -> Select<Entity> {
 }
 
 /// Deletes the removals that nobody can undo any more.
-pub(crate) async fn prune(connection: &impl ConnectionTrait, now: Time) -> Result<(), DbErr> {
+pub(crate) async fn prune(connection: &db::Connection, now: Time) -> Result<(), DbErr> {
     let old = Entity::delete_many().filter(Column::RemovedAt.lte(now - UNDO_TIME));
     old.exec(connection).await.map(drop)
 }

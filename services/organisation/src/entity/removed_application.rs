@@ -23,7 +23,7 @@ pub(crate) enum Relation {}
 impl ActiveModelBehavior for ActiveModel {}
 
 /// Deletes the rows whose last callback was lost.
-pub(crate) async fn prune(connection: &impl ConnectionTrait, now: Time) -> Result<(), DbErr> {
+pub(crate) async fn prune(connection: &db::Connection, now: Time) -> Result<(), DbErr> {
     let old = Entity::delete_many().filter(Column::RemovedAt.lte(now - MAX_AGE));
     old.exec(connection).await.map(drop)
 }

@@ -3,7 +3,7 @@ mod by_place;
 use api::organisation::v1 as proto;
 use kernel::{Fields, Uuid};
 use sea_orm::{
-    Condition, ConnectionTrait, ExprTrait as _, QuerySelect as _, QueryTrait as _,
+    Condition, ExprTrait as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
     sea_query::{Alias, Expr, Query},
 };
@@ -157,7 +157,7 @@ pub(crate) fn of_application(application: Uuid) -> Select<Entity> {
 
 /// Finds roles by their keys within a selection. Every unknown key is a violation of `field[index]`.
 pub(crate) async fn find(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     among: Select<Entity>,
     field: &str,
     keys: &[RoleKey],
@@ -179,7 +179,7 @@ pub(crate) async fn find(
 
 /// Finds a role by its key within a selection.
 pub(crate) async fn find_one(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     among: Select<Entity>,
     key: &RoleKey,
 ) -> Result<Option<Role>, DbErr> {
@@ -224,7 +224,7 @@ pub(crate) fn user_bits() -> Expr {
 
 /// Finds the roles whose keys a row stores, separated by spaces. `None` if one of them no longer exists.
 pub(crate) async fn find_stored(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     among: Select<Entity>,
     keys: &str,
 ) -> Result<Option<Roles>, DbErr> {
@@ -234,7 +234,7 @@ pub(crate) async fn find_stored(
 
 /// Returns roles by their identifiers.
 pub(crate) async fn by_id(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     ids: impl IntoIterator<Item = Uuid>,
 ) -> Result<Roles, DbErr> {
     let rows = Entity::find().filter(Column::Id.is_in(ids)).all(connection).await?;

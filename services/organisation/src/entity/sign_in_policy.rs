@@ -5,8 +5,8 @@ mod person;
 use api::organisation::v1 as proto;
 use kernel::Uuid;
 use sea_orm::{
-    ColumnTrait, ConnectionTrait, DbErr, EntityTrait, ExprTrait, FromQueryResult, JoinType,
-    QueryFilter, QueryOrder, QuerySelect, Select, sea_query::Expr,
+    ColumnTrait, DbErr, EntityTrait, ExprTrait, FromQueryResult, JoinType, QueryFilter, QueryOrder,
+    QuerySelect, Select, sea_query::Expr,
 };
 
 pub(crate) use self::person::{Demands, of_person};
@@ -17,20 +17,17 @@ use super::{
 use crate::domain::sign_in_policy::{INHERIT, Setting, Settings, SignInPolicy};
 
 /// Returns the policy that applies at an organisation.
-pub(crate) async fn at(connection: &impl ConnectionTrait, id: Uuid) -> Result<SignInPolicy, DbErr> {
+pub(crate) async fn at(connection: &db::Connection, id: Uuid) -> Result<SignInPolicy, DbErr> {
     find(connection, ancestor::Column::OrganisationId.eq(id)).await
 }
 
 /// Returns the policy that an organisation inherits.
-pub(crate) async fn above(
-    connection: &impl ConnectionTrait,
-    id: Uuid,
-) -> Result<SignInPolicy, DbErr> {
+pub(crate) async fn above(connection: &db::Connection, id: Uuid) -> Result<SignInPolicy, DbErr> {
     find(connection, ancestor::Column::OrganisationId.eq(id).and(ancestor::Column::Distance.gt(0)))
         .await
 }
 
-async fn find(connection: &impl ConnectionTrait, path: Expr) -> Result<SignInPolicy, DbErr> {
+async fn find(connection: &db::Connection, path: Expr) -> Result<SignInPolicy, DbErr> {
     let rows = settings_above().filter(path).into_model::<SettingsRow>().all(connection).await?;
     Ok(rows.iter().map(SettingsRow::settings).fold(SignInPolicy::default(), SignInPolicy::below))
 }

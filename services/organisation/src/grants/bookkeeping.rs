@@ -1,13 +1,13 @@
 //! The columns of a membership that no grantor decides: the copy of the account, the timer, and the consent.
 
 use kernel::{Uuid, fold};
-use sea_orm::{ConnectionTrait, ExprTrait as _, UpdateMany, entity::prelude::*, sea_query::Expr};
+use sea_orm::{ExprTrait as _, UpdateMany, entity::prelude::*, sea_query::Expr};
 
 use crate::entity::membership::{Column, Entity, Model};
 
 /// Copies the suspension of an account to its memberships.
 pub(crate) async fn copy_suspension(
-    tx: &impl ConnectionTrait,
+    tx: &db::Connection,
     user: Uuid,
     is_suspended: bool,
 ) -> Result<(), DbErr> {
@@ -19,7 +19,7 @@ pub(crate) async fn copy_suspension(
 
 /// Copies the name of an account to its memberships, because lists of members are ordered by it.
 pub(crate) async fn copy_name(
-    tx: &impl ConnectionTrait,
+    tx: &db::Connection,
     subject: Uuid,
     display_name: &str,
 ) -> Result<(), DbErr> {
@@ -30,13 +30,13 @@ pub(crate) async fn copy_name(
 }
 
 /// Sets the timer of a membership that has begun to its end.
-pub(crate) async fn schedule_end(tx: &impl ConnectionTrait, member: &Model) -> Result<(), DbErr> {
+pub(crate) async fn schedule_end(tx: &db::Connection, member: &Model) -> Result<(), DbErr> {
     let scheduled = update(member).col_expr(Column::NextChangeAt, Expr::value(member.expires_at));
     scheduled.exec(tx).await.map(drop)
 }
 
 /// Notes that a member has agreed to their membership. See [`Model::lacks_consent`].
-pub(crate) async fn note_consent(tx: &impl ConnectionTrait, member: &Model) -> Result<(), DbErr> {
+pub(crate) async fn note_consent(tx: &db::Connection, member: &Model) -> Result<(), DbErr> {
     let agreed = Entity::update_many()
         .col_expr(Column::LacksConsent, Expr::value(false))
         .filter(Column::SubjectId.eq(member.subject_id))

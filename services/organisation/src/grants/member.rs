@@ -1,7 +1,7 @@
 use kernel::{Time, Uuid};
 use sea_orm::{
-    ConnectionTrait, DatabaseTransaction, FromQueryResult, JoinType, QueryOrder as _,
-    QuerySelect as _, entity::prelude::*, sea_query::LockType,
+    FromQueryResult, JoinType, QueryOrder as _, QuerySelect as _, entity::prelude::*,
+    sea_query::LockType,
 };
 
 use super::{Holding, holding::Access};
@@ -45,7 +45,7 @@ struct AccessRow {
 impl Member {
     /// Reads a membership, to find out which changes would be allowed. `None` if the subject is no member.
     pub(crate) async fn read(
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         subject: Uuid,
         organisation: Uuid,
     ) -> Result<Option<Self>, DbErr> {
@@ -54,7 +54,7 @@ impl Member {
 
     /// Reads a membership, and locks it until the transaction ends. `None` if the subject is no member.
     pub(crate) async fn lock(
-        tx: &DatabaseTransaction,
+        tx: &db::Transaction,
         subject: Uuid,
         organisation: Uuid,
     ) -> Result<Option<Self>, DbErr> {
@@ -71,7 +71,7 @@ impl Member {
     }
 
     async fn find(
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         query: Select<Entity>,
     ) -> Result<Option<Self>, DbErr> {
         let Some(row) = query.one(connection).await? else { return Ok(None) };

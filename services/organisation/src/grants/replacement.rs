@@ -1,6 +1,6 @@
 use kernel::Uuid;
 use sea_orm::{
-    DatabaseTransaction, ExprTrait as _, QuerySelect as _, QueryTrait as _,
+    ExprTrait as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
     sea_query::{Expr, Query},
 };
@@ -10,11 +10,7 @@ use crate::entity::{ancestor, application_access, membership, membership_role};
 
 impl Replacement {
     /// Exchanges a role for the members of an organisation, and of those below it.
-    pub(crate) async fn write_below(
-        &self,
-        tx: &DatabaseTransaction,
-        top: Uuid,
-    ) -> Result<(), DbErr> {
+    pub(crate) async fn write_below(&self, tx: &db::Transaction, top: Uuid) -> Result<(), DbErr> {
         use membership_role::Column as HeldRole;
         let is_held = HeldRole::RoleId
             .eq(self.old())
@@ -36,13 +32,13 @@ impl Replacement {
         membership::Entity::update_many()
             .col_expr(membership::Column::Version, Expr::col(membership::Column::Version).add(1))
             .filter(Expr::tuple(key).in_subquery(holders.into_query()))
-            .exec(tx)
+            .exec(&**tx)
             .await?;
-        membership_role::Entity::delete_many().filter(is_held).exec(tx).await.map(drop)
+        membership_role::Entity::delete_many().filter(is_held).exec(&**tx).await.map(drop)
     }
 
     /// Exchanges a role of an application for all who have it.
-    pub(crate) async fn write_access(&self, tx: &DatabaseTransaction) -> Result<(), DbErr> {
+    pub(crate) async fn write_access(&self, tx: &db::Transaction) -> Result<(), DbErr> {
         use application_access::Column as Access;
         let holders = Query::select()
             .columns([Access::SubjectId, Access::OrganisationId, Access::ApplicationId])
@@ -66,6 +62,6 @@ impl Replacement {
             .to_owned();
         tx.execute(&insert).await?;
         let old = application_access::Entity::delete_many().filter(Access::RoleId.eq(self.old()));
-        old.exec(tx).await.map(drop)
+        old.exec(&**tx).await.map(drop)
     }
 }

@@ -1,6 +1,6 @@
 use kernel::{Time, Uuid, fold};
 use sea_orm::{
-    DatabaseTransaction, IntoActiveModel as _, QuerySelect as _,
+    IntoActiveModel as _, QuerySelect as _,
     entity::prelude::*,
     sea_query::{Expr, LockType, OnConflict},
 };
@@ -14,7 +14,7 @@ use crate::entity::{
 
 impl Grant {
     /// Writes the change. Returns false, and writes nothing, if another call has created or changed the membership.
-    pub(crate) async fn write(&self, tx: &DatabaseTransaction, now: Time) -> Result<bool, DbErr> {
+    pub(crate) async fn write(&self, tx: &db::Transaction, now: Time) -> Result<bool, DbErr> {
         let after = self.holding();
         let nothing = Holding::default();
         let (key, before, is_written) = match self.target() {
@@ -41,13 +41,13 @@ impl Grant {
 }
 
 async fn insert(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     new: &NewMember,
     holding: &Holding,
     now: Time,
 ) -> Result<bool, DbErr> {
     // The lock waits for a change of the account, and makes the next one wait.
-    let person = person::Entity::find_by_id(new.subject).lock(LockType::Share).one(tx).await?;
+    let person = person::Entity::find_by_id(new.subject).lock(LockType::Share).one(&**tx).await?;
     let row = membership::Model {
         subject_id: new.subject,
         organisation_id: new.organisation,
@@ -64,11 +64,11 @@ async fn insert(
         created_at: new.joined_at,
     };
     let insert = membership::Entity::insert(row.into_active_model()).on_conflict(ignore());
-    Ok(insert.exec_without_returning(tx).await? == 1)
+    Ok(insert.exec_without_returning(&**tx).await? == 1)
 }
 
 async fn save(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     row: &membership::Model,
     before: &Holding,
     after: &Holding,
@@ -81,11 +81,11 @@ async fn save(
             .col_expr(Column::ExpiresAt, Expr::value(after.span.expires_at))
             .col_expr(Column::NextChangeAt, Expr::value(after.span.next_change(now)));
     }
-    Ok(update.exec(tx).await?.rows_affected == 1)
+    Ok(update.exec(&**tx).await?.rows_affected == 1)
 }
 
 async fn delete_roles(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     (subject, organisation): (Uuid, Uuid),
     lost: &Holding,
 ) -> Result<(), DbErr> {
@@ -94,7 +94,7 @@ async fn delete_roles(
             .filter(membership_role::Column::SubjectId.eq(subject))
             .filter(membership_role::Column::OrganisationId.eq(organisation))
             .filter(membership_role::Column::RoleId.is_in(lost.roles.iter().map(|role| role.id)))
-            .exec(tx)
+            .exec(&**tx)
             .await?;
     }
     if !lost.access.is_empty() {
@@ -103,14 +103,14 @@ async fn delete_roles(
             .filter(application_access::Column::SubjectId.eq(subject))
             .filter(application_access::Column::OrganisationId.eq(organisation))
             .filter(application_access::Column::RoleId.is_in(roles.map(|role| role.id)))
-            .exec(tx)
+            .exec(&**tx)
             .await?;
     }
     Ok(())
 }
 
 async fn insert_roles(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     (subject_id, organisation_id): (Uuid, Uuid),
     added: &Holding,
     now: Time,
@@ -121,7 +121,7 @@ async fn insert_roles(
                 .into_active_model()
         });
         let insert = membership_role::Entity::insert_many(rows).on_conflict(ignore());
-        insert.exec_without_returning(tx).await?;
+        insert.exec_without_returning(&**tx).await?;
     }
     for (application_id, access) in &added.access {
         let rows = access.roles.iter().map(|role| {
@@ -135,7 +135,7 @@ async fn insert_roles(
             row.into_active_model()
         });
         let insert = application_access::Entity::insert_many(rows).on_conflict(ignore());
-        insert.exec_without_returning(tx).await?;
+        insert.exec_without_returning(&**tx).await?;
     }
     Ok(())
 }

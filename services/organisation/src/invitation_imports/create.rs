@@ -88,7 +88,7 @@ pub(crate) async fn create(
     // Two uploads at the same time must not exceed the limit.
     organisation::lock_organisation(&change, organisation).await?;
     let existing = Entity::find().filter(Column::OrganisationId.eq(organisation));
-    if existing.count(&*change).await? >= MAX_IMPORTS {
+    if existing.count(change.connection()).await? >= MAX_IMPORTS {
         return Err(Error::TooManyImports);
     }
     let mut import = Model {
@@ -118,15 +118,19 @@ pub(crate) async fn create(
     for row in &file.rows {
         *import.rows_in(row.state) += 1;
     }
-    Entity::insert(import.clone().into_active_model()).exec_without_returning(&*change).await?;
+    Entity::insert(import.clone().into_active_model())
+        .exec_without_returning(change.connection())
+        .await?;
     let mut rows = file.rows.into_iter().map(|row| row.into_active_model()).peekable();
     while rows.peek().is_some() {
         let some = rows.by_ref().take(ROWS_PER_INSERT);
-        invitation_import_row::Entity::insert_many(some).exec_without_returning(&*change).await?;
+        invitation_import_row::Entity::insert_many(some)
+            .exec_without_returning(change.connection())
+            .await?;
     }
     // The rows are checked and invited in the name of this person, who may be unknown here so far.
-    person::remember_caller(&*change, call).await?;
+    person::remember_caller(&change, call).await?;
     change.record(Record::of("invitation_import", id, organisation)).await?;
-    let invitation_import = to_proto(service, &*change, import).await?;
+    let invitation_import = to_proto(service, &change, import).await?;
     change.commit(CreateInvitationImportResponse { invitation_import }).await
 }

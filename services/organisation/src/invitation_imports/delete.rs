@@ -19,7 +19,7 @@ pub(crate) async fn delete(
 
     let change = service.begin(call).await?;
     let import = lock_visible_to(service, &change, id, call).await?;
-    Entity::delete_by_id(id).exec(&*change).await?;
+    Entity::delete_by_id(id).exec(change.connection()).await?;
     change.record(Record::of("invitation_import", id, import.organisation_id)).await?;
     change.commit(DeleteInvitationImportResponse {}).await
 }

@@ -20,7 +20,7 @@ const MAX_ORGANISATIONS: usize = 100_000;
 /// Loads the roles of an organisation. `with_organisations` adds itself and those below it, unless they are
 /// archived.
 pub(crate) async fn load(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     organisation: Uuid,
     with_organisations: bool,
 ) -> Result<Directory, Error> {

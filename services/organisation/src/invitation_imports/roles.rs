@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use api::organisation::v1::InvitationImportRoleCount;
-use sea_orm::{DatabaseTransaction, QuerySelect as _, entity::prelude::*, sea_query::Expr};
+use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::Expr};
 
 use crate::entity::{
     invitation_import,
@@ -12,7 +12,7 @@ use crate::entity::{
 
 /// Counts the invitable rows of an import by their roles.
 pub(crate) async fn count(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     import: Uuid,
 ) -> Result<Vec<InvitationImportRoleCount>, DbErr> {
     let groups = Entity::find()
@@ -41,7 +41,7 @@ pub(crate) async fn count(
 
 /// Confirms or refuses the rows that need a confirmation. The caller has locked the import, and stores it.
 pub(crate) async fn decide(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     import: &mut invitation_import::Model,
     is_confirmed: bool,
 ) -> Result<(), DbErr> {
@@ -51,13 +51,13 @@ pub(crate) async fn decide(
         .filter(Column::State.eq(State::Invitable))
         .filter(Column::NeedsConfirmation.eq(true));
     if is_confirmed {
-        return rows.exec(tx).await.map(|_| ());
+        return rows.exec(&**tx).await.map(|_| ());
     }
     let refusal = rows
         .col_expr(Column::State, Expr::value(State::Refused))
         .col_expr(Column::Reason, Expr::value("UNCONFIRMED"))
         .col_expr(Column::Message, Expr::value("the role was not confirmed"));
-    let refused = i32::try_from(refusal.exec(tx).await?.rows_affected).unwrap_or_default();
+    let refused = i32::try_from(refusal.exec(&**tx).await?.rows_affected).unwrap_or_default();
     import.invitable_rows -= refused;
     import.refused_rows += refused;
     Ok(())

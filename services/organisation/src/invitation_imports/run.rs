@@ -4,7 +4,7 @@ use api::{
 };
 use kernel::{Duration, EmailAddress};
 use sea_orm::{
-    DatabaseTransaction, IntoActiveModel as _, QueryOrder as _, QuerySelect as _,
+    IntoActiveModel as _, QueryOrder as _, QuerySelect as _,
     entity::prelude::*,
     sea_query::{Expr, LockType, OnConflict},
 };
@@ -87,8 +87,8 @@ pub(crate) async fn claim(service: &Organisations) -> Result<Option<Model>, DbEr
 }
 
 /// Locks a claimed import. `None` if it was stopped or deleted since, or another instance has taken over.
-async fn lock_claimed(tx: &DatabaseTransaction, claimed: &Model) -> Result<Option<Model>, DbErr> {
-    let found = Entity::find_by_id(claimed.id).lock(LockType::NoKeyUpdate).one(tx).await?;
+async fn lock_claimed(tx: &db::Transaction, claimed: &Model) -> Result<Option<Model>, DbErr> {
+    let found = Entity::find_by_id(claimed.id).lock(LockType::NoKeyUpdate).one(&**tx).await?;
     Ok(found.filter(|it| (it.batches, it.state) == (claimed.batches, claimed.state)))
 }
 
@@ -151,7 +151,7 @@ impl Batch {
         let Self { call, from, mut stored, mut rows, wanted, accounts } = self;
         let change = service.begin(&call).await?;
         let Some(mut import) = lock_claimed(&change, claimed).await? else { return Ok(()) };
-        let rights = service.rights(&call, &*change, import.organisation_id).await?;
+        let rights = service.rights(&call, &change, import.organisation_id).await?;
         if let Err(denied) = rights.require_at_known(Permission::InvitationsCreate) {
             return stop(change, import, &denied.into()).await;
         }
@@ -178,7 +178,7 @@ impl Batch {
             import.state = if is_ready { State::Ready } else { State::Finished };
             import.next_batch_at = None;
         }
-        Entity::update(import.into_active_model().reset_all()).exec(&*change).await?;
+        Entity::update(import.into_active_model().reset_all()).exec(change.connection()).await?;
         change.commit(()).await?;
         if from == RowState::Invitable {
             for row in done {
@@ -224,7 +224,7 @@ fn apply(stored: &mut import_row::Model, row: &Row, result: &ImportInvitationsRe
 }
 
 /// Stores the outcomes of rows in one statement.
-async fn save(tx: &DatabaseTransaction, rows: Vec<import_row::Model>) -> Result<(), DbErr> {
+async fn save(tx: &db::Transaction, rows: Vec<import_row::Model>) -> Result<(), DbErr> {
     use import_row::Column::{Id, InvitationId, Message, Reason, Roles, State, WrongColumn};
     if rows.is_empty() {
         return Ok(());
@@ -234,7 +234,7 @@ async fn save(tx: &DatabaseTransaction, rows: Vec<import_row::Model>) -> Result<
         .to_owned();
     let rows = rows.into_iter().map(|row| row.into_active_model());
     let insert = import_row::Entity::insert_many(rows).on_conflict(exists);
-    insert.exec_without_returning(tx).await.map(|_| ())
+    insert.exec_without_returning(&**tx).await.map(|_| ())
 }
 
 /// Stops an import whose inviter may no longer invite.
@@ -243,7 +243,7 @@ async fn stop(change: Change<'_>, mut import: Model, why: &Error) -> Result<(), 
     (import.state, import.next_batch_at) = (State::Stopped, None);
     import.stop_reason = reason.to_owned();
     let record = Record::of("invitation_import", import.id, import.organisation_id);
-    Entity::update(import.into_active_model().reset_all()).exec(&*change).await?;
+    Entity::update(import.into_active_model().reset_all()).exec(change.connection()).await?;
     change.record_as_usher(STOP, record.detail(format!("reason={reason}"))).await?;
     change.commit(()).await
 }

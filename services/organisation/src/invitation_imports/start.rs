@@ -45,10 +45,10 @@ pub(crate) async fn start(
         import.batches += 1;
         import.next_batch_at = Some(change.now);
         let row = import.clone().into_active_model().reset_all();
-        Entity::update(row).exec(&*change).await?;
-        person::remember_caller(&*change, call).await?;
+        Entity::update(row).exec(change.connection()).await?;
+        person::remember_caller(&change, call).await?;
         change.record(Record::of("invitation_import", id, import.organisation_id)).await?;
     }
-    let invitation_import = to_proto(service, &*change, import).await?;
+    let invitation_import = to_proto(service, &change, import).await?;
     change.commit(StartInvitationImportResponse { invitation_import }).await
 }

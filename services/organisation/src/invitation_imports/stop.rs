@@ -30,11 +30,11 @@ pub(crate) async fn stop(
             import.state = State::Stopped;
             (import.next_batch_at, import.paused_until) = (None, None);
             let row = import.clone().into_active_model().reset_all();
-            Entity::update(row).exec(&*change).await?;
+            Entity::update(row).exec(change.connection()).await?;
             change.record(Record::of("invitation_import", id, import.organisation_id)).await?;
         }
         state => return Err(Error::ImportNotReady { state: state.as_str() }),
     }
-    let invitation_import = to_proto(service, &*change, import).await?;
+    let invitation_import = to_proto(service, &change, import).await?;
     change.commit(StopInvitationImportResponse { invitation_import }).await
 }

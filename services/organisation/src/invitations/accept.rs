@@ -55,7 +55,7 @@ pub(crate) async fn accept(
     let change = service.begin(call).await?;
     organisation::lock_roles(&change, offered.organisation_id, false).await?;
     let Some(mut found) = set_accepted(&change, call.subject, id).await? else {
-        let found = invitation::Entity::find_by_id(id).one(&*change).await?;
+        let found = invitation::Entity::find_by_id(id).one(change.connection()).await?;
         let found = found.ok_or(Error::InvitationNotFound)?;
         joining::require_invitee(service, &change, call, &found).await?;
         let state = found.state_at(change.now);
@@ -76,7 +76,7 @@ pub(crate) async fn accept(
         return Err(Error::DirectoryRequired);
     }
     call.require_strength(sign_in.strength())?;
-    person::remember_caller(&*change, call).await?;
+    person::remember_caller(&change, call).await?;
     publish_settled(&change, &found, State::Accepted).await?;
     if policy.approval_required() {
         found.access_request_id =
@@ -99,12 +99,12 @@ async fn finish(
     let begins_later = found.membership_valid_from.is_some_and(|from| from > now);
     let is_member = found.access_request_id.is_none() && !begins_later;
     let application = match found.application_id.filter(|_| is_member) {
-        Some(id) => application::find_usable(&*change, id, found.organisation_id).await?,
+        Some(id) => application::find_usable(&change, id, found.organisation_id).await?,
         None => None,
     };
     let landing_url = application.and_then(|it| it.application.landing_url(&service.public_url));
     let organisation =
-        organisation::Entity::find_by_id(found.organisation_id).one(&*change).await?;
+        organisation::Entity::find_by_id(found.organisation_id).one(change.connection()).await?;
     let answer = AcceptInvitationResponse {
         invitation: Some(for_invitee(found.into_proto(now))),
         redirect_url: landing_url.unwrap_or_default(),
@@ -129,7 +129,7 @@ async fn set_accepted(
         .filter(Column::InviteeId.eq(invitee))
         .filter(Column::State.eq(State::Pending))
         .filter(Column::ExpiresAt.gt(change.now))
-        .exec_with_returning(&**change)
+        .exec_with_returning(change.connection())
         .await?;
     Ok(accepted.pop())
 }
@@ -160,7 +160,7 @@ async fn evaluate(
     let offered = [invitation::Model { state: State::Pending, ..found.clone() }];
     let inviters =
         InviterRights::from([((found.inviter_id, found.organisation_id), inviter.clone())]);
-    let evaluated = acceptance::evaluate(&**change, &offered, &inviters, change.now).await?.pop();
+    let evaluated = acceptance::evaluate(change, &offered, &inviters, change.now).await?.pop();
     evaluated.unwrap_or(Err(Error::InvitationNotFound))
 }
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use api::organisation::v1 as proto;
 use kernel::{EmailAddress, Time, Uuid};
-use sea_orm::{ConnectionTrait, entity::prelude::*};
+use sea_orm::entity::prelude::*;
 
 use super::{joining::is_first_approver, offer::ResolvedOffer};
 use crate::{
@@ -66,7 +66,7 @@ struct Facts {
 /// - The roles exist.
 /// - The inviter may still offer all of it, until the end of the membership.
 pub(crate) async fn evaluate(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     offers: &[Model],
     inviters: &InviterRights,
     now: Time,
@@ -92,7 +92,7 @@ pub(crate) fn grantor_of<'a>(offer: &Model, rights: &'a Rights) -> Grantor<'a> {
 /// Converts invitations to their API form, with the names of the roles. Each shows the obstacle that prevents
 /// its acceptance, if there is one. With a call, each also says what its caller may do.
 pub(crate) async fn build_protos(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     rows: Vec<Model>,
     call: Option<&Call>,
     now: Time,
@@ -157,7 +157,7 @@ pub(crate) fn for_invitee(invitation: proto::Invitation) -> proto::Invitation {
 
 /// Converts one invitation to its API form. See [`build_protos`].
 pub(crate) async fn build_proto(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     row: Model,
     call: Option<&Call>,
     now: Time,
@@ -166,7 +166,7 @@ pub(crate) async fn build_proto(
 }
 
 impl Facts {
-    async fn read(connection: &impl ConnectionTrait, offers: &[Model]) -> Result<Self, DbErr> {
+    async fn read(connection: &db::Connection, offers: &[Model]) -> Result<Self, DbErr> {
         let organisations: BTreeSet<_> = offers.iter().map(|it| it.organisation_id).collect();
         let chains = organisation::chains(connection, organisations.iter().copied()).await?;
         let members = membership::Entity::find()
@@ -200,7 +200,7 @@ impl Facts {
     /// Loads the applications, and the default roles of those that are assigned on invitation.
     async fn read_applications(
         &mut self,
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         offers: &[Model],
     ) -> Result<(), DbErr> {
         let places = offers.iter().filter_map(|it| Some((it.organisation_id, it.application_id?)));

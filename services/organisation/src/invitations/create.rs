@@ -180,7 +180,7 @@ async fn store_all(
         answers.extend(key.zip(outcome.as_ref().ok()).map(|(key, it)| (key, it.encode_to_vec())));
         outcomes.push((outcome.is_ok() || key.is_none()).then_some(outcome));
     }
-    db::request::insert_answered(change.tx(), answers, change.now).await?;
+    db::request::insert_answered(&change, answers, change.now).await?;
     // A commit without an answer may have succeeded, so its calls do not run again.
     if let Err(error) = change.commit_as_usher().await {
         return Ok(outcomes.iter().map(|_| Some(Err(error.clone().into()))).collect());

@@ -32,7 +32,7 @@ pub(crate) async fn decline(
     let change = service.begin(call).await?;
     let now = change.now;
     let declined = settlement::decline(&change, id, Column::InviteeId.eq(call.subject)).await?;
-    let found = invitation::Entity::find_by_id(id).one(&*change).await?;
+    let found = invitation::Entity::find_by_id(id).one(change.connection()).await?;
     let found = found.ok_or(Error::InvitationNotFound)?;
     if !declined {
         joining::require_invitee(service, &change, call, &found).await?;

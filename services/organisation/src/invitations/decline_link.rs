@@ -24,7 +24,7 @@ pub(crate) async fn decline_link(
     let change = service.begin_as_usher("invitations.decline").await?;
     let latest = invitation::Column::Issue.eq(sealed.generation);
     let declined = settlement::decline(&change, sealed.id, latest).await?;
-    let found = invitation::Entity::find_by_id(sealed.id).one(&*change).await?;
+    let found = invitation::Entity::find_by_id(sealed.id).one(change.connection()).await?;
     let found = found.filter(|found| found.issue == sealed.generation).ok_or(Error::LinkInvalid)?;
     let state = found.state_at(change.now);
     if declined {

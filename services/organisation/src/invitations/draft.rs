@@ -286,6 +286,8 @@ impl Draft {
             created_at: now,
             updated_at: now,
             delivery_state: Some(DeliveryState::Queued),
+            mail_event_id: Some(service.clock.new_id()),
+            mail_event_issue: 1,
             ..Default::default()
         })
     }

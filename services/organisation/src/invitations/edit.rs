@@ -46,12 +46,11 @@ pub(crate) async fn apply(
     let organisation = found.organisation_id;
     rights.require(Permission::InvitationsUpdate)?;
     let offer = read_offer(change, found, &wanted, &mask, &mut fields).await?;
-    let resolved = offer.resolve(&**change, organisation, &mut fields, "invitation.").await?;
+    let resolved = offer.resolve(change, organisation, &mut fields, "invitation.").await?;
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
     }
-    let before =
-        role::find_stored(&**change, role::assignable_at(organisation), &found.roles).await?;
+    let before = role::find_stored(change, role::assignable_at(organisation), &found.roles).await?;
     let before = before.ok_or(Error::RoleNotFound)?;
     rights.require_to_give(&before, call.giver(), found.membership_expires_at)?;
     resolved.clone().authorise(&call.grantor(rights, found.invitee_id), offer.span.expires_at)?;
@@ -64,9 +63,9 @@ pub(crate) async fn apply(
     }
     let application_roles = offer.named_access(&resolved);
     let member = (found.invitee_id, organisation);
-    let held = membership::roles_not_ended(&**change, &[member], now).await?;
+    let held = membership::roles_not_ended(change, &[member], now).await?;
     let place = offer.application.map(|id| (found.invitee_id, organisation, id));
-    let access = application_access::held(&**change, place.as_slice()).await?;
+    let access = application_access::held(change, place.as_slice()).await?;
     let has_access =
         place.is_none_or(|it| application_access::includes(&access, it, &application_roles));
     if has_access && resolved.roles.are_among(held.get(&member)) {
@@ -85,7 +84,7 @@ pub(crate) async fn apply(
         ..offer.apply_to(found.clone())
     };
     save(change, found, &changed).await?;
-    person::remember_caller(&**change, call).await?;
+    person::remember_caller(change, call).await?;
     let id = found.id;
     let event = InvitationUpdated {
         invitation_id: id.to_string(),
@@ -117,7 +116,7 @@ async fn read_offer(
     }
     offer.check(fields, "invitation.");
     // An invitation from before the rule can still be changed in other ways.
-    let policy = organisation::invitation_policy(&**change, found.organisation_id).await?;
+    let policy = organisation::invitation_policy(change, found.organisation_id).await?;
     offer.require(policy.required_fields().filter(|field| names(field)), fields, "invitation.");
     Ok(offer)
 }
@@ -133,13 +132,13 @@ async fn save(
         .filter(Column::Id.eq(found.id))
         .filter(Column::Version.eq(found.version))
         .filter(Column::State.eq(State::Pending))
-        .exec(&**change)
+        .exec(change.connection())
         .await?;
     if written.rows_affected != 1 {
         return Err(Error::EtagMismatch);
     }
     if found.display_name != changed.display_name {
-        invitation_word::write(&**change, &[changed]).await?;
+        invitation_word::write(change, &[changed]).await?;
     }
     Ok(())
 }

@@ -1,13 +1,13 @@
 //! The application to which an accepted invitation has led.
 
 use kernel::Time;
-use sea_orm::{ConnectionTrait, entity::prelude::*};
+use sea_orm::entity::prelude::*;
 
 use crate::entity::{application, application_access, invitation, membership};
 
 /// Returns the application of an accepted invitation, if the person is an active member and can enter it.
 pub(crate) async fn find_entered(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     accepted: &invitation::Model,
     now: Time,
 ) -> Result<Option<application::Model>, DbErr> {

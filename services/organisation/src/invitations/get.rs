@@ -1,6 +1,6 @@
 use api::organisation::v1::{GetInvitationRequest, GetInvitationResponse, Invitation};
 use kernel::{Fields, parse_id};
-use sea_orm::{ConnectionTrait, entity::prelude::*};
+use sea_orm::entity::prelude::*;
 
 use super::acceptance;
 use crate::{
@@ -42,7 +42,7 @@ struct Names {
 }
 
 async fn find_names(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     invitation: &invitation::Model,
 ) -> Result<Names, DbErr> {
     let inviter = person::Entity::find_by_id(invitation.inviter_id).one(connection).await?;

@@ -32,7 +32,7 @@ pub(crate) async fn require_invitee(
     if found.invitee_id == call.subject {
         return Ok(());
     }
-    let rights = service.rights(call, &**change, found.organisation_id).await?;
+    let rights = service.rights(call, change, found.organisation_id).await?;
     let can_read = rights.allow(Permission::InvitationsRead);
     Err(if can_read { Error::InviteeRequired } else { Error::InvitationNotFound })
 }
@@ -73,7 +73,7 @@ pub(crate) async fn request_approval(
     found: &invitation::Model,
     roles: &Roles,
 ) -> Result<Option<Uuid>, Error> {
-    if is_first_approver(&**change, found, roles, change.now).await? {
+    if is_first_approver(change, found, roles, change.now).await? {
         return Ok(None);
     }
     let deadlines = Deadlines::starting_at(change.now, service.request_periods);
@@ -84,14 +84,14 @@ pub(crate) async fn request_approval(
     invitation::Entity::update_many()
         .col_expr(invitation::Column::AccessRequestId, Expr::value(id))
         .filter(invitation::Column::Id.eq(found.id))
-        .exec(&**change)
+        .exec(change.connection())
         .await?;
     Ok(Some(id))
 }
 
 /// Returns true if the invitee would be the first person who can approve. That needs no approval.
 pub(crate) async fn is_first_approver(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     found: &invitation::Model,
     roles: &Roles,
     now: Time,

@@ -83,11 +83,11 @@ impl Organisations {
             MAX_RENEWALS,
         )];
         match self.first_over(&own).await {
-            Ok(Some(exceeded)) => Some(exceeded),
-            _ => {
+            None => {
                 self.count_against_limits(found.inviter_id, found.organisation_id, &found.email)
                     .await
             }
+            exceeded => exceeded,
         }
     }
 
@@ -109,11 +109,15 @@ impl Organisations {
                 most: limits.recipient,
             },
         ];
-        // If the cache is down, let the invitation through: limits must not stop all inviting.
-        self.first_over(&counted).await.unwrap_or_else(|error| {
-            tracing::warn!(%error, "limits on invitations do not apply: the cache is down");
-            None
-        })
+        self.first_over(&counted).await
+    }
+
+    /// Increases all counters. Returns the first limit that is exceeded, and the time until its period ends.
+    async fn first_over<const N: usize>(&self, counted: &[Counted; N]) -> Option<ExceededLimit> {
+        let counters = self.cache.rate_limits();
+        let counts = counters.count_each(counted.each_ref().map(|it| (&*it.key, it.window))).await;
+        let (over, _) = counted.iter().zip(counts).find(|(it, count)| *count > it.most)?;
+        Some((over.limit, counters.remaining(&over.key).await.max(Duration::from_secs(1))))
     }
 
     /// Refuses a call that has exceeded a limit, unless it is a repetition.
@@ -138,18 +142,6 @@ impl Organisations {
         let key = format!("usher:invitations:accounts:{}", call.subject);
         self.cache.count(&key, HOUR).await.is_ok_and(|count| count <= MAX_ACCOUNTS_TOLD)
     }
-
-    /// Increases all counters. Returns the first limit that is exceeded, and the time until its period ends.
-    async fn first_over<const N: usize>(
-        &self,
-        counted: &[Counted; N],
-    ) -> Result<Option<ExceededLimit>, cache::Unavailable> {
-        let counts = self.cache.count_each(counted.each_ref().map(|it| (&*it.key, it.window)));
-        let mut over = counted.iter().zip(counts.await?).filter(|(it, count)| *count > it.most);
-        let Some((over, _)) = over.next() else { return Ok(None) };
-        let left = self.cache.remaining(&over.key).await?;
-        Ok(Some((over.limit, left.max(Duration::from_secs(1)))))
-    }
 }
 
 #[cfg(test)]
@@ -173,7 +165,7 @@ mod tests {
         the_invitations_of_an_organisation_are_limited,
         refused_callers_do_not_use_up_a_limit,
         a_repeated_request_gets_the_first_answer_even_above_the_limit,
-        people_can_be_invited_while_the_cache_is_down,
+        people_are_invited_within_the_limits_while_the_cache_is_down,
     );
 
     async fn stage(mut bench: Bench, set: impl FnOnce(&mut Settings)) -> Stage {
@@ -284,14 +276,13 @@ mod tests {
         assert_eq!(limit(&create(&other).await.unwrap_err()), "recipient");
     }
 
-    async fn people_can_be_invited_while_the_cache_is_down(mut bench: Bench) {
+    async fn people_are_invited_within_the_limits_while_the_cache_is_down(mut bench: Bench) {
         // No server listens at this port.
         bench.infra.cache =
             Cache::open(&CacheUrl::Redis("redis://127.0.0.1:1".into()), None).unwrap();
         let stage = stage(bench, |settings| settings.invitations_per_inviter_hour = 1).await;
         let (owner, root) = stage.root("ABC").await;
-        for email in ["ada@example.com", "eve@example.com"] {
-            invite(&owner, &root, email).await.unwrap();
-        }
+        invite(&owner, &root, "ada@example.com").await.unwrap();
+        assert_eq!(limit(&invite(&owner, &root, "eve@example.com").await.unwrap_err()), "inviter");
     }
 }

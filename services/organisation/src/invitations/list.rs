@@ -6,8 +6,7 @@ use api::organisation::v1::{
 use db::PageRequest;
 use kernel::{EmailAddress, Fields, Malformed, Uuid, parse_id};
 use sea_orm::{
-    ConnectionTrait, JoinType, QuerySelect as _, QueryTrait as _, entity::prelude::*,
-    sea_query::SelectStatement,
+    JoinType, QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::SelectStatement,
 };
 
 use super::acceptance;
@@ -127,7 +126,7 @@ impl Extent {
 
 /// Counts the rows of all parts, up to 1000. No row is in two parts.
 async fn count(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     parts: Vec<Select<invitation::Entity>>,
 ) -> Result<i32, DbErr> {
     let mut total = 0;

@@ -6,7 +6,7 @@ use api::organisation::v1::{
 };
 use db::PageRequest;
 use kernel::{Fields, Malformed, Uuid, parse_id};
-use sea_orm::{ConnectionTrait, entity::prelude::*};
+use sea_orm::entity::prelude::*;
 
 use super::acceptance::{self, for_invitee};
 use crate::{
@@ -55,7 +55,7 @@ type Row = (invitation::Model, Option<organisation::Model>);
 
 /// Returns the names of inviters and applications, by their id.
 async fn find_names(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     rows: &[Row],
 ) -> Result<HashMap<Uuid, String>, DbErr> {
     let mut names = HashMap::new();

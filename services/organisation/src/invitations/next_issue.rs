@@ -1,9 +1,7 @@
 //! The next link of an invitation. An administrator or the invitee can ask for it.
 
-use api::organisation::v1::InvitationReissued;
 use kernel::Time;
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
-use service::Event;
 
 use super::{
     acceptance::{self, InviterRights},
@@ -44,7 +42,7 @@ pub(super) async fn begin<'a>(
     // An invitation that has expired is a new offer.
     let has_expired = found.state_at(now) == State::Expired;
     settlement::expire_due(&change, &[(found.organisation_id, &found.email)]).await?;
-    let policy = organisation::invitation_policy(&*change, found.organisation_id).await?;
+    let policy = organisation::invitation_policy(&change, found.organisation_id).await?;
     let expires_at = now + policy.life().unwrap_or(service.link_life);
     let reissued = invitation::Entity::update_many()
         .col_expr(Column::State, Expr::value(State::Pending))
@@ -60,10 +58,13 @@ pub(super) async fn begin<'a>(
         .col_expr(Column::DeliveryReason, Expr::value(""))
         .col_expr(Column::DeliveryChangedAt, Expr::value(None::<Time>))
         .col_expr(Column::DeliveryVersion, Expr::value(0))
+        .col_expr(Column::MailEventId, Expr::value(service.clock.new_id()))
+        .col_expr(Column::MailEventIssue, Expr::col(Column::Issue).add(1))
+        .col_expr(Column::ReconcileAt, Expr::value(None::<Time>))
         .col_expr(Column::Version, Expr::col(Column::Version).add(1))
         .filter(Column::Id.eq(id))
         .filter(Column::State.is_in([State::Pending, State::Expired]))
-        .exec(&*change)
+        .exec(change.connection())
         .await;
     let reissued = match reissued {
         // An address has only one pending invitation here. The error names it, so that the caller can reissue it.
@@ -75,7 +76,7 @@ pub(super) async fn begin<'a>(
         }
         reissued => reissued?.rows_affected,
     };
-    let found = invitation::Entity::find_by_id(id).one(&*change).await?;
+    let found = invitation::Entity::find_by_id(id).one(change.connection()).await?;
     let found = found.ok_or(Error::InvitationNotFound)?;
     if reissued == 0 {
         return Err(Error::NotPending(found.state_at(now)));
@@ -83,19 +84,13 @@ pub(super) async fn begin<'a>(
     // A link that nobody can use is not mailed.
     let inviters = InviterRights::from([((inviter.id, found.organisation_id), inviter.rights)]);
     let offer = std::slice::from_ref(&found);
-    if let Some(Err(error)) = acceptance::evaluate(&*change, offer, &inviters, now).await?.pop() {
+    if let Some(Err(error)) = acceptance::evaluate(&change, offer, &inviters, now).await?.pop() {
         return Err(error);
     }
     if has_expired {
         acceptance::require_domain(&policy, &found.email)?;
     }
-    let event = InvitationReissued {
-        invitation_id: found.id.to_string(),
-        organisation_id: found.organisation_id.to_string(),
-        issue: found.issue,
-    };
-    let key = "organisation.invitation.reissued.v1";
-    change.publish([Event::required(key, found.id, &event)]).await?;
+    change.publish([found.mail_event()]).await?;
     let record = Record::of("invitation", found.id, found.organisation_id).invitation(found.id);
     change.record(record.detail(format!("issue={}", found.issue))).await?;
     Ok((change, found))

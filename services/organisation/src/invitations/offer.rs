@@ -1,6 +1,6 @@
 use api::organisation::v1 as proto;
 use kernel::{DisplayName, Fields, Locale, Malformed, Time, Uuid, parse_id, parse_phone};
-use sea_orm::{ConnectionTrait, DbErr};
+use sea_orm::DbErr;
 
 use crate::{
     applications::callback_url::CallbackUrl,
@@ -56,7 +56,7 @@ impl ResolvedOffer {
     ///
     /// Errors: a role in the application no longer exists.
     pub(crate) async fn of(
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         invitation: &invitation::Model,
         roles: Roles,
     ) -> Result<Self, Error> {
@@ -90,7 +90,7 @@ impl ResolvedOffer {
 
 /// Returns the roles that an invitee gets in an application. Each unknown key is a violation of `field`.
 async fn find_access(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     found: Option<&UsableApplication>,
     field: &str,
     keys: &[RoleKey],
@@ -286,7 +286,7 @@ impl Offer {
     /// that it cannot use.
     pub(crate) async fn resolve(
         &self,
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         organisation: Uuid,
         fields: &mut Fields,
         prefix: &str,

@@ -51,10 +51,10 @@ pub(crate) async fn reissue(
     let (found, rights) = visible.ok_or(Error::InvitationNotFound)?;
     rights.require(Permission::InvitationsReissue)?;
     let among = role::assignable_at(found.organisation_id);
-    let roles = role::find_stored(&*change, among, &found.roles).await?;
-    let resolved = ResolvedOffer::of(&*change, &found, roles.ok_or(Error::RoleNotFound)?).await?;
+    let roles = role::find_stored(&change, among, &found.roles).await?;
+    let resolved = ResolvedOffer::of(&change, &found, roles.ok_or(Error::RoleNotFound)?).await?;
     resolved.authorise(&call.grantor(&rights, invitee), found.membership_expires_at)?;
-    person::remember_caller(&*change, call).await?;
+    person::remember_caller(&change, call).await?;
     let inviter = Inviter { id: call.subject, kind: call.giver().into(), rights };
     let (change, found) = next_issue::begin(service, change, &found, inviter, invitee).await?;
     change.commit(ReissueInvitationResponse { invitation: Some(found.into_proto(now)) }).await
@@ -69,7 +69,7 @@ async fn remind_member(
     accepted: invitation::Model,
 ) -> Result<ReissueInvitationResponse, Error> {
     let change = service.begin(call).await?;
-    person::remember_caller(&*change, call).await?;
+    person::remember_caller(&change, call).await?;
     let mail = MembershipMailDue {
         organisation_id: accepted.organisation_id.to_string(),
         user_id: accepted.invitee_id.to_string(),

@@ -35,7 +35,7 @@ async fn remind(service: &Organisations) -> Result<bool, DbErr> {
     Entity::update_many()
         .col_expr(Column::RemindAt, Expr::value(None::<Time>))
         .filter(Column::Id.is_in(waiting.iter().map(|it| it.id)))
-        .exec(&*change)
+        .exec(change.connection())
         .await?;
     // If the service was down until after the expiry, a reminder makes no sense: the invitation expires.
     let reminded: Vec<_> = waiting.iter().filter(|it| it.expires_at > change.now).collect();

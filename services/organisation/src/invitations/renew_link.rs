@@ -39,9 +39,10 @@ pub(crate) async fn renew_link(
     let invitee = draft::find_or_create_invitee(service, &found).await?;
 
     let change = service.begin_as_usher("invitations.renew").await?;
-    let locked = Entity::find_by_id(sealed.id).lock(LockType::NoKeyUpdate).one(&*change).await?;
+    let locked =
+        Entity::find_by_id(sealed.id).lock(LockType::NoKeyUpdate).one(change.connection()).await?;
     let found = locked.ok_or(Error::LinkInvalid)?;
-    if let Some(inviter) = authorise(service, &*change, &found, sealed.generation).await? {
+    if let Some(inviter) = authorise(service, &change, &found, sealed.generation).await? {
         let (change, _) = next_issue::begin(service, change, &found, inviter, invitee).await?;
         change.commit_as_usher().await?;
     }
@@ -52,7 +53,7 @@ pub(crate) async fn renew_link(
 /// way already.
 async fn authorise(
     service: &Organisations,
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     found: &Model,
     issue: i32,
 ) -> Result<Option<Inviter>, Error> {
@@ -79,7 +80,7 @@ async fn authorise(
 
 /// Returns true if the organisation has decided about the invitee since: by another invitation, or by a change of
 /// their membership. An old mail must not undo that.
-async fn is_superseded(connection: &impl ConnectionTrait, found: &Model) -> Result<bool, DbErr> {
+async fn is_superseded(connection: &db::Connection, found: &Model) -> Result<bool, DbErr> {
     let later = Entity::find()
         .filter(Column::OrganisationId.eq(found.organisation_id))
         .filter(Column::Email.eq(&found.email))

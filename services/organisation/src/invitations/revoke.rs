@@ -27,11 +27,11 @@ pub(crate) async fn revoke(
 
     let change = service.begin(call).await?;
     let now = change.now;
-    let visible = invitations::find_visible_to(&*change, id, call, now).await?;
+    let visible = invitations::find_visible_to(&change, id, call, now).await?;
     let (_, rights) = visible.ok_or(Error::InvitationNotFound)?;
     rights.require(Permission::InvitationsRevoke)?;
     let revoked = settlement::revoke(&change, id).await?;
-    let found = invitation::Entity::find_by_id(id).one(&*change).await?;
+    let found = invitation::Entity::find_by_id(id).one(change.connection()).await?;
     let found = found.ok_or(Error::InvitationNotFound)?;
     let state = found.state_at(now);
     if !revoked && state != State::Revoked {

@@ -3,8 +3,7 @@
 use api::organisation::v1::{InvitationExpired, InvitationSettled};
 use kernel::Uuid;
 use sea_orm::{
-    Condition, DatabaseTransaction, ExprTrait as _, QueryOrder as _, QuerySelect as _,
-    QueryTrait as _,
+    Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
     sea_query::{Expr, Func, LockType, SelectStatement},
 };
@@ -57,7 +56,7 @@ pub(crate) async fn decline(change: &Change<'_>, id: Uuid, is_meant: Expr) -> Re
         .filter(is_meant)
         .filter(Column::State.eq(State::Pending))
         .filter(Column::ExpiresAt.gt(change.now))
-        .exec(&**change)
+        .exec(change.connection())
         .await?;
     Ok(declined.rows_affected == 1)
 }
@@ -71,7 +70,7 @@ pub(crate) async fn revoke(change: &Change<'_>, id: Uuid) -> Result<bool, DbErr>
         .col_expr(Column::Version, Expr::col(Column::Version).add(1))
         .filter(Column::Id.eq(id))
         .filter(Column::State.is_in([State::Pending, State::Expired]))
-        .exec(&**change)
+        .exec(change.connection())
         .await?;
     Ok(revoked.rows_affected == 1)
 }
@@ -87,7 +86,7 @@ pub(crate) async fn revoke_offered(
 ) -> Result<(), DbErr> {
     revoke_each(
         change,
-        offered_below(invitee, organisation).all(&**change).await?,
+        offered_below(invitee, organisation).all(change.connection()).await?,
         "membership_ended",
     )
     .await
@@ -102,7 +101,7 @@ pub(crate) async fn revoke_all_offered(change: &Change<'_>, invitee: Uuid) -> Re
         .filter(Column::State.eq(State::Pending))
         .order_by_asc(Column::Id)
         .lock(LockType::NoKeyUpdate);
-    revoke_each(change, offered.all(&**change).await?, "membership_ended").await
+    revoke_each(change, offered.all(change.connection()).await?, "membership_ended").await
 }
 
 async fn revoke_each(change: &Change<'_>, offers: Vec<Model>, reason: &str) -> Result<(), DbErr> {
@@ -129,7 +128,7 @@ pub(crate) async fn expire(change: &Change<'_>, invitation: &Model) -> Result<bo
         .filter(Column::Id.eq(invitation.id))
         .filter(Column::State.eq(State::Pending))
         .filter(Column::ExpiresAt.lte(change.now))
-        .exec(&**change)
+        .exec(change.connection())
         .await?;
     if expired.rows_affected == 0 {
         return Ok(false);
@@ -155,11 +154,11 @@ pub(crate) async fn expire_due(
     change: &Change<'_>,
     recipients: &[(Uuid, &str)],
 ) -> Result<(), DbErr> {
-    let due = invitation::of_recipients(&**change, recipients)
+    let due = invitation::of_recipients(change, recipients)
         .filter(Column::State.eq(State::Pending))
         .filter(Column::ExpiresAt.lte(change.now))
         .order_by_asc(Column::Id)
-        .all(&**change)
+        .all(change.connection())
         .await?;
     for invitation in &due {
         expire(change, invitation).await?;
@@ -173,7 +172,7 @@ pub(crate) async fn expire_due(
 /// Call it before you lock the membership, if the transaction gives roles and then calls [`settle_offered`].
 /// An acceptance locks in the same order.
 pub(crate) async fn lock_offered(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     subject: Uuid,
     organisation: Uuid,
 ) -> Result<(), DbErr> {
@@ -187,7 +186,7 @@ pub(crate) async fn lock_offered(
         .order_by_asc(Column::Id)
         .lock(LockType::NoKeyUpdate)
         .into_tuple::<Uuid>()
-        .all(tx)
+        .all(&**tx)
         .await?;
     Ok(())
 }
@@ -195,7 +194,7 @@ pub(crate) async fn lock_offered(
 /// Deletes the names and addresses of an erased person in their invitations, and in uploaded files.
 ///
 /// None of the invitations is pending.
-pub(crate) async fn forget_invitee(tx: &DatabaseTransaction, invitee: Uuid) -> Result<(), DbErr> {
+pub(crate) async fn forget_invitee(tx: &db::Transaction, invitee: Uuid) -> Result<(), DbErr> {
     let columns = [
         Column::Email,
         Column::DisplayName,
@@ -216,7 +215,7 @@ pub(crate) async fn forget_invitee(tx: &DatabaseTransaction, invitee: Uuid) -> R
     forget_import_rows(tx, settled).await?;
     invitation_word::Entity::delete_many()
         .filter(invitation_word::Column::InvitationId.in_subquery(settled(Column::Id)))
-        .exec(tx)
+        .exec(&**tx)
         .await?;
     let mut update = Entity::update_many()
         .col_expr(Column::SearchName, Expr::value(Vec::<u8>::new()))
@@ -225,7 +224,7 @@ pub(crate) async fn forget_invitee(tx: &DatabaseTransaction, invitee: Uuid) -> R
     for column in columns {
         update = update.col_expr(column, Expr::value(""));
     }
-    update.exec(tx).await?;
+    update.exec(&**tx).await?;
     Ok(())
 }
 
@@ -235,7 +234,7 @@ pub(crate) async fn forget_invitee(tx: &DatabaseTransaction, invitee: Uuid) -> R
 /// A row is found by its invitation or by its address, in the files of the organisations that have invited the
 /// person, and of those above them. A row that waits is refused later, because it has no address any more.
 async fn forget_import_rows(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     invitations: impl Fn(Column) -> SelectStatement,
 ) -> Result<(), DbErr> {
     use import_row::Column::{Content, DisplayName, Email, ImportId, InvitationId, Message};
@@ -262,22 +261,18 @@ async fn forget_import_rows(
         .col_expr(Content, Expr::value(Vec::<u8>::new()))
         .filter(ImportId.in_subquery(files))
         .filter(is_about_them)
-        .exec(tx)
+        .exec(&**tx)
         .await
         .map(|_| ())
 }
 
 /// Gives the pending invitations of a removed account to the user who now has its address.
-pub(crate) async fn pass_on(
-    tx: &DatabaseTransaction,
-    invitee: Uuid,
-    heir: Uuid,
-) -> Result<(), DbErr> {
+pub(crate) async fn pass_on(tx: &db::Transaction, invitee: Uuid, heir: Uuid) -> Result<(), DbErr> {
     Entity::update_many()
         .col_expr(Column::InviteeId, Expr::value(heir))
         .filter(Column::InviteeId.eq(invitee))
         .filter(Column::State.eq(State::Pending))
-        .exec(tx)
+        .exec(&**tx)
         .await?;
     Ok(())
 }
@@ -297,12 +292,12 @@ pub(crate) fn offered_below(invitee: Uuid, organisation: Uuid) -> Select<Entity>
 /// Call it before you lock the membership, if you revoke invitations together with it. An acceptance locks in
 /// the same order.
 pub(crate) async fn lock_offered_below(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     invitee: Uuid,
     organisation: Uuid,
 ) -> Result<(), DbErr> {
     organisation::lock_roles(tx, organisation, false).await?;
-    offered_below(invitee, organisation).lock(LockType::NoKeyUpdate).all(tx).await.map(|_| ())
+    offered_below(invitee, organisation).lock(LockType::NoKeyUpdate).all(&**tx).await.map(|_| ())
 }
 
 /// Accepts the pending invitations of a user that offer nothing new.
@@ -319,11 +314,11 @@ pub(crate) async fn settle_offered(
         .filter(Column::InviteeId.eq(subject))
         .filter(Column::OrganisationId.eq(organisation))
         .filter(Column::State.is_in([State::Pending, State::Expired]))
-        .all(&**change)
+        .all(change.connection())
         .await?;
     for offered in open {
         if offered.state_at(change.now) == State::Expired {
-            let member = membership::find_not_ended(&**change, subject, organisation, change.now);
+            let member = membership::find_not_ended(change, subject, organisation, change.now);
             let has_joined_since = member.await?.is_some_and(|it| it.id > offered.id);
             if has_joined_since || !offers_more(change, &offered).await? {
                 revoke_each(change, vec![offered], "joined").await?;
@@ -345,20 +340,20 @@ async fn offers_more(change: &Change<'_>, offered: &Model) -> Result<bool, DbErr
     let subject = offered.invitee_id;
     let organisation = offered.organisation_id;
     let among = role::assignable_at(organisation);
-    let Some(roles) = role::find_stored(&**change, among, &offered.roles).await? else {
+    let Some(roles) = role::find_stored(change, among, &offered.roles).await? else {
         return Ok(true);
     };
-    let held = membership::roles(&**change, subject, organisation).await?;
+    let held = membership::roles(change, subject, organisation).await?;
     if roles.iter().any(|role| !held.contains(role.id)) {
         return Ok(true);
     }
     let Some(application) = offered.application_id else { return Ok(false) };
     let among = role::of_application(application);
-    let Some(named) = role::find_stored(&**change, among, &offered.application_roles).await? else {
+    let Some(named) = role::find_stored(change, among, &offered.application_roles).await? else {
         return Ok(true);
     };
     let place = (subject, organisation, application);
-    let held = application_access::held(&**change, &[place]).await?;
+    let held = application_access::held(change, &[place]).await?;
     Ok(!application_access::includes(&held, place, &named))
 }
 
@@ -370,7 +365,7 @@ async fn accept(change: &Change<'_>, id: Uuid) -> Result<bool, DbErr> {
         .col_expr(Column::Version, Expr::col(Column::Version).add(1))
         .filter(Column::Id.eq(id))
         .filter(Column::State.eq(State::Pending))
-        .exec(&**change)
+        .exec(change.connection())
         .await?;
     Ok(accepted.rows_affected == 1)
 }

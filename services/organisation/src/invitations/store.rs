@@ -2,16 +2,10 @@
 
 use std::collections::HashSet;
 
-use api::{
-    identity::v1::{User, UserStatus},
-    organisation::v1::InvitationCreated,
-};
+use api::identity::v1::{User, UserStatus};
 use kernel::{Uuid, parse_id};
-use sea_orm::{
-    DatabaseTransaction, IntoActiveModel as _, QuerySelect as _, entity::prelude::*,
-    sea_query::OnConflict,
-};
-use service::{Event, batch};
+use sea_orm::{IntoActiveModel as _, QuerySelect as _, entity::prelude::*, sea_query::OnConflict};
+use service::batch;
 
 use super::{draft::Draft, settlement};
 use crate::{
@@ -57,7 +51,7 @@ pub(crate) async fn create_all(
     settlement::expire_due(change, &recipients).await?;
     let inserted = insert(change, &rows).await?;
     if inserted.len() < rows.len() {
-        let pending = invitation::find_all_pending(&**change, &recipients, change.now).await?;
+        let pending = invitation::find_all_pending(change, &recipients, change.now).await?;
         for outcome in &mut outcomes {
             if let Ok(NewInvitation { row, .. }) = outcome
                 && !inserted.contains(&row.id)
@@ -100,10 +94,10 @@ async fn build<'a>(
         let invitee = parse_id(&account.id).map_err(|it| Error::Internal(it.to_string()))?;
         pairs.push((invitee, draft.organisation));
     }
-    let held = membership::roles_not_ended(&**change, &pairs, change.now).await?;
+    let held = membership::roles_not_ended(change, &pairs, change.now).await?;
     let invitee_access =
         wanted.iter().zip(&pairs).filter_map(|((_, it, _), pair)| it.access_of(pair.0));
-    let access = application_access::held(&**change, &invitee_access.collect::<Vec<_>>()).await?;
+    let access = application_access::held(change, &invitee_access.collect::<Vec<_>>()).await?;
     let build = |((call, draft, account), pair): ((&'a Call, Draft, User), (Uuid, Uuid))| {
         let has_account = match account.status() {
             UserStatus::Invited => false,
@@ -139,7 +133,7 @@ async fn refuse_existing_accounts(
         }
     }
     if !refused.is_empty() {
-        Entity::delete_many().filter(Column::Id.is_in(refused)).exec(&**change).await?;
+        Entity::delete_many().filter(Column::Id.is_in(refused)).exec(change.connection()).await?;
     }
     Ok(())
 }
@@ -151,33 +145,24 @@ async fn record_created(
     created: &[&NewInvitation<'_>],
 ) -> Result<(), DbErr> {
     // The mail names the inviter.
-    person::remember_callers(&**change, created.iter().map(|it| &**it.call).collect()).await?;
+    person::remember_callers(change, created.iter().map(|it| &**it.call).collect()).await?;
     let mut events = Vec::with_capacity(created.len());
     let mut records = Vec::with_capacity(created.len());
     for NewInvitation { call, row, .. } in created {
-        let event = InvitationCreated {
-            invitation_id: row.id.to_string(),
-            organisation_id: row.organisation_id.to_string(),
-            issue: row.issue,
-        };
-        let key = "organisation.invitation.created.v1";
-        events.push(call.span.in_scope(|| Event::required(key, row.id, &event)));
+        events.push(call.span.in_scope(|| row.mail_event()));
         let record = Record::of("invitation", row.id, row.organisation_id);
         let record = super::with_offer(record.invitation(row.id), row);
         records.push(caller_row(service, call, record, change.now));
     }
     change.publish(events).await?;
-    audit::write::insert(&**change, records).await
+    audit::write::insert(change, records).await
 }
 
 /// Inserts pending invitations and returns the ids of those that were inserted.
 ///
 /// An invitation is not inserted if another one of the same address is pending in the organisation. Call
 /// [`settlement::expire_due`] first.
-pub(crate) async fn insert(
-    tx: &DatabaseTransaction,
-    rows: &[&Model],
-) -> Result<HashSet<Uuid>, DbErr> {
+pub(crate) async fn insert(tx: &db::Transaction, rows: &[&Model]) -> Result<HashSet<Uuid>, DbErr> {
     if rows.is_empty() {
         return Ok(HashSet::new());
     }
@@ -188,11 +173,11 @@ pub(crate) async fn insert(
     let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
     let models = rows.iter().map(|row| (*row).clone().into_active_model());
     let insert = Entity::insert_many(models).on_conflict(one_pending);
-    let inserted: HashSet<_> = if insert.exec_without_returning(tx).await? == ids.len() as u64 {
+    let inserted: HashSet<_> = if insert.exec_without_returning(&**tx).await? == ids.len() as u64 {
         ids.into_iter().collect()
     } else {
         let found = Entity::find().select_only().column(Column::Id).filter(Column::Id.is_in(ids));
-        found.into_tuple::<Uuid>().all(tx).await?.into_iter().collect()
+        found.into_tuple::<Uuid>().all(&**tx).await?.into_iter().collect()
     };
     rows.retain(|row| inserted.contains(&row.id));
     if !rows.is_empty() {

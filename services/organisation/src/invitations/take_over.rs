@@ -40,9 +40,9 @@ pub(crate) async fn take_over(
     let organisation = Fields::only("organisation_id", parse_id(&organisation_id))?;
 
     let change = service.begin(call).await?;
-    let rights = service.rights(call, &*change, organisation).await?;
+    let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::InvitationsUpdate)?;
-    person::remember_caller(&*change, call).await?;
+    person::remember_caller(&change, call).await?;
     let mut after = Uuid::nil();
     let mut answer = TakeOverInvitationsResponse::default();
     loop {
@@ -79,7 +79,7 @@ async fn lock_next_batch(
         .order_by_asc(Column::Id)
         .limit(BATCH as u64)
         .lock(LockType::NoKeyUpdate)
-        .all(&**change)
+        .all(change.connection())
         .await
 }
 
@@ -90,8 +90,8 @@ async fn split_by_right(
     offers: Vec<Model>,
 ) -> Result<(Vec<Model>, Vec<Model>), DbErr> {
     let pairs: Vec<_> = offers.iter().map(|it| (it.inviter_id, it.organisation_id)).collect();
-    let inviters = membership::rights_of_all(&**change, &pairs, change.now).await?;
-    let decisions = acceptance::evaluate(&**change, &offers, &inviters, change.now).await?;
+    let inviters = membership::rights_of_all(change, &pairs, change.now).await?;
+    let decisions = acceptance::evaluate(change, &offers, &inviters, change.now).await?;
     let mut acceptable = Vec::new();
     let mut without_right = Vec::new();
     for (offer, decision) in offers.into_iter().zip(decisions) {
@@ -115,7 +115,7 @@ async fn save(change: &Change<'_>, taken: &[Model], before: &[Model]) -> Result<
         .col_expr(Column::UpdatedAt, Expr::value(change.now))
         .col_expr(Column::Version, Expr::col(Column::Version).add(1))
         .filter(Column::Id.is_in(taken.iter().map(|it| it.id)))
-        .exec(&**change)
+        .exec(change.connection())
         .await?;
     let event = |it: &Model| {
         let event = InvitationUpdated {

@@ -41,7 +41,7 @@ pub(crate) async fn update(
     let (found, rights) = visible.ok_or(Error::InvitationNotFound)?;
     let edit = Edit { wanted, mask, expires_at, fields };
     let changed = apply(service, &change, call, &rights, &found, edit).await?;
-    let invitation = acceptance::build_proto(&*change, changed.clone(), None, change.now).await?;
+    let invitation = acceptance::build_proto(&change, changed.clone(), None, change.now).await?;
     let answer = change.commit(UpdateInvitationResponse { invitation }).await?;
     if changed.display_name != found.display_name {
         draft::rename_account(service, &changed).await;

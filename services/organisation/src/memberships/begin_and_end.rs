@@ -46,7 +46,7 @@ pub(crate) async fn begin_and_end(service: &Organisations) -> Result<bool, DbErr
     let rows = due(change.now)
         .limit(BATCH)
         .lock_with_behavior(LockType::Update, LockBehavior::SkipLocked)
-        .all(&*change)
+        .all(change.connection())
         .await?;
     for row in &rows {
         begin(&change, row).await?;
@@ -74,7 +74,7 @@ async fn begin(change: &Change<'_>, row: &Model) -> Result<(), DbErr> {
         let key = "organisation.membership.begun.v1";
         changes::announce_change(change, key, row.subject_id, row.organisation_id).await?;
     }
-    bookkeeping::schedule_end(&**change, row).await
+    bookkeeping::schedule_end(change, row).await
 }
 
 /// Removes a membership that has ended, and withdraws the pending access requests that only this membership

@@ -2,9 +2,7 @@
 
 use api::organisation::v1::MembershipChanged;
 use kernel::{Time, Uuid};
-use sea_orm::{
-    DatabaseTransaction, QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::LockType,
-};
+use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::LockType};
 use service::Event;
 
 use crate::{
@@ -29,7 +27,7 @@ use crate::{
 /// transaction ends. If two owners leave at the same time, the second waits here for the first, and then sees
 /// that they are the last one.
 pub(crate) async fn lock_and_check_owner(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     before: &Model,
     roles: &Roles,
     now: Time,
@@ -54,7 +52,7 @@ pub(crate) async fn end(change: &Change<'_>, found: &Model, roles: &Roles) -> Re
     access_calls::about_member(change, subject, organisation).await?;
     withdrawal::delete(change, found).await?;
     // An earlier removal must not bring back a membership from before this one.
-    removal::Entity::delete_by_id((subject, organisation)).exec(&**change).await?;
+    removal::Entity::delete_by_id((subject, organisation)).exec(change.connection()).await?;
     revoke_pending(change, subject, organisation).await?;
     let has_owner = lock_and_check_owner(change, found, roles, change.now).await?;
     announce(change, "organisation.membership.removed.v1", subject, organisation).await?;
@@ -70,8 +68,8 @@ pub(crate) async fn end_all(change: &Change<'_>, subject: Uuid) -> Result<Vec<Uu
     let held = Entity::find().filter(Column::SubjectId.eq(subject));
     let held = held.order_by_asc(Column::OrganisationId).lock(LockType::NoKeyUpdate);
     let mut ownerless = Vec::new();
-    for found in held.all(&**change).await? {
-        let roles = membership::roles(&**change, subject, found.organisation_id).await?;
+    for found in held.all(change.connection()).await? {
+        let roles = membership::roles(change, subject, found.organisation_id).await?;
         if !end(change, &found, &roles).await? {
             ownerless.push(found.organisation_id);
         }

@@ -1,9 +1,7 @@
 //! Decides if a person can become a member without being asked.
 
 use kernel::{Duration, Time, Uuid, parse_id};
-use sea_orm::{
-    ConnectionTrait, ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
-};
+use sea_orm::{ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use super::accounts::Account;
 use crate::{
@@ -44,7 +42,7 @@ impl Addition<'_> {
     /// caller who manages none of the person's organisations cannot tighten their sign-in.
     pub(super) async fn require_no_invitation(
         &self,
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         account: Option<&Account>,
     ) -> Result<Terms, Error> {
         let Self { subject, organisation, now, .. } = *self;
@@ -77,7 +75,7 @@ impl Addition<'_> {
     ///
     /// Memberships without consent do not count. Otherwise a second addition would give a stranger what the first
     /// did not.
-    async fn is_by_manager(&self, connection: &impl ConnectionTrait) -> Result<bool, DbErr> {
+    async fn is_by_manager(&self, connection: &db::Connection) -> Result<bool, DbErr> {
         use membership::Column;
         if self.call.acts_only_in.is_some() {
             return Ok(false);
@@ -101,7 +99,7 @@ impl Addition<'_> {
     /// when the person leaves.
     async fn has_signed_up(
         &self,
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         account: &Account,
     ) -> Result<bool, DbErr> {
         let is_service_account = !self.call.is_person() && self.call.acts_only_in.is_none();
@@ -122,7 +120,7 @@ impl Addition<'_> {
     }
 
     /// Returns true if the person has left an organisation, or one below it. The audit log knows that for ever.
-    async fn has_left(&self, connection: &impl ConnectionTrait, top: Uuid) -> Result<bool, DbErr> {
+    async fn has_left(&self, connection: &db::Connection, top: Uuid) -> Result<bool, DbErr> {
         use audit_record::Column;
         let departures = audit_record::Entity::find()
             .filter(Column::TargetId.eq(self.subject))

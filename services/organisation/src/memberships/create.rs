@@ -94,14 +94,14 @@ pub(crate) async fn create(
     settlement::lock_offered(&change, subject, organisation).await?;
     // The roles may have been changed, deleted or replaced since they were found.
     let among = role::assignable_at(organisation);
-    let roles = role::find_stored(&*change, among, &roles.to_string()).await?;
+    let roles = role::find_stored(&change, among, &roles.to_string()).await?;
     let roles = roles.ok_or(Error::RoleNotFound)?;
-    let rights = service.rights(call, &*change, organisation).await?;
+    let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::MembersCreate)?;
     let mut lacks_consent = false;
     if !is_service_account {
         let addition = Addition { call, rights: &rights, subject, organisation, now: change.now };
-        let terms = addition.require_no_invitation(&*change, Some(&account)).await?;
+        let terms = addition.require_no_invitation(&change, Some(&account)).await?;
         acceptance::require_domain(&terms.policy, &account.email)?;
         lacks_consent = terms.lacks_consent;
     }
@@ -111,11 +111,11 @@ pub(crate) async fn create(
     let grant = call.grantor(&rights, subject).admit(new, Holding::new(roles, span))?;
     let is_registering =
         account.signed_up_at().is_some_and(|at| change.now < at + REGISTRATION_TIME)
-            && !membership::belongs_to_tree_of(&*change, subject, organisation, change.now).await?
+            && !membership::belongs_to_tree_of(&change, subject, organisation, change.now).await?
             && organisation != PLATFORM;
     let email = &account.email;
     let name = &account.display_name;
-    person::remember(&*change, subject, email, name, account.as_of.unwrap_or(change.now)).await?;
+    person::remember(&change, subject, email, name, account.as_of.unwrap_or(change.now)).await?;
     if !grant.write(&change, change.now).await? {
         return Err(Error::AlreadyMember);
     }
@@ -135,7 +135,7 @@ pub(crate) async fn create(
     }
     let record = Record::of("membership", subject, organisation);
     change.record(record.detail(format!("roles={}", grant.holding().roles))).await?;
-    let membership = view::find_proto(&*change, subject, organisation, change.now).await?;
+    let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(CreateMembershipResponse { membership }).await
 }
 

@@ -4,8 +4,7 @@ use api::organisation::v1::{
 use db::{DbErr, PageRequest};
 use kernel::{Fields, Malformed, Time, Uuid, fold, parse_id, words};
 use sea_orm::{
-    Condition, ConnectionTrait, ExprTrait as _, JoinType, QuerySelect as _, QueryTrait as _,
-    Select, Value,
+    Condition, ExprTrait as _, JoinType, QuerySelect as _, QueryTrait as _, Select, Value,
     entity::prelude::*,
     sea_query::{Expr, LikeExpr, SelectStatement, SimpleExpr},
 };
@@ -119,7 +118,7 @@ pub(crate) async fn list(
 }
 
 async fn find_role(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     organisation: Uuid,
     key: &RoleKey,
     fields: &mut Fields,
@@ -214,7 +213,7 @@ impl Filter {
     /// Returns the entries of a page in its order, and at least one more if there are more.
     async fn rows(
         &self,
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         page: &PageRequest,
     ) -> Result<Vec<Row>, DbErr> {
         use MembershipState::{Invited, Unspecified};
@@ -245,7 +244,7 @@ impl Filter {
     }
 
     /// Returns the number of entries on all pages, at most 1000 (see [`db::count`]).
-    async fn count(&self, connection: &impl ConnectionTrait) -> Result<i32, DbErr> {
+    async fn count(&self, connection: &db::Connection) -> Result<i32, DbErr> {
         use MembershipState::{Invited, Unspecified};
         let mut total = 0;
         if self.state != Invited {
@@ -309,7 +308,7 @@ impl Filter {
     }
 
     /// Selects the pending invitations of people who are not members.
-    fn invited(&self, connection: &impl ConnectionTrait) -> Select<invitation::Entity> {
+    fn invited(&self, connection: &db::Connection) -> Select<invitation::Entity> {
         use invitation::{Column, Entity};
         let membership = membership::Entity::find()
             .select_only()

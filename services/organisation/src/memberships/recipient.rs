@@ -68,7 +68,7 @@ impl Recipient {
         }
         change.write(&grantor.change(&member, member.holding().plus(&offer), change.now)?).await?;
         if member.row().lacks_consent && matches!(self.origin, Origin::Invitation(_)) {
-            bookkeeping::note_consent(&**change, member.row()).await?;
+            bookkeeping::note_consent(change, member.row()).await?;
         }
         Ok(self.announce(change, &offer, false).await?)
     }

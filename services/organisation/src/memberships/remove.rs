@@ -31,7 +31,7 @@ pub(crate) async fn remove(
     let is_leaving = call.is_about_caller(subject);
 
     let change = service.begin(call).await?;
-    let rights = service.rights(call, &*change, organisation).await?;
+    let rights = service.rights(call, &change, organisation).await?;
     if !is_leaving {
         rights.require(Permission::MembersRemove)?;
     }
@@ -43,7 +43,7 @@ pub(crate) async fn remove(
         }
         if subject != call.subject {
             removal::Entity::insert(describe(call, member, change.now).into_active_model())
-                .exec_without_returning(&*change)
+                .exec_without_returning(change.connection())
                 .await?;
         }
     }

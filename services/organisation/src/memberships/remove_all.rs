@@ -27,13 +27,13 @@ pub(crate) async fn remove_all(
 
     let change = service.begin(call).await?;
     if !call.is_about_caller(subject) {
-        let rights = service.rights(call, &*change, PLATFORM).await?;
+        let rights = service.rights(call, &change, PLATFORM).await?;
         rights.require(Permission::UsersManage)?;
         // Nobody takes away rights at the platform that they do not have.
-        rights.require_to_hold(&membership::roles(&*change, subject, PLATFORM).await?)?;
+        rights.require_to_hold(&membership::roles(&change, subject, PLATFORM).await?)?;
     }
     if let Some(ownerless) = changes::end_all(&change, subject).await?.first() {
-        let names = organisation::names(&*change, &[*ownerless]).await?;
+        let names = organisation::names(&change, &[*ownerless]).await?;
         let organisation = names.into_values().next().unwrap_or_default();
         return Err(Error::LastOwnerOf { organisation });
     }

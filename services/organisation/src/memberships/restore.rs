@@ -58,10 +58,14 @@ pub(crate) async fn restore(
     // A removal locks the membership first, too.
     membership::Entity::find_by_id((subject, organisation))
         .lock(LockType::Update)
-        .one(&*change)
+        .one(change.connection())
         .await?;
-    let found = removals.lock(LockType::Update).one(&*change).await?.ok_or(Error::NothingToUndo)?;
-    let rights = service.rights(call, &*change, organisation).await?;
+    let found = removals
+        .lock(LockType::Update)
+        .one(change.connection())
+        .await?
+        .ok_or(Error::NothingToUndo)?;
+    let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::MembersCreate)?;
     let new = NewMember {
         subject,
@@ -76,7 +80,7 @@ pub(crate) async fn restore(
         return Err(Denied::AboveCeiling(found.roles).into());
     }
     if !found.is_service_account {
-        let policy = organisation::invitation_policy(&*change, organisation).await?;
+        let policy = organisation::invitation_policy(&change, organisation).await?;
         acceptance::require_domain(&policy, &account.email)?;
         if policy.approval_required() && found.removed_by != call.subject {
             return Err(Error::ApprovalRequired);
@@ -96,9 +100,9 @@ pub(crate) async fn restore(
         change.record(record.detail(format!("application={id}\nroles={}", access.roles))).await?;
     }
     settlement::settle_offered(&change, subject, organisation).await?;
-    removal::Entity::delete_by_id((subject, organisation)).exec(&*change).await?;
+    removal::Entity::delete_by_id((subject, organisation)).exec(change.connection()).await?;
 
-    let membership = view::find_proto(&*change, subject, organisation, change.now).await?;
+    let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(RestoreMembershipResponse { membership }).await
 }
 
@@ -107,18 +111,19 @@ pub(crate) async fn restore(
 /// Applications that are gone by now are left out, and so are their deleted roles.
 async fn lock_holding(change: &Change<'_>, found: &removal::Model) -> Result<Holding, Error> {
     let organisation = found.organisation_id;
-    let roles =
-        role::find_stored(&**change, role::assignable_at(organisation), &found.roles).await?;
+    let roles = role::find_stored(change, role::assignable_at(organisation), &found.roles).await?;
     let span = Span { valid_from: found.valid_from, expires_at: found.expires_at };
     let mut holding = Holding::new(roles.ok_or(Error::RoleNotFound)?, span);
     holding.is_suspended = found.state == State::Suspended;
     let ids = found.application_roles.split_whitespace().filter_map(|id| parse_id(id).ok());
     let mut by_application = BTreeMap::<Uuid, Vec<Role>>::new();
-    for row in role::Entity::find().filter(role::Column::Id.is_in(ids)).all(&**change).await? {
+    for row in
+        role::Entity::find().filter(role::Column::Id.is_in(ids)).all(change.connection()).await?
+    {
         by_application.entry(row.owner_id).or_default().push(row.role());
     }
     for (id, roles) in by_application {
-        if let Some(usable) = application::find_usable(&**change, id, organisation).await?
+        if let Some(usable) = application::find_usable(change, id, organisation).await?
             && application::lock_against_removal(change, id).await?
         {
             holding = holding.with_access(&usable, roles.into_iter().collect());

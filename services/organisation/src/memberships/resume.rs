@@ -19,7 +19,7 @@ pub(crate) async fn resume(
     let (organisation, subject) = parse_key(&organisation_id, &user_id)?;
 
     let change = service.begin(call).await?;
-    let rights = service.rights(call, &*change, organisation).await?;
+    let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::MembersSuspend)?;
     let member = Member::lock(&change, subject, organisation).await?;
     let member = &member.ok_or(Error::MembershipNotFound)?;
@@ -30,6 +30,6 @@ pub(crate) async fn resume(
         changes::announce_change(&change, key, subject, organisation).await?;
         change.record(Record::of("membership", subject, organisation)).await?;
     }
-    let membership = view::find_proto(&*change, subject, organisation, change.now).await?;
+    let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(ResumeMembershipResponse { membership }).await
 }

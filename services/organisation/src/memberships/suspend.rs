@@ -28,7 +28,7 @@ pub(crate) async fn suspend(
     let (organisation, subject) = parse_key(&organisation_id, &user_id)?;
 
     let change = service.begin(call).await?;
-    let rights = service.rights(call, &*change, organisation).await?;
+    let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::MembersSuspend)?;
     settlement::lock_offered_below(&change, subject, organisation).await?;
     let member = Member::lock(&change, subject, organisation).await?;
@@ -47,6 +47,6 @@ pub(crate) async fn suspend(
         changes::announce_change(&change, key, subject, organisation).await?;
         change.record(Record::of("membership", subject, organisation)).await?;
     }
-    let membership = view::find_proto(&*change, subject, organisation, change.now).await?;
+    let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(SuspendMembershipResponse { membership }).await
 }

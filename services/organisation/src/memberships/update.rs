@@ -50,12 +50,12 @@ pub(crate) async fn update(
 
     let change = service.begin(call).await?;
     organisation::lock_roles(&change, organisation, false).await?;
-    let rights = service.rights(call, &*change, organisation).await?;
+    let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::MembersUpdate)?;
     let after = match keys {
         Some(keys) => {
             let among = role::assignable_at(organisation);
-            let found = role::find(&*change, among, "membership.roles", &keys).await?;
+            let found = role::find(&change, among, "membership.roles", &keys).await?;
             found.map_err(|unknown| fields.append(unknown)).ok()
         }
         None => None,
@@ -83,7 +83,7 @@ pub(crate) async fn update(
     }
     rules.require_no_own_gain(&after, span)?;
     if rules.needs_approval(&after) {
-        let policy = organisation::invitation_policy(&*change, organisation).await?;
+        let policy = organisation::invitation_policy(&change, organisation).await?;
         if policy.approval_required() {
             return Err(Error::ApprovalRequired);
         }
@@ -99,7 +99,7 @@ pub(crate) async fn update(
     change
         .record(record.detail(format!("before={before}")).detail(format!("roles={after}")))
         .await?;
-    let membership = view::find_proto(&*change, subject, organisation, change.now).await?;
+    let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(UpdateMembershipResponse { membership }).await
 }
 

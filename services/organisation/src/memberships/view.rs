@@ -2,7 +2,7 @@ use std::collections::HashMap;
 
 use api::organisation::v1 as proto;
 use kernel::{Time, Uuid};
-use sea_orm::{ConnectionTrait, QueryOrder as _, entity::prelude::*};
+use sea_orm::{QueryOrder as _, entity::prelude::*};
 
 use crate::entity::{
     membership::{self, Model},
@@ -11,7 +11,7 @@ use crate::entity::{
 
 /// Finds a membership and converts it to its protobuf form, with its state at a given time.
 pub(crate) async fn find_proto(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     organisation: Uuid,
     now: Time,
@@ -24,7 +24,7 @@ pub(crate) async fn find_proto(
 ///
 /// It needs two queries for any number of rows.
 pub(crate) async fn build_protos(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     rows: Vec<Model>,
     now: Time,
 ) -> Result<Vec<proto::Membership>, DbErr> {
@@ -60,7 +60,7 @@ pub(crate) async fn build_protos(
 
 /// Returns the roles of each membership, sorted by key.
 async fn roles_of(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     rows: &[Model],
 ) -> Result<HashMap<(Uuid, Uuid), Vec<role::Model>>, DbErr> {
     let rows = membership_role::Entity::find()

@@ -20,3 +20,8 @@ CREATE TABLE removed_applications (
     secret_generation integer NOT NULL,
     removed_at timestamptz NOT NULL
 );
+
+-- The event that asked for the mail of an issue, and the next time to reconcile a mail that is still queued.
+ALTER TABLE invitations ADD COLUMN mail_event_id uuid;
+ALTER TABLE invitations ADD COLUMN mail_event_issue integer NOT NULL DEFAULT 0;
+ALTER TABLE invitations ADD COLUMN reconcile_at timestamptz;

@@ -1,8 +1,6 @@
 use db::{DbErr, migration::Filling};
 use kernel::{Uuid, fold};
-use sea_orm::{
-    DatabaseTransaction, QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::Expr,
-};
+use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::Expr};
 
 use super::NAME;
 use crate::entity::{
@@ -18,7 +16,7 @@ const BATCH: u64 = 300;
 /// Copies the data of format 0, and writes the words of people and invitations.
 ///
 /// The tables have format 1. So this reads no columns that were added later.
-pub(crate) fn fill(tx: &DatabaseTransaction) -> Filling<'_> {
+pub(crate) fn fill(tx: &db::Transaction) -> Filling<'_> {
     Box::pin(async move {
         tx.execute_unprepared(include_str!("from_format_0.sql")).await?;
         rename_platform(tx).await?;
@@ -27,17 +25,17 @@ pub(crate) fn fill(tx: &DatabaseTransaction) -> Filling<'_> {
     })
 }
 
-async fn rename_platform(tx: &DatabaseTransaction) -> Result<(), DbErr> {
+async fn rename_platform(tx: &db::Transaction) -> Result<(), DbErr> {
     organisation::Entity::update_many()
         .col_expr(organisation::Column::DisplayName, Expr::value(NAME))
         .col_expr(organisation::Column::SearchName, Expr::value(fold(NAME).into_bytes()))
         .filter(organisation::Column::Id.eq(PLATFORM))
-        .exec(tx)
+        .exec(&**tx)
         .await?;
     Ok(())
 }
 
-async fn write_words_of_people(tx: &DatabaseTransaction) -> Result<(), DbErr> {
+async fn write_words_of_people(tx: &db::Transaction) -> Result<(), DbErr> {
     let mut after = Uuid::nil();
     loop {
         let people = person::Entity::find()
@@ -46,14 +44,14 @@ async fn write_words_of_people(tx: &DatabaseTransaction) -> Result<(), DbErr> {
             .filter(person::Column::UserId.gt(after))
             .order_by_asc(person::Column::UserId)
             .limit(BATCH);
-        let people: Vec<(Uuid, String)> = people.into_tuple().all(tx).await?;
+        let people: Vec<(Uuid, String)> = people.into_tuple().all(&**tx).await?;
         let Some((last, _)) = people.last() else { return Ok(()) };
         after = *last;
         person::WORDS.insert(tx, people.iter().map(|(id, name)| (*id, name.as_str()))).await?;
     }
 }
 
-async fn write_words_of_invitations(tx: &DatabaseTransaction) -> Result<(), DbErr> {
+async fn write_words_of_invitations(tx: &db::Transaction) -> Result<(), DbErr> {
     use invitation::{Column, Entity, Model};
     let mut after = Uuid::nil();
     loop {
@@ -64,7 +62,7 @@ async fn write_words_of_invitations(tx: &DatabaseTransaction) -> Result<(), DbEr
             .order_by_asc(Column::Id)
             .limit(BATCH);
         let invitations: Vec<(Uuid, Uuid, String, String)> =
-            invitations.into_tuple().all(tx).await?;
+            invitations.into_tuple().all(&**tx).await?;
         let Some((last, ..)) = invitations.last() else { return Ok(()) };
         after = *last;
         let invitations =

@@ -35,12 +35,12 @@ pub(crate) async fn archive(
 
     let change = service.begin(call).await?;
     organisation::lock_tree(&change, true).await?;
-    let rights = service.rights(call, &*change, id).await?;
+    let rights = service.rights(call, &change, id).await?;
     rights.require(Permission::OrganisationsArchive)?;
-    let found = organisation::Entity::find_by_id(id).one(&*change).await?;
+    let found = organisation::Entity::find_by_id(id).one(change.connection()).await?;
     let found = found.ok_or(Error::OrganisationNotFound)?;
     if found.archived_by == Some(id) {
-        let answer = find_proto(&*change, id, &rights).await?;
+        let answer = find_proto(&change, id, &rights).await?;
         return change.commit(ArchiveOrganisationResponse { organisation: Some(answer) }).await;
     }
     // Change only organisations with the same `archived_by` as this one. Those below it that were archived on
@@ -55,12 +55,12 @@ pub(crate) async fn archive(
         .col_expr(Column::Version, Expr::col(Column::Version).add(1))
         .filter(Column::Id.in_subquery(ancestor::subtree(id)))
         .filter(same_state)
-        .exec(&*change)
+        .exec(change.connection())
         .await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.archived.v1", id, &event)]).await?;
     access_calls::about_subtree(&change, id).await?;
     change.record(Record::of("organisation", id, id)).await?;
-    let answer = find_proto(&*change, id, &rights).await?;
+    let answer = find_proto(&change, id, &rights).await?;
     change.commit(ArchiveOrganisationResponse { organisation: Some(answer) }).await
 }

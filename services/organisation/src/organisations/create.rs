@@ -71,7 +71,7 @@ pub(crate) async fn create(
 
     let change = service.begin(call).await?;
     organisation::lock_tree(&change, false).await?;
-    let rights = service.rights(call, &*change, parent).await?;
+    let rights = service.rights(call, &change, parent).await?;
     if !is_root {
         rights.require(Permission::OrganisationsCreate)?;
     } else {
@@ -79,7 +79,7 @@ pub(crate) async fn create(
         rights.require_at_known(Permission::OrganisationsCreate)?;
         rights.require_permanently(Permission::OrganisationsCreate)?;
     }
-    let above = organisation::Entity::find_by_id(parent).one(&*change).await?;
+    let above = organisation::Entity::find_by_id(parent).one(change.connection()).await?;
     let above = above.ok_or(Error::OrganisationNotFound)?;
     if !is_root && !external_id.is_empty() {
         rights.require_to_set_external_id(above.depth)?;
@@ -88,7 +88,7 @@ pub(crate) async fn create(
     if depth > service.max_depth {
         return Err(Error::DepthExceeded { max_depth: service.max_depth });
     }
-    let default_role = default_role(&*change, parent, &policy, POLICY).await?;
+    let default_role = default_role(&change, parent, &policy, POLICY).await?;
     let default_role = default_role.map_err(Error::Invalid)?;
     let id = service.clock.new_id();
     let now = change.now;
@@ -125,18 +125,18 @@ pub(crate) async fn create(
         updated_at: now,
     };
     organisation::Entity::insert(created.clone().into_active_model())
-        .exec_without_returning(&*change)
+        .exec_without_returning(change.connection())
         .await
         .map_err(|error| write_error(error, &created.external_id))?;
-    ancestor::insert(&*change, id, parent).await?;
-    created.write_words(&*change).await?;
+    ancestor::insert(&change, id, parent).await?;
+    created.write_words(&change).await?;
     if is_root {
         make_owner(service, call, &change, id).await?;
     }
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.created.v1", id, &event)]).await?;
     change.record(Record::of("organisation", id, id)).await?;
-    let answer = find_proto(&*change, id, &rights.at_child()).await?;
+    let answer = find_proto(&change, id, &rights.at_child()).await?;
     change.commit(CreateOrganisationResponse { organisation: Some(answer) }).await
 }
 
@@ -146,7 +146,7 @@ async fn make_owner(
     change: &Change<'_>,
     root: Uuid,
 ) -> Result<(), Error> {
-    person::remember_caller(&**change, call).await?;
+    person::remember_caller(change, call).await?;
     let grant = Grant::of_founder(NewMember {
         subject: call.subject,
         organisation: root,

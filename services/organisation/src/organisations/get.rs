@@ -3,7 +3,7 @@ use api::organisation::v1::{
     Organisation,
 };
 use kernel::{Duration, Fields, parse_id};
-use sea_orm::{ColumnTrait as _, ConnectionTrait, DbErr, EntityTrait as _, QueryFilter as _};
+use sea_orm::{ColumnTrait as _, DbErr, EntityTrait as _, QueryFilter as _};
 
 use super::view::build_proto;
 use crate::{
@@ -65,7 +65,7 @@ pub(crate) async fn get(
 
 /// Adds the rules for sign-in that an organisation inherits, and those that apply there.
 async fn add_sign_in_policy(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     to: &mut Organisation,
     own: &Model,
     rights: &Rights,
@@ -85,7 +85,7 @@ const NO_DOMAIN: &str = "invalid";
 
 /// Returns the rules of an organisation and of those above it, as invitations follow them.
 async fn effective_policy(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     chain: Vec<Model>,
     usual_life: Duration,
 ) -> Result<InvitationPolicy, DbErr> {

@@ -1,9 +1,7 @@
 use api::organisation::v1::{ListOrganisationsRequest, ListOrganisationsResponse};
 use db::PageRequest;
 use kernel::{Fields, Malformed, Time, Uuid, parse_id, words};
-use sea_orm::{
-    Condition, ConnectionTrait, ExprTrait as _, JoinType, QuerySelect as _, entity::prelude::*,
-};
+use sea_orm::{Condition, ExprTrait as _, JoinType, QuerySelect as _, entity::prelude::*};
 
 use super::view::build_protos;
 use crate::{
@@ -127,7 +125,7 @@ fn read_query(text: &str) -> Result<Vec<String>, Malformed> {
 ///
 /// With a query, the planner may start with `organisation_words` instead and sort the matches.
 fn select(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     selection: Selection,
     subject: Uuid,
     now: Time,
@@ -180,7 +178,7 @@ fn select(
 ///
 /// `rights` are those at the top of the list. A permission there holds for all organisations below.
 fn allowing(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     permission: Permission,
     rights: &Rights,
     subject: Uuid,

@@ -2,7 +2,7 @@
 
 use kernel::{Uuid, sha256};
 use sea_orm::{
-    ConnectionTrait, DbErr, EntityTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _,
+    DbErr, EntityTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _,
     entity::prelude::*,
 };
 
@@ -111,7 +111,7 @@ impl MovePlan {
 pub(crate) async fn plan(
     service: &Organisations,
     call: &Call,
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     id: Uuid,
     new_parent: Option<Uuid>,
 ) -> Result<MovePlan, Error> {
@@ -142,7 +142,7 @@ pub(crate) async fn plan(
 }
 
 async fn find(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     id: Uuid,
     new_parent: Option<Uuid>,
 ) -> Result<Option<MovePlan>, DbErr> {
@@ -168,7 +168,7 @@ async fn find(
 
 /// Finds the roles `user` and `approver` that differ between the old root and the new one.
 async fn exchanged_roles(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     plan: &MovePlan,
 ) -> Result<Vec<(Uuid, Role)>, DbErr> {
     let Some(root_left) = plan.root_left() else { return Ok(Vec::new()) };
@@ -188,7 +188,7 @@ async fn exchanged_roles(
 
 async fn refuse(
     service: &Organisations,
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     plan: &MovePlan,
 ) -> Result<(), Error> {
     let MovePlan { moved, after, .. } = plan;

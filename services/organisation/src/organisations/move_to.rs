@@ -61,15 +61,15 @@ pub(crate) async fn move_to(
     // If the organisation becomes a root, it needs an owner. This lock keeps the last one from leaving during
     // the move.
     organisation::lock_organisation(&change, id).await?;
-    let plan = move_plan::plan(service, call, &*change, id, new_parent).await?;
+    let plan = move_plan::plan(service, call, &change, id, new_parent).await?;
     // An empty etag is refused, too: the caller must have seen a preview.
     if etag != plan.etag() {
         return Err(Error::EtagMismatch);
     }
     let withdrawn = withdraw_access(&change, &plan).await?;
-    let policy = sign_in_policy::at(&*change, id).await?;
+    let policy = sign_in_policy::at(&change, id).await?;
     rewrite_tree(&change, &plan).await?;
-    let new_policy = sign_in_policy::at(&*change, id).await?;
+    let new_policy = sign_in_policy::at(&change, id).await?;
     if new_policy.strictest(policy) != new_policy {
         call.require_strength(policy.strength())?;
     }
@@ -85,29 +85,29 @@ pub(crate) async fn move_to(
         .detail(format!("organisations={}", plan.nodes.len()))
         .detail(format!("application_access_withdrawn={withdrawn}"));
     change.record(record).await?;
-    let rights = service.rights(call, &*change, id).await?;
-    let answer = find_proto(&*change, id, &rights).await?;
+    let rights = service.rights(call, &change, id).await?;
+    let answer = find_proto(&change, id, &rights).await?;
     change.commit(MoveOrganisationResponse { organisation: Some(answer) }).await
 }
 
 async fn rewrite_tree(change: &Change<'_>, plan: &MovePlan) -> Result<(), DbErr> {
     let id = plan.moved.id;
-    ancestor::move_subtree(&**change, id, plan.to()).await?;
+    ancestor::move_subtree(change, id, plan.to()).await?;
     if let Some(root) = plan.root_left() {
-        ancestor::renew_root(&**change, root).await?;
+        ancestor::renew_root(change, root).await?;
     }
     organisation::Entity::update_many()
         .col_expr(Column::Depth, Expr::col(Column::Depth).add(plan.depth_change()))
         .col_expr(Column::RootId, Expr::value(plan.new_root()))
         .filter(Column::Id.in_subquery(ancestor::subtree(id)))
-        .exec(&**change)
+        .exec(change.connection())
         .await?;
     organisation::Entity::update_many()
         .col_expr(Column::ParentId, Expr::value(plan.to()))
         .col_expr(Column::UpdatedAt, Expr::value(change.now))
         .col_expr(Column::Version, Expr::col(Column::Version).add(1))
         .filter(Column::Id.eq(id))
-        .exec(&**change)
+        .exec(change.connection())
         .await
         .map(|_| ())
 }
@@ -132,7 +132,7 @@ async fn withdraw_access(change: &Change<'_>, plan: &MovePlan) -> Result<usize, 
         .filter(is_lost.clone())
         .distinct()
         .into_tuple::<(Uuid, Uuid, Uuid)>()
-        .all(&**change)
+        .all(change.connection())
         .await?;
     withdrawal::delete_access(change, is_lost).await?;
     for (application, organisation, subject) in &lost {
@@ -143,7 +143,7 @@ async fn withdraw_access(change: &Change<'_>, plan: &MovePlan) -> Result<usize, 
         .filter(Request::ApplicationId.in_subquery(applications))
         .filter(Request::OrganisationId.in_subquery(inside()))
         .filter(Request::State.eq(access_request::State::Pending))
-        .all(&**change)
+        .all(change.connection())
         .await?;
     for request in pending {
         let withdrawn = access_request::State::Withdrawn;
@@ -160,8 +160,8 @@ async fn delete_roles(change: &Change<'_>, plan: &MovePlan) -> Result<(), DbErr>
     if plan.root_left() != Some(id) {
         return Ok(());
     }
-    for role in role::of_root(id).all(&**change).await? {
-        role::Entity::delete_by_id(role.id).exec(&**change).await?;
+    for role in role::of_root(id).all(change.connection()).await? {
+        role::Entity::delete_by_id(role.id).exec(change.connection()).await?;
         let event = RoleChanged { role_id: role.id.to_string() };
         change.publish([Event::optional("organisation.role.deleted.v1", role.id, &event)]).await?;
     }

@@ -1,6 +1,6 @@
 use api::organisation::v1 as proto;
 use kernel::{Duration, Fields, MailDomain, Malformed, Uuid};
-use sea_orm::{ConnectionTrait, DbErr};
+use sea_orm::DbErr;
 
 use crate::{
     Organisations,
@@ -119,7 +119,7 @@ fn read_domains(fields: &mut Fields, path: &str, texts: &[String]) -> Option<Str
 /// For a new organisation, `organisation` is its parent. A role that cannot be given at the new or changed
 /// organisation is a violation below `path`.
 pub(crate) async fn default_role(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     organisation: Uuid,
     policy: &PolicyChange,
     path: &str,

@@ -35,15 +35,15 @@ pub(crate) async fn restore(
 
     let change = service.begin(call).await?;
     organisation::lock_tree(&change, true).await?;
-    let rights = service.rights(call, &*change, id).await?;
+    let rights = service.rights(call, &change, id).await?;
     rights.require(Permission::OrganisationsArchive)?;
-    let mut chain = organisation::chain(&*change, id).await?.into_iter();
+    let mut chain = organisation::chain(&change, id).await?.into_iter();
     let found = chain.next().ok_or(Error::OrganisationNotFound)?;
     if chain.any(|above| above.archived_by.is_some()) {
         return Err(Denied::Archived.into());
     }
     if found.archived_by.is_none() {
-        let answer = find_proto(&*change, id, &rights).await?;
+        let answer = find_proto(&change, id, &rights).await?;
         return change.commit(RestoreOrganisationResponse { organisation: Some(answer) }).await;
     }
     organisation::Entity::update_many()
@@ -52,14 +52,14 @@ pub(crate) async fn restore(
         .col_expr(Column::Version, Expr::col(Column::Version).add(1))
         .filter(Column::Id.in_subquery(ancestor::subtree(id)))
         .filter(Column::ArchivedBy.eq(id))
-        .exec(&*change)
+        .exec(change.connection())
         .await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.restored.v1", id, &event)]).await?;
     access_calls::about_subtree(&change, id).await?;
     change.record(Record::of("organisation", id, id)).await?;
     // The caller has their full rights again.
-    let rights = service.rights(call, &*change, id).await?;
-    let answer = find_proto(&*change, id, &rights).await?;
+    let rights = service.rights(call, &change, id).await?;
+    let answer = find_proto(&change, id, &rights).await?;
     change.commit(RestoreOrganisationResponse { organisation: Some(answer) }).await
 }

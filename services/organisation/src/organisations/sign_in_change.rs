@@ -2,7 +2,7 @@ use api::organisation::v1::{
     self as proto, PasswordAccountPolicy, PhoneNumberPolicy, SignInFactor,
 };
 use kernel::{Fields, Malformed, Mask};
-use sea_orm::{ConnectionTrait, Value};
+use sea_orm::Value;
 
 use crate::{
     call::Call,
@@ -50,7 +50,7 @@ impl SignInChange {
     /// session is weaker than the present policy.
     pub(super) async fn plan(
         self,
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         call: &Call,
         before: &organisation::Model,
         rights: &Rights,

@@ -110,7 +110,7 @@ pub(crate) async fn update(
         // Nobody can delete the role or move the organisation to another root before this is committed.
         organisation::lock_tree(&change, false).await?;
     }
-    let rights = service.rights(call, &*change, id).await?;
+    let rights = service.rights(call, &change, id).await?;
     rights.require(Permission::OrganisationsUpdate)?;
     // The lock keeps the sign-in policy as it is checked below.
     let found = organisation::lock_organisation(&change, id).await?;
@@ -121,7 +121,7 @@ pub(crate) async fn update(
     if !db::etag_matches(&expected, found.version) {
         return Err(Error::EtagMismatch);
     }
-    let sign_in = sign_in.plan(&*change, call, &found, &rights).await?;
+    let sign_in = sign_in.plan(&change, call, &found, &rights).await?;
     columns.extend(sign_in.columns);
     let only_this = (!expected.is_empty()).then_some(found.version);
     let is_renamed = name.as_ref().is_some_and(|it| it.as_str() != found.display_name);
@@ -134,8 +134,8 @@ pub(crate) async fn update(
     let record = Record::of("organisation", id, id).detail(mask.to_string());
     change.record(sign_in.details.into_iter().fold(record, Record::detail)).await?;
     let answer = match id {
-        PLATFORM => organisation::platform(&*change).await?,
-        _ => find_proto(&*change, id, &rights).await?,
+        PLATFORM => organisation::platform(&change).await?,
+        _ => find_proto(&change, id, &rights).await?,
     };
     change.commit(UpdateOrganisationResponse { organisation: Some(answer) }).await
 }
@@ -186,7 +186,7 @@ async fn write(
         update = update.col_expr(Column::ExternalId, Expr::value(external_id.as_str()));
     }
     if policy.default_role.is_some() {
-        let key = default_role(&**change, id, &policy, POLICY).await?.map_err(Error::Invalid)?;
+        let key = default_role(change, id, &policy, POLICY).await?.map_err(Error::Invalid)?;
         update = update.col_expr(Column::DefaultRole, Expr::value(key));
     }
     let PolicyChange {
@@ -215,15 +215,15 @@ async fn write(
     for (column, value) in columns {
         update = update.col_expr(column, Expr::value(value));
     }
-    let written = update.exec(&**change).await;
+    let written = update.exec(change.connection()).await;
     let written =
         written.map_err(|error| write_error(error, external_id.as_deref().unwrap_or_default()))?;
     if written.rows_affected == 0 {
         return Err(Error::EtagMismatch);
     }
     if name.is_some() || external_id.is_some() {
-        let changed = organisation::Entity::find_by_id(id).one(&**change).await?;
-        changed.ok_or(Error::OrganisationNotFound)?.write_words(&**change).await?;
+        let changed = organisation::Entity::find_by_id(id).one(change.connection()).await?;
+        changed.ok_or(Error::OrganisationNotFound)?.write_words(change).await?;
     }
     Ok(())
 }

@@ -36,11 +36,11 @@ pub(crate) async fn update_logo(
     let png = Fields::only("png", png.map(parse_png).transpose())?;
 
     let change = service.begin(call).await?;
-    let rights = service.rights(call, &*change, id).await?;
+    let rights = service.rights(call, &change, id).await?;
     rights.require(Permission::OrganisationsUpdate)?;
     let found = organisation::lock_organisation(&change, id).await?;
     if let Some(earlier) = found.ok_or(Error::OrganisationNotFound)?.logo_id {
-        logo::Entity::delete_by_id(earlier).exec(&*change).await?;
+        logo::Entity::delete_by_id(earlier).exec(change.connection()).await?;
     }
     let logo = png.map(|png| logo::Model { id: service.clock.new_id(), png });
     organisation::Entity::update_many()
@@ -48,16 +48,18 @@ pub(crate) async fn update_logo(
         .col_expr(Column::UpdatedAt, Expr::value(change.now))
         .col_expr(Column::Version, Expr::col(Column::Version).add(1))
         .filter(Column::Id.eq(id))
-        .exec(&*change)
+        .exec(change.connection())
         .await?;
     if let Some(logo) = logo {
-        logo::Entity::insert(logo.into_active_model()).exec_without_returning(&*change).await?;
+        logo::Entity::insert(logo.into_active_model())
+            .exec_without_returning(change.connection())
+            .await?;
     }
 
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.updated.v1", id, &event)]).await?;
     change.record(Record::of("organisation", id, id).detail("logo")).await?;
-    let organisation = Some(find_proto(&*change, id, &rights).await?);
+    let organisation = Some(find_proto(&change, id, &rights).await?);
     change.commit(UpdateLogoResponse { organisation }).await
 }
 

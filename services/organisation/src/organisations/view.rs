@@ -2,9 +2,7 @@ use std::collections::HashMap;
 
 use api::organisation::v1::{self as proto, OrganisationName};
 use kernel::{Time, Uuid};
-use sea_orm::{
-    ConnectionTrait, DbErr, JoinType, QueryOrder as _, QuerySelect as _, entity::prelude::*,
-};
+use sea_orm::{DbErr, JoinType, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use crate::{
     domain::{permission::Permission, rights::Rights},
@@ -20,7 +18,7 @@ use crate::{
 ///
 /// Errors: [`Error::OrganisationNotFound`] for the platform and for an unknown organisation.
 pub(crate) async fn find_proto(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     id: Uuid,
     rights: &Rights,
 ) -> Result<proto::Organisation, Error> {
@@ -46,7 +44,7 @@ fn name_of(organisation: &Model) -> OrganisationName {
 
 /// Converts a page of organisations. One query finds those organisations above them that the caller may see.
 pub(super) async fn build_protos(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     rows: Vec<Model>,
     subject: Uuid,
     now: Time,

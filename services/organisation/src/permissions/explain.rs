@@ -4,7 +4,6 @@ use api::organisation::v1::{
 };
 use db::DbErr;
 use kernel::{Time, Uuid};
-use sea_orm::ConnectionTrait;
 
 use super::{
     Question,
@@ -78,7 +77,7 @@ fn blocked_role<'a>(
 ///
 /// It returns a role below the organisation that has it, or the nearest role that lacks it.
 async fn role_without_permission(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     visible: &[&Row],
     subject: Uuid,
     organisation: Uuid,

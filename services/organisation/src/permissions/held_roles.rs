@@ -4,8 +4,7 @@ use api::organisation::v1::{Grounds, MembershipState};
 use db::DbErr;
 use kernel::{Time, Uuid};
 use sea_orm::{
-    ConnectionTrait, FromQueryResult, JoinType, QueryOrder as _, QuerySelect as _, Select,
-    entity::prelude::*,
+    FromQueryResult, JoinType, QueryOrder as _, QuerySelect as _, Select, entity::prelude::*,
 };
 
 use crate::{
@@ -91,7 +90,7 @@ impl Row {
 
 /// Returns the subject's roles at an organisation and above it, the nearest first.
 pub(super) async fn at_or_above(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     organisation: Uuid,
 ) -> Result<Vec<Row>, DbErr> {
@@ -109,7 +108,7 @@ pub(super) async fn at_or_above(
 
 /// Returns the subject's roles below an organisation, the nearest first.
 pub(super) async fn below(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     organisation: Uuid,
 ) -> Result<Vec<Row>, DbErr> {
@@ -127,7 +126,7 @@ pub(super) async fn below(
 }
 
 fn rows(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     given_at: RelationDef,
 ) -> Select<membership_role::Entity> {

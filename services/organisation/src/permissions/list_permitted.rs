@@ -6,7 +6,7 @@ use api::organisation::v1::{
 use db::{DbErr, PageRequest};
 use kernel::{Fields, Time, Uuid, parse_id};
 use sea_orm::{
-    Condition, ConnectionTrait, ExprTrait as _, FromQueryResult, JoinType, QuerySelect as _,
+    Condition, ExprTrait as _, FromQueryResult, JoinType, QuerySelect as _,
     entity::prelude::*,
     sea_query::{Alias, Expr, Query},
 };
@@ -95,7 +95,7 @@ struct GivenRole {
 }
 
 async fn given(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     permission: Permission,
     now: Time,
@@ -124,7 +124,7 @@ async fn given(
 /// Returns the roots' own roles `user` with this permission, or with the one to restore organisations. The
 /// platform's support has their permissions there.
 async fn of_support(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     permission: Permission,
 ) -> Result<Vec<GivenRole>, DbErr> {
     let bits = permission.bit() | Permission::OrganisationsArchive.bit();
@@ -148,7 +148,7 @@ async fn of_support(
 
 /// Returns the rows that connect these organisations to all organisations above them.
 async fn ancestry(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     nodes: impl Iterator<Item = Uuid>,
 ) -> Result<Vec<ancestor::Model>, DbErr> {
     let nodes: HashSet<_> = nodes.collect();

@@ -1,8 +1,6 @@
 use api::organisation::v1::{CreateRoleRequest, CreateRoleResponse, Role, RoleChanged};
 use kernel::{DisplayName, Fields, Malformed, Mask, Uuid, parse_id};
-use sea_orm::{
-    ConnectionTrait, DbErr, EntityTrait as _, IntoActiveModel as _, sea_query::OnConflict,
-};
+use sea_orm::{DbErr, EntityTrait as _, IntoActiveModel as _, sea_query::OnConflict};
 use service::Event;
 
 use super::definition;
@@ -137,7 +135,7 @@ fn read_owner(fields: &mut Fields, organisation: &str, application: &str) -> Opt
 async fn readable(
     service: &Organisations,
     call: &Call,
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     id: Uuid,
 ) -> Result<Option<(Rights, bool)>, DbErr> {
     let rights = service.rights(call, connection, id).await?;
@@ -160,7 +158,7 @@ async fn authorise(
 ) -> Result<(Rights, Uuid, Uuid), Error> {
     match owner {
         Owner::Root(id) => {
-            let readable = readable(service, call, &**change, id).await?;
+            let readable = readable(service, call, change, id).await?;
             let (rights, is_root) = readable.ok_or(Error::OrganisationNotFound)?;
             if !is_root {
                 return Err(Fields::rejected("organisation_id", NO_ROOT).into());
@@ -169,7 +167,7 @@ async fn authorise(
             Ok((rights, id, id))
         }
         Owner::Application(id) => {
-            let found = applications::find_visible_to(&**change, id, call, change.now).await?;
+            let found = applications::find_visible_to(change, id, call, change.now).await?;
             let (application, rights) = found.ok_or(Error::ApplicationNotFound)?;
             let organisation = application.organisation_id;
             // The caller may see the application but not its organisation.
@@ -195,7 +193,7 @@ async fn insert(
     }
     let exists = OnConflict::new().do_nothing().to_owned();
     let insert = role::Entity::insert(created.clone().into_active_model()).on_conflict(exists);
-    if insert.exec_without_returning(&**change).await? != 1 {
+    if insert.exec_without_returning(change.connection()).await? != 1 {
         return Err(Error::RoleExists);
     }
     if let Some(replacement) = replacement {

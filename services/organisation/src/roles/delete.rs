@@ -53,10 +53,11 @@ pub(crate) async fn delete(
     // Nobody can make it a default role now, and no organisation can move to or from this root.
     organisation::lock_tree(&change, true).await?;
     // Nobody can give this role to a member now.
-    let owner = role::Entity::find_by_id(id).one(&*change).await?.map(|role| role.owner_id);
+    let owner =
+        role::Entity::find_by_id(id).one(change.connection()).await?.map(|role| role.owner_id);
     organisation::lock_roles(&change, owner.unwrap_or(PLATFORM), true).await?;
-    role::Entity::find_by_id(id).lock(LockType::Update).one(&**change.tx()).await?;
-    let found = roles::find_visible_to(&*change, id, call, change.now).await?;
+    role::Entity::find_by_id(id).lock(LockType::Update).one(change.connection()).await?;
+    let found = roles::find_visible_to(&change, id, call, change.now).await?;
     let found = found.ok_or(Error::RoleNotFound)?;
     if BuiltIn::of(id).is_some() {
         return Err(Error::RoleBuiltIn);
@@ -79,7 +80,7 @@ pub(crate) async fn delete(
         (None, None) if in_use(&change, &found).await? => return Err(Error::RoleHeld),
         (None, None) => {}
     }
-    role::Entity::delete_by_id(id).exec(&*change).await?;
+    role::Entity::delete_by_id(id).exec(change.connection()).await?;
     let event = RoleChanged { role_id: id.to_string() };
     change.publish([Event::optional("organisation.role.deleted.v1", id, &event)]).await?;
     if found.role.is_application_role {
@@ -92,10 +93,10 @@ pub(crate) async fn delete(
 async fn in_use(change: &Change<'_>, found: &VisibleRole) -> Result<bool, DbErr> {
     let VisibleRole { role, organisation, .. } = found;
     if role.is_application_role {
-        return usage::application_role_in_use(&**change, role, *organisation).await;
+        return usage::application_role_in_use(change, role, *organisation).await;
     }
     let one = std::slice::from_ref(role);
-    Ok(usage::in_use_below(&**change, one, *organisation).await?.is_some())
+    Ok(usage::in_use_below(change, one, *organisation).await?.is_some())
 }
 
 async fn find_replacement(
@@ -108,7 +109,7 @@ async fn find_replacement(
     } else {
         role::assignable_at(found.role.owner_id)
     };
-    let new = role::find_one(&**change, among, key).await?;
+    let new = role::find_one(change, among, key).await?;
     new.filter(|new| new.id != found.role.id).ok_or_else(|| {
         let expected = "expected another role of the same root or application";
         Fields::rejected("replacement", expected).into()

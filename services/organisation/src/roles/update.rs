@@ -47,7 +47,7 @@ pub(crate) async fn update(
     };
 
     let change = service.begin(call).await?;
-    let found = roles::find_visible_to(&*change, id, call, change.now).await?;
+    let found = roles::find_visible_to(&change, id, call, change.now).await?;
     let found = found.ok_or(Error::RoleNotFound)?;
     if BuiltIn::of(id).is_some() {
         return Err(Error::RoleBuiltIn);
@@ -87,7 +87,7 @@ pub(crate) async fn update(
         .filter(Column::Id.eq(id))
         // The grant ceiling was checked for this version, even if the request has no etag.
         .filter(Column::Version.eq(before));
-    if update.exec(&*change).await?.rows_affected == 0 {
+    if update.exec(change.connection()).await?.rows_affected == 0 {
         return Err(Error::EtagMismatch);
     }
     let event = RoleChanged { role_id: id.to_string() };

@@ -5,9 +5,8 @@
 
 use kernel::{Time, Uuid};
 use sea_orm::{
-    ConnectionTrait, DatabaseTransaction, DbErr, EntityTrait as _, ExprTrait as _, IntoSimpleExpr,
-    QueryFilter as _, QuerySelect as _, QueryTrait as _, Select, entity::prelude::*,
-    sea_query::Expr,
+    DbErr, EntityTrait as _, ExprTrait as _, IntoSimpleExpr, QueryFilter as _, QuerySelect as _,
+    QueryTrait as _, Select, entity::prelude::*, sea_query::Expr,
 };
 
 use crate::{
@@ -21,7 +20,7 @@ use crate::{
 
 /// Returns the key of one of these roles that is in use at an organisation or below it. `None` if none is.
 pub(crate) async fn in_use_below(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     roles: &[role::Model],
     top: Uuid,
 ) -> Result<Option<String>, DbErr> {
@@ -43,7 +42,7 @@ pub(crate) async fn in_use_below(
 /// Returns true if a role of an application is in use. `organisation` is the one that the application belongs
 /// to.
 pub(crate) async fn application_role_in_use(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     role: &role::Model,
     organisation: Uuid,
 ) -> Result<bool, DbErr> {
@@ -68,7 +67,7 @@ pub(crate) async fn application_role_in_use(
 /// Returns the pending requests that have become duplicates, because the same person has already requested
 /// the new role. The caller must withdraw them.
 pub(crate) async fn replace(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     old: &role::Model,
     replacement: &Replacement,
     now: Time,
@@ -83,7 +82,7 @@ pub(crate) async fn replace(
         .col_expr(organisation::Column::Version, version(Expr::col(organisation::Column::Version)))
         .filter(organisation::Column::Id.in_subquery(ancestor::subtree(root)))
         .filter(organisation::Column::DefaultRole.eq(old.key.as_str()))
-        .exec(tx)
+        .exec(&**tx)
         .await?;
     for text in distinct(tx, offered(root), invitation::Column::Roles).await? {
         let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
@@ -94,7 +93,7 @@ pub(crate) async fn replace(
             .filter(invitation::Column::OrganisationId.in_subquery(ancestor::subtree(root)))
             .filter(invitation::Column::State.eq(invitation::State::Pending))
             .filter(invitation::Column::Roles.eq(text))
-            .exec(tx)
+            .exec(&**tx)
             .await?;
     }
     let target = |key: &str| format!("role:{}", key.to_ascii_lowercase());
@@ -109,7 +108,7 @@ pub(crate) async fn replace(
         .filter(access_request::Column::State.eq(access_request::State::Pending))
         .filter(access_request::Column::Target.eq(target_before))
         .filter(access_request::Column::Id.is_not_in(duplicates.iter().map(|request| request.id)))
-        .exec(tx)
+        .exec(&**tx)
         .await?;
     Ok(duplicates)
 }
@@ -117,7 +116,7 @@ pub(crate) async fn replace(
 /// Replaces a role of an application for its users, in open invitations and access requests, and as the default
 /// role.
 pub(crate) async fn replace_in_application(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     old: &role::Model,
     replacement: &Replacement,
     organisation: Uuid,
@@ -131,7 +130,7 @@ pub(crate) async fn replace_in_application(
         .col_expr(application::Column::Version, Expr::col(application::Column::Version).add(1))
         .filter(application::Column::Id.eq(old.owner_id))
         .filter(application::Column::DefaultRoleId.eq(old.id))
-        .exec(tx)
+        .exec(&**tx)
         .await?;
     let offers = offered_of_application(old.owner_id);
     for text in distinct(tx, offers.clone(), invitation::Column::ApplicationRoles).await? {
@@ -143,7 +142,7 @@ pub(crate) async fn replace_in_application(
             .col_expr(invitation::Column::UpdatedAt, Expr::value(now))
             .col_expr(invitation::Column::Version, Expr::col(invitation::Column::Version).add(1))
             .filter(invitation::Column::Id.in_subquery(these.into_query()))
-            .exec(tx)
+            .exec(&**tx)
             .await?;
     }
     rename_requested(tx, requested_of_application(old.owner_id, organisation), old, new).await
@@ -151,7 +150,7 @@ pub(crate) async fn replace_in_application(
 
 /// Returns the pending requests for the old role of people who have also requested the new one.
 async fn find_duplicates(
-    tx: &impl ConnectionTrait,
+    tx: &db::Transaction,
     root: Uuid,
     old: &str,
     new: &str,
@@ -163,12 +162,12 @@ async fn find_duplicates(
     requested(root)
         .filter(Request::Target.eq(old))
         .filter(Expr::tuple(pair.map(Expr::col)).in_subquery(others))
-        .all(tx)
+        .all(&**tx)
         .await
 }
 
 async fn rename_requested(
-    tx: &impl ConnectionTrait,
+    tx: &db::Transaction,
     pending: Select<access_request::Entity>,
     old: &role::Model,
     new: &Role,
@@ -181,7 +180,7 @@ async fn rename_requested(
         access_request::Entity::update_many()
             .col_expr(Request::Roles, Expr::value(instead))
             .filter(Request::Id.in_subquery(these.into_query()))
-            .exec(tx)
+            .exec(&**tx)
             .await?;
     }
     Ok(())
@@ -232,7 +231,7 @@ fn requested_of_application(
 }
 
 async fn distinct<E: EntityTrait>(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     rows: Select<E>,
     column: impl IntoSimpleExpr,
 ) -> Result<Vec<String>, DbErr> {

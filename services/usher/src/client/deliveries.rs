@@ -5,7 +5,7 @@ use std::{fmt, io::Read};
 use anyhow::Context as _;
 use api::notification::v1::{
     AttemptOutcome, Delivery, DeliveryAttempt, DeliveryState, GetDeliveryRequest,
-    ListDeliveriesRequest, ReportBounceRequest, ResendDeliveryRequest,
+    ListDeliveriesRequest, ReportBounceRequest, ResendDeliveryRequest, RetryDeliveriesRequest,
     delivery_service_client::DeliveryServiceClient,
 };
 use clap::{Subcommand, ValueEnum};
@@ -62,6 +62,10 @@ pub enum DeliveriesCommand {
         #[arg(long)]
         force: bool,
     },
+    /// Try all delayed mails now, instead of at their next planned attempt.
+    ///
+    /// The mailer does this itself when the mail server is back after an outage. No mail is sent twice.
+    Retry,
 }
 
 /// The state of a delivery.
@@ -123,6 +127,7 @@ impl DeliveriesCommand {
             Self::Show { id } => show(&mut session, id, output, out).await,
             Self::Bounce => bounce(&mut session, std::io::stdin(), out).await,
             Self::Resend { ids, force } => resend(&mut session, ids, force, output, out).await,
+            Self::Retry => retry(&mut session, output, out).await,
         };
         session.sign_out().await;
         out.flush()?;
@@ -221,6 +226,25 @@ async fn resend(
         deliveries.extend(answer.into_inner().delivery);
     }
     print(deliveries, output, out)
+}
+
+async fn retry(session: &mut Session, output: Output, out: Out<'_>) -> anyhow::Result<()> {
+    let (mut count, mut page_token) = (0, String::new());
+    loop {
+        let mut client = DeliveryServiceClient::new(session.notification().await?);
+        let page = client.retry_deliveries(RetryDeliveriesRequest { page_token }).await;
+        let page = page.map_err(|it| to_error(&it))?.into_inner();
+        count += page.retried_count;
+        page_token = page.next_page_token;
+        if page_token.is_empty() {
+            break;
+        }
+    }
+    match output {
+        Output::Json => json(out, &serde_json::json!({ "retried_count": count }))?,
+        _ => writeln!(out, "Delayed mails that are tried now: {count}")?,
+    }
+    Ok(())
 }
 
 /// A delivery as JSON.

@@ -27,6 +27,11 @@ impl Finding {
         }
     }
 
+    /// Reports a risk that an operator may have chosen. The check does not fail.
+    pub(super) fn warning(check: &str, message: &str, hint: &str) -> Self {
+        Self { ok: true, ..Self::bad(check, message, hint) }
+    }
+
     pub(super) fn bad(
         check: impl fmt::Display,
         message: impl fmt::Display,
@@ -71,7 +76,11 @@ pub(super) fn print(findings: &[Finding], output: Output, out: Out<'_>) -> std::
     }
     let width = findings.iter().map(|finding| finding.check.len()).max().unwrap_or_default();
     for Finding { check, ok, message, hint } in findings {
-        let mark = if *ok { '✓' } else { '✗' };
+        let mark = match (ok, hint.is_empty()) {
+            (true, true) => '✓',
+            (true, false) => '!',
+            (false, _) => '✗',
+        };
         writeln!(out, "{mark} {check:width$}  {}", plain(message))?;
         for line in hint.lines() {
             writeln!(out, "  {:width$}  → {}", "", plain(line))?;

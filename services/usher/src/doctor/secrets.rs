@@ -91,10 +91,12 @@ fn passwords(raw: &RawSettings, role: Role) -> Vec<Named> {
             && (role == Role::AllInOne || setting.read_by.contains(&role))
     });
     let password = |setting: &service::Setting| {
-        let url = Url::parse(raw.text(setting.name)).ok()?;
-        let host = url.host_str()?;
-        let is_local = host == "localhost" || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback());
-        (!is_local).then_some(())?;
+        let is_local = |host: &str| {
+            host == "localhost" || host.parse().is_ok_and(|ip: IpAddr| ip.is_loopback())
+        };
+        let urls = kernel::split_hosts(raw.text(setting.name))?;
+        let mut urls = urls.iter().filter_map(|url| Url::parse(url).ok());
+        let url = urls.find(|url| url.host_str().is_some_and(|host| !is_local(host)))?;
         Some((format!("the password in {}", setting.name), url.password()?.into()))
     };
     urls.filter_map(password).collect()

@@ -91,9 +91,18 @@ pub(super) async fn cache(infra: &Infra) -> Vec<Finding> {
     if infra.settings.cache_url == CacheUrl::Memory {
         return Vec::new();
     }
-    let outcome = within(infra.cache.log_in()).await;
-    if let Ok(Ok(Some(warning))) = outcome {
-        return vec![Finding::of_error("cache", warning)];
+    let check = async {
+        let warning = infra.cache.log_in().await?;
+        infra.cache.check_health().await.map(|()| warning)
+    };
+    let outcome: Result<Result<_, cache::Unavailable>, _> = within(check).await;
+    match &outcome {
+        Ok(Ok(Some(warning))) => return vec![Finding::of_error("cache", warning)],
+        Ok(Err(error)) if error.is_replica() => {
+            let hint = "let cache_url lead to the primary, or name the Sentinels in it";
+            return vec![Finding::bad("cache", "is a replica, which refuses writes", hint)];
+        }
+        _ => {}
     }
     let refusal = |error: cache::Unavailable| (error.is_refused(), error.to_string());
     vec![login("cache", "cache_url", outcome.map(|it| it.map(drop).map_err(refusal)))]
@@ -134,7 +143,7 @@ fn refusal(error: MailError) -> (bool, String) {
             // RFC 4954, section 4.
             (matches!(reply.code, Some(530 | 534 | 535)), reply.to_string())
         }
-        MailError::Late(_) => (false, error.to_string()),
+        MailError::Late(_) | MailError::Stopped => (false, error.to_string()),
     }
 }
 
@@ -158,7 +167,7 @@ pub(super) async fn keycloak(infra: &Infra) -> Option<Finding> {
 fn called_by(role: Role) -> &'static [&'static str] {
     match role {
         Role::Identity => &["organisation"],
-        Role::Organisation => &["identity"],
+        Role::Organisation => &["identity", "notification"],
         Role::Notification | Role::Keycloak => &["identity", "organisation"],
         Role::Mailer | Role::Gateway => &["identity", "organisation", "notification"],
         // Its services call each other in the same process.
@@ -210,8 +219,8 @@ async fn service(name: &str, peer: Peer) -> Finding {
     }
 }
 
-/// Asks the process itself whether it is ready. It may not have started yet.
-pub(super) async fn process(management: Option<SocketAddr>) -> Option<Finding> {
+/// Asks the process itself whether it is ready. It may not have started yet, unless `should_run` is true.
+pub(super) async fn process(management: Option<SocketAddr>, should_run: bool) -> Option<Finding> {
     let address = connectable(management?);
     let ask = async {
         let client = reqwest::Client::builder().no_proxy().build()?;
@@ -222,6 +231,11 @@ pub(super) async fn process(management: Option<SocketAddr>) -> Option<Finding> {
     Some(match within(ask).await {
         Ok(Ok((true, _))) => Finding::good("process", "ready"),
         Ok(Ok((false, why))) => Finding::bad("process", why.trim().replace('\n', "; "), hint),
+        Ok(Err(error)) if error.is_connect() && should_run => Finding::bad(
+            "process",
+            format!("none answers at {address}, and the last one was killed or has crashed"),
+            "start `usher up` again; it goes on where it was. Look at its log, and for a lack of memory",
+        ),
         Ok(Err(error)) if error.is_connect() => {
             Finding::good("process", format!("none answers at {address}"))
         }

@@ -6,7 +6,7 @@ use kernel::{Clock, Duration, Time};
 use sea_orm::{ConnectionTrait as _, Statement};
 use service::{Role, Settings};
 
-use super::{finding::Finding, servers::within};
+use super::{finding::Finding, replication, servers::within};
 use crate::migrate::TABLES;
 
 /// Checks that the database accepts the login, and that the tables have the format of this version.
@@ -42,7 +42,9 @@ pub(super) async fn check(settings: &Settings) -> Vec<Finding> {
     }
     if !findings.is_empty() && matches!(settings.database_url, DatabaseUrl::Postgres(_)) {
         findings.insert(0, Finding::good("database", "answers, and accepts the login"));
-        findings.push(clocks(&settings.database_url).await);
+        let url = &settings.database_url;
+        let (replication, clocks) = tokio::join!(replication::check(url), clocks(url));
+        findings.extend(replication.into_iter().chain([clocks]));
     }
     findings
 }

@@ -189,9 +189,12 @@ fn problems(metrics: &Metrics, now: Time) -> Vec<Problem> {
     }
     let wait = gauge("usher_invitations_oldest_seconds");
     if wait >= LATE_SECONDS {
-        let verdict = if wait >= STUCK_SECONDS { Verdict::No } else { Verdict::Late };
-        let hint = "`usher deliveries list --state queued` names mails that the mail server delays. \
-                    If nothing else is wrong, restart the mailer";
+        // The server of one recipient may delay a mail for long, while all others go out.
+        let last_sent = gauge("usher_delivery_sent_timestamp_seconds");
+        let flows = last_sent + STUCK_SECONDS > now.timestamp().unsigned_abs();
+        let verdict = if wait >= STUCK_SECONDS && !flows { Verdict::No } else { Verdict::Late };
+        let hint = "`usher deliveries list --state queued` names delayed mails, and `usher deliveries retry` \
+                    tries them now. Usher repeats lost events after three minutes";
         add(verdict, "invitations wait for their mail", hint);
     }
     if gauge("usher_dead_letters_waiting") > 0 {
@@ -209,8 +212,18 @@ mod tests {
         let row = |service| format!("usher_connected{{service=\"{service}\",to=\"cache\"}} 1");
         for (fault, verdict, hint) in [
             ("usher_invitations_oldest_seconds 29.9", Verdict::Yes, None),
-            ("usher_invitations_oldest_seconds 30", Verdict::Late, Some("restart the mailer")),
-            ("usher_invitations_oldest_seconds 300", Verdict::No, Some("restart the mailer")),
+            ("usher_invitations_oldest_seconds 30", Verdict::Late, Some("deliveries retry")),
+            ("usher_invitations_oldest_seconds 300", Verdict::No, Some("deliveries retry")),
+            (
+                "usher_invitations_oldest_seconds 360\nusher_delivery_sent_timestamp_seconds 701",
+                Verdict::Late,
+                Some("deliveries retry"),
+            ),
+            (
+                "usher_invitations_oldest_seconds 360\nusher_delivery_sent_timestamp_seconds 700",
+                Verdict::No,
+                Some("deliveries retry"),
+            ),
             ("usher_deliveries_failed_in_a_row 5", Verdict::Yes, None),
             ("usher_deliveries_failed_in_a_row 6", Verdict::No, Some("--state failed")),
             ("usher_database_write_refused_timestamp_seconds 939", Verdict::Yes, None),
@@ -241,6 +254,7 @@ mod tests {
                 r#""from": {LATE_SECONDS}, "to": {STUCK_SECONDS}, "result": {{ "text": "Late""#
             ),
             format!("usher_invitations_counted_timestamp_seconds) < time() - {STALE_SECONDS} "),
+            format!("usher_delivery_sent_timestamp_seconds) > time() - {STUCK_SECONDS})"),
             format!("usher_deliveries_failed_in_a_row > {MAX_FAILURES_IN_A_ROW} "),
             format!("usher_database_write_refused_timestamp_seconds > time() - {REFUSAL_SECONDS} "),
         ] {

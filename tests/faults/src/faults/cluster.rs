@@ -2,13 +2,12 @@ use std::{collections::BTreeMap, net::Ipv4Addr, path::Path, time::Duration};
 
 use serde_json::{Value, json};
 use stories::{OWNER, PASSWORD, Platform};
-use testkit::{SmtpSink, servers::Servers};
+use testkit::{SmtpSink, proxy::Proxy, servers::Servers};
 use tokio::{process::Command, time::Instant};
 
 use crate::{
     faults::{SERVICES, kills::IN_FLIGHT},
     outcome::Outcome,
-    proxy::Proxy,
     scene::{SETTINGS, Scene},
 };
 

@@ -1,4 +1,8 @@
-use crate::{load::Load, outcome::Outcome, scene::Scene};
+use crate::{
+    load::Load,
+    outcome::Outcome,
+    scene::{Layout, Scene},
+};
 
 /// The services. Each is a process of its own.
 pub const SERVICES: [&str; 5] = ["identity", "organisation", "notification", "mailer", "gateway"];
@@ -23,7 +27,7 @@ pub async fn kill_service(service: &'static str, times: usize, per_second: u32) 
 /// twice.
 pub async fn kill_embedded(times: usize, per_second: u32) -> Outcome {
     let permitted = IN_FLIGHT * times;
-    let scene = Scene::start_embedded().await;
+    let scene = Scene::start_as(Layout::OneProcess, &[]).await;
     Outcome { permitted, ..kill(scene, "usher", times, per_second).await }
 }
 

@@ -1,12 +1,14 @@
 use std::{ops::RangeInclusive, time::Duration};
 
-use testkit::eventually;
+use testkit::{
+    eventually,
+    proxy::{Mode, Proxy},
+};
 
 use super::kills::IN_FLIGHT;
 use crate::{
     load::{Inviter, Load},
     outcome::Outcome,
-    proxy::{Mode, Proxy},
     scene::Scene,
     visitor::Visitor,
 };

@@ -1,14 +1,12 @@
 use std::time::Duration;
 
-use testkit::{Reply, eventually};
+use testkit::{
+    Reply, eventually,
+    proxy::{Mode, Proxy},
+};
 
 use super::{FAULT_OFF, FULL_LEASES};
-use crate::{
-    load::Ledger,
-    outcome::Outcome,
-    proxy::{Mode, Proxy},
-    scene::Scene,
-};
+use crate::{load::Ledger, outcome::Outcome, scene::Scene};
 
 /// Cuts a mailer off from the broker while it waits for the mail server. A second mailer receives the event
 /// before the first has recorded anything.

@@ -11,18 +11,14 @@ use lapin::{
     options::{BasicConsumeOptions, QueueBindOptions, QueueDeclareOptions},
     types::{FieldTable, ShortString},
 };
+use testkit::proxy::{Mode, Proxy};
 use tokio::time::timeout;
 
 use super::{
     FAULT_OFF, FULL_LEASES,
     unbound::{EXCHANGE, KEY, QUEUE, channel_to},
 };
-use crate::{
-    load::Ledger,
-    outcome::Outcome,
-    proxy::{Mode, Proxy},
-    scene::Scene,
-};
+use crate::{load::Ledger, outcome::Outcome, scene::Scene};
 
 /// The number of concurrent calls that invite people.
 const AT_ONCE: usize = 16;

@@ -1,14 +1,12 @@
 use std::time::Duration;
 
-use testkit::eventually;
+use testkit::{
+    eventually,
+    proxy::{Mode, Proxy},
+};
 
 use super::FAULT_OFF;
-use crate::{
-    load::Ledger,
-    outcome::Outcome,
-    proxy::{Mode, Proxy},
-    scene::Scene,
-};
+use crate::{load::Ledger, outcome::Outcome, scene::Scene};
 
 /// Loses the events that the organisation service publishes on their way to the broker, and then closes the
 /// connection.

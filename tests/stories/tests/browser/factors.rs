@@ -281,7 +281,7 @@ async fn two_administrators_ask_for_a_reset_and_the_person_stops_it() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_weak_session_proves_its_factor_before_it_changes_a_policy_or_a_password() {
+async fn a_weak_session_steps_up_before_it_changes_a_policy_or_a_password() {
     let platform = Platform::on_localhost().await;
     let owner = platform.owner().await;
     let school = owner.create_organisation("School", None).await;

@@ -132,6 +132,17 @@ async fn the_doctor_changes_nothing_in_the_data_of_usher_up() {
     // It is still running, and people can use it.
     platform.owner().await.create_organisation("ABC Holdings", None).await;
 
+    platform.process("usher").kill();
+    let (code, hints) = doctor(&words, &settings).await;
+    assert!(code == Some(1) && hints["process"].contains("`usher up` again"), "{hints:?}");
+    platform.process("usher").start_again();
+    platform.wait_until_ready().await;
+
+    let replica = testkit::OwnRedis::start("replicaof 127.0.0.1 1").await;
+    let on_replica = Variables::from([("USHER_CACHE_URL".to_owned(), replica.url())]);
+    let (_, hints) = doctor(&words, &on_replica).await;
+    assert!(hints["cache"].contains("lead to the primary"), "{hints:?}");
+
     platform.process("usher").terminate();
     platform.process("usher").exit().await;
     let before = contents(&data);

@@ -247,3 +247,24 @@ async fn the_command_lists_invitations_whose_mail_failed() {
     .await;
     assert!(!sent.contains("eve@example.com"), "{sent}");
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_command_retries_a_delayed_mail_at_once() {
+    let sink = SmtpSink::start().await;
+    let mut raw = RawSettings::default();
+    raw.set("smtp_url", format!("smtp://{}", sink.address()));
+    raw.set("retry_steps", "2h");
+    let platform = Platform::embedded(raw, None).await;
+    let owner = platform.owner().await;
+    let root = owner.create_organisation("ABC", None).await;
+    // The mailer's own retry after its start gets the second answer, if it comes first.
+    sink.reply_to("ada@example.com", Reply::Delay, 2);
+    owner.invite(&root, "ada@example.com", "user").await;
+    eventually("the mail is sent", async || {
+        let (_, printed) = run(&platform, "deliveries retry").await;
+        assert!(printed.starts_with("Delayed mails that are tried now: "), "{printed}");
+        sink.mails().pop()
+    })
+    .await;
+    assert_eq!((sink.offered().len(), sink.taken()), (3, 1));
+}

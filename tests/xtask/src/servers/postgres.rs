@@ -111,7 +111,7 @@ pub fn start(
 }
 
 /// Returns a command that runs as the owner of the data.
-fn command(programs: &Path, program: &str, data: &Path, owner: Option<User>) -> Command {
+pub(super) fn command(programs: &Path, program: &str, data: &Path, owner: Option<User>) -> Command {
     let mut command = Command::new(programs.join(program));
     command.current_dir(data);
     if let Some(owner) = owner {
@@ -121,14 +121,14 @@ fn command(programs: &Path, program: &str, data: &Path, owner: Option<User>) -> 
 }
 
 /// Returns the user that PostgreSQL runs as, if this process is root.
-fn owner() -> Result<Option<User>> {
+pub(super) fn owner() -> Result<Option<User>> {
     geteuid().is_root().then(unprivileged_user).transpose()
 }
 
 #[derive(Clone, Copy)]
-struct User {
-    id: u32,
-    group: u32,
+pub(super) struct User {
+    pub id: u32,
+    pub group: u32,
 }
 
 fn unprivileged_user() -> Result<User> {

@@ -149,6 +149,26 @@ async fn the_time_limit_of_each_answer_follows_the_rfc() {
 }
 
 #[tokio::test]
+async fn a_shutdown_gives_up_only_the_mails_that_are_not_past_data() {
+    let (sink, stop) = (SmtpSink::start().await, CancellationToken::new());
+    let send = |smtp: Smtp| {
+        let smtp = smtp.stopped_by(stop.clone());
+        tokio::spawn(async move { smtp.send(&mail("ada@example.com")).await })
+    };
+    sink.reply(&[Reply::Hold]);
+    let before_data = send(server(&[GREETED, KNOWN, ("MAIL", OK), ("RCPT", OK)]).await);
+    let past_data = send(open(sink.address()));
+    testkit::eventually("the mail is held", async || sink.offered().pop()).await;
+    stop.cancel();
+    for given_up in [before_data, send(open(sink.address()))] {
+        assert!(matches!(given_up.await.unwrap(), Err(MailError::Stopped)));
+    }
+    sink.release();
+    past_data.await.unwrap().unwrap();
+    assert_eq!(sink.offered().len(), 1);
+}
+
+#[tokio::test]
 async fn a_late_answer_to_one_mail_does_not_count_for_the_next() {
     let sink = SmtpSink::start().await;
     let smtp = open(sink.address());
@@ -176,7 +196,7 @@ async fn a_connection_is_reused_even_after_a_refused_mail() {
         outcomes.push(match smtp.send(&mail("ada@example.com")).await {
             Ok(()) => None,
             Err(MailError::Delayed(reply) | MailError::Refused(reply)) => reply.code,
-            Err(MailError::Late(_)) => Some(0),
+            Err(MailError::Late(_) | MailError::Stopped) => Some(0),
         });
     }
     assert_eq!(outcomes, [None, Some(451), Some(550), None]);

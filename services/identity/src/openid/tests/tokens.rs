@@ -33,7 +33,7 @@ testkit::on_both_databases!(
     an_access_token_with_the_scope_api_opens_one_organisation,
     tokens_take_two_statements_and_one_call,
     what_is_over_is_deleted,
-    t12_no_kind_of_token_is_active_after_a_stricter_policy_or_without_access,
+    t12_no_token_is_active_after_a_stricter_policy_or_without_access,
     userinfo_names_no_organisation_whose_policy_the_sign_in_lacks,
 );
 
@@ -484,7 +484,7 @@ async fn what_is_over_is_deleted(bench: Bench) {
     assert_eq!(scene.use_both(&current).await, ["OK", "OK"]);
 }
 
-async fn t12_no_kind_of_token_is_active_after_a_stricter_policy_or_without_access(bench: Bench) {
+async fn t12_no_token_is_active_after_a_stricter_policy_or_without_access(bench: Bench) {
     use api::organisation::v1::SignInFactor;
     let scene = Scene::set(bench).await;
     let opaque = scene.sign_in("openid").await;

@@ -5,8 +5,7 @@ use api::{
 };
 use kernel::{Time, Uuid};
 use sea_orm::{
-    Condition, ConnectionTrait, DatabaseTransaction, ExprTrait as _, QuerySelect as _, QueryTrait,
-    Value,
+    Condition, ExprTrait as _, QuerySelect as _, QueryTrait, Value,
     entity::prelude::*,
     sea_query::{Expr, Func, IntoValueTuple as _, SimpleExpr, TableRef},
 };
@@ -43,7 +42,7 @@ pub(crate) struct DeliveryUpdate {
 /// issue counts for the current issue, but only before the first update for it. The etag stays the same,
 /// because the offer has not changed.
 pub(crate) async fn apply_delivery_updates(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     updates: BTreeMap<Uuid, DeliveryUpdate>,
 ) -> Result<(), DbErr> {
     if updates.is_empty() {
@@ -73,28 +72,29 @@ pub(crate) async fn apply_delivery_updates(
         .filter(of_issue)
         .filter(is_newer);
     QueryTrait::query(&mut update).from(updates);
-    update.exec(tx).await.map(|_| ())
+    update.exec(&**tx).await.map(|_| ())
 }
 
-/// Returns the number of pending invitations whose newest mail has not gone out, and since when the first one waits.
+/// Selects the pending invitations whose newest mail has not gone out.
 ///
 /// The index `invitations_unsent` contains them. The conditions are constants, as in [`super::filters`].
-pub(crate) async fn unsent(
-    connection: &impl ConnectionTrait,
-) -> Result<(i64, Option<Time>), DbErr> {
+pub(crate) fn queued() -> Select<Entity> {
     let is = |column: Column, text: &str| {
         Expr::col(column.as_column_ref()).eq(SimpleExpr::Constant(Value::from(text)))
     };
+    Entity::find().filter(is(Column::State, "pending")).filter(is(Column::DeliveryState, "queued"))
+}
+
+/// Returns the number of [`queued`] invitations, and since when the first one waits.
+pub(crate) async fn unsent(connection: &db::Connection) -> Result<(i64, Option<Time>), DbErr> {
     // A mail that is sent again has waited since then.
     let since =
         [Column::DeliveryChangedAt, Column::UpdatedAt].map(|it| Expr::col(it.as_column_ref()));
     let since = Func::coalesce(since.map(SimpleExpr::from));
-    let unsent = Entity::find()
+    let unsent = queued()
         .select_only()
         .column_as(Column::Id.count(), "number")
-        .column_as(SimpleExpr::from(Func::min(since)), "since")
-        .filter(is(Column::State, "pending"))
-        .filter(is(Column::DeliveryState, "queued"));
+        .column_as(SimpleExpr::from(Func::min(since)), "since");
     Ok(unsent.into_tuple().one(connection).await?.unwrap_or_default())
 }
 

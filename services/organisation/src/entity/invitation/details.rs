@@ -1,7 +1,7 @@
 use std::collections::{BTreeSet, HashMap, hash_map::Entry};
 
 use kernel::Uuid;
-use sea_orm::{ConnectionTrait, entity::prelude::*};
+use sea_orm::entity::prelude::*;
 
 use super::{Column, Entity, Model};
 use crate::entity::{application, organisation, person};
@@ -18,16 +18,13 @@ pub(crate) struct InvitationDetails {
 }
 
 impl InvitationDetails {
-    pub(crate) async fn find(
-        connection: &impl ConnectionTrait,
-        id: Uuid,
-    ) -> Result<Option<Self>, DbErr> {
+    pub(crate) async fn find(connection: &db::Connection, id: Uuid) -> Result<Option<Self>, DbErr> {
         Ok(Self::find_all(connection, [id]).await?.pop())
     }
 
     /// Finds invitations with two queries, and one for each application of an organisation.
     pub(crate) async fn find_all(
-        connection: &impl ConnectionTrait,
+        connection: &db::Connection,
         ids: impl IntoIterator<Item = Uuid>,
     ) -> Result<Vec<Self>, DbErr> {
         let found = Entity::find().filter(Column::Id.is_in(ids));

@@ -1,7 +1,7 @@
 use std::collections::HashMap;
 
 use kernel::{Time, Uuid};
-use sea_orm::{ConnectionTrait, entity::prelude::*};
+use sea_orm::entity::prelude::*;
 
 use super::{Column, Entity, Model, State, is_in_state};
 
@@ -30,7 +30,7 @@ impl From<Model> for PendingInvitation {
 
 /// Returns an address's pending invitation in an organisation.
 pub(crate) async fn find_pending(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     organisation: Uuid,
     email: &str,
 ) -> Result<PendingInvitation, DbErr> {
@@ -47,7 +47,7 @@ pub(crate) async fn find_pending(
 ///
 /// Makes one query, however many pairs there are.
 pub(crate) async fn find_all_pending(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     recipients: &[(Uuid, &str)],
     now: Time,
 ) -> Result<HashMap<(Uuid, String), PendingInvitation>, DbErr> {
@@ -61,7 +61,7 @@ pub(crate) async fn find_all_pending(
 
 /// Selects the invitations for pairs of organisation and address, in any state.
 pub(crate) fn of_recipients(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     recipients: &[(Uuid, &str)],
 ) -> Select<Entity> {
     db::by_keys(connection, &[Column::OrganisationId, Column::Email], recipients.iter().copied())

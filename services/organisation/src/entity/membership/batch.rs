@@ -2,8 +2,7 @@ use std::collections::{HashMap, HashSet};
 
 use kernel::{Time, Uuid};
 use sea_orm::{
-    ConnectionTrait, ExprTrait as _, FromQueryResult, JoinType, QuerySelect as _, QueryTrait,
-    entity::prelude::*,
+    ExprTrait as _, FromQueryResult, JoinType, QuerySelect as _, QueryTrait, entity::prelude::*,
 };
 
 use super::{
@@ -28,7 +27,7 @@ struct SubjectRoleRow {
 /// Pairs without any rights are not in the result. Each pair costs what [`super::rights`] costs, however many
 /// memberships its subject has.
 pub(crate) async fn rights_of_all(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     pairs: &[(Uuid, Uuid)],
     now: Time,
 ) -> Result<HashMap<(Uuid, Uuid), Rights>, DbErr> {
@@ -58,7 +57,7 @@ pub(crate) async fn rights_of_all(
 /// Only roles given at exactly that organisation are included, also those of memberships that are suspended
 /// or begin later. Roles of ended memberships are not, because such a person may be invited again.
 pub(crate) async fn roles_not_ended(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     pairs: &[(Uuid, Uuid)],
     now: Time,
 ) -> Result<HashMap<(Uuid, Uuid), HashSet<Uuid>>, DbErr> {

@@ -3,8 +3,7 @@
 use db::probe;
 use kernel::{Time, Uuid};
 use sea_orm::{
-    Condition, ConnectionTrait, DatabaseTransaction, ExprTrait as _, FromQueryResult, JoinType,
-    QuerySelect as _, QueryTrait,
+    Condition, ExprTrait as _, FromQueryResult, JoinType, QuerySelect as _, QueryTrait,
     entity::prelude::*,
     sea_query::{Expr, LockType},
 };
@@ -47,7 +46,7 @@ pub(super) struct HeldRoleRow {
 ///
 /// For each role that it finds, it also looks for the root's own `user`, in the index `roles_key`.
 pub(crate) async fn rights(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     organisation: Uuid,
     now: Time,
@@ -60,7 +59,7 @@ pub(crate) async fn rights(
 ///
 /// Nobody can take away the roles of these memberships before the transaction ends.
 pub(crate) async fn lock_rights(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     subject: Uuid,
     organisation: Uuid,
     now: Time,
@@ -70,11 +69,11 @@ pub(crate) async fn lock_rights(
     let mut locked = held(tx, subject, organisation, now);
     let tables = [Entity.table_ref(), membership_role::Entity.table_ref()];
     QueryTrait::query(&mut locked).lock_with_tables(LockType::Share, tables);
-    Ok(collect(locked.into_model().all(tx).await?))
+    Ok(collect(locked.into_model().all(&**tx).await?))
 }
 
 fn held(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     subject: Uuid,
     organisation: Uuid,
     now: Time,
@@ -87,7 +86,7 @@ fn held(
 
 /// Joins a subject's active roles to rows of ancestors, at the organisation of each ancestor.
 pub(crate) fn join_held_roles(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     above: Select<ancestor::Entity>,
     subject: impl Into<Expr>,
     now: Time,
@@ -107,7 +106,7 @@ pub(crate) fn join_held_roles(
 
 /// Joins each held role with the membership that it belongs to.
 pub(crate) fn join_membership(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     held: Select<membership_role::Entity>,
 ) -> Select<membership_role::Entity> {
     let column = |column| Expr::col((membership_role::Entity, column));

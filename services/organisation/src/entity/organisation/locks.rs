@@ -1,9 +1,7 @@
 //! The locks of organisations and trees.
 
 use kernel::Uuid;
-use sea_orm::{
-    DatabaseTransaction, QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::LockType,
-};
+use sea_orm::{QuerySelect as _, QueryTrait as _, entity::prelude::*, sea_query::LockType};
 
 use super::{Column, Entity, Model, PLATFORM};
 use crate::entity::ancestor;
@@ -13,10 +11,10 @@ use crate::entity::ancestor;
 /// Every change that takes an owner away from a root must call it. If two owners leave at the same time, the
 /// second then sees that they are the last one.
 pub(crate) async fn lock_organisation(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     id: Uuid,
 ) -> Result<Option<Model>, DbErr> {
-    Entity::find_by_id(id).lock(LockType::NoKeyUpdate).one(tx).await
+    Entity::find_by_id(id).lock(LockType::NoKeyUpdate).one(&**tx).await
 }
 
 /// Locks the roles of a tree until the transaction ends. `organisation` can be any organisation in the tree.
@@ -27,7 +25,7 @@ pub(crate) async fn lock_organisation(
 /// Take it before the locks of organisations, invitations, access requests and memberships. Otherwise an
 /// acceptance and the deletion of the offered role could wait for each other.
 pub(crate) async fn lock_roles(
-    tx: &DatabaseTransaction,
+    tx: &db::Transaction,
     organisation: Uuid,
     exclusive: bool,
 ) -> Result<(), DbErr> {
@@ -50,9 +48,9 @@ pub(crate) async fn lock_roles(
         .lock(lock);
     // A call that waited for a move to another root finds no row (`ancestor::renew_root`). Then it locks the
     // row of the new root.
-    while row.clone().one(tx).await?.is_none() {
+    while row.clone().one(&**tx).await?.is_none() {
         // The platform and unknown organisations have no root.
-        if root.clone().into_tuple::<Uuid>().one(tx).await?.is_none() {
+        if root.clone().into_tuple::<Uuid>().one(&**tx).await?.is_none() {
             break;
         }
     }
@@ -64,7 +62,7 @@ pub(crate) async fn lock_roles(
 /// Calls that create an organisation or a role, or set a default role, share the lock. Calls that move,
 /// archive or restore an organisation, or delete a role, need it exclusively. So nobody creates an
 /// organisation below one that is being moved, for example.
-pub(crate) async fn lock_tree(tx: &DatabaseTransaction, exclusive: bool) -> Result<(), DbErr> {
+pub(crate) async fn lock_tree(tx: &db::Transaction, exclusive: bool) -> Result<(), DbErr> {
     let lock = if exclusive { LockType::Update } else { LockType::Share };
-    Entity::find_by_id(PLATFORM).lock(lock).one(tx).await.map(|_| ())
+    Entity::find_by_id(PLATFORM).lock(lock).one(&**tx).await.map(|_| ())
 }

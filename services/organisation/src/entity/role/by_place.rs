@@ -1,7 +1,7 @@
 use std::collections::{BTreeSet, HashMap};
 
 use kernel::Uuid;
-use sea_orm::{ConnectionTrait, JoinType, QueryOrder as _, QuerySelect as _, entity::prelude::*};
+use sea_orm::{JoinType, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use super::{Column, Entity, Model};
 use crate::{
@@ -47,7 +47,7 @@ impl ByPlace {
 
 /// Finds the roles with these keys at many places, with at most two queries.
 pub(crate) async fn find_at_each(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     places: impl IntoIterator<Item = RoleSource>,
     keys: impl Iterator<Item = &str>,
 ) -> Result<ByPlace, DbErr> {

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use kernel::{Time, Uuid};
 use sea_orm::{
-    ConnectionTrait, FromQueryResult, JoinType, QuerySelect as _, QueryTrait as _,
-    entity::prelude::*, sea_query::Expr,
+    FromQueryResult, JoinType, QuerySelect as _, QueryTrait as _, entity::prelude::*,
+    sea_query::Expr,
 };
 
 use super::{SettingsRow, settings_above};
@@ -48,7 +48,7 @@ struct DemandRow {
 /// person acts for that organisation. If the person has no other kind in its root, the root's own policy binds them
 /// everywhere: otherwise leaving one organisation would free them from it.
 pub(crate) async fn of_person(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     user: Uuid,
     now: Time,
 ) -> Result<Demands, DbErr> {
@@ -103,7 +103,7 @@ pub(crate) async fn of_person(
 
 /// Returns the roots in which a person has an active membership with consent, at an organisation that is open.
 async fn roots_with_consent(
-    connection: &impl ConnectionTrait,
+    connection: &db::Connection,
     user: Uuid,
     now: Time,
 ) -> Result<Vec<Uuid>, DbErr> {

@@ -1,6 +1,6 @@
 use api::organisation::v1::{ImportOutcome, InvitationState, ListInvitationsRequest};
 use db::{inbox, outbox};
-use sea_orm::{ConnectionTrait, entity::prelude::*};
+use sea_orm::entity::prelude::*;
 use testkit::Bench;
 use tonic::Code;
 
@@ -150,7 +150,7 @@ async fn an_import_may_take_longer_than_the_deadline_of_other_calls(mut bench: B
 
 /// Returns the number of rows in each table.
 async fn counts(stage: &Stage) -> Vec<u64> {
-    async fn of<E: EntityTrait>(connection: &impl ConnectionTrait, _: E) -> u64
+    async fn of<E: EntityTrait>(connection: &db::Connection, _: E) -> u64
     where
         E::Model: Sync,
     {

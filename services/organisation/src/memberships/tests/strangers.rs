@@ -15,7 +15,7 @@ testkit::on_both_databases!(
     an_addition_that_tightens_the_sign_in_needs_an_invitation,
     a_later_policy_does_not_bind_a_person_who_was_not_asked,
     the_policy_applies_where_such_a_person_acts_for_the_organisation,
-    only_the_policy_of_the_root_binds_a_person_who_has_no_other_membership_there,
+    only_the_root_policy_binds_a_person_without_another_membership_there,
     an_approved_proposal_is_no_consent_to_a_new_membership,
 );
 
@@ -118,9 +118,7 @@ async fn the_policy_applies_where_such_a_person_acts_for_the_organisation(bench:
     assert_eq!(factor(anywhere), None);
 }
 
-async fn only_the_policy_of_the_root_binds_a_person_who_has_no_other_membership_there(
-    bench: Bench,
-) {
+async fn only_the_root_policy_binds_a_person_without_another_membership_there(bench: Bench) {
     let Schools { stage, owner, root, a, b, eve, bob } = schools(bench).await;
     let (_, club) = stage.root("Club").await;
     stage.grant(&bob, club.parse().unwrap(), &["user"]).await;

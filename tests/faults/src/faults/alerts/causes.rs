@@ -6,7 +6,10 @@ use db::{Database, DatabaseUrl};
 use sea_orm::ConnectionTrait as _;
 use serde_json::json;
 use stories::OWNER;
-use testkit::Reply;
+use testkit::{
+    Reply,
+    proxy::{Mode, Proxy},
+};
 
 use super::small_disk::SmallDisk;
 use crate::{
@@ -15,7 +18,6 @@ use crate::{
         unbound::{QUEUE, channel_to, unbind},
     },
     own_servers::{Kind, OwnServers},
-    proxy::{Mode, Proxy},
     scene::Scene,
 };
 

@@ -114,7 +114,7 @@ async fn an_old_invitation_or_session_does_not_get_around_the_rule() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_password_from_the_invitation_of_another_tenant_does_not_get_around_the_rule() {
+async fn a_password_from_another_tenants_invitation_does_not_evade_the_rule() {
     let staff = Staff::set().await;
     let Scene { owner, platform, trust, .. } = &staff.scene;
     set_rule(owner, trust, "refused").await.expect(200);

@@ -9,13 +9,14 @@ use std::{
     },
 };
 
-use testkit::eventually;
 use tokio::{
     io::{AsyncRead, AsyncReadExt as _, AsyncWrite, AsyncWriteExt as _},
     net::{TcpListener, TcpStream},
     sync::watch,
     task::JoinHandle,
 };
+
+use crate::eventually;
 
 /// The behaviour of the network.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,6 +35,8 @@ pub enum Mode {
 pub struct Proxy {
     address: SocketAddr,
     mode: watch::Sender<Mode>,
+    server: watch::Sender<SocketAddr>,
+    silence: watch::Sender<()>,
     counted: Arc<Counters>,
     accepting: JoinHandle<()>,
 }
@@ -43,6 +46,7 @@ struct Counters {
     open: AtomicU64,
     swallowed: AtomicU64,
     held: AtomicU64,
+    refused: AtomicU64,
 }
 
 impl Proxy {
@@ -55,23 +59,28 @@ impl Proxy {
         let listener = TcpListener::bind((place, 0)).await.expect("a port for the proxy");
         let address = listener.local_addr().expect("its address");
         let (mode, watched) = watch::channel(Mode::Pass);
+        let (server, target) = watch::channel(server);
+        let (silence, silenced) = watch::channel(());
         let counted = Arc::<Counters>::default();
         let counting = counted.clone();
         let accepting = tokio::spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
                 let watched = watched.clone();
                 if *watched.borrow() == Mode::Close {
+                    counting.refused.fetch_add(1, Ordering::Relaxed);
                     continue;
                 }
+                let (server, mut silenced) = (*target.borrow(), silenced.clone());
+                silenced.mark_unchanged();
                 let counted = counting.clone();
                 counted.open.fetch_add(1, Ordering::Relaxed);
                 tokio::spawn(async move {
-                    carry(client, server, watched, &counted).await;
+                    carry(client, server, watched, silenced, &counted).await;
                     counted.open.fetch_sub(1, Ordering::Relaxed);
                 });
             }
         });
-        Self { address, mode, counted, accepting }
+        Self { address, mode, server, silence, counted, accepting }
     }
 
     /// Starts a proxy to the server of a URL. Returns it with the URL that leads through it.
@@ -81,11 +90,9 @@ impl Proxy {
 
     /// Starts a proxy in the same way, at another address of this machine.
     pub async fn before_at(place: Ipv4Addr, url: &str) -> (Self, String) {
-        let (_, rest) = url.split_once("://").expect("a URL");
-        let authority = rest.split(['/', '?']).next().unwrap_or_default();
-        let server = authority.rsplit('@').next().unwrap_or_default();
-        let proxy = Self::at(place, server.parse().expect("an address and a port")).await;
-        let url = url.replacen(server, &proxy.address.to_string(), 1);
+        let server = address_in(url);
+        let proxy = Self::at(place, server).await;
+        let url = url.replacen(&server.to_string(), &proxy.address.to_string(), 1);
         (proxy, url)
     }
 
@@ -97,6 +104,21 @@ impl Proxy {
     /// Returns the number of bytes and new connections that a cut has held back.
     pub fn held(&self) -> u64 {
         self.counted.held.load(Ordering::Relaxed)
+    }
+
+    /// Returns the number of new connections that were closed at once.
+    pub fn refused(&self) -> u64 {
+        self.counted.refused.load(Ordering::Relaxed)
+    }
+
+    /// Leads new connections to another server, as a changed name in the DNS does. Open ones stay as they are.
+    pub fn redirect(&self, server: SocketAddr) {
+        self.server.send_replace(server);
+    }
+
+    /// Drops all that the open connections carry from now on, as when a machine loses its power. New ones work.
+    pub fn silence_open_connections(&self) {
+        self.silence.send_replace(());
     }
 
     /// Returns the address that clients connect to.
@@ -124,24 +146,36 @@ impl Drop for Proxy {
     }
 }
 
+/// Returns the address and the port in the URL of a server.
+pub fn address_in(url: &str) -> SocketAddr {
+    let (_, rest) = url.split_once("://").expect("a URL");
+    let authority = rest.split(['/', '?']).next().unwrap_or_default();
+    authority.rsplit('@').next().unwrap_or_default().parse().expect("an address and a port")
+}
+
 async fn carry(
-    client: TcpStream,
+    mut client: TcpStream,
     server: SocketAddr,
     mut mode: watch::Receiver<Mode>,
+    mut silenced: watch::Receiver<()>,
     counted: &Counters,
 ) {
     wait_while_cut(&mut mode, counted, 1).await;
     let Ok(server) = TcpStream::connect(server).await else { return };
-    let (from_client, to_client) = client.into_split();
+    let (from_client, to_client) = client.split();
     let (from_server, to_server) = server.into_split();
     let closed = async {
         let _ = mode.clone().wait_for(|mode| *mode == Mode::Close).await;
     };
     tokio::select! {
-        _ = pump(from_client, to_server, mode.clone(), counted, true) => {}
-        _ = pump(from_server, to_client, mode.clone(), counted, false) => {}
-        () = closed => {}
+        biased;
+        Ok(()) = silenced.changed() => {}
+        _ = pump(from_client, to_server, mode.clone(), counted, true) => return,
+        _ = pump(from_server, to_client, mode.clone(), counted, false) => return,
+        () = closed => return,
     }
+    // The server has lost the connection, and with it all locks. The client learns nothing.
+    let _ = tokio::io::copy(&mut client, &mut tokio::io::sink()).await;
 }
 
 /// Waits for the end of a cut, if there is one, and counts what it holds back.

@@ -1,0 +1,118 @@
+//! The connection to Redis. It is replaced when the server is gone, silent, or no longer the primary.
+
+use std::{
+    io,
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
+    time::{Duration, Instant},
+};
+
+use redis::{
+    AsyncConnectionConfig, ErrorKind, FromRedisValue, Pipeline, RedisError, RedisResult,
+    ServerErrorKind, aio::MultiplexedConnection,
+};
+use tokio::time::timeout;
+
+use crate::primary::Primary;
+
+/// The time limit for a connection, and for each answer.
+const TIMEOUT: Duration = Duration::from_secs(1);
+/// The time limit for asking the Sentinels, of which some may be silent.
+const SENTINEL_TIMEOUT: Duration = Duration::from_secs(3);
+/// The shortest time between two connection attempts. Without a connection, commands fail at once meanwhile.
+const RECONNECT_INTERVAL: Duration = Duration::from_millis(500);
+
+pub(crate) struct Connection {
+    /// Its lock is held during a connection attempt.
+    primary: tokio::sync::Mutex<Primary>,
+    state: Mutex<State>,
+}
+
+enum State {
+    New,
+    Open { connection: Arc<MultiplexedConnection>, since: Instant },
+    Lost { error: RedisError, retry_at: Instant },
+    Unreachable { error: RedisError, retry_at: Instant },
+}
+
+impl Connection {
+    pub(crate) fn new(primary: Primary) -> Self {
+        Self { primary: primary.into(), state: Mutex::new(State::New) }
+    }
+
+    /// Sends commands in one request.
+    pub(crate) async fn query<T: FromRedisValue>(&self, commands: &Pipeline) -> RedisResult<T> {
+        let used = match self.current() {
+            Some(connection) => connection?,
+            None => Box::pin(self.connect()).await?,
+        };
+        let answer = commands.query_async(&mut (*used).clone()).await;
+        if let Err(error) = &answer
+            && needs_reconnect(error)
+            && let mut state = self.state()
+            && let State::Open { connection, since } = &*state
+            && Arc::ptr_eq(connection, &used)
+        {
+            *state = State::Lost { error: error.clone(), retry_at: *since + RECONNECT_INTERVAL };
+        }
+        answer
+    }
+
+    /// Returns the open connection or the last error. Returns `None` if it is time to connect.
+    fn current(&self) -> Option<RedisResult<Arc<MultiplexedConnection>>> {
+        match &*self.state() {
+            State::New => None,
+            State::Open { connection, .. } => Some(Ok(connection.clone())),
+            State::Lost { error, retry_at } | State::Unreachable { error, retry_at } => {
+                (Instant::now() < *retry_at).then(|| Err(error.clone()))
+            }
+        }
+    }
+
+    async fn connect(&self) -> RedisResult<Arc<MultiplexedConnection>> {
+        let mut primary = match self.primary.try_lock() {
+            Ok(primary) => primary,
+            Err(_) => {
+                // During an outage, only one caller at a time waits for the server.
+                if let State::Unreachable { error, .. } = &*self.state() {
+                    return Err(error.clone());
+                }
+                self.primary.lock().await
+            }
+        };
+        if let Some(outcome) = self.current() {
+            return outcome;
+        }
+        let outcome = open(&mut primary).await.map(Arc::new);
+        let now = Instant::now();
+        *self.state() = match outcome.clone() {
+            Ok(connection) => State::Open { connection, since: now },
+            Err(error) => State::Unreachable { error, retry_at: now + RECONNECT_INTERVAL },
+        };
+        outcome
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+async fn open(primary: &mut Primary) -> RedisResult<MultiplexedConnection> {
+    let late = |_| io::Error::new(io::ErrorKind::TimedOut, "no Sentinel names a primary in time");
+    let client = timeout(SENTINEL_TIMEOUT, primary.find()).await.map_err(late)??;
+    let config = AsyncConnectionConfig::new()
+        .set_connection_timeout(Some(TIMEOUT))
+        .set_response_timeout(Some(TIMEOUT));
+    client.get_multiplexed_async_connection_with_config(&config).await
+}
+
+fn needs_reconnect(error: &RedisError) -> bool {
+    let is_former_primary = error.is_timeout() || is_replica(error);
+    error.is_unrecoverable_error() || (is_former_primary && !fault::is_off("reconnect"))
+}
+
+/// Returns true if the server has refused a command because it is a replica.
+pub(crate) fn is_replica(error: &RedisError) -> bool {
+    matches!(error.kind(), ErrorKind::Server(ServerErrorKind::ReadOnly | ServerErrorKind::MasterDown))
+        // Redis 6 wraps the error of a script.
+        || error.to_string().contains("READONLY")
+}

@@ -1,0 +1,174 @@
+//! The one type through which all statements run, on both engines and inside or outside a transaction.
+
+use std::{sync::Arc, time::Instant};
+
+use futures::future::BoxFuture;
+use sea_orm::{
+    ConnectionTrait, DatabaseConnection, DatabaseExecutor, DatabaseTransaction, DbBackend, DbErr,
+    ExecResult, QueryResult, RuntimeErr, SqliteTransactionMode, Statement, TransactionOptions,
+    TransactionTrait as _, Values,
+};
+use sea_query_sqlx::SqlxValues;
+use sqlx::{AssertSqlSafe, Executor as _, PgConnection, Postgres, query::Query};
+use tokio::sync::Mutex;
+
+use crate::{
+    Executed,
+    pool::{Lease, Pool},
+    refused::note_refusal,
+};
+
+pub(crate) type Observer = Arc<dyn Fn(&Executed<'_>) + Send + Sync>;
+
+/// Runs statements: each on a connection of a pool, or all in one transaction.
+pub struct Connection {
+    target: Target,
+    observer: Option<Observer>,
+}
+
+pub(crate) enum Target {
+    Postgres(Arc<Pool>),
+    PostgresTransaction(Box<Mutex<Lease>>),
+    Sqlite(DatabaseConnection),
+    SqliteTransaction(DatabaseTransaction),
+}
+
+impl Connection {
+    pub(crate) fn new(target: Target, observer: Option<Observer>) -> Self {
+        Self { target, observer }
+    }
+
+    pub(crate) async fn begin(&self) -> Result<Self, DbErr> {
+        let target = match &self.target {
+            Target::Postgres(pool) => {
+                let mut lease = pool.acquire().await?;
+                lease.begin().await.map_err(failed)?;
+                Target::PostgresTransaction(Box::new(Mutex::new(lease)))
+            }
+            Target::Sqlite(pool) => {
+                let sqlite_transaction_mode = Some(SqliteTransactionMode::Immediate);
+                let options = TransactionOptions { sqlite_transaction_mode, ..Default::default() };
+                // Begin in a separate task, which finishes even if the caller goes away. sqlx does not roll back a
+                // BEGIN that its caller has dropped (transact-rs/sqlx#4393, in 0.9.0). The next user of the
+                // connection would write into a transaction that nobody commits. Here the transaction is dropped,
+                // and so rolled back.
+                let pool = pool.clone();
+                let beginning = tokio::spawn(async move { pool.begin_with_options(options).await });
+                let begun = beginning.await.map_err(|ended| DbErr::Custom(ended.to_string()))?;
+                Target::SqliteTransaction(begun.inspect_err(note_refusal)?)
+            }
+            _ => unreachable!("only a database begins transactions"),
+        };
+        Ok(Self { target, observer: self.observer.clone() })
+    }
+
+    pub(crate) async fn commit(self) -> Result<(), DbErr> {
+        let committed = match self.target {
+            Target::PostgresTransaction(lease) => lease.into_inner().commit().await.map_err(failed),
+            Target::SqliteTransaction(tx) => tx.commit().await,
+            _ => unreachable!("only a transaction commits"),
+        };
+        committed.inspect_err(note_refusal)
+    }
+
+    /// Sends several statements in one message, which PostgreSQL runs as one transaction. Returns their rows.
+    pub(crate) async fn query_in_one_round_trip(
+        &self,
+        sql: String,
+    ) -> Result<Vec<QueryResult>, DbErr> {
+        let rows = self.on_postgres(|connection| connection.fetch_all(AssertSqlSafe(sql))).await;
+        Ok(rows.inspect_err(note_refusal)?.into_iter().map(Into::into).collect())
+    }
+
+    fn sqlite(&self) -> Option<DatabaseExecutor<'_>> {
+        match &self.target {
+            Target::Sqlite(pool) => Some(pool.into()),
+            Target::SqliteTransaction(tx) => Some(tx.into()),
+            Target::Postgres(_) | Target::PostgresTransaction(_) => None,
+        }
+    }
+
+    async fn on_postgres<T>(
+        &self,
+        send: impl FnOnce(&mut PgConnection) -> BoxFuture<'_, sqlx::Result<T>>,
+    ) -> Result<T, DbErr> {
+        let answer = match &self.target {
+            Target::Postgres(pool) => pool.acquire().await?.run(send).await,
+            Target::PostgresTransaction(lease) => lease.lock().await.run(send).await,
+            _ => unreachable!("the caller has asked for the engine"),
+        };
+        answer.map_err(failed)
+    }
+
+    /// Runs a statement, counts a refused write, and tells the observer.
+    async fn observe<T, F: Future<Output = Result<T, DbErr>>>(
+        &self,
+        statement: Statement,
+        run: impl FnOnce(Statement) -> F,
+    ) -> Result<T, DbErr> {
+        let observed = self.observer.as_ref().map(|it| (it, statement.clone(), Instant::now()));
+        let outcome = run(statement).await.inspect_err(note_refusal);
+        if let Some((observer, statement, start)) = &observed {
+            observer(&Executed { elapsed: start.elapsed(), statement, failed: outcome.is_err() });
+        }
+        outcome
+    }
+}
+
+#[async_trait::async_trait]
+impl ConnectionTrait for Connection {
+    fn get_database_backend(&self) -> DbBackend {
+        if self.sqlite().is_some() { DbBackend::Sqlite } else { DbBackend::Postgres }
+    }
+
+    async fn execute_raw(&self, statement: Statement) -> Result<ExecResult, DbErr> {
+        let run = |statement| async move {
+            match self.sqlite() {
+                Some(sqlite) => sqlite.execute_raw(statement).await,
+                None => Ok(self.on_postgres(|it| it.execute(query(statement))).await?.into()),
+            }
+        };
+        self.observe(statement, run).await
+    }
+
+    async fn execute_unprepared(&self, sql: &str) -> Result<ExecResult, DbErr> {
+        let executed = match self.sqlite() {
+            Some(sqlite) => sqlite.execute_unprepared(sql).await,
+            None => {
+                let sql = AssertSqlSafe(sql.to_owned());
+                self.on_postgres(|it| it.execute(sql)).await.map(Into::into)
+            }
+        };
+        executed.inspect_err(note_refusal)
+    }
+
+    async fn query_one_raw(&self, statement: Statement) -> Result<Option<QueryResult>, DbErr> {
+        let run = |statement| async move {
+            let Some(sqlite) = self.sqlite() else {
+                let row = self.on_postgres(|it| it.fetch_optional(query(statement))).await?;
+                return Ok(row.map(Into::into));
+            };
+            sqlite.query_one_raw(statement).await
+        };
+        self.observe(statement, run).await
+    }
+
+    async fn query_all_raw(&self, statement: Statement) -> Result<Vec<QueryResult>, DbErr> {
+        let run = |statement| async move {
+            let Some(sqlite) = self.sqlite() else {
+                let rows = self.on_postgres(|it| it.fetch_all(query(statement))).await?;
+                return Ok(rows.into_iter().map(Into::into).collect());
+            };
+            sqlite.query_all_raw(statement).await
+        };
+        self.observe(statement, run).await
+    }
+}
+
+fn query(Statement { sql, values, .. }: Statement) -> Query<'static, Postgres, SqlxValues> {
+    sqlx::query_with(AssertSqlSafe(sql), SqlxValues(values.unwrap_or(Values(Vec::new()))))
+}
+
+fn failed(error: sqlx::Error) -> DbErr {
+    DbErr::Query(RuntimeErr::SqlxError(error.into()))
+}

@@ -1,0 +1,105 @@
+//! Opens connections to PostgreSQL. Among several hosts, it finds the primary.
+
+use std::{
+    io::ErrorKind,
+    sync::atomic::{AtomicUsize, Ordering},
+    time::Duration,
+};
+
+use futures::{StreamExt as _, stream::FuturesUnordered};
+use sea_orm::{ConnAcquireErr, DbErr, RuntimeErr};
+use sqlx::{ConnectOptions as _, Connection as _, PgConnection, postgres::PgConnectOptions};
+use tokio::time::{Instant, sleep, timeout_at};
+
+/// The head start of each host over the next one, and the pause before a host is tried again.
+const PAUSE: Duration = Duration::from_millis(250);
+
+/// The hosts in `database_url`.
+pub(crate) struct Hosts {
+    options: Vec<PgConnectOptions>,
+    /// The index of the host that accepted the last connection. It is tried first.
+    primary: AtomicUsize,
+}
+
+impl Hosts {
+    /// Parses a URL. The connections use the schema of `service`.
+    pub(crate) fn parse(url: &str, service: &str) -> Option<Self> {
+        let parse = |url: &String| {
+            let options: PgConnectOptions = without_session_attrs(url).parse().ok()?;
+            let options = options.disable_statement_logging();
+            Some(options.application_name(&format!("usher-{service}")).options([
+                ("search_path", service),
+                ("default_transaction_isolation", "read committed"),
+                ("statement_timeout", "10s"),
+                ("idle_in_transaction_session_timeout", "30s"),
+            ]))
+        };
+        let options = kernel::split_hosts(url)?.iter().map(parse).collect::<Option<_>>()?;
+        Some(Self { options, primary: AtomicUsize::new(0) })
+    }
+
+    /// Opens a connection. Hosts that are down, starting or standbys are tried again until the deadline.
+    pub(crate) async fn connect(&self, deadline: Instant) -> Result<PgConnection, DbErr> {
+        let attempt = |index: usize, delay: Duration| async move {
+            if !delay.is_zero() {
+                sleep(delay).await;
+            }
+            (index, self.connect_to(index).await)
+        };
+        let (first, count) = (self.primary.load(Ordering::Relaxed), self.options.len());
+        let order = (0..count).map(|step| (first + step) % count);
+        let mut attempts: FuturesUnordered<_> =
+            order.zip(0..).map(|(index, turn)| attempt(index, PAUSE * turn)).collect();
+        let (mut refusal, mut has_standby) = (None, false);
+        while let Ok(Some((index, outcome))) = timeout_at(deadline, attempts.next()).await {
+            match outcome {
+                Ok(Some(connection)) => {
+                    self.primary.store(index, Ordering::Relaxed);
+                    return Ok(connection);
+                }
+                Ok(None) => has_standby = true,
+                Err(error) if is_transient(&error) => {}
+                Err(error) => {
+                    refusal = Some(error);
+                    continue;
+                }
+            }
+            attempts.push(attempt(index, PAUSE));
+        }
+        Err(match refusal {
+            Some(error) => DbErr::Conn(RuntimeErr::SqlxError(error.into())),
+            None if has_standby => DbErr::Conn(RuntimeErr::Internal(
+                "only read-only standbys answer, and no primary".to_owned(),
+            )),
+            None => DbErr::ConnectionAcquire(ConnAcquireErr::Timeout),
+        })
+    }
+
+    /// Returns `None` if the host is read-only, and there are others.
+    async fn connect_to(&self, index: usize) -> sqlx::Result<Option<PgConnection>> {
+        let mut connection = self.options[index].connect().await?;
+        if self.options.len() > 1 {
+            let read_only = sqlx::query_scalar::<_, String>("SHOW transaction_read_only");
+            if read_only.fetch_one(&mut connection).await? == "on" {
+                return connection.close().await.map(|()| None);
+            }
+        }
+        Ok(Some(connection))
+    }
+}
+
+/// Returns true if the server is not running, is starting, or has too many connections.
+fn is_transient(error: &sqlx::Error) -> bool {
+    match error {
+        sqlx::Error::Io(error) => error.kind() == ErrorKind::ConnectionRefused,
+        sqlx::Error::Database(error) => error.is_transient_in_connect_phase(),
+        _ => false,
+    }
+}
+
+/// Removes libpq's `target_session_attrs`, of which sqlx would warn. Usher always looks for the primary.
+fn without_session_attrs(url: &str) -> String {
+    let Some((base, query)) = url.split_once('?') else { return url.to_owned() };
+    let kept = query.split('&').filter(|pair| !pair.starts_with("target_session_attrs="));
+    format!("{base}?{}", kept.collect::<Vec<_>>().join("&"))
+}

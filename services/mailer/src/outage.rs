@@ -1,0 +1,74 @@
+//! Notices that the mail server is back after an outage, and retries the mails that it has delayed.
+
+use std::{
+    sync::{Arc, atomic::Ordering},
+    time::{Duration, Instant},
+};
+
+use api::notification::v1::{
+    RetryDeliveriesRequest, delivery_service_client::DeliveryServiceClient,
+};
+use service::{Chore, Mail};
+use tokio::sync::Mutex;
+use tonic::Status;
+
+use crate::Mailer;
+
+/// The token of the next page of mails to retry. `None` if nothing is left to retry.
+type NextPage = Option<String>;
+
+/// A mailer retries nothing before it has run for this time, so that a crash loop causes no retries.
+const WARM_UP: Duration = Duration::from_secs(5);
+
+/// Returns the job that runs every ten seconds. It may be cancelled at any point.
+pub(crate) fn watch(mailer: Arc<Mailer>) -> Chore {
+    // The outage may have ended while no mailer ran.
+    let next_page = Arc::new(Mutex::new(matches!(mailer.mail, Mail::Smtp(_)).then(String::new)));
+    let started_at = Instant::now();
+    Arc::new(move || {
+        let (mailer, next_page) = (mailer.clone(), next_page.clone());
+        Box::pin(async move {
+            let mut next_page = next_page.lock().await;
+            if is_mail_server_usable(&mailer, &mut next_page).await
+                && started_at.elapsed() >= WARM_UP
+                && let Err(status) = retry_delayed(&mailer, &mut next_page).await
+            {
+                tracing::debug!(code = ?status.code(), "the delayed mails are retried later");
+            }
+            Ok(())
+        })
+    })
+}
+
+/// Logs in at a mail server that did not answer. Otherwise only the next mail would show that it is back.
+///
+/// Only a failed login counts as an outage. A single mail can break its connection, too.
+async fn is_mail_server_usable(mailer: &Mailer, next_page: &mut NextPage) -> bool {
+    // During a pause, only its trials reach the server.
+    if mailer.pause().is_on() {
+        return false;
+    }
+    if mailer.is_cut_off.load(Ordering::Relaxed) {
+        let before = next_page.replace(String::new());
+        if mailer.mail.log_in().await.is_err() {
+            return false;
+        }
+        *next_page = before;
+        mailer.note_mail_server(true);
+    }
+    true
+}
+
+async fn retry_delayed(mailer: &Mailer, next_page: &mut NextPage) -> Result<(), Status> {
+    while let Some(page_token) = next_page.clone() {
+        let auth = mailer.peers.own().await?;
+        let mut client = DeliveryServiceClient::new(mailer.peers.notification(auth));
+        let page =
+            client.retry_deliveries(RetryDeliveriesRequest { page_token }).await?.into_inner();
+        if page.retried_count > 0 {
+            tracing::info!(count = page.retried_count, "delayed mails are retried now");
+        }
+        *next_page = Some(page.next_page_token).filter(|token| !token.is_empty());
+    }
+    Ok(())
+}
