@@ -20,6 +20,8 @@ settings:
   mail_from: ""
   owner_email: ""
   log_format: json
+  # How long a mailer that stops waits for the mail server. Its pod gets 20 seconds more.
+  smtp_shutdown_timeout: ""
 
 # Each service can have `replicas`, `resources`, and `settings` of its own.
 services:

@@ -55,6 +55,14 @@ imagePullSecrets:
 {{- end }}
 {{- end }}
 
+{{- /* The time for a mailer's shutdown: smtp_shutdown_timeout, the preStop hook, and the rest of the process. */}}
+{{- define "usher.grace" -}}
+{{- if not (hasKey .root.Values.pod "terminationGracePeriodSeconds") }}
+{{- $span := .settings.smtp_shutdown_timeout | default "60s" | toString -}}
+terminationGracePeriodSeconds: {{ regexFind "[0-9]+" $span | atoi | mul (hasSuffix "m" $span | ternary 60 1) | add 20 }}
+{{- end }}
+{{- end }}
+
 {{- define "usher.container" -}}
 name: usher
 image: {{ include "usher.image" . }}

@@ -7,7 +7,7 @@ Secret, and a question mark an entry that may be missing. */}}
   "organisation" (dict "port" 50052 "management" 9465 "callers" (list "identity" "notification" "mailer" "gateway")
     "secrets" (list "database_url" "bus_url" "bus_ca?" "cache_url" "cache_ca?" "secret_key=organisation_key"
       "earlier_secret_keys=organisation_earlier_keys?" "service_secret=organisation_secret"))
-  "notification" (dict "port" 50053 "management" 9466 "callers" (list "mailer" "gateway")
+  "notification" (dict "port" 50053 "management" 9466 "callers" (list "organisation" "mailer" "gateway")
     "secrets" (list "database_url" "bus_url" "bus_ca?" "cache_url" "cache_ca?" "secret_key=notification_key"
       "earlier_secret_keys=notification_earlier_keys?" "service_secret=notification_secret"))
   "mailer" (dict "management" 9467
@@ -40,6 +40,9 @@ spec:
       labels: {{- include "usher.selector" $about | nindent 8 }}
     spec:
       {{- include "usher.pod" $ | nindent 6 }}
+      {{- if eq $name "mailer" }}
+      {{- include "usher.grace" (dict "root" $ "settings" (mergeOverwrite dict $.Values.settings ($own.settings | default dict))) | nindent 6 }}
+      {{- end }}
       {{- if not (hasKey $.Values.pod "topologySpreadConstraints") }}
       topologySpreadConstraints:
         - maxSkew: 1

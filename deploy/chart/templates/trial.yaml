@@ -16,6 +16,7 @@ spec:
       labels: {{- include "usher.selector" $about | nindent 8 }}
     spec:
       {{- include "usher.pod" . | nindent 6 }}
+      {{- include "usher.grace" (dict "root" . "settings" .Values.settings) | nindent 6 }}
       containers:
         - {{- include "usher.container" . | nindent 10 }}
           args: [up, --data-dir, /data/usher, --management, "0.0.0.0:9464"]
