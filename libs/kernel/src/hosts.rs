@@ -4,9 +4,14 @@
 const MAX_HOSTS: usize = 9;
 
 /// Returns one URL for each host. Returns `None` if one of several hosts is empty, or if there are over nine.
+///
+/// A list of whole URLs is refused, too. A server would take the later ones for a name, and echo their passwords.
 pub fn split_hosts(url: &str) -> Option<Vec<String>> {
     let Some((scheme, rest)) = url.split_once("://") else { return Some(vec![url.to_owned()]) };
     let (authority, path) = rest.split_at(rest.find(['/', '?', '#']).unwrap_or(rest.len()));
+    if rest.split_once(',').is_some_and(|(_, later)| later.contains("://")) {
+        return None;
+    }
     let (login, hosts) = authority.split_at(authority.rfind('@').map_or(0, |at| at + 1));
     let hosts: Vec<_> = hosts.split(',').collect();
     let is_valid = hosts.len() == 1 || (hosts.len() <= MAX_HOSTS && !hosts.contains(&""));
@@ -20,8 +25,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_empty_host_among_several_and_a_tenth_host_are_refused() {
-        for wrong in ["amqp://a,/v", "amqp://u:p@,a", "amqp://a,b,c,d,e,f,g,h,i,j"] {
+    fn an_empty_host_a_tenth_host_and_a_list_of_urls_are_refused() {
+        for wrong in [
+            "amqp://u:p@a/v,amqp://u:p@b/v",
+            "amqp://u:p@a,amqp://u:p@b",
+            "amqp://a,/v",
+            "amqp://u:p@,a",
+            "amqp://a,b,c,d,e,f,g,h,i,j",
+        ] {
             assert_eq!(split_hosts(wrong), None, "{wrong}");
         }
         for one in ["postgres:///usher?host=/run/postgresql", "memory:"] {

@@ -128,7 +128,7 @@ impl Notification {
 pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
     let database = infra.tables(&TABLES).await?;
     let notification = Arc::new(Notification::new(infra, database.clone())?);
-    let timers = vec![deliveries::recover::timer(notification.clone())];
+    let timers = vec![deliveries::recover::timer(notification.clone(), infra.bus.clone())];
     let (keeper, pruner) = (notification.clone(), notification.clone());
     let dead_letters: DeadLetterHandler = Arc::new(move |dead| {
         let notification = keeper.clone();

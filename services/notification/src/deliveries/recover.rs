@@ -1,35 +1,70 @@
 use std::sync::Arc;
 
+use bus::Bus;
 use db::{DbErr, Transaction};
-use kernel::{Time, Uuid};
-use service::Timer;
+use kernel::{Duration, Time, Uuid};
+use service::{MAIL_QUEUES, Timer};
 
 use super::publish;
 use crate::{
     Notification,
-    domain::delivery::{CLAIM_GRACE, LOST_AFTER, MOST_CRASHES, Reason},
+    domain::delivery::{CLAIM_GRACE, LOST_AFTER, MOST_CRASHES, QUEUE_GRACE, Reason},
     entity::{
         attempt,
         delivery::{self, BATCH, Model, State},
     },
 };
 
+/// How late an attempt may be while the queues of the mailer are empty.
+const EMPTY_QUEUE_GRACE: Duration = Duration::minutes(2);
+
 /// Returns the timer that recovers deliveries whose message was lost. This happens when a queue was emptied
 /// or a broker was set up anew.
 ///
 /// A message counts as lost if the worker's claim ended longer ago than a broker waits, or if the next
-/// attempt is an hour late. The mailer then gets a new event that asks for the mail, once. If no worker
+/// attempt is an hour late. With empty queues, two minutes are enough.
+///
+/// The mailer then gets a new event that asks for the mail, once. If no worker
 /// claims the delivery within a day, it fails with reason `lost`. An operator may then send it again.
 ///
 /// If the message turns up after all, there is still only one mail: the first worker that claims the delivery
 /// sends it.
 ///
 /// Events: `notification.delivery.queued.v1`, for which the mailer sends the mail, or `….failed.v1`.
-pub(crate) fn timer(notification: Arc<Notification>) -> Timer {
+pub(crate) fn timer(notification: Arc<Notification>, bus: Bus) -> Timer {
     Timer::new("notification.lost-deliveries", move || {
-        let notification = notification.clone();
-        Box::pin(async move { recover(&notification).await })
+        let (notification, bus) = (notification.clone(), bus.clone());
+        Box::pin(async move {
+            recover_late(&notification, are_empty(&bus)).await?;
+            recover(&notification).await
+        })
     })
+}
+
+/// Returns true if mailers run, and RabbitMQ has no message for them.
+async fn are_empty(bus: &Bus) -> bool {
+    for queue in MAIL_QUEUES {
+        if !bus.depth(queue).await.is_some_and(|it| it.messages == 0 && it.consumers > 0) {
+            return false;
+        }
+    }
+    true
+}
+
+/// Recovers one batch of queued deliveries whose attempt is late, if the queues are empty.
+async fn recover_late(
+    notification: &Notification,
+    queues_are_empty: impl Future<Output = bool>,
+) -> Result<(), DbErr> {
+    let now = notification.clock.now();
+    let overdue_by = now + QUEUE_GRACE - EMPTY_QUEUE_GRACE;
+    let late = delivery::queued_overdue(notification.database.read(), overdue_by).await?;
+    if !late.is_empty() && queues_are_empty.await {
+        for id in late {
+            recover_one(notification, id, now, overdue_by).await?;
+        }
+    }
+    Ok(())
 }
 
 /// Recovers one batch of deliveries. Returns true if there may be more.
@@ -37,16 +72,21 @@ pub(crate) async fn recover(notification: &Notification) -> Result<bool, DbErr> 
     let now = notification.clock.now();
     let overdue = delivery::overdue(notification.database.read(), now).await?;
     for id in &overdue {
-        recover_one(notification, *id, now).await?;
+        recover_one(notification, *id, now, now).await?;
     }
     Ok(overdue.len() == BATCH)
 }
 
-async fn recover_one(notification: &Notification, id: Uuid, now: Time) -> Result<(), DbErr> {
+async fn recover_one(
+    notification: &Notification,
+    id: Uuid,
+    now: Time,
+    overdue_by: Time,
+) -> Result<(), DbErr> {
     let tx = notification.database.begin().await?;
     let Some(mut row) = delivery::lock(&tx, id).await? else { return Ok(()) };
     // Another instance was faster, or the delivery has continued by itself.
-    if row.state.is_final() || row.overdue_at.is_some_and(|at| at > now) {
+    if row.state.is_final() || row.overdue_at.is_some_and(|at| at > overdue_by) {
         return Ok(());
     }
     let mut has_changed = false;
@@ -104,6 +144,7 @@ mod tests {
         the_mail_of_a_crashed_worker_is_queued_again_once,
         a_delayed_mail_is_recovered_when_its_next_attempt_is_an_hour_late,
         a_lost_resend_is_recovered,
+        with_empty_queues_a_late_mail_is_recovered_after_two_minutes,
         the_late_message_of_a_lost_delivery_sends_one_mail,
         a_mail_that_crashes_every_worker_fails_with_that_reason,
         claimed_and_finished_deliveries_are_not_recovered,
@@ -165,6 +206,21 @@ mod tests {
             assert_eq!(after.len(), changes.len() + 1, "after a step of {step} s");
             assert_eq!(after.last(), Some(&pair("queued", "recovered")));
         }
+    }
+
+    async fn with_empty_queues_a_late_mail_is_recovered_after_two_minutes(bench: Bench) {
+        let stage = Stage::set(bench).await;
+        let id = stage.attempt(&stage.new_mail(), AttemptOutcome::Delayed, "delayed").await.id;
+        let changes_after = async |time, are_empty: bool| {
+            stage.pass(time);
+            recover_late(&stage.notification, async { are_empty }).await.unwrap();
+            stage.delivery_changes(&id).await
+        };
+        assert_eq!(changes_after(Duration::seconds(124), true).await, []);
+        assert_eq!(changes_after(SECOND, false).await, []);
+        assert_eq!(changes_after(SECOND, true).await, [pair("queued", "recovered")]);
+        let nearly_a_day = LOST_AFTER - SECOND;
+        assert_eq!(changes_after(nearly_a_day, true).await.len(), 1, "it is recovered once");
     }
 
     async fn a_lost_resend_is_recovered(bench: Bench) {

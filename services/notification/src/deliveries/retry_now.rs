@@ -13,7 +13,7 @@ use crate::{
 };
 
 const PAGE_SIZE: i32 = 100;
-/// An attempt that is as near as this needs no extra one. If it is later than this, its message may be lost.
+/// A mailer asks for no extra attempt if the planned one is as near as this. If it is later than this, its message may be lost.
 const SOON: Duration = Duration::minutes(1);
 
 /// Gives the delayed mails on one page of waiting mails an extra attempt now.
@@ -31,7 +31,8 @@ pub(crate) async fn retry_deliveries(
     let mut fields = Fields::default();
     let page = PageRequest::parse(&mut fields, PAGE_SIZE, &request.page_token);
     let page = page.ok_or(Error::Invalid(fields))?;
-    if !caller.has_scope(WRITE) {
+    let is_operator = !caller.has_scope(WRITE);
+    if is_operator {
         require_operator(notification, caller).await?;
     }
     let state = Some(State::Queued);
@@ -42,14 +43,15 @@ pub(crate) async fn retry_deliveries(
     let mut answer =
         RetryDeliveriesResponse { retried_count: 0, next_page_token: page.next_page_token };
     let now = notification.clock.now();
-    let ids: Vec<_> = page.rows.iter().filter(|it| waits_long(it, now)).map(|it| it.id).collect();
+    let is_wanted = |row: &Model| is_delayed(row, now) && (is_operator || !is_due_soon(row, now));
+    let ids: Vec<_> = page.rows.iter().filter(|it| is_wanted(it)).map(|it| it.id).collect();
     if ids.is_empty() {
         return Ok(answer);
     }
 
     let tx = notification.database.begin().await?;
     let mut rows = delivery::lock_all(&tx, ids).await?;
-    rows.retain(|row| waits_long(row, now));
+    rows.retain(is_wanted);
     for row in &mut rows {
         let planned = row.overdue_at;
         if row.reason != Reason::Retried.as_str() {
@@ -68,14 +70,17 @@ pub(crate) async fn retry_deliveries(
     Ok(answer)
 }
 
-/// Returns true if a delayed mail has no attempt within the next minute, or if its attempt is late.
-fn waits_long(row: &Model, now: Time) -> bool {
-    let is_delayed = match row.reason == Reason::Retried.as_str() {
-        true => now >= row.updated_at + SOON,
-        false => row.delays > 0 && row.reason != Reason::Recovered.as_str(),
-    };
-    let is_near = row.overdue_at.is_some_and(|at| (at - QUEUE_GRACE - now).abs() <= SOON);
-    row.state == State::Queued && is_delayed && !is_near
+/// Returns true if a mail was delayed, and no new message for it is on its way.
+fn is_delayed(row: &Model, now: Time) -> bool {
+    row.state == State::Queued
+        && match row.reason == Reason::Retried.as_str() {
+            true => now >= row.updated_at + SOON,
+            false => row.delays > 0 && row.reason != Reason::Recovered.as_str(),
+        }
+}
+
+fn is_due_soon(row: &Model, now: Time) -> bool {
+    row.overdue_at.is_some_and(|at| (at - QUEUE_GRACE - now).abs() <= SOON)
 }
 
 #[cfg(test)]
@@ -112,11 +117,10 @@ mod tests {
         }
         assert_eq!(count("deliveries.write").await, 1);
         assert_eq!(stage.delivery_changes(&id).await, [("queued".into(), "retried".into())]);
-        assert_eq!(count("operations.manage").await, 0, "its event is on its way");
-        stage.pass(SOON);
-        assert_eq!(count("operations.manage").await, 1);
-        stage.pass(Duration::seconds(6));
-        assert_eq!(count("operations.manage").await, 1, "the attempt after 5 s is late");
+        assert_eq!(count("deliveries.write").await, 0, "its event is on its way");
+        assert_eq!(count("operations.manage").await, 1, "an operator does not wait for 5 s");
+        stage.pass(SOON + Duration::seconds(6));
+        assert_eq!(count("deliveries.write").await, 2, "both messages may be lost");
         let sent = stage.attempt(&late, AttemptOutcome::Sent, "").await;
         assert_eq!((sent.id, sent.generation), (id, 1), "the same mail");
         assert_eq!(stage.claim(&late).await.claim_id, "", "the planned attempt sends nothing");

@@ -239,6 +239,17 @@ pub(crate) async fn overdue(connection: &db::Connection, now: Time) -> Result<Ve
     ids.into_tuple().all(connection).await
 }
 
+/// Returns the queued deliveries that are overdue by a time, and were not recovered before.
+pub(crate) async fn queued_overdue(
+    connection: &db::Connection,
+    time: Time,
+) -> Result<Vec<Uuid>, DbErr> {
+    let queued = overdue_query(time)
+        .filter(Column::State.eq(State::Queued))
+        .filter(Column::Reason.ne(Reason::Recovered.as_str()));
+    queued.select_only().column(Column::Id).limit(BATCH as u64).into_tuple().all(connection).await
+}
+
 /// Returns the query for overdue deliveries.
 ///
 /// The states are constants in the query, as they are in the index. With parameters the query planner would

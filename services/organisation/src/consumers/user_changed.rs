@@ -108,26 +108,25 @@ async fn follow(
     action: RemoteAction,
 ) -> Result<(), DbErr> {
     let change = service.begin_as_usher(action.action).await?;
-    let tx = &change;
-    if db::inbox::claim(tx, QUEUE.name, event, change.now).await? {
+    if db::inbox::claim(&change, QUEUE.name, event, change.now).await? {
         let as_of = user.updated_at.as_ref().and_then(api::time).unwrap_or(action.at);
-        person::remember(tx, id, &user.email, &user.display_name, as_of).await?;
+        person::remember(&change, id, &user.email, &user.display_name, as_of).await?;
         let is_suspended = user.status() == UserStatus::Suspended;
-        person::suspend(tx, id, is_suspended, as_of).await?;
+        person::suspend(&change, id, is_suspended, as_of).await?;
         if CHANGE_CLAIMS.contains(&action.action) {
             access_calls::about_person(&change, id).await?;
         }
         if let Some(heir) = replaced_by {
-            settlement::pass_on(tx, id, heir).await?;
+            settlement::pass_on(&change, id, heir).await?;
         }
         if user.status() == UserStatus::Disposed {
             // A membership may have begun while the account was being erased.
             changes::end_all(&change, id).await?;
         }
         if action.action == ERASED {
-            settlement::forget_invitee(tx, id).await?;
+            settlement::forget_invitee(&change, id).await?;
         }
-        record_remote_action(service, tx, action).await?;
+        record_remote_action(service, &change, action).await?;
     }
     change.commit_as_usher().await
 }

@@ -5,12 +5,13 @@ use sea_orm::{ConnectionTrait as _, FromQueryResult, Statement};
 
 use super::{finding::Finding, servers::within};
 
-/// Without the role `pg_read_all_stats`, `sync_state` is null, and no standby is counted.
+/// Without the role `pg_read_all_stats`, `sync_state` is null. Then only the setting tells the mode.
 const QUERY: &str = "SELECT pg_is_in_recovery() AS is_standby,
     current_setting('transaction_read_only') = 'on' AS is_read_only,
-    current_setting('synchronous_commit') NOT IN ('off', 'local') AS commit_waits,
-    count(sync_state) AS standbys,
-    count(*) FILTER (WHERE sync_state IN ('sync', 'quorum')) AS synchronous
+    current_setting('synchronous_standby_names') <> ''
+        AND current_setting('synchronous_commit') NOT IN ('off', 'local') AS commit_waits,
+    count(*) AS standbys,
+    count(*) FILTER (WHERE sync_state IN ('sync', 'quorum') OR sync_state IS NULL) AS synchronous
     FROM pg_stat_replication";
 
 #[derive(Clone, Copy, FromQueryResult)]
@@ -53,8 +54,13 @@ fn judge(server: Replication) -> Option<Finding> {
             "the database is read-only",
             "switch default_transaction_read_only off; managed servers set it when their disk is full",
         ),
+        Replication { synchronous: 0, commit_waits: true, .. } => Finding::bad(
+            CHECK,
+            "commits wait for a synchronous standby, and none is connected",
+            "start a standby, or empty synchronous_standby_names and accept that a failover loses commits",
+        ),
         Replication { standbys: 0, .. } => return None,
-        Replication { synchronous: 1.., commit_waits: true, .. } => {
+        Replication { commit_waits: true, .. } => {
             Finding::good(CHECK, "commits wait for a synchronous standby")
         }
         _ => Finding::warning(
@@ -80,7 +86,7 @@ mod tests {
         };
         for (server, ok, hint) in [
             (safe, true, ""),
-            (Replication { synchronous: 0, ..safe }, true, "set synchronous_standby_names"),
+            (Replication { synchronous: 0, ..safe }, false, "start a standby"),
             (Replication { commit_waits: false, ..safe }, true, "set synchronous_standby_names"),
             (Replication { is_read_only: true, ..safe }, false, "switch default_transaction"),
             (
@@ -93,7 +99,7 @@ mod tests {
             assert_eq!((finding.ok, finding.hint.is_empty()), (ok, hint.is_empty()), "{finding:?}");
             assert!(finding.hint.starts_with(hint), "{finding:?}");
         }
-        assert_eq!(judge(Replication { standbys: 0, synchronous: 0, ..safe }), None);
+        assert_eq!(judge(Replication { standbys: 0, commit_waits: false, ..safe }), None);
     }
 
     #[tokio::test]
