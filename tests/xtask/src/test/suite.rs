@@ -6,8 +6,8 @@ use anyhow::{Context as _, Result};
 
 use crate::tools::{self, Variables};
 
-/// The number of shares into which the long tests are divided. One share takes about three minutes.
-const SHARES: u32 = 12;
+/// The number of shares into which the long tests are divided. One share takes about two minutes.
+const SHARES: u32 = 16;
 
 /// The tests with clients of other makers. They download large tools, as do those of [`DIRECTORIES`].
 const CLIENTS: &str = "(package(stories) & test(/^clients::/))";
