@@ -13,7 +13,8 @@ mod rabbitmq;
 
 pub use memory::MemoryBus;
 pub use message::{
-    DeadLetter, DeadLetterHandler, FailureReason, Message, PublishError, Queue, Refusal, RetrySteps,
+    DeadLetter, DeadLetterHandler, FailureReason, HandlerError, Message, PublishError, Queue,
+    RetrySteps,
 };
 pub use rabbitmq::RabbitMq;
 
@@ -26,7 +27,8 @@ use tokio_util::sync::CancellationToken;
 use crate::rabbitmq::Subscription;
 
 /// Handles one message of a queue. `Ok` means that the effect of the message is committed.
-pub type Handler = Arc<dyn Fn(Message) -> BoxFuture<'static, Result<(), Refusal>> + Send + Sync>;
+pub type Handler =
+    Arc<dyn Fn(Message) -> BoxFuture<'static, Result<(), HandlerError>> + Send + Sync>;
 
 /// The URL of the bus.
 #[derive(Clone, Debug, PartialEq, Eq)]

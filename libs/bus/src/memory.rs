@@ -9,8 +9,8 @@ use tokio::{sync::Semaphore, time::timeout};
 use tokio_util::{sync::CancellationToken, task::TaskTracker};
 
 use crate::{
-    DeadLetter, DeadLetterHandler, FailureReason, Handler, Message, PublishError, Queue, Refusal,
-    RetrySteps,
+    DeadLetter, DeadLetterHandler, FailureReason, Handler, HandlerError, Message, PublishError,
+    Queue, RetrySteps,
 };
 
 /// The bus inside one process. It stores nothing itself.
@@ -58,14 +58,16 @@ impl MemoryBus {
         let attempt = refusal.attempt(&message);
         let min_pause = self.steps.at_least(refusal.min_pause());
         let (reason, error) = match refusal {
-            Refusal::Later(pause, why) => {
-                return Err(PublishError::Later(self.steps.longest_within(pause), why));
+            HandlerError::Defer(pause, why) => {
+                return Err(PublishError::Defer(self.steps.longest_within(pause), why));
             }
-            Refusal::Reject(why) => (FailureReason::Rejected, why),
-            Refusal::Retry(why) | Refusal::Counted(.., why) => match self.steps.after(attempt) {
-                Some(_) => return Err(PublishError::Refused(min_pause, why)),
-                None => (FailureReason::Exhausted, why),
-            },
+            HandlerError::Reject(why) => (FailureReason::Rejected, why),
+            HandlerError::Retry(why) | HandlerError::RetryAttempt(.., why) => {
+                match self.steps.after(attempt) {
+                    Some(_) => return Err(PublishError::Refused(min_pause, why)),
+                    None => (FailureReason::Exhausted, why),
+                }
+            }
         };
         let message = Message { attempt, ..message };
         let queue = consumer.queue.name.to_owned();
@@ -152,11 +154,11 @@ impl Drop for Binding {
 const LONGEST_WAIT: Duration = Duration::from_secs(1);
 
 impl Consumer {
-    async fn handle(&self, message: Message) -> Result<(), Refusal> {
+    async fn handle(&self, message: Message) -> Result<(), HandlerError> {
         let Ok(Ok(_permit)) = timeout(LONGEST_WAIT, self.permits.acquire()).await else {
             // The handler has not begun, so this uses no attempt.
             let why = "the consumer is busy or stopping".to_owned();
-            return Err(Refusal::Later(Duration::ZERO, why));
+            return Err(HandlerError::Defer(Duration::ZERO, why));
         };
         let (queue, event_id) = (self.queue.name, message.id);
         // A panic does not end the process here, so this code must count the attempt and return a refusal.
@@ -164,7 +166,7 @@ impl Consumer {
         self.running.track_future(handling).await.unwrap_or_else(|_| {
             // The panic message is not logged: it could contain data of the message.
             tracing::error!(queue, %event_id, "a handler panicked");
-            Err(Refusal::Retry("the handler panicked".to_owned()))
+            Err(HandlerError::Retry("the handler panicked".to_owned()))
         })
     }
 }
@@ -213,7 +215,7 @@ mod tests {
         });
         let pause = RetrySteps::default().0[0];
         let postponed =
-            vec![Err(PublishError::Later(pause, "the consumer is busy or stopping".to_owned()))];
+            vec![Err(PublishError::Defer(pause, "the consumer is busy or stopping".to_owned()))];
         assert_eq!((first, waiting, late), (vec![Ok(())], postponed.clone(), postponed));
         consumer.await.unwrap();
     }
@@ -229,7 +231,7 @@ mod tests {
         });
         tokio::task::yield_now().await;
         let [postponed] = bus.publish(vec![message()]).await.try_into().unwrap();
-        assert!(matches!(postponed, Err(PublishError::Later(..))), "{postponed:?}");
+        assert!(matches!(postponed, Err(PublishError::Defer(..))), "{postponed:?}");
         assert!(!handling.is_finished());
     }
 

@@ -1,7 +1,7 @@
 use std::{fmt, sync::Arc, time::Duration};
 
 use futures::future::BoxFuture;
-use kernel::{Malformed, Time, Uuid, parse_span};
+use kernel::{Malformed, Time, Uuid, parse_duration};
 
 /// An event on the bus; the fields are CloudEvents 1.0 attributes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -49,24 +49,24 @@ pub struct Queue {
 
 /// The reason why a consumer did not handle a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Refusal {
+pub enum HandlerError {
     /// A temporary failure: the message is tried again after the next retry step.
     Retry(String),
     /// A temporary failure of the attempt with this number, and the shortest pause before the next one.
     ///
     /// It is for consumers that count their attempts themselves, or that a server has asked to wait.
     /// [`Message::attempt`] is ignored.
-    Counted(u32, Duration, String),
+    RetryAttempt(u32, Duration, String),
     /// The message cannot be handled yet, and this does not count as an attempt.
     ///
     /// It comes again after the longest retry step that is no longer than this duration, or after the first
     /// step if all are longer.
-    Later(Duration, String),
+    Defer(Duration, String),
     /// A permanent failure: the message becomes a dead letter, which an operator can see.
     Reject(String),
 }
 
-impl Refusal {
+impl HandlerError {
     /// Rejects a message whose payload is not the event that its routing key promises.
     pub fn unreadable() -> Self {
         Self::Reject("the event cannot be read".to_owned())
@@ -75,30 +75,32 @@ impl Refusal {
     /// Asks for another attempt, not before the pause that a server has asked for.
     pub fn retry(message: &Message, min_pause: Option<Duration>, why: String) -> Self {
         match min_pause {
-            Some(pause) => Self::Counted(message.attempt, pause, why),
+            Some(pause) => Self::RetryAttempt(message.attempt, pause, why),
             None => Self::Retry(why),
         }
     }
 
     /// Returns the shortest pause before the next attempt.
     pub fn min_pause(&self) -> Duration {
-        if let Self::Counted(_, pause, _) = self { *pause } else { Duration::ZERO }
+        if let Self::RetryAttempt(_, pause, _) = self { *pause } else { Duration::ZERO }
     }
 
     /// Returns the number of the attempt that was refused.
     pub(crate) fn attempt(&self, message: &Message) -> u32 {
         match self {
-            Self::Counted(attempt, ..) => *attempt,
-            Self::Retry(_) | Self::Later(..) | Self::Reject(_) => message.attempt,
+            Self::RetryAttempt(attempt, ..) => *attempt,
+            Self::Retry(_) | Self::Defer(..) | Self::Reject(_) => message.attempt,
         }
     }
 }
 
-impl fmt::Display for Refusal {
+impl fmt::Display for HandlerError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Retry(why) | Self::Counted(.., why) => write!(f, "failed, may be retried: {why}"),
-            Self::Later(_, why) => write!(f, "postponed: {why}"),
+            Self::Retry(why) | Self::RetryAttempt(.., why) => {
+                write!(f, "failed, may be retried: {why}")
+            }
+            Self::Defer(_, why) => write!(f, "postponed: {why}"),
             Self::Reject(why) => write!(f, "rejected: {why}"),
         }
     }
@@ -169,7 +171,7 @@ pub enum PublishError {
     Refused(Duration, String),
     /// A consumer of the in-process bus postponed the message by this duration, without using an attempt.
     #[error("postponed: {1}")]
-    Later(Duration, String),
+    Defer(Duration, String),
 }
 
 /// The pauses before each further attempt to handle a refused message.
@@ -191,7 +193,7 @@ impl RetrySteps {
         const EXPECTED: Malformed =
             Malformed("1 to 20 durations from 1s to 1d, separated by commas, such as 5s,1m,2h");
         let span = |text: &str| {
-            let span = parse_span(text.trim())?.to_std().ok()?;
+            let span = parse_duration(text.trim())?.to_std().ok()?;
             (1..=86_400).contains(&span.as_secs()).then_some(span)
         };
         let steps: Option<Vec<_>> = text.split(',').map(span).collect();

@@ -14,8 +14,8 @@ use std::{
 };
 
 use bus::{
-    Bus, BusUrl, DeadLetter, DeadLetterHandler, FailureReason, Handler, Message, PublishError,
-    Queue, QueueDepth, Refusal, RetrySteps,
+    Bus, BusUrl, DeadLetter, DeadLetterHandler, FailureReason, Handler, HandlerError, Message,
+    PublishError, Queue, QueueDepth, RetrySteps,
 };
 use kernel::{Clock, Uuid};
 use testkit::{DeadLetters, eventually, servers};
@@ -137,7 +137,7 @@ async fn publish(bus: &Bus, message: &Message) {
         match bus.publish(vec![again]).await.remove(0) {
             Ok(()) => Some(()),
             // The message was postponed, which does not count as an attempt.
-            Err(PublishError::Later(..)) => {
+            Err(PublishError::Defer(..)) => {
                 attempts.fetch_sub(1, Ordering::SeqCst);
                 None
             }
@@ -235,9 +235,9 @@ async fn a_refused_message_comes_again_and_counts_its_attempts(bus: Bus) {
     let handler: Handler = Arc::new(move |message| {
         seen.lock().unwrap().push(message.attempt);
         let refused = message.attempt < 3;
-        Box::pin(
-            async move { if refused { Err(Refusal::Retry("not yet".to_owned())) } else { Ok(()) } },
-        )
+        Box::pin(async move {
+            if refused { Err(HandlerError::Retry("not yet".to_owned())) } else { Ok(()) }
+        })
     });
     let _running = RunningConsumer::start(&bus, LEFT, handler);
     publish(&bus, &message("test.created.v1")).await;
@@ -253,7 +253,7 @@ async fn a_postponed_message_comes_again_and_uses_no_attempt(bus: Bus) {
     let handler: Handler = Arc::new(move |message| {
         let mut seen = seen.lock().unwrap();
         seen.push(message.attempt);
-        let later = Refusal::Later(Duration::from_millis(70), "not yet".to_owned());
+        let later = HandlerError::Defer(Duration::from_millis(70), "not yet".to_owned());
         let answer = if seen.len() < 10 { Err(later) } else { Ok(()) };
         Box::pin(async { answer })
     });
@@ -277,7 +277,7 @@ async fn a_rejected_message_becomes_a_dead_letter_and_the_next_message_arrives(b
             return keep(message);
         }
         count.fetch_add(1, Ordering::SeqCst);
-        Box::pin(async { Err(Refusal::Reject("never".to_owned())) })
+        Box::pin(async { Err(HandlerError::Reject("never".to_owned())) })
     });
     let _running = RunningConsumer::start(&bus, LEFT, handler);
     publish(&bus, &poison).await;
@@ -299,7 +299,7 @@ async fn a_message_becomes_a_dead_letter_after_its_last_retry(bus: Bus) {
     let dead_letters = DeadLetters::keep(&bus);
     let handler: Handler = Arc::new(move |message| {
         let why = format!("attempt {}", message.attempt);
-        Box::pin(async { Err(Refusal::Retry(why)) })
+        Box::pin(async { Err(HandlerError::Retry(why)) })
     });
     let _running = RunningConsumer::start(&bus, LEFT, handler);
     let sent = message("test.created.v1");
@@ -314,7 +314,9 @@ async fn the_bus_accepts_the_attempt_number_of_a_consumer_that_counts(bus: Bus) 
     let dead_letters = DeadLetters::keep(&bus);
     let handler: Handler = Arc::new(|message| {
         assert_eq!(message.attempt, 1);
-        Box::pin(async { Err(Refusal::Counted(6, Duration::ZERO, "failed again".to_owned())) })
+        Box::pin(async {
+            Err(HandlerError::RetryAttempt(6, Duration::ZERO, "failed again".to_owned()))
+        })
     });
     let _running = RunningConsumer::start(&bus, LEFT, handler);
     publish(&bus, &message("test.created.v1")).await;
@@ -332,7 +334,7 @@ async fn a_dead_letter_that_cannot_be_stored_comes_again(bus: Bus) {
     });
     tokio::spawn(bus.keep_dead_letters(keeper, CancellationToken::new()));
     let handler: Handler =
-        Arc::new(|_| Box::pin(async { Err(Refusal::Reject("never".to_owned())) }));
+        Arc::new(|_| Box::pin(async { Err(HandlerError::Reject("never".to_owned())) }));
     let _running = RunningConsumer::start(&bus, LEFT, handler);
     publish(&bus, &message("test.created.v1")).await;
     eventually("the dead letter comes twice", async || {

@@ -43,7 +43,7 @@ pub use wording::{role_name, role_names, write_date, write_date_and_time, write_
 pub use chrono::Duration;
 
 /// Parses a time span: a whole number and `s`, `m`, `h` or `d`, such as `90m`.
-pub fn parse_span(text: &str) -> Option<Duration> {
+pub fn parse_duration(text: &str) -> Option<Duration> {
     let (number, unit) = text.split_at_checked(text.len().checked_sub(1)?)?;
     let seconds = match unit {
         "s" => 1,

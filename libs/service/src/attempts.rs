@@ -1,6 +1,6 @@
 use std::{sync::Arc, time::Duration};
 
-use bus::{Handler, Queue, Refusal, RetrySteps};
+use bus::{Handler, HandlerError, Queue, RetrySteps};
 use db::{
     Database, DbErr,
     attempts::{self, FailedAttempt},
@@ -43,12 +43,12 @@ impl Attempts {
         queue: Queue,
         event_id: Uuid,
         is_replayed: bool,
-        refusal: Refusal,
-    ) -> Refusal {
+        refusal: HandlerError,
+    ) -> HandlerError {
         let (why, for_good) = match &refusal {
-            Refusal::Retry(why) | Refusal::Counted(.., why) => (why, false),
-            Refusal::Later(..) => return refusal,
-            Refusal::Reject(why) => (why, true),
+            HandlerError::Retry(why) | HandlerError::RetryAttempt(.., why) => (why, false),
+            HandlerError::Defer(..) => return refusal,
+            HandlerError::Reject(why) => (why, true),
         };
         let refused = FailedAttempt { consumer: queue.name, event_id, for_good, is_replayed, why };
         let counting =
@@ -57,10 +57,10 @@ impl Attempts {
         let counted = deadline::within(COUNT_TIMEOUT, counting).await.unwrap_or_else(late);
         let min_pause = refusal.min_pause();
         match (counted, refusal) {
-            (Ok(attempt), Refusal::Retry(why) | Refusal::Counted(.., why)) => {
-                Refusal::Counted(attempt, min_pause, why)
+            (Ok(attempt), HandlerError::Retry(why) | HandlerError::RetryAttempt(.., why)) => {
+                HandlerError::RetryAttempt(attempt, min_pause, why)
             }
-            (Ok(_), refusal @ (Refusal::Later(..) | Refusal::Reject(_))) => refusal,
+            (Ok(_), refusal @ (HandlerError::Defer(..) | HandlerError::Reject(_))) => refusal,
             (Err(error), refusal) => {
                 tracing::warn!(queue = queue.name, %event_id, %error, "an attempt was not counted");
                 refusal

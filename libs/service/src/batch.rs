@@ -30,13 +30,13 @@ pub trait Batched: Clone + Send + 'static {
     const MAX_CALLS: usize = MAX_REQUESTS;
 
     /// Carries out one call.
-    fn alone(self, context: &Self::Context) -> impl Future<Output = Self::Answer> + Send;
+    fn run_one(self, context: &Self::Context) -> impl Future<Output = Self::Answer> + Send;
 
     /// Carries out two or more calls, and returns their answers in the same order.
     ///
     /// A call without an answer runs alone afterwards. After an error all of them do, so that one call cannot
     /// make the others fail. The error is logged, so it must not contain personal data.
-    fn together(
+    fn run_batch(
         calls: Vec<Self>,
         context: &Self::Context,
     ) -> impl Future<Output = anyhow::Result<Vec<Option<Self::Answer>>>> + Send;
@@ -59,7 +59,7 @@ struct Waiter<A> {
 }
 
 /// The longest wait for the previous batch, which may hang on a lock or a dead connection.
-pub const PATIENCE: Duration = Duration::from_millis(100);
+pub const MAX_WAIT: Duration = Duration::from_millis(100);
 
 impl<T: Batched> Default for Batches<T> {
     fn default() -> Self {
@@ -84,7 +84,7 @@ impl<T: Batched> Batches<T> {
         }
         match answered.await {
             Ok(answer) => answer,
-            Err(_) => call.alone(context).await,
+            Err(_) => call.run_one(context).await,
         }
     }
 
@@ -92,9 +92,9 @@ impl<T: Batched> Batches<T> {
     async fn start_batches(self, context: Arc<T::Context>) {
         while let Some(batch) = self.next_batch() {
             let is_full = batch.len() == T::MAX_CALLS;
-            let running = tokio::spawn(carry_out(batch, context.clone()));
+            let running = tokio::spawn(execute(batch, context.clone()));
             if !is_full {
-                let _ = timeout(PATIENCE, running).await;
+                let _ = timeout(MAX_WAIT, running).await;
             }
         }
     }
@@ -114,14 +114,14 @@ impl<T: Batched> Batches<T> {
 }
 
 /// Carries out a batch in the trace of its first call. It ends with the last deadline of its calls.
-async fn carry_out<T: Batched>(batch: Vec<(T, Waiter<T::Answer>)>, context: Arc<T::Context>) {
+async fn execute<T: Batched>(batch: Vec<(T, Waiter<T::Answer>)>, context: Arc<T::Context>) {
     let (calls, waiters): (Vec<_>, Vec<_>) = batch.into_iter().unzip();
     let span = waiters.first().map_or_else(Span::none, |first| first.span.clone());
     let deadlines: Option<Vec<_>> = waiters.iter().map(|waiter| waiter.deadline).collect();
     let work = async {
         match <[T; 1]>::try_from(calls) {
-            Ok([call]) => vec![Some(call.alone(&context).await)],
-            Err(calls) => T::together(calls, &context).await.unwrap_or_else(|error| {
+            Ok([call]) => vec![Some(call.run_one(&context).await)],
+            Err(calls) => T::run_batch(calls, &context).await.unwrap_or_else(|error| {
                 tracing::info!(%error, "a batch has failed, so each call runs alone");
                 Vec::new()
             }),
@@ -141,7 +141,7 @@ async fn carry_out<T: Batched>(batch: Vec<(T, Waiter<T::Answer>)>, context: Arc<
 
 /// Runs a step of a batch in half of the remaining time, and in ten seconds at most. If the step hangs, the calls
 /// still have time to run alone.
-pub async fn in_half_the_time<T>(step: impl Future<Output = T>) -> anyhow::Result<T> {
+pub async fn with_half_deadline<T>(step: impl Future<Output = T>) -> anyhow::Result<T> {
     const LONGEST: Duration = Duration::from_secs(10);
     let time = deadline::remaining().map_or(LONGEST, |left| LONGEST.min(left / 2));
     deadline::within(time, step).await.context("no answer in time")

@@ -28,7 +28,7 @@ use crate::{
 };
 
 /// The state of the middleware.
-pub(crate) struct Boundary {
+pub(crate) struct GrpcMiddleware {
     /// The name of the service.
     pub name: &'static str,
     pub infra: Infra,
@@ -46,13 +46,13 @@ pub(crate) struct Boundary {
 }
 
 /// How long the identity service may take to say whether a session has ended.
-const PATIENCE: Duration = Duration::from_secs(1);
+const SESSION_CHECK_TIMEOUT: Duration = Duration::from_secs(1);
 /// How long it is not asked after it has not answered. Otherwise every call would wait for it.
 const SILENCE: Duration = Duration::from_secs(5);
 
 /// Checks the caller of an RPC, limits its time, measures it and logs it.
 pub(crate) async fn guard(
-    State(boundary): State<Arc<Boundary>>,
+    State(boundary): State<Arc<GrpcMiddleware>>,
     request: Request,
     next: Next,
 ) -> Response {
@@ -105,7 +105,7 @@ pub(crate) async fn guard(
     response
 }
 
-impl Boundary {
+impl GrpcMiddleware {
     async fn pass(&self, path: &str, mut request: Request, next: Next) -> Response {
         // This needs no token: the caller has the wrong address.
         if let Some(service) = self.other_service(path) {
@@ -173,7 +173,7 @@ impl Boundary {
         let peer = self.identity.identity(Auth::Bearer(token.into()));
         let mut sessions = SessionServiceClient::new(peer);
         let asked = sessions.check_session(CheckSessionRequest {});
-        match deadline::within(PATIENCE, asked).await {
+        match deadline::within(SESSION_CHECK_TIMEOUT, asked).await {
             Some(Ok(_)) => Ok(false),
             Some(Err(status)) if status.code() == Code::Unauthenticated => Ok(true),
             answer => {

@@ -19,11 +19,11 @@ impl Batched for HasEnded {
     /// `None` if the cache does not know.
     type Answer = Result<Option<bool>, Arc<Unavailable>>;
 
-    async fn alone(self, cache: &Cache) -> Self::Answer {
+    async fn run_one(self, cache: &Cache) -> Self::Answer {
         Ok(look_up(cache, BTreeSet::from([self.0])).await?.remove(&self.0))
     }
 
-    async fn together(
+    async fn run_batch(
         calls: Vec<Self>,
         cache: &Cache,
     ) -> anyhow::Result<Vec<Option<Self::Answer>>> {
@@ -63,7 +63,7 @@ mod tests {
         let [ended, open] = [2, 1].map(Uuid::from_u128);
         cache.mark(&ended_session(ended), Duration::from_secs(600)).await.unwrap();
         let calls = [ended, open, ended].map(HasEnded).to_vec();
-        let answers = HasEnded::together(calls, &cache).await.unwrap();
+        let answers = HasEnded::run_batch(calls, &cache).await.unwrap();
         let answers: Vec<_> = answers.into_iter().map(|it| it.unwrap().unwrap()).collect();
         assert_eq!(answers, [Some(true), Some(false), Some(true)]);
     }

@@ -12,14 +12,14 @@ use tracing::Instrument as _;
 
 use crate::telemetry::{self, label};
 
-/// The state of the middleware [`HttpBoundary::observe`]. Clones share it.
+/// The state of the middleware [`HttpMiddleware::observe`]. Clones share it.
 #[derive(Clone)]
-pub struct HttpBoundary {
+pub struct HttpMiddleware {
     /// `usher_http_server_duration_seconds{method,route,status}`.
     duration: Histogram<f64>,
 }
 
-impl HttpBoundary {
+impl HttpMiddleware {
     /// Registers the metric. Call it after [`crate::Telemetry::start`], as for all metrics.
     #[allow(clippy::new_without_default, reason = "it registers an instrument: no plain value")]
     pub fn new() -> Self {
@@ -125,7 +125,7 @@ mod tests {
                     .with_writer(move || writer.clone()),
             );
         let _listening = tracing::subscriber::set_default(subscriber);
-        let observe = from_fn_with_state(HttpBoundary::new(), HttpBoundary::observe);
+        let observe = from_fn_with_state(HttpMiddleware::new(), HttpMiddleware::observe);
         let router = Router::new().route("/links/{token}", get(async || "opened")).layer(observe);
         let trace = "0af7651916cd43dd8448eb211c80319c";
         let request = Request::get("/links/secret?x=secret")

@@ -11,7 +11,7 @@ use db::{
 use kernel::{Clock, SealKey, Uuid};
 use secrecy::{ExposeSecret as _, SecretString};
 
-use crate::{Keys, Mail, MailUrl, Peers, Role, Settings, Signer, VerifyingKey, telemetry};
+use crate::{Keys, Mail, MailUrl, Peers, ProcessKind, Settings, Signer, VerifyingKey, telemetry};
 
 /// The infrastructure of a process: all parts that differ between embedded use and production.
 #[derive(Clone)]
@@ -37,14 +37,16 @@ impl Infra {
     ///
     /// `version` is the version of the program. The database and the metrics record it.
     pub fn open(settings: Settings, clock: Clock, version: &'static str) -> anyhow::Result<Self> {
-        let has_signing_key = matches!(settings.role, Role::AllInOne | Role::Identity);
+        let has_signing_key =
+            matches!(settings.process_kind, ProcessKind::AllInOne | ProcessKind::Identity);
         let keys = if has_signing_key {
             Keys::fixed(&verifying_keys(&settings))
         } else {
             let secret = SecretString::default();
             Keys::published(Peers::new(&settings, clock.clone(), "anonymous", secret)?)
         };
-        let sends_mail = matches!(settings.role, Role::AllInOne | Role::Mailer);
+        let sends_mail =
+            matches!(settings.process_kind, ProcessKind::AllInOne | ProcessKind::Mailer);
         Ok(Self {
             version,
             bus: Bus::open(

@@ -38,7 +38,7 @@ mod vitals;
 mod webhooks;
 
 pub use caller::{Caller, CallerKind};
-pub use http_boundary::HttpBoundary;
+pub use http_boundary::HttpMiddleware;
 pub use infra::{ENDED_SESSIONS_KNOWN, Infra, ended_session};
 pub use keys::Keys;
 pub use mail::{
@@ -47,13 +47,13 @@ pub use mail::{
 };
 pub use management::Management;
 pub use metrics::{Counter, Gauge, Seconds};
-pub use module::{Check, Chore, Consumer, Drain, Module, SessionCheck};
+pub use module::{Check, Consumer, Drain, Module, PeriodicJob, SessionCheck};
 pub use peers::{Auth, Peer, Peers};
 pub use publish::{Event, publish, republish};
 pub use recipient::{RECIPIENT_WINDOW, recipient_key};
 pub use root_slots::{RootSlot, RootSlots};
 pub use run::{Listeners, run, stop_on_signal};
-pub use settings::{Environment, LogFormat, RawSettings, Role, SETTINGS, Setting, Settings};
+pub use settings::{Environment, LogFormat, ProcessKind, RawSettings, SETTINGS, Setting, Settings};
 pub use sms::{Sms, SmsError, SmsUrl};
 pub use status::{internal, invalid, refusal, unavailable};
 pub use telemetry::{Telemetry, current_traceparent};
@@ -61,6 +61,6 @@ pub use timer::Timer;
 pub use tls::{TlsFiles, certificate_end, endpoint, tls_client};
 pub use token::{Claims, LIFETIME_SECONDS, Signer, VerifyingKey};
 pub use vitals::{MAIL_QUEUES, measure_mail_queues};
-pub use webhooks::{WebhookAnswer, WebhookFailure, Webhooks};
+pub use webhooks::{HttpClient, HttpError, WebhookResponse};
 
-pub use bus::{Message, Refusal};
+pub use bus::{HandlerError, Message};

@@ -14,7 +14,7 @@ use futures::future::try_join_all;
 use tokio_util::sync::CancellationToken;
 use tonic::Code;
 
-use crate::{Check, Infra, Peers, Role};
+use crate::{Check, Infra, Peers, ProcessKind};
 
 const BROKER: &str = "the broker";
 const CACHE: &str = "the cache";
@@ -22,12 +22,12 @@ const IDENTITY: &str = "the identity service";
 
 /// The servers for which the process waits, each with the last error.
 #[derive(Clone)]
-pub(crate) struct Logins(Arc<Mutex<BTreeMap<&'static str, String>>>);
+pub(crate) struct StartupChecks(Arc<Mutex<BTreeMap<&'static str, String>>>);
 
-impl Logins {
-    pub(crate) fn new(role: Role) -> Self {
+impl StartupChecks {
+    pub(crate) fn new(process_kind: ProcessKind) -> Self {
         // The identity service does not wait for itself: others find it only when it is ready.
-        let has_account = !matches!(role, Role::Identity | Role::AllInOne);
+        let has_account = !matches!(process_kind, ProcessKind::Identity | ProcessKind::AllInOne);
         let servers = [BROKER, CACHE].into_iter().chain(has_account.then_some(IDENTITY));
         let missing = servers.map(|server| (server, "no answer yet".to_owned()));
         Self(Arc::new(Mutex::new(missing.collect())))
@@ -55,7 +55,7 @@ impl Logins {
         stop: CancellationToken,
     ) -> anyhow::Result<()> {
         let servers: Vec<_> = self.lock().keys().copied().collect();
-        let peers = infra.peers(infra.settings.role.name())?;
+        let peers = infra.peers(infra.settings.process_kind.name())?;
         let logins = servers.into_iter().map(|server| self.log_in(&infra, &peers, server));
         let all = try_join_all(logins);
         if let Some(outcome) = stop.run_until_cancelled(all).await {

@@ -1,6 +1,6 @@
 use std::{future::Future, sync::Arc, time::Duration};
 
-use bus::{DeadLetterHandler, Handler, Message, Queue, Refusal};
+use bus::{DeadLetterHandler, Handler, HandlerError, Message, Queue};
 use db::{Database, DbErr};
 use futures::future::BoxFuture;
 use kernel::Uuid;
@@ -18,7 +18,7 @@ use crate::{
 pub type Check = Arc<dyn Fn() -> BoxFuture<'static, Result<(), String>> + Send + Sync>;
 
 /// Work that is done again and again, such as the deletion of old rows.
-pub type Chore = Arc<dyn Fn() -> BoxFuture<'static, Result<(), DbErr>> + Send + Sync>;
+pub type PeriodicJob = Arc<dyn Fn() -> BoxFuture<'static, Result<(), DbErr>> + Send + Sync>;
 
 /// A check that returns true if a session has ended.
 pub type SessionCheck = Arc<dyn Fn(Uuid) -> BoxFuture<'static, Result<bool, DbErr>> + Send + Sync>;
@@ -46,11 +46,11 @@ pub struct Module {
     /// Further checks of readiness, in addition to those of the bus and the database.
     pub ready: Vec<Check>,
     /// Further hourly work, in addition to the cleanup of the inbox and of the attempts.
-    pub chores: Vec<Chore>,
+    pub jobs: Vec<PeriodicJob>,
     /// The timers, for work that is done when it is due.
     pub timers: Vec<Timer>,
     /// Work that records metrics, every ten seconds.
-    pub measurements: Vec<Chore>,
+    pub measurements: Vec<PeriodicJob>,
     /// The work for which a shutdown waits longer than for the rest.
     pub drain: Option<Drain>,
 }
@@ -96,7 +96,7 @@ impl Module {
             dead_letters: None,
             database: None,
             ready: Vec::new(),
-            chores: Vec::new(),
+            jobs: Vec::new(),
             timers: Vec::new(),
             measurements: Vec::new(),
             drain: None,
@@ -125,17 +125,17 @@ impl Consumer {
     pub fn new<F, W>(queue: Queue, handle: F) -> Self
     where
         F: Fn(Message) -> W + Send + Sync + 'static,
-        W: Future<Output = Result<(), Refusal>> + Send + 'static,
+        W: Future<Output = Result<(), HandlerError>> + Send + 'static,
     {
         Self::within(TIMEOUT, queue, handle)
     }
 
     /// Creates a consumer with a time limit of 25 minutes for each message, for handlers that wait for
     /// external servers.
-    pub fn patient<F, W>(queue: Queue, handle: F) -> Self
+    pub fn with_long_timeout<F, W>(queue: Queue, handle: F) -> Self
     where
         F: Fn(Message) -> W + Send + Sync + 'static,
-        W: Future<Output = Result<(), Refusal>> + Send + 'static,
+        W: Future<Output = Result<(), HandlerError>> + Send + 'static,
     {
         Self::within(LONG_TIMEOUT, queue, handle)
     }
@@ -143,7 +143,7 @@ impl Consumer {
     fn within<F, W>(limit: Duration, queue: Queue, handle: F) -> Self
     where
         F: Fn(Message) -> W + Send + Sync + 'static,
-        W: Future<Output = Result<(), Refusal>> + Send + 'static,
+        W: Future<Output = Result<(), HandlerError>> + Send + 'static,
     {
         let instruments = Instruments::new();
         instruments.redelivered.add(0, &[label("queue", queue.name)]);
@@ -169,10 +169,10 @@ async fn observe<F, W>(
     handle: &F,
     instruments: &Instruments,
     message: Message,
-) -> Result<(), Refusal>
+) -> Result<(), HandlerError>
 where
     F: Fn(Message) -> W,
-    W: Future<Output = Result<(), Refusal>>,
+    W: Future<Output = Result<(), HandlerError>>,
 {
     let span = tracing::info_span!(
         "consume",
@@ -194,21 +194,21 @@ where
         Some(outcome) => outcome,
         None => {
             let minutes = limit.as_secs() / 60;
-            Err(Refusal::Retry(format!("handling took longer than {minutes} minutes")))
+            Err(HandlerError::Retry(format!("handling took longer than {minutes} minutes")))
         }
     };
     let word = match &outcome {
         Ok(()) => "handled",
-        Err(Refusal::Retry(_) | Refusal::Counted(..)) => "retried",
-        Err(Refusal::Later(..)) => "postponed",
-        Err(Refusal::Reject(_)) => "rejected",
+        Err(HandlerError::Retry(_) | HandlerError::RetryAttempt(..)) => "retried",
+        Err(HandlerError::Defer(..)) => "postponed",
+        Err(HandlerError::Reject(_)) => "rejected",
     };
     let labels = [label("queue", queue.name), label("outcome", word)];
     instruments.consumed.add(1, &labels);
     instruments.handling.record(begun.elapsed().as_secs_f64(), &labels[..1]);
     span.in_scope(|| match &outcome {
         Ok(()) => tracing::info!("handled"),
-        Err(refusal @ Refusal::Later(..)) => tracing::info!(%refusal, "not handled"),
+        Err(refusal @ HandlerError::Defer(..)) => tracing::info!(%refusal, "not handled"),
         Err(refusal) => tracing::warn!(%refusal, "not handled"),
     });
     outcome

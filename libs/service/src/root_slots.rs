@@ -6,7 +6,7 @@ use std::{
     time::Duration,
 };
 
-use bus::{Queue, Refusal};
+use bus::{HandlerError, Queue};
 use kernel::Uuid;
 
 /// The number of roots that must be slow at once to use all slots.
@@ -43,11 +43,11 @@ impl RootSlots {
     ///
     /// The root has its share already. The refusal defers the message without using an attempt. Waiting here instead
     /// would keep its place at the bus from other roots.
-    pub fn take(&self, root: Uuid) -> Result<RootSlot<'_>, Refusal> {
+    pub fn take(&self, root: Uuid) -> Result<RootSlot<'_>, HandlerError> {
         let mut taken = self.taken();
         let count = taken.entry(root).or_default();
         if *count >= (self.queue.concurrency / SHARES).max(1) {
-            return Err(Refusal::Later(
+            return Err(HandlerError::Defer(
                 Duration::ZERO,
                 format!("the root {root} has no free slot"),
             ));
@@ -79,7 +79,7 @@ mod tests {
         let slots = RootSlots::new(Queue { name: "callbacks", bindings: &[], concurrency: 8 });
         let [slow, other] = [1, 2].map(Uuid::from_u128);
         let mut held = vec![slots.take(slow).unwrap(), slots.take(slow).unwrap()];
-        assert!(matches!(slots.take(slow), Err(Refusal::Later(..))));
+        assert!(matches!(slots.take(slow), Err(HandlerError::Defer(..))));
         assert!(slots.take(other).is_ok());
         held.pop();
         held.push(slots.take(slow).unwrap());

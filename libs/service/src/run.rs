@@ -17,19 +17,19 @@ use tonic::{service::Routes, transport::Server};
 use tower::{ServiceExt as _, service_fn};
 
 use crate::{
-    Check, Chore, Drain, Infra, Module,
+    Check, Drain, Infra, Module, PeriodicJob,
     attempts::Attempts,
-    boundary::{self, Boundary},
+    boundary::{self, GrpcMiddleware},
     http,
     incoming::accept_connections,
-    logins::Logins,
+    logins::StartupChecks,
     management::{Management, Readiness},
     module::counting_dead_letters,
     outboxes::Outbox,
     relay::Relay,
     telemetry::{self, Instruments},
     tls,
-    vitals::{self, Vitals},
+    vitals::{self, DependencyMetrics},
 };
 
 /// The time limits for work in progress after the signal to stop. Work at the edges stops first: HTTP
@@ -92,31 +92,31 @@ pub async fn run(
     telemetry::record_version(infra.version);
     vitals::count_refused_writes();
     vitals::watch_certificates(&infra.settings);
-    let logins = Logins::new(infra.settings.role);
+    let startup_checks = StartupChecks::new(infra.settings.process_kind);
     let readiness = listeners.management.readiness.clone();
     let checks = modules.iter().flat_map(|module| checks(module, &infra.bus));
-    readiness.run(checks.chain([("first login", logins.check())]).collect());
+    readiness.run(checks.chain([("first login", startup_checks.check())]).collect());
     let databases: Vec<_> = modules.iter().filter_map(|module| module.database.clone()).collect();
     let drains: Vec<_> = modules.iter().filter_map(|module| module.drain.clone()).collect();
     let (mut edges, mut services) = (JoinSet::new(), JoinSet::new());
     let stop_services = CancellationToken::new();
-    services.spawn(logins.complete(infra.clone(), stop_services.clone()));
+    services.spawn(startup_checks.complete(infra.clone(), stop_services.clone()));
     edges.spawn(watch_readiness(readiness.clone(), stop.clone()));
     let mut relays = Vec::new();
 
     for module in modules {
         let Module { name, grpc, public, has_ended, http, .. } = module;
-        let Module { consumers, database, chores, timers, measurements, .. } = module;
+        let Module { consumers, database, jobs, timers, measurements, .. } = module;
         let counts = !consumers.is_empty();
         let has_messages = counts || database.is_some();
-        let vitals = Vitals {
+        let dependency_metrics = DependencyMetrics {
             service: name,
             database: database.clone(),
             bus: has_messages.then(|| infra.bus.clone()),
             cache: infra.cache.clone(),
             measurements,
         };
-        edges.spawn(vitals.watch(stop.clone()));
+        edges.spawn(dependency_metrics.watch(stop.clone()));
         if let Some(handler) = module.dead_letters {
             edges.spawn(infra.bus.keep_dead_letters(counting_dead_letters(handler), stop.clone()));
         }
@@ -129,7 +129,7 @@ pub async fn run(
                 routes = routes.add_service(outbox.server().max_decoding_message_size(bytes));
             }
             let (identity, instruments) = (infra.peers(name)?, Instruments::new());
-            let boundary = Boundary {
+            let boundary = GrpcMiddleware {
                 name,
                 infra: infra.clone(),
                 public,
@@ -163,7 +163,7 @@ pub async fn run(
                 counts,
                 database.clone(),
                 infra.clock.clone(),
-                chores,
+                jobs,
                 stop.clone(),
             ));
             relays.push(Relay {
@@ -220,7 +220,7 @@ async fn do_chores(
     counts: bool,
     database: Database,
     clock: Clock,
-    chores: Vec<Chore>,
+    jobs: Vec<PeriodicJob>,
     stop: CancellationToken,
 ) {
     while !stop.is_cancelled() {
@@ -229,11 +229,11 @@ async fn do_chores(
         if counts {
             done.push(db::attempts::prune(&database, clock.now() - RETENTION).await);
         }
-        for chore in &chores {
-            done.push(chore().await);
+        for job in &jobs {
+            done.push(job().await);
         }
         for error in done.into_iter().filter_map(Result::err) {
-            tracing::warn!(service, %error, "a chore was not done");
+            tracing::warn!(service, %error, "a job was not done");
         }
         let _ = tokio::time::timeout(CHORE_INTERVAL, stop.cancelled()).await;
     }
@@ -279,7 +279,7 @@ static REFLECTION: LazyLock<Routes> = LazyLock::new(|| {
 
 async fn serve_grpc(
     routes: Routes,
-    boundary: Boundary,
+    boundary: GrpcMiddleware,
     readiness: Readiness,
     listener: TcpListener,
     stop: CancellationToken,

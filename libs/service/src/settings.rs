@@ -22,7 +22,7 @@ pub use table::{SETTINGS, Setting, Settings};
 
 /// Which process the settings are for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Role {
+pub enum ProcessKind {
     /// `usher up`: everything in one process.
     AllInOne,
     /// `usher migrate`.
@@ -41,7 +41,7 @@ pub enum Role {
     Keycloak,
 }
 
-impl Role {
+impl ProcessKind {
     /// Returns the name of the service, which is also the name of its account.
     pub fn name(self) -> &'static str {
         match self {
@@ -76,7 +76,7 @@ impl Role {
             }
             Self::Migrate => ["environment", "allow_embedded", "database_url", "database_pool"]
                 .contains(&setting.name),
-            role => setting.read_by.contains(&role),
+            process_kind => setting.read_by.contains(&process_kind),
         }
     }
 }
@@ -115,8 +115,8 @@ impl std::error::Error for SettingsError {}
 impl Settings {
     /// Parses the settings of one role. Those of other roles may be present, because one file can serve a
     /// whole platform.
-    pub fn parse(raw: &RawSettings, role: Role) -> Result<Self, SettingsError> {
-        let mut reader = Reader { raw, role, wrong: Vec::new() };
+    pub fn parse(raw: &RawSettings, process_kind: ProcessKind) -> Result<Self, SettingsError> {
+        let mut reader = Reader { raw, process_kind, wrong: Vec::new() };
         reader.reject_unknown();
         let mut settings = reader.settings();
         if settings.mail_sender_domains.is_empty() {
@@ -197,7 +197,7 @@ mod tests {
     use ipnet::IpNet;
     use testkit::certificates::FIRST;
 
-    use super::{parse::parse_life, *};
+    use super::{parse::parse_lifetime, *};
 
     fn raw(pairs: &[(&str, &str)]) -> RawSettings {
         let mut raw = RawSettings::default();
@@ -210,15 +210,15 @@ mod tests {
         raw
     }
 
-    fn refusal(pairs: &[(&str, &str)], role: Role) -> String {
-        Settings::parse(&raw(pairs), role).map(|_| ()).unwrap_err().to_string()
+    fn refusal(pairs: &[(&str, &str)], process_kind: ProcessKind) -> String {
+        Settings::parse(&raw(pairs), process_kind).map(|_| ()).unwrap_err().to_string()
     }
 
     #[test]
     fn every_wrong_setting_is_named_at_once_with_its_expected_form() {
         let text = refusal(
             &[("BUS_URL", "http://rabbit"), ("LOG_FORMAT", "xml"), ("DATABSE_URL", "x")],
-            Role::Mailer,
+            ProcessKind::Mailer,
         );
         for part in [
             "USHER_BUS_URL: expected amqp://",
@@ -247,7 +247,7 @@ mod tests {
                 let name = format!("{service}{kind}");
                 let pairs =
                     [(&*name, "tcp://10.0.0.1:80"), ("DATABASE_URL", "postgres://localhost/usher")];
-                Settings::parse(&raw(&pairs), Role::Migrate).unwrap();
+                Settings::parse(&raw(&pairs), ProcessKind::Migrate).unwrap();
             }
         }
     }
@@ -255,7 +255,7 @@ mod tests {
     #[test]
     fn a_setting_of_an_earlier_version_only_warns() {
         let pairs = [("RPC_TIMEOUT_SECONDS", "20"), ("DATABASE_URL", "postgres://localhost/usher")];
-        let settings = Settings::parse(&raw(&pairs), Role::Migrate).unwrap();
+        let settings = Settings::parse(&raw(&pairs), ProcessKind::Migrate).unwrap();
         let warning =
             "USHER_RPC_TIMEOUT_SECONDS has no effect any more: set rpc_timeout, such as 10s";
         assert_eq!(settings.warnings, [warning]);
@@ -268,7 +268,7 @@ mod tests {
             ("BUS_URL", "amqp://a,b:port/usher"),
             ("CACHE_URL", "redis://a,b"),
         ];
-        let text = refusal(&pairs, Role::Identity);
+        let text = refusal(&pairs, ProcessKind::Identity);
         for (name, _) in pairs {
             assert!(text.contains(&format!("USHER_{name}: expected")), "{text}");
         }
@@ -284,12 +284,12 @@ mod tests {
             ("SMTP_URL", "smtp://127.0.0.1:25"),
             ("SERVICE_SECRET", secret),
         ];
-        assert!(refusal(&pairs, Role::Mailer).contains("refuses an embedded bus"));
+        assert!(refusal(&pairs, ProcessKind::Mailer).contains("refuses an embedded bus"));
         pairs.push(("ALLOW_EMBEDDED", "bus"));
-        assert!(Settings::parse(&raw(&pairs), Role::Mailer).is_ok());
+        assert!(Settings::parse(&raw(&pairs), ProcessKind::Mailer).is_ok());
         pairs.pop();
         pairs.push(("ENVIRONMENT", "development"));
-        assert!(Settings::parse(&raw(&pairs), Role::Mailer).is_ok());
+        assert!(Settings::parse(&raw(&pairs), ProcessKind::Mailer).is_ok());
     }
 
     #[test]
@@ -304,7 +304,7 @@ mod tests {
                 ("MAIL_FROM", "usher@platform.example"),
                 ("SERVICE_SECRET", "0123456789abcdef0123456789abcdef"),
             ];
-            let settings = Settings::parse(&raw(&[&basis, pairs].concat()), Role::Mailer);
+            let settings = Settings::parse(&raw(&[&basis, pairs].concat()), ProcessKind::Mailer);
             settings.map(|settings| settings.dkim().map(|dkim| format!("{dkim:?}")))
         };
         let (key, selector) = (("DKIM_KEY", key), ("DKIM_SELECTOR", "mails2026"));
@@ -314,7 +314,7 @@ mod tests {
         let other = ("DKIM_DOMAIN", "example.com");
         assert_eq!(mailer(&[key, selector, other]).unwrap(), signs("example.com"));
         // One file may serve all processes, and the key only the mailer.
-        let gateway = refusal(&[selector], Role::Gateway);
+        let gateway = refusal(&[selector], ProcessKind::Gateway);
         assert!(!gateway.contains("DKIM"), "{gateway}");
         for (pairs, wrong) in [
             (&[key][..], "USHER_DKIM_SELECTOR: expected"),
@@ -331,7 +331,7 @@ mod tests {
     #[test]
     fn a_private_authority_is_given_by_its_certificate() {
         for name in ["SMTP_CA", "BUS_CA", "CACHE_CA"] {
-            let mailer = |ca: &str| refusal(&[(name, ca)], Role::Mailer);
+            let mailer = |ca: &str| refusal(&[(name, ca)], ProcessKind::Mailer);
             assert!(!mailer(FIRST.authority).contains(name));
             for wrong in ["", "hunter2", FIRST.key] {
                 let text = mailer(wrong);
@@ -350,7 +350,7 @@ mod tests {
         let key = ("TLS_KEY_FILE", key);
         let authority = ("TLS_CLIENT_AUTHORITY_FILE", authority);
         let identity = |pairs: &[(&str, &str)]| {
-            let text = refusal(pairs, Role::Identity);
+            let text = refusal(pairs, ProcessKind::Identity);
             text.lines().filter(|line| line.contains("TLS")).count()
         };
         assert_eq!(identity(&[certificate, key, authority]), 0);
@@ -358,7 +358,7 @@ mod tests {
             assert_eq!(identity(incomplete), 1, "{incomplete:?}");
         }
         // Only services that take calls read it.
-        assert!(!refusal(&[authority], Role::Gateway).contains("TLS"));
+        assert!(!refusal(&[authority], ProcessKind::Gateway).contains("TLS"));
     }
 
     #[test]
@@ -367,7 +367,7 @@ mod tests {
         let gateway = |proxies: &str| {
             let cache = ("CACHE_URL", "redis://127.0.0.1");
             let pairs = [cache, ("SERVICE_SECRET", secret), ("TRUSTED_PROXIES", proxies)];
-            let settings = Settings::parse(&raw(&pairs), Role::Gateway);
+            let settings = Settings::parse(&raw(&pairs), ProcessKind::Gateway);
             let networks = |it: Settings| it.trusted_proxies.iter().map(IpNet::to_string).collect();
             settings.map(networks).map_err(|error| error.to_string())
         };
@@ -381,18 +381,18 @@ mod tests {
     #[test]
     fn the_life_of_a_link_is_hours_or_days() {
         for (text, hours) in [("1h", 1), ("48h", 48), ("14d", 336), ("90d", 2_160)] {
-            assert_eq!(parse_life(text), Ok(kernel::Duration::hours(hours)), "{text}");
+            assert_eq!(parse_lifetime(text), Ok(kernel::Duration::hours(hours)), "{text}");
         }
         for bad in ["", "0", "h", "48", "0h", "59m", "91d", "2161h", "-1h", "1.5d", "99999999d"] {
-            assert!(parse_life(bad).is_err(), "{bad:?}");
+            assert!(parse_lifetime(bad).is_err(), "{bad:?}");
         }
     }
 
     #[test]
     fn what_has_expired_cannot_become_overdue() {
-        let text = refusal(&[("ACCESS_REQUEST_EXPIRY_DAYS", "5")], Role::Organisation);
+        let text = refusal(&[("ACCESS_REQUEST_EXPIRY_DAYS", "5")], ProcessKind::Organisation);
         assert!(text.contains("USHER_ACCESS_REQUEST_OVERDUE_DAYS: expected 2 to 60"), "{text}");
-        let text = refusal(&[("ACCESS_REQUEST_EXPIRY_DAYS", "6")], Role::Organisation);
+        let text = refusal(&[("ACCESS_REQUEST_EXPIRY_DAYS", "6")], ProcessKind::Organisation);
         assert!(!text.contains("OVERDUE"), "{text}");
     }
 
@@ -405,7 +405,7 @@ mod tests {
             (format!("{key},hunter2"), false),
             (format!("{key},"), false),
         ] {
-            let text = refusal(&[("EARLIER_SECRET_KEYS", &*keys)], Role::Notification);
+            let text = refusal(&[("EARLIER_SECRET_KEYS", &*keys)], ProcessKind::Notification);
             assert_eq!(!text.contains("USHER_EARLIER_SECRET_KEYS: expected"), is_right, "{text}");
         }
     }
@@ -416,7 +416,7 @@ mod tests {
         std::fs::write(&file, "hunter2\n").unwrap();
         let text = refusal(
             &[("SERVICE_SECRET_FILE", file.to_str().unwrap()), ("CACHE_URL", "redis://x")],
-            Role::Gateway,
+            ProcessKind::Gateway,
         );
         std::fs::remove_file(&file).unwrap();
         assert!(text.contains("USHER_SERVICE_SECRET_FILE: expected at least 32"), "{text}");

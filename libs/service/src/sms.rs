@@ -8,7 +8,7 @@ use percent_encoding::percent_decode_str;
 use url::Url;
 
 use crate::{
-    Mail, Mailbox, Settings, WebhookAnswer, WebhookFailure, Webhooks, webhooks::is_this_machine,
+    HttpClient, HttpError, Mail, Mailbox, Settings, WebhookResponse, webhooks::is_this_machine,
 };
 
 /// The client errors that are about the account or the moment.
@@ -58,7 +58,7 @@ pub struct SmsGateway {
     url: Url,
     /// The account in the URL, for the header `Authorization` (RFC 7617).
     account: Option<String>,
-    client: Webhooks,
+    client: HttpClient,
 }
 
 /// The reason why a text message was not accepted.
@@ -100,15 +100,15 @@ impl Sms {
         let body = serde_json::json!({ "to": phone, "text": text }).to_string();
         match gateway.client.post(&gateway.url, &headers, body).await {
             Ok(answer) if answer.status.is_success() => Ok(()),
-            Ok(WebhookAnswer { status, retry_after }) => {
+            Ok(WebhookResponse { status, retry_after }) => {
                 let why = format!("the gateway answered {status}");
                 if status.is_client_error() && !NOT_ABOUT_THE_MESSAGE.contains(&status.as_u16()) {
                     return Err(SmsError::Refused(why));
                 }
                 Err(SmsError::Delayed(why, retry_after))
             }
-            Err(WebhookFailure::Forbidden(why)) => Err(SmsError::Refused(why.to_owned())),
-            Err(WebhookFailure::Unreachable(why)) => Err(SmsError::Delayed(why, None)),
+            Err(HttpError::Forbidden(why)) => Err(SmsError::Refused(why.to_owned())),
+            Err(HttpError::Unreachable(why)) => Err(SmsError::Delayed(why, None)),
         }
     }
 }
@@ -123,7 +123,7 @@ impl SmsGateway {
         // These can fail only for URLs without a host.
         let _ = url.set_username("");
         let _ = url.set_password(None);
-        Self { url, account, client: Webhooks::trusted() }
+        Self { url, account, client: HttpClient::trusted() }
     }
 }
 

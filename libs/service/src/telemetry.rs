@@ -44,7 +44,7 @@ impl Telemetry {
     /// Traces have identifiers even without a collector. So the log lines of one request can be found
     /// together.
     pub fn start(settings: &Settings) -> anyhow::Result<Self> {
-        let name = settings.role.name();
+        let name = settings.process_kind.name();
         let service = if name == "usher" { name.to_owned() } else { format!("usher-{name}") };
         let resource = Resource::builder().with_service_name(service).build();
 

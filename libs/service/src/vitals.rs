@@ -8,12 +8,12 @@ use db::Database;
 use opentelemetry::global;
 use tokio_util::sync::CancellationToken;
 
-use crate::{Chore, Gauge, Settings, certificate_end, telemetry::label};
+use crate::{Gauge, PeriodicJob, Settings, certificate_end, telemetry::label};
 
 /// The pause between two measurements.
 const INTERVAL: Duration = Duration::from_secs(10);
 /// The time limit for one measurement.
-const PATIENCE: Duration = Duration::from_secs(5);
+const MEASUREMENT_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The queues of the mailer, with one for each kind of mail: invitations, access requests, new members, accounts, and
 /// mails that are sent again.
@@ -26,7 +26,7 @@ pub const MAIL_QUEUES: [&str; 5] = [
 ];
 
 /// Returns the measurement of the mailer's queues. Another service does it, because the mailer may be dead.
-pub fn measure_mail_queues(bus: &Bus) -> Chore {
+pub fn measure_mail_queues(bus: &Bus) -> PeriodicJob {
     let bus = bus.clone();
     let messages =
         Gauge::new("usher_queue_messages", "Messages that wait in a queue of the mailer");
@@ -52,17 +52,17 @@ pub fn measure_mail_queues(bus: &Bus) -> Chore {
 }
 
 /// The servers that a service uses.
-pub(crate) struct Vitals {
+pub(crate) struct DependencyMetrics {
     pub service: &'static str,
     pub database: Option<Database>,
     /// `None` if the service sends and gets no messages.
     pub bus: Option<Bus>,
     pub cache: Cache,
     /// Further work that records metrics.
-    pub measurements: Vec<Chore>,
+    pub measurements: Vec<PeriodicJob>,
 }
 
-impl Vitals {
+impl DependencyMetrics {
     /// Records whether the servers answer, and does the measurements of the service, until `stop` is cancelled.
     pub(crate) async fn watch(self, stop: CancellationToken) {
         if let Some(database) = &self.database {
@@ -143,7 +143,7 @@ pub(crate) fn count_refused_writes() {
 
 /// Returns false if the work fails or takes too long.
 async fn is_done(work: impl Future<Output = bool>) -> bool {
-    tokio::time::timeout(PATIENCE, work).await.unwrap_or(false)
+    tokio::time::timeout(MEASUREMENT_TIMEOUT, work).await.unwrap_or(false)
 }
 
 /// Registers the metrics of a database. They are read whenever somebody asks for them.

@@ -35,7 +35,7 @@ const TOTAL_TIMEOUT: Duration = Duration::from_secs(30);
 const MAX_BODY: usize = 1024 * 1024;
 
 /// Sends requests to other systems. It follows no redirects, and uses no proxy.
-pub struct Webhooks {
+pub struct HttpClient {
     /// True if private and local addresses are allowed.
     private_networks: bool,
     /// True if the addresses of this machine are allowed.
@@ -49,7 +49,7 @@ const NOT_PUBLIC: &str = "the address is not on the public internet; the setting
 
 /// The answer of another system.
 #[derive(Debug)]
-pub struct WebhookAnswer {
+pub struct WebhookResponse {
     /// The HTTP status.
     pub status: StatusCode,
     /// The pause that the header `Retry-After` asks for.
@@ -58,7 +58,7 @@ pub struct WebhookAnswer {
 
 /// The reason why there is no answer.
 #[derive(Debug, thiserror::Error)]
-pub enum WebhookFailure {
+pub enum HttpError {
     /// The URL or its address is not allowed. Nothing was sent.
     #[error("{0}")]
     Forbidden(&'static str),
@@ -67,19 +67,19 @@ pub enum WebhookFailure {
     Unreachable(String),
 }
 
-impl WebhookFailure {
+impl HttpError {
     fn of(error: impl ToString) -> Self {
         Self::Unreachable(error.to_string())
     }
 }
 
-impl From<io::Error> for WebhookFailure {
+impl From<io::Error> for HttpError {
     fn from(error: io::Error) -> Self {
         Self::of(error)
     }
 }
 
-impl Webhooks {
+impl HttpClient {
     /// Creates a client for URLs that other people have chosen.
     ///
     /// If people try Usher out on this machine, their applications are on this machine, too.
@@ -133,16 +133,12 @@ impl Webhooks {
         url: &Url,
         headers: &[(&'static str, String)],
         body: String,
-    ) -> Result<WebhookAnswer, WebhookFailure> {
+    ) -> Result<WebhookResponse, HttpError> {
         self.post_as("application/json", url, headers, body).await
     }
 
-    /// Sends a form, which must be encoded, as [`Webhooks::post`] sends JSON.
-    pub async fn post_form(
-        &self,
-        url: &Url,
-        body: String,
-    ) -> Result<WebhookAnswer, WebhookFailure> {
+    /// Sends a form, which must be encoded, as [`HttpClient::post`] sends JSON.
+    pub async fn post_form(&self, url: &Url, body: String) -> Result<WebhookResponse, HttpError> {
         self.post_as("application/x-www-form-urlencoded", url, &[], body).await
     }
 
@@ -152,25 +148,22 @@ impl Webhooks {
         url: &Url,
         headers: &[(&'static str, String)],
         body: String,
-    ) -> Result<WebhookAnswer, WebhookFailure> {
-        let late = || {
-            Err(WebhookFailure::Unreachable(
-                "the application did not answer within 30 s".to_owned(),
-            ))
-        };
+    ) -> Result<WebhookResponse, HttpError> {
+        let late =
+            || Err(HttpError::Unreachable("the application did not answer within 30 s".to_owned()));
         let mut request =
             Request::builder().method(Method::POST).header(header::CONTENT_TYPE, media_type);
         for (name, value) in headers {
             request = request.header(*name, value);
         }
-        let request = request.body(body.into_bytes()).map_err(WebhookFailure::of)?;
+        let request = request.body(body.into_bytes()).map_err(HttpError::of)?;
         let response = timeout(TOTAL_TIMEOUT, self.exchange(url, request, ""))
             .await
             .unwrap_or_else(|_| late())?;
         let header = response.headers().get(header::RETRY_AFTER);
         // A date comes from the clock of the other system, which tests cannot move.
         let retry_after = header.and_then(|value| pause(value.to_str().ok()?, Clock::System.now()));
-        Ok(WebhookAnswer { status: response.status(), retry_after })
+        Ok(WebhookResponse { status: response.status(), retry_after })
     }
 
     /// Sends a request, and reads an answer of at most 1 MiB. The caller must limit the time.
@@ -180,10 +173,10 @@ impl Webhooks {
         &self,
         request: Request<Vec<u8>>,
         authorities: &str,
-    ) -> Result<Response<Vec<u8>>, WebhookFailure> {
-        let url = Url::parse(&request.uri().to_string()).map_err(WebhookFailure::of)?;
+    ) -> Result<Response<Vec<u8>>, HttpError> {
+        let url = Url::parse(&request.uri().to_string()).map_err(HttpError::of)?;
         let (head, body) = self.exchange(&url, request, authorities).await?.into_parts();
-        let body = Limited::new(body, MAX_BODY).collect().await.map_err(WebhookFailure::of)?;
+        let body = Limited::new(body, MAX_BODY).collect().await.map_err(HttpError::of)?;
         Ok(Response::from_parts(head, body.to_bytes().into()))
     }
 
@@ -193,20 +186,19 @@ impl Webhooks {
         url: &Url,
         request: Request<Vec<u8>>,
         authorities: &str,
-    ) -> Result<Response<Incoming>, WebhookFailure> {
+    ) -> Result<Response<Incoming>, HttpError> {
         let (Some(host), Some(port)) = (url.host(), url.port_or_known_default()) else {
-            return Err(WebhookFailure::Forbidden("the URL has no host"));
+            return Err(HttpError::Forbidden("the URL has no host"));
         };
-        self.check(url).map_err(WebhookFailure::Forbidden)?;
+        self.check(url).map_err(HttpError::Forbidden)?;
         let authority = &url[url::Position::BeforeHost..url::Position::AfterPort];
         let target = &url[url::Position::BeforePath..url::Position::AfterQuery];
         let mut request = request.map(Full::from);
-        *request.uri_mut() = target.parse().map_err(WebhookFailure::of)?;
-        request.headers_mut().insert(header::HOST, authority.parse().map_err(WebhookFailure::of)?);
+        *request.uri_mut() = target.parse().map_err(HttpError::of)?;
+        request.headers_mut().insert(header::HOST, authority.parse().map_err(HttpError::of)?);
         request.headers_mut().insert(header::USER_AGENT, HeaderValue::from_static("Usher"));
 
-        let late =
-            || Err(WebhookFailure::Unreachable("connecting took longer than 5 s".to_owned()));
+        let late = || Err(HttpError::Unreachable("connecting took longer than 5 s".to_owned()));
         let connecting = self.connect(&host, port);
         let stream = timeout(CONNECT_TIMEOUT, connecting).await.unwrap_or_else(|_| late())?;
         if url.scheme() == "http" {
@@ -214,17 +206,16 @@ impl Webhooks {
         }
         let name = host.to_string().trim_matches(['[', ']']).to_owned();
         let name = ServerName::try_from(name);
-        let name = name.map_err(|_| {
-            WebhookFailure::Forbidden("the host name is not valid in a certificate")
-        })?;
-        let tls = TlsConnector::from(tls_client(authorities).map_err(WebhookFailure::of)?);
+        let name =
+            name.map_err(|_| HttpError::Forbidden("the host name is not valid in a certificate"))?;
+        let tls = TlsConnector::from(tls_client(authorities).map_err(HttpError::of)?);
         send(tls.connect(name, stream).await?, request).await
     }
 
     /// Connects to the host, if its address is allowed.
     ///
     /// The name is resolved only once. Otherwise it could point to another address after the check.
-    async fn connect(&self, host: &Host<&str>, port: u16) -> Result<TcpStream, WebhookFailure> {
+    async fn connect(&self, host: &Host<&str>, port: u16) -> Result<TcpStream, HttpError> {
         let mut addresses: Vec<SocketAddr> = match host {
             Host::Ipv4(address) => vec![(*address, port).into()],
             Host::Ipv6(address) => vec![(*address, port).into()],
@@ -232,7 +223,7 @@ impl Webhooks {
         };
         addresses.retain(|address| self.allows(address.ip()));
         if addresses.is_empty() {
-            return Err(WebhookFailure::Forbidden(NOT_PUBLIC));
+            return Err(HttpError::Forbidden(NOT_PUBLIC));
         }
         Ok(TcpStream::connect(addresses.as_slice()).await?)
     }
@@ -247,20 +238,17 @@ pub(crate) fn is_this_machine(host: &Host<&str>) -> bool {
     }
 }
 
-async fn send<S>(
-    stream: S,
-    request: Request<Full<Bytes>>,
-) -> Result<Response<Incoming>, WebhookFailure>
+async fn send<S>(stream: S, request: Request<Full<Bytes>>) -> Result<Response<Incoming>, HttpError>
 where
     S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
 {
     let mut connection = http1::Builder::new();
     connection.max_buf_size(16 * 1024);
     let (mut sender, connection) =
-        connection.handshake(TokioIo::new(stream)).await.map_err(WebhookFailure::of)?;
+        connection.handshake(TokioIo::new(stream)).await.map_err(HttpError::of)?;
     // This task ends when the sender and the answer are dropped.
     tokio::spawn(connection);
-    sender.send_request(request).await.map_err(WebhookFailure::of)
+    sender.send_request(request).await.map_err(HttpError::of)
 }
 
 /// Reads `Retry-After`: seconds or a date (RFC 9110, section 10.2.3).
@@ -274,7 +262,7 @@ mod tests {
     use super::*;
 
     /// Returns what a check says about each of these URLs: nothing, or a word of the reason.
-    fn check(webhooks: &Webhooks, urls: [&str; 6]) -> [&'static str; 6] {
+    fn check(webhooks: &HttpClient, urls: [&str; 6]) -> [&'static str; 6] {
         urls.map(|url| match webhooks.check(&Url::parse(url).unwrap()) {
             Ok(()) => "",
             Err(why) if why.contains("https") => "https",
@@ -293,7 +281,7 @@ mod tests {
             "https://localhost/a",
             "http://127.0.0.1:8080/a",
         ];
-        let with = |private_networks, this_machine, allows_local_http| Webhooks {
+        let with = |private_networks, this_machine, allows_local_http| HttpClient {
             private_networks,
             this_machine,
             allows_local_http,
@@ -313,7 +301,7 @@ mod tests {
         use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
         let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
         let url = format!("http://{}", listener.local_addr().unwrap()).parse().unwrap();
-        let webhooks = Webhooks::trusted();
+        let webhooks = HttpClient::trusted();
         let (answer, _stream) = tokio::join!(webhooks.post(&url, &[], String::new()), async {
             let (mut stream, _) = listener.accept().await.unwrap();
             stream.read_u8().await.unwrap();

@@ -3,10 +3,10 @@
 //! `cargo xtask test` starts the private servers.
 
 mod authenticator;
-mod bench;
 pub mod certificates;
 mod dead_letters;
 mod http_sink;
+mod infra;
 mod issuer;
 mod ldap;
 pub mod proxy;
@@ -18,9 +18,9 @@ mod size;
 mod wait;
 
 pub use authenticator::Authenticator;
-pub use bench::{Bearer, Bench, Connection, Served, with_token};
 pub use dead_letters::DeadLetters;
 pub use http_sink::{HttpRequest, HttpSink};
+pub use infra::{Bearer, Connection, Served, TestInfra, with_token};
 pub use issuer::{Issuer, Signature};
 pub use ldap::{LdapPerson, LdapServer};
 pub use race::{race, until_waiting};
@@ -38,13 +38,13 @@ macro_rules! on_both_databases {
         mod on_sqlite {
             $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
             async fn $name() {
-                super::$name($crate::Bench::sqlite().await).await;
+                super::$name($crate::TestInfra::sqlite().await).await;
             })*
         }
         mod on_postgres {
             $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
             async fn $name() {
-                super::$name($crate::Bench::postgres().await).await;
+                super::$name($crate::TestInfra::postgres().await).await;
             })*
         }
     };

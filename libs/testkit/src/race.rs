@@ -3,7 +3,7 @@ use std::future::Future;
 use db::Database;
 use sea_orm::{ConnectionTrait as _, Statement};
 
-use crate::{Bench, eventually, size};
+use crate::{TestInfra, eventually, size};
 
 /// Runs `count` calls at the same time and returns their results, in the order of their indexes.
 pub async fn race<T, F>(count: usize, mut call: impl FnMut(usize) -> F) -> Vec<T>
@@ -19,7 +19,7 @@ where
     answers
 }
 
-impl Bench {
+impl TestInfra {
     /// Returns how many times a test repeats a race: 20, 10 on SQLite, which has only one writer, and 3 in the
     /// main suite.
     ///

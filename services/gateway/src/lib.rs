@@ -29,7 +29,7 @@ use axum::{
     middleware::{from_fn, from_fn_with_state},
 };
 use kernel::Clock;
-use service::{Environment, HttpBoundary, Infra, Mail, Module, Settings};
+use service::{Environment, HttpMiddleware, Infra, Mail, Module, Settings};
 
 use crate::{
     http::{bounds, clients::Gateway, fallback, headers},
@@ -78,5 +78,5 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
 fn surround(routes: Router, settings: &Settings, clock: Clock) -> Router {
     let routes =
         web::apply(bounds::apply(routes, settings), clock).layer(from_fn(openid::allow_every_site));
-    headers::apply(routes).layer(from_fn_with_state(HttpBoundary::new(), HttpBoundary::observe))
+    headers::apply(routes).layer(from_fn_with_state(HttpMiddleware::new(), HttpMiddleware::observe))
 }

@@ -8,7 +8,7 @@ use bus::Queue;
 use kernel::{Uuid, parse_id};
 use prost::Message as _;
 use sea_orm::EntityTrait as _;
-use service::{Consumer, Message, Refusal};
+use service::{Consumer, HandlerError, Message};
 
 use crate::{Identity, entity::user, users::disposal};
 
@@ -32,14 +32,14 @@ pub(crate) fn consumer(identity: Identity) -> Consumer {
     })
 }
 
-async fn handle(identity: &Identity, message: Message) -> Result<(), Refusal> {
+async fn handle(identity: &Identity, message: Message) -> Result<(), HandlerError> {
     let event = DeliveryChanged::decode(message.payload.as_slice());
-    let event = event.map_err(|_| Refusal::unreadable())?;
+    let event = event.map_err(|_| HandlerError::unreadable())?;
     if event.user_id.is_empty() {
         return Ok(());
     }
-    let id = parse_id(&event.user_id).map_err(|_| Refusal::unreadable())?;
-    settle(identity, id).await.map_err(|error| Refusal::Retry(error.to_string()))
+    let id = parse_id(&event.user_id).map_err(|_| HandlerError::unreadable())?;
+    settle(identity, id).await.map_err(|error| HandlerError::Retry(error.to_string()))
 }
 
 /// Removes a user who waits for that. A person who has not enrolled gets no other mail about their account.

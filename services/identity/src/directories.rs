@@ -38,7 +38,7 @@ use db::{DbErr, Transaction};
 use kernel::{Duration, Fields, SealKey, Uuid, parse_id};
 use openidconnect::core::CoreProviderMetadata;
 use sea_orm::EntityTrait;
-use service::{Caller, Event, Infra, Webhooks};
+use service::{Caller, Event, HttpClient, Infra};
 
 use crate::{Identity, entity::directory, error::Error, users::require_owner};
 
@@ -50,7 +50,7 @@ pub(crate) const CLOCK_TOLERANCE: Duration = Duration::minutes(1);
 
 /// The keys and the client with which Usher talks to directories.
 pub(crate) struct Connections {
-    http: Webhooks,
+    http: HttpClient,
     /// The endpoints and keys of each issuer, for a minute.
     metadata: moka::future::Cache<String, Arc<CoreProviderMetadata>>,
     /// Encrypts client secrets, LDAP passwords and visits.
@@ -64,7 +64,7 @@ pub(crate) struct Connections {
 impl Connections {
     pub(crate) fn open(infra: &Infra) -> Self {
         Self {
-            http: Webhooks::for_directories(&infra.settings),
+            http: HttpClient::for_directories(&infra.settings),
             metadata: moka::future::Cache::builder()
                 .max_capacity(MAX_DIRECTORIES)
                 .time_to_live(std::time::Duration::from_secs(60))

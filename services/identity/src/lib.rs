@@ -55,7 +55,7 @@ use db::{
 };
 use ipnet::IpNet;
 use kernel::{Clock, Duration, SealKey};
-use service::{Chore, Gauge, Infra, Module, Peers, Signer, VerifyingKey, Webhooks};
+use service::{Gauge, HttpClient, Infra, Module, Peers, PeriodicJob, Signer, VerifyingKey};
 
 use crate::hashing::Hashing;
 
@@ -223,7 +223,7 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
         move || hashing.waiting() as f64,
     );
     let mut module = Module::new(NAME);
-    module.chores = vec![forget(&identity), dispose(&identity), rotate_keys(&identity)];
+    module.jobs = vec![forget(&identity), dispose(&identity), rotate_keys(&identity)];
     module.timers = vec![
         sessions::ended::timer(identity.clone()),
         disputes::end_due::timer(identity.clone()),
@@ -233,7 +233,7 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
     module.consumers = vec![
         consumers::consumer(identity.clone()),
         consumers::lost_access::consumer(identity.clone()),
-        consumers::application_logout::consumer(identity.clone(), Webhooks::new(&infra.settings)),
+        consumers::application_logout::consumer(identity.clone(), HttpClient::new(&infra.settings)),
     ];
     module.has_ended = Some(sessions::ended::check(database.clone()));
     module.grpc = Some(grpc::routes(identity, infra.settings.message_bytes));
@@ -243,7 +243,7 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
 }
 
 /// Deletes the challenges, the sessions and the sign-ins to applications that are over.
-fn forget(identity: &Identity) -> Chore {
+fn forget(identity: &Identity) -> PeriodicJob {
     let identity = identity.clone();
     Arc::new(move || {
         let (identity, now) = (identity.clone(), identity.clock.now());
@@ -260,7 +260,7 @@ fn forget(identity: &Identity) -> Chore {
 }
 
 /// Removes the accounts that were never used.
-fn dispose(identity: &Identity) -> Chore {
+fn dispose(identity: &Identity) -> PeriodicJob {
     let identity = identity.clone();
     Arc::new(move || {
         let identity = identity.clone();
@@ -272,7 +272,7 @@ fn dispose(identity: &Identity) -> Chore {
 }
 
 /// Replaces the keys that sign ID tokens when they are old, and encrypts secrets anew after a change of the secret key.
-fn rotate_keys(identity: &Identity) -> Chore {
+fn rotate_keys(identity: &Identity) -> PeriodicJob {
     let identity = identity.clone();
     Arc::new(move || {
         let identity = identity.clone();
@@ -288,7 +288,7 @@ fn rotate_keys(identity: &Identity) -> Chore {
     })
 }
 
-/// Returns the error of a chore that could not be done, and says what follows from that.
+/// Returns the error of a job that could not be done, and says what follows from that.
 fn not_done(consequence: &str, error: error::Error) -> DbErr {
     match error {
         error::Error::Database(error) => error,

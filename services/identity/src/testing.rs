@@ -16,7 +16,7 @@ use db::Database;
 use kernel::{Duration, Uuid};
 use organisations::{FakeOrganisations, Organisations};
 use service::{Claims, Module};
-use testkit::{Bench, Connection, Served};
+use testkit::{Connection, Served, TestInfra};
 use tonic::{Status, transport::Channel};
 use tonic_types::StatusExt as _;
 
@@ -27,8 +27,8 @@ pub(crate) use directories::{STAFF, staff};
 pub(crate) use organisations::FakeClient;
 
 /// The running service, and everything that a test needs around it.
-pub(crate) struct Stage {
-    pub(crate) bench: Bench,
+pub(crate) struct TestService {
+    pub(crate) test_infra: TestInfra,
     served: Served,
     /// The service's own tables.
     pub database: Database,
@@ -36,52 +36,52 @@ pub(crate) struct Stage {
     _organisation: Served,
 }
 
-impl Stage {
-    pub(crate) async fn set(bench: Bench) -> Self {
-        Self::set_with(bench, |_| {}).await
+impl TestService {
+    pub(crate) async fn set(test_infra: TestInfra) -> Self {
+        Self::set_with(test_infra, |_| {}).await
     }
 
     /// A service that removes no unused accounts by itself, for tests that do it at a chosen moment.
-    pub(crate) async fn without_chores(bench: Bench) -> Self {
-        Self::set_with(bench, |module| module.chores.clear()).await
+    pub(crate) async fn without_chores(test_infra: TestInfra) -> Self {
+        Self::set_with(test_infra, |module| module.jobs.clear()).await
     }
 
-    async fn set_with(mut bench: Bench, change: impl FnOnce(&mut Module)) -> Self {
+    async fn set_with(mut test_infra: TestInfra, change: impl FnOnce(&mut Module)) -> Self {
         let organisations = FakeOrganisations::default();
         let routes = organisations.routes();
         let organisation = Module { grpc: Some(routes), ..Module::new("organisation") };
-        let organisation = bench.serve(organisation).await;
-        Arc::make_mut(&mut bench.infra.settings).organisation_url = organisation.url.clone();
-        if !bench.has_tables() {
-            crate::migrate(&bench.infra).await.unwrap();
+        let organisation = test_infra.serve(organisation).await;
+        Arc::make_mut(&mut test_infra.infra.settings).organisation_url = organisation.url.clone();
+        if !test_infra.has_tables() {
+            crate::migrate(&test_infra.infra).await.unwrap();
         }
-        let (mut module, _owner) = crate::build(&bench.infra).await.unwrap();
+        let (mut module, _owner) = crate::build(&test_infra.infra).await.unwrap();
         change(&mut module);
         let database = module.database.clone().unwrap();
-        let served = bench.serve(module).await;
-        Self { bench, served, database, organisations, _organisation: organisation }
+        let served = test_infra.serve(module).await;
+        Self { test_infra, served, database, organisations, _organisation: organisation }
     }
 
     /// Builds the service once more, as a restart does. That updates the accounts of the other services.
     pub(crate) async fn start_again(&self) {
-        crate::build(&self.bench.infra).await.unwrap();
+        crate::build(&self.test_infra.infra).await.unwrap();
     }
 
     /// A new identifier, which no row has.
     pub(crate) fn new_id(&self) -> Uuid {
-        self.bench.infra.clock.new_id()
+        self.test_infra.infra.clock.new_id()
     }
 
     /// A caller whose token is that of a service account with these scopes.
     pub(crate) fn account(&self, scopes: &str) -> Caller {
-        Caller(self.served.connection(&self.bench.service_token(scopes)))
+        Caller(self.served.connection(&self.test_infra.service_token(scopes)))
     }
 
     /// A caller whose token is that of this service account with these scopes.
     pub(crate) fn account_of(&self, id: Uuid, scopes: &str) -> Caller {
-        let (name, clock) = ("portal".to_owned(), &self.bench.infra.clock);
+        let (name, clock) = ("portal".to_owned(), &self.test_infra.infra.clock);
         let claims = Claims::service(id, name, scopes.to_owned(), None, clock.new_id());
-        Caller(self.served.connection(&self.bench.sign(claims)))
+        Caller(self.served.connection(&self.test_infra.sign(claims)))
     }
 
     /// What the organisation service answers.
@@ -91,7 +91,7 @@ impl Stage {
 
     /// A caller whose token is that of a signed-in person.
     pub(crate) fn person(&self) -> Caller {
-        Caller(self.served.connection(&self.bench.person_token(self.new_id())))
+        Caller(self.served.connection(&self.test_infra.person_token(self.new_id())))
     }
 
     /// A caller with this access token.
@@ -103,7 +103,7 @@ impl Stage {
     pub(crate) fn manager(&self) -> Caller {
         let id = self.new_id();
         self.organisations.state().managers.insert(id);
-        Caller(self.served.connection(&self.bench.person_token(id)))
+        Caller(self.served.connection(&self.test_infra.person_token(id)))
     }
 
     /// Signs a person in with a browser.
@@ -121,7 +121,7 @@ impl Stage {
 
     /// Moves the clock forward.
     pub(crate) fn pass(&self, time: Duration) {
-        self.bench.clock.advance(time);
+        self.test_infra.clock.advance(time);
     }
 
     /// A client for challenges, which need no token.

@@ -13,7 +13,7 @@ use tokio::time::timeout;
 use crate::{Service, mend::Mender};
 
 /// Usher waits 30 s for an answer.
-const PATIENCE: Duration = Duration::from_secs(25);
+const WEBHOOK_TIMEOUT: Duration = Duration::from_secs(25);
 
 pub(crate) fn routes(service: Arc<Service>) -> Router {
     Router::new()
@@ -58,7 +58,7 @@ async fn answer(
             None => service.comparisons.wait_for(id).await,
         }
     };
-    match timeout(PATIENCE, work).await.unwrap_or_else(|late| Err(late.into())) {
+    match timeout(WEBHOOK_TIMEOUT, work).await.unwrap_or_else(|late| Err(late.into())) {
         Ok(()) => StatusCode::NO_CONTENT,
         Err(error) => {
             let user = data.user_id.map(tracing::field::display);

@@ -6,7 +6,7 @@ use kernel::{Clock, Time};
 use secrecy::ExposeSecret as _;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::Value;
-use service::{Settings, Webhooks};
+use service::{HttpClient, Settings};
 use tokio::{sync::Mutex, time::timeout};
 use url::{Url, form_urlencoded};
 
@@ -165,7 +165,7 @@ impl Realm {
 
     async fn fetch(&self, request: Request<Vec<u8>>) -> anyhow::Result<Response<Vec<u8>>> {
         let authorities = self.settings.keycloak_ca.as_deref().unwrap_or_default();
-        let answer = timeout(TIMEOUT, Webhooks::trusted().fetch(request, authorities)).await;
+        let answer = timeout(TIMEOUT, HttpClient::trusted().fetch(request, authorities)).await;
         answer
             .context("Keycloak does not answer")?
             .context("Keycloak cannot be reached at keycloak_url")

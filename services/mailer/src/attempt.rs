@@ -8,7 +8,7 @@ use api::notification::v1::{
     delivery_service_client::DeliveryServiceClient,
 };
 use kernel::{EmailAddress, Time};
-use service::{Auth, Message, Refusal, deadline};
+use service::{Auth, HandlerError, Message, deadline};
 use tokio::time::timeout;
 use tonic::{Code, Status};
 
@@ -99,7 +99,7 @@ pub(crate) async fn deliver(
     mailer: &Mailer,
     auth: Auth,
     request: MailRequest<'_>,
-) -> Result<(), Refusal> {
+) -> Result<(), HandlerError> {
     let MailRequest {
         cause,
         organisation_id,
@@ -115,7 +115,7 @@ pub(crate) async fn deliver(
         group,
     } = request;
     if mailer.drain.stopping.is_cancelled() {
-        return Err(Refusal::Later(Duration::ZERO, "the mailer shuts down".to_owned()));
+        return Err(HandlerError::Defer(Duration::ZERO, "the mailer shuts down".to_owned()));
     }
     if !mailer.pause().admit(&recipient, mailer.clock.now()) {
         return Err(pause::put_off(cause));
@@ -166,10 +166,10 @@ pub(crate) async fn deliver(
 /// Returns a refusal if the delivery was given up after too many attempts or crashes.
 ///
 /// The event is then set aside as a dead letter. An operator can see it there and replay it.
-fn given_up(delivery: &Delivery) -> Option<Refusal> {
+fn given_up(delivery: &Delivery) -> Option<HandlerError> {
     let by_us = delivery.state() == DeliveryState::Failed
         && ["exhausted", "crash_loop"].contains(&delivery.reason.as_str());
-    by_us.then(|| Refusal::Reject(format!("the delivery was given up: {}", delivery.reason)))
+    by_us.then(|| HandlerError::Reject(format!("the delivery was given up: {}", delivery.reason)))
 }
 
 /// Makes one attempt and records its outcome.
@@ -181,7 +181,7 @@ async fn attempt(
     auth: Auth,
     cause: &Message,
     mut attempt: Attempt,
-) -> Result<(), Refusal> {
+) -> Result<(), HandlerError> {
     // A shutdown waits until a mail that was sent is recorded.
     let in_flight = mailer.drain.work.token();
     let failure = send(mailer, auth.clone(), &mut attempt).await.err();
@@ -221,15 +221,17 @@ async fn attempt(
         // The event is a copy for an early retry. The first one still waits for the planned attempts.
         _ if !cause.must_arrive => Ok(()),
         Some(delivery) => Err(given_up(&delivery).unwrap_or_else(|| retry(mailer, cause, kind))),
-        None => Err(Refusal::Retry(kind.to_owned())),
+        None => Err(HandlerError::Retry(kind.to_owned())),
     }
 }
 
 /// Asks for the next attempt. The bus would give up after its last step, but only the notification service may do that.
-fn retry(mailer: &Mailer, cause: &Message, why: &str) -> Refusal {
+fn retry(mailer: &Mailer, cause: &Message, why: &str) -> HandlerError {
     match mailer.retry_steps.after(cause.attempt) {
-        Some(_) => Refusal::Retry(why.to_owned()),
-        None => Refusal::Later(mailer.retry_steps.after_or_last(cause.attempt), why.to_owned()),
+        Some(_) => HandlerError::Retry(why.to_owned()),
+        None => {
+            HandlerError::Defer(mailer.retry_steps.after_or_last(cause.attempt), why.to_owned())
+        }
     }
 }
 
@@ -337,7 +339,7 @@ async fn record(
     mailer: &Mailer,
     mut auth: Auth,
     request: RecordAttemptRequest,
-) -> Result<Option<Delivery>, Refusal> {
+) -> Result<Option<Delivery>, HandlerError> {
     let [mut pause, longest] = RECORD_PAUSES;
     loop {
         let recording = deadline::within(CALL_TIMEOUT, mailer.call(auth.clone(), request.clone()));

@@ -17,7 +17,7 @@ use api::{
 use prost::{Message, encoding::message::encoded_len_repeated};
 use service::{
     Auth, Peers,
-    batch::{Batched, Batches, MAX_REQUESTS, in_half_the_time},
+    batch::{Batched, Batches, MAX_REQUESTS, with_half_deadline},
 };
 use tonic::Status;
 
@@ -84,11 +84,11 @@ impl<R: Request> Batched for Call<R> {
     type Answer = Result<R::Response, Status>;
     const MAX_CALLS: usize = R::MAX_REQUESTS;
 
-    async fn alone(self, services: &Services) -> Self::Answer {
+    async fn run_one(self, services: &Services) -> Self::Answer {
         self.request.send(&services.peers, self.auth).await
     }
 
-    async fn together(
+    async fn run_batch(
         calls: Vec<Self>,
         services: &Services,
     ) -> anyhow::Result<Vec<Option<Self::Answer>>> {
@@ -100,7 +100,7 @@ impl<R: Request> Batched for Call<R> {
             encoded_len_repeated(1, &requests) <= services.message_bytes,
             "the batch is too large"
         );
-        let answer = in_half_the_time(R::send_all(requests, &services.peers, auth)).await?;
+        let answer = with_half_deadline(R::send_all(requests, &services.peers, auth)).await?;
         // The words of another service could hold personal data.
         let mut responses = answer.map_err(|status| anyhow!("{:?}", status.code()))?;
         Ok((0..).take(count).map(|index| responses.remove(&index).map(Ok)).collect())
@@ -164,23 +164,23 @@ mod tests {
     use kernel::Uuid;
 
     use super::*;
-    use crate::testing::{Stage, World};
+    use crate::testing::{TestService, World};
 
-    async fn services(stage: &Stage, message_bytes: usize) -> (Services, Auth) {
-        let peers = stage.infra.peers(crate::NAME).unwrap();
+    async fn services(fixture: &TestService, message_bytes: usize) -> (Services, Auth) {
+        let peers = fixture.infra.peers(crate::NAME).unwrap();
         let auth = peers.own().await.unwrap();
         (Services { peers, message_bytes }, auth)
     }
 
     #[tokio::test]
     async fn each_request_gets_its_own_response_and_no_batch_is_too_large() {
-        let stage = Stage::set(World::default()).await;
+        let fixture = TestService::set(World::default()).await;
         let ids_within = async |message_bytes| {
-            let (services, auth) = services(&stage, message_bytes).await;
+            let (services, auth) = services(&fixture, message_bytes).await;
             let call =
                 |id: &str| Call { auth: auth.clone(), request: GetUserRequest { id: id.into() } };
             let answers =
-                Call::together(["a", "", "c"].map(call).to_vec(), &services).await.ok()?;
+                Call::run_batch(["a", "", "c"].map(call).to_vec(), &services).await.ok()?;
             Some(answers.into_iter().map(|it| Some(it?.ok()?.user?.id)).collect::<Vec<_>>())
         };
         assert_eq!(ids_within(12).await.unwrap(), [Some("a".into()), None, Some("c".into())]);
@@ -190,10 +190,10 @@ mod tests {
     /// The fake organisation service has no batch RPC.
     #[tokio::test]
     async fn a_service_of_an_earlier_version_gets_single_calls() {
-        let stage = Stage::set(World::default()).await;
+        let fixture = TestService::set(World::default()).await;
         let invitation_id = Uuid::from_u128(9).to_string();
-        stage.world().invitees.insert(invitation_id.clone(), "eve@example.com".to_owned());
-        let (services, auth) = services(&stage, 1_024).await;
+        fixture.world().invitees.insert(invitation_id.clone(), "eve@example.com".to_owned());
+        let (services, auth) = services(&fixture, 1_024).await;
         let batches = Batches::default();
         let email_of = async |invitation_id| {
             let request = GetInvitationMailRequest { invitation_id, issue: 1, expired: false };

@@ -9,7 +9,7 @@ mod member_added;
 use std::sync::Arc;
 
 use bus::Queue;
-use service::{Auth, Consumer, MAIL_QUEUES, Message, Refusal};
+use service::{Auth, Consumer, HandlerError, MAIL_QUEUES, Message};
 
 use crate::{Mailer, peers::token_refusal};
 
@@ -29,7 +29,7 @@ pub(crate) fn all(mailer: &Arc<Mailer>, mails_at_once: u16) -> Vec<Consumer> {
     ];
     let consumer = |(name, (bindings, concurrency))| {
         let mailer = mailer.clone();
-        Consumer::patient(Queue { name, bindings, concurrency }, move |event| {
+        Consumer::with_long_timeout(Queue { name, bindings, concurrency }, move |event| {
             let mailer = mailer.clone();
             async move { handle(&mailer, event).await }
         })
@@ -37,7 +37,7 @@ pub(crate) fn all(mailer: &Arc<Mailer>, mails_at_once: u16) -> Vec<Consumer> {
     MAIL_QUEUES.into_iter().zip(kinds).map(consumer).collect()
 }
 
-async fn handle(mailer: &Mailer, event: Message) -> Result<(), Refusal> {
+async fn handle(mailer: &Mailer, event: Message) -> Result<(), HandlerError> {
     let auth = mailer.peers.own().await.map_err(|status| token_refusal(&status))?;
     if delivery_resent::KEYS.contains(&event.routing_key.as_str()) {
         return delivery_resent::delivery_resent(mailer, auth, &event).await;
@@ -52,7 +52,7 @@ async fn send(
     auth: Auth,
     event: &Message,
     only_to: Option<&str>,
-) -> Result<(), Refusal> {
+) -> Result<(), HandlerError> {
     let key = event.routing_key.as_str();
     if invitation_issued::KEYS.contains(&key) {
         invitation_issued::invitation_issued(mailer, auth, event, only_to).await
@@ -64,6 +64,6 @@ async fn send(
         account_mail::account_mail(mailer, auth, event, only_to).await
     } else {
         // The event may come from a later version of the mailer.
-        Err(Refusal::Retry("this version of the mailer does not know the event".to_owned()))
+        Err(HandlerError::Retry("this version of the mailer does not know the event".to_owned()))
     }
 }

@@ -8,7 +8,7 @@ use std::{
 use api::notification::v1::{
     RetryDeliveriesRequest, delivery_service_client::DeliveryServiceClient,
 };
-use service::{Chore, Mail};
+use service::{Mail, PeriodicJob};
 use tokio::sync::Mutex;
 use tonic::Status;
 
@@ -21,7 +21,7 @@ type NextPage = Option<String>;
 const WARM_UP: Duration = Duration::from_secs(5);
 
 /// Returns the job that runs every ten seconds. It may be cancelled at any point.
-pub(crate) fn watch(mailer: Arc<Mailer>) -> Chore {
+pub(crate) fn watch(mailer: Arc<Mailer>) -> PeriodicJob {
     // The outage may have ended while no mailer ran.
     let next_page = Arc::new(Mutex::new(matches!(mailer.mail, Mail::Smtp(_)).then(String::new)));
     let started_at = Instant::now();

@@ -5,7 +5,7 @@
 use std::collections::VecDeque;
 
 use kernel::{Duration, EmailAddress, Time};
-use service::{Message, Refusal};
+use service::{HandlerError, Message};
 
 /// So many refusals in a row, for different addresses, begin a pause.
 const REFUSALS: usize = 3;
@@ -74,11 +74,11 @@ impl Pause {
 ///
 /// Only the first one counts as an attempt. Without any, the event would hold up the later events of its subject on the
 /// in-process bus, such as a logout.
-pub(crate) fn put_off(event: &Message) -> Refusal {
+pub(crate) fn put_off(event: &Message) -> HandlerError {
     let why = "sending is paused".to_owned();
     match event.attempt {
-        1 => Refusal::Retry(why),
-        _ => Refusal::Later(TRIAL_INTERVAL.to_std().unwrap_or_default(), why),
+        1 => HandlerError::Retry(why),
+        _ => HandlerError::Defer(TRIAL_INTERVAL.to_std().unwrap_or_default(), why),
     }
 }
 
@@ -87,46 +87,46 @@ mod tests {
     use testkit::Reply;
 
     use super::*;
-    use crate::testing::{Stage, World};
+    use crate::testing::{TestService, World};
 
     const LIMIT: Reply = Reply::Line("550 5.4.5 Daily SMTP relay limit exceeded for user.");
 
     /// Asks for one mail to each letter. Returns the letters whose mails have reached the mail server.
-    async fn offer(stage: &Stage, letters: &str) -> String {
-        let before = stage.sink.offered().len();
+    async fn offer(fixture: &TestService, letters: &str) -> String {
+        let before = fixture.sink.offered().len();
         for letter in letters.chars() {
-            let _ = stage.consume(stage.event_to(&format!("{letter}@example.com"))).await;
+            let _ = fixture.consume(fixture.event_to(&format!("{letter}@example.com"))).await;
         }
-        stage.sink.offered()[before..].iter().map(|mail| &mail.recipient[..1]).collect()
+        fixture.sink.offered()[before..].iter().map(|mail| &mail.recipient[..1]).collect()
     }
 
     #[tokio::test(flavor = "multi_thread")]
     async fn three_refusals_pause_sending_until_a_trial_succeeds() {
-        let stage = Stage::set(World::default()).await;
-        stage.sink.reply(&[LIMIT, LIMIT, LIMIT, LIMIT, Reply::Refuse]);
-        assert_eq!(offer(&stage, "abcde").await, "abc");
-        assert_eq!(stage.world().claims.len(), 3, "a mail that waits is not claimed");
-        let event = stage.event();
-        assert!(matches!(stage.consume(event.clone()).await, Err(Refusal::Retry(_))));
-        let again = stage.consume(Message { attempt: 2, ..event }).await;
-        assert!(matches!(again, Err(Refusal::Later(wait, _)) if wait.as_secs() == 60));
+        let fixture = TestService::set(World::default()).await;
+        fixture.sink.reply(&[LIMIT, LIMIT, LIMIT, LIMIT, Reply::Refuse]);
+        assert_eq!(offer(&fixture, "abcde").await, "abc");
+        assert_eq!(fixture.world().claims.len(), 3, "a mail that waits is not claimed");
+        let event = fixture.event();
+        assert!(matches!(fixture.consume(event.clone()).await, Err(HandlerError::Retry(_))));
+        let again = fixture.consume(Message { attempt: 2, ..event }).await;
+        assert!(matches!(again, Err(HandlerError::Defer(wait, _)) if wait.as_secs() == 60));
         for trial in ["d", "e", ""] {
-            stage.pass(TRIAL_INTERVAL);
+            fixture.pass(TRIAL_INTERVAL);
             assert_eq!(
-                offer(&stage, if trial.is_empty() { "abcd" } else { "abcdef" }).await,
+                offer(&fixture, if trial.is_empty() { "abcd" } else { "abcdef" }).await,
                 trial
             );
         }
         // No other mail has come.
-        stage.pass(TRIAL_INTERVAL);
-        assert_eq!(offer(&stage, "abcd").await, "abcd");
+        fixture.pass(TRIAL_INTERVAL);
+        assert_eq!(offer(&fixture, "abcd").await, "abcd");
     }
 
     #[tokio::test(flavor = "multi_thread")]
     async fn only_refusals_in_a_row_for_different_addresses_count() {
-        let stage = Stage::set(World::default()).await;
+        let fixture = TestService::set(World::default()).await;
         let accept = Reply::Line("250 ok");
-        stage.sink.reply(&[LIMIT, LIMIT, LIMIT, accept, LIMIT, LIMIT, Reply::Refuse, LIMIT]);
-        assert_eq!(offer(&stage, "aabcdefgh").await, "aabcdefgh");
+        fixture.sink.reply(&[LIMIT, LIMIT, LIMIT, accept, LIMIT, LIMIT, Reply::Refuse, LIMIT]);
+        assert_eq!(offer(&fixture, "aabcdefgh").await, "aabcdefgh");
     }
 }

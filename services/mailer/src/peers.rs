@@ -9,7 +9,7 @@ use api::{
 use chrono::SecondsFormat;
 use kernel::{EmailAddress, Time};
 use prost_types::Timestamp;
-use service::{Auth, Message, Refusal};
+use service::{Auth, HandlerError, Message};
 use tonic::{Code, Status};
 use tonic_types::StatusExt as _;
 
@@ -26,25 +26,25 @@ pub(crate) fn is_temporary(status: &Status) -> bool {
 ///
 /// `ABORTED` means that another worker has the delivery, and may have crashed. The message comes again when
 /// that worker's claim may have ended. This wait does not count as an attempt.
-pub(crate) fn refusal(call: &'static str, status: &Status) -> Refusal {
+pub(crate) fn refusal(call: &'static str, status: &Status) -> HandlerError {
     let what = format!("{call}: {:?}", status.code());
     if status.code() == Code::Aborted {
         let delay = status.get_details_retry_info().and_then(|info| info.retry_delay);
-        return Refusal::Later(delay.unwrap_or_default(), what);
+        return HandlerError::Defer(delay.unwrap_or_default(), what);
     }
-    if is_temporary(status) { Refusal::Retry(what) } else { Refusal::Reject(what) }
+    if is_temporary(status) { HandlerError::Retry(what) } else { HandlerError::Reject(what) }
 }
 
 /// Refuses a message because the mailer got no token. The message is fine, so it is tried again. An operator
 /// may have to repair the service account first.
-pub(crate) fn token_refusal(status: &Status) -> Refusal {
-    Refusal::Retry(format!("IssueServiceToken: {:?}", status.code()))
+pub(crate) fn token_refusal(status: &Status) -> HandlerError {
+    HandlerError::Retry(format!("IssueServiceToken: {:?}", status.code()))
 }
 
 /// Refuses a message because an answer is incomplete. The answer may come from another version, in the middle
 /// of an upgrade.
-pub(crate) fn incomplete(call: &'static str) -> Refusal {
-    Refusal::Retry(format!("{call}: the answer is incomplete"))
+pub(crate) fn incomplete(call: &'static str) -> HandlerError {
+    HandlerError::Retry(format!("{call}: the answer is incomplete"))
 }
 
 /// Returns the recipient of a mail: the address, and the account that it belongs to.
@@ -57,9 +57,10 @@ pub(crate) async fn recipient(
     account_id: &str,
     address: &str,
     only_to: Option<&str>,
-) -> Result<Option<(EmailAddress, User)>, Refusal> {
-    let address = EmailAddress::parse(address)
-        .map_err(|_| Refusal::Reject("the recipient's mail address is not valid".to_owned()))?;
+) -> Result<Option<(EmailAddress, User)>, HandlerError> {
+    let address = EmailAddress::parse(address).map_err(|_| {
+        HandlerError::Reject("the recipient's mail address is not valid".to_owned())
+    })?;
     if only_to.is_some_and(|only| only != address.as_str()) {
         withdraw(mailer, auth, cause, WithdrawalReason::RecipientChanged).await?;
         return Ok(None);
@@ -80,7 +81,7 @@ async fn find_open_account(
     auth: Auth,
     cause: &Message,
     id: &str,
-) -> Result<Option<User>, Refusal> {
+) -> Result<Option<User>, HandlerError> {
     let answer = mailer.call(auth, GetUserRequest { id: id.to_owned() }).await;
     let answer = answer.map_err(|status| refusal("GetUser", &status))?;
     let user = answer.user.ok_or_else(|| incomplete("GetUser"))?;
@@ -122,7 +123,7 @@ pub(crate) async fn withdraw(
     auth: Auth,
     cause: &Message,
     reason: WithdrawalReason,
-) -> Result<(), Refusal> {
+) -> Result<(), HandlerError> {
     tracing::info!(reason = reason.as_str_name(), "no mail is needed any more");
     let request = WithdrawDeliveryRequest { event_id: cause.id.to_string(), reason: reason.into() };
     let mut client = DeliveryServiceClient::new(mailer.peers.notification(auth));
@@ -153,7 +154,7 @@ mod tests {
         let details = ErrorDetails::with_retry_info(Some(left));
         let held = Status::with_error_details(Code::Aborted, "held", details);
         for (status, left) in [(held, left), (Status::aborted("held"), Duration::ZERO)] {
-            let later = Refusal::Later(left, "ClaimDelivery: Aborted".to_owned());
+            let later = HandlerError::Defer(left, "ClaimDelivery: Aborted".to_owned());
             assert_eq!(refusal("ClaimDelivery", &status), later);
         }
     }

@@ -25,7 +25,9 @@ use api::{
     },
 };
 use kernel::{Clock, ManualClock, Uuid};
-use service::{Infra, Listeners, Management, Message, RawSettings, Refusal, Role, Settings};
+use service::{
+    HandlerError, Infra, Listeners, Management, Message, ProcessKind, RawSettings, Settings,
+};
 use testkit::{DeadLetters, SmtpSink, eventually};
 use tokio::net::TcpListener;
 use tokio_util::sync::{CancellationToken, DropGuard};
@@ -185,7 +187,7 @@ impl Default for World {
 }
 
 /// The running mailer, and everything that a test needs around it.
-pub(crate) struct Stage {
+pub(crate) struct TestService {
     world: Arc<Mutex<World>>,
     clock: ManualClock,
     pub infra: Infra,
@@ -194,7 +196,7 @@ pub(crate) struct Stage {
     _stop: DropGuard,
 }
 
-impl Stage {
+impl TestService {
     pub(crate) async fn set(world: World) -> Self {
         let world = Arc::new(Mutex::new(world));
         let (listener, peers_url) = socket().await;
@@ -211,7 +213,7 @@ impl Stage {
         for peer in ["identity_url", "organisation_url", "notification_url"] {
             raw.set(peer, &peers_url);
         }
-        let settings = Settings::parse(&raw, Role::Mailer).unwrap();
+        let settings = Settings::parse(&raw, ProcessKind::Mailer).unwrap();
         let clock = ManualClock::at("2026-06-01T12:00:00Z".parse().unwrap());
         let infra = Infra::open(settings, Clock::Manual(clock.clone()), "test").unwrap();
         let dead_letters = DeadLetters::keep(&infra.bus);
@@ -341,18 +343,18 @@ impl Stage {
     }
 
     /// Hands an event to the mailer, and returns what the consumer did with it.
-    pub(crate) async fn consume(&self, event: Message) -> Result<(), Refusal> {
+    pub(crate) async fn consume(&self, event: Message) -> Result<(), HandlerError> {
         loop {
             let mut answers = self.infra.bus.publish(vec![event.clone()]).await;
             match answers.remove(0) {
                 Ok(()) => {
                     let dead = self.dead_letters.all();
                     let dead = dead.into_iter().find(|dead| dead.message.as_ref() == Ok(&event));
-                    return dead.map_or(Ok(()), |dead| Err(Refusal::Reject(dead.error)));
+                    return dead.map_or(Ok(()), |dead| Err(HandlerError::Reject(dead.error)));
                 }
-                Err(bus::PublishError::Refused(_, why)) => return Err(Refusal::Retry(why)),
+                Err(bus::PublishError::Refused(_, why)) => return Err(HandlerError::Retry(why)),
                 Err(bus::PublishError::Later(pause, why)) => {
-                    return Err(Refusal::Later(pause, why));
+                    return Err(HandlerError::Defer(pause, why));
                 }
                 // The consumer does not listen yet.
                 Err(_) => tokio::task::yield_now().await,

@@ -38,7 +38,7 @@ use db::{
     migration::{Format0, Migration, Step, Tables},
 };
 use kernel::{Clock, MailDomain, SealKey};
-use service::{Chore, Gauge, Infra, Module, Peers, measure_mail_queues};
+use service::{Gauge, Infra, Module, Peers, PeriodicJob, measure_mail_queues};
 
 use crate::{
     brands::Brands, engine::Engine, entity::sender::SenderSettings, instruments::Instruments,
@@ -134,7 +134,7 @@ pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
         let notification = keeper.clone();
         Box::pin(async move { dead_letters::keep::keep(&notification, dead).await })
     });
-    let prune: Chore = Arc::new(move || {
+    let prune: PeriodicJob = Arc::new(move || {
         let notification = pruner.clone();
         Box::pin(async move {
             dead_letters::keep::prune(&notification).await?;
@@ -149,14 +149,14 @@ pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
         public: PUBLIC,
         timers,
         dead_letters: Some(dead_letters),
-        chores: vec![prune],
+        jobs: vec![prune],
         measurements,
         ..Module::new(NAME)
     })
 }
 
 /// Returns the measurement of `usher_dead_letters_waiting`.
-fn measure_dead_letters(database: Database) -> Chore {
+fn measure_dead_letters(database: Database) -> PeriodicJob {
     let waiting = Gauge::new(
         "usher_dead_letters_waiting",
         "Messages that were given up, and that nobody has replayed or discarded",

@@ -13,12 +13,12 @@ mod tests {
         SuppressionReason, suppression_service_client::SuppressionServiceClient,
     };
     use kernel::Duration;
-    use testkit::{Bench, Connection};
+    use testkit::{Connection, TestInfra};
     use tonic::Status;
 
     use crate::{
         rights::PLATFORM,
-        testing::{Stage, reason, violations},
+        testing::{TestService, reason, violations},
     };
 
     testkit::on_both_databases!(
@@ -38,16 +38,16 @@ mod tests {
         Ok(answer.into_inner().suppression.unwrap())
     }
 
-    async fn the_first_reason_stays_however_the_address_is_spelled(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut operator = stage.account("operations.manage").suppressions();
+    async fn the_first_reason_stays_however_the_address_is_spelled(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut operator = fixture.account("operations.manage").suppressions();
         let first = create(&mut operator, "Ada@Example.com", "asked for it").await.unwrap();
         assert_eq!(
             (first.email.as_str(), first.note.as_str()),
             ("ada@example.com", "asked for it")
         );
         assert_eq!(first.reason(), SuppressionReason::Manual);
-        stage.pass(Duration::minutes(1));
+        fixture.pass(Duration::minutes(1));
         let creations = testkit::race(10, |_| {
             let mut operator = operator.clone();
             async move { create(&mut operator, " ada@example.com", "again").await }
@@ -57,13 +57,13 @@ mod tests {
         }
     }
 
-    async fn pages_are_in_order_of_creation(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut operator = stage.account("operations.manage").suppressions();
+    async fn pages_are_in_order_of_creation(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut operator = fixture.account("operations.manage").suppressions();
         let mut made = Vec::new();
         for name in ["zoe", "ada", "eve"] {
             made.push(create(&mut operator, &format!("{name}@example.com"), "").await.unwrap());
-            stage.pass(Duration::seconds(1));
+            fixture.pass(Duration::seconds(1));
         }
         let mut request = ListSuppressionsRequest { page_size: 2, ..Default::default() };
         let first = operator.list_suppressions(request.clone()).await.unwrap().into_inner();
@@ -76,21 +76,22 @@ mod tests {
         assert_eq!(one.suppressions, made[2..]);
     }
 
-    async fn a_missing_address_cannot_be_deleted(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut operator = stage.account("operations.manage").suppressions();
+    async fn a_missing_address_cannot_be_deleted(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut operator = fixture.account("operations.manage").suppressions();
         create(&mut operator, "ada@example.com", "").await.unwrap();
         let delete = DeleteSuppressionRequest { email: "ADA@example.com".to_owned() };
         operator.delete_suppression(delete.clone()).await.unwrap();
         assert_eq!(reason(operator.delete_suppression(delete).await), "SUPPRESSION_NOT_FOUND");
     }
 
-    async fn only_operators_may_use_the_list(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (ada, email) = (stage.person(), "eve@example.com".to_owned());
+    async fn only_operators_may_use_the_list(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (ada, email) = (fixture.person(), "eve@example.com".to_owned());
         // The permission at an organisation is not enough: it is needed at the platform.
-        stage.allow("operations.manage", stage.organisation);
-        for stranger in [&ada, &stage.account("deliveries.write deliveries.read deliveries.resend")]
+        fixture.allow("operations.manage", fixture.organisation);
+        for stranger in
+            [&ada, &fixture.account("deliveries.write deliveries.read deliveries.resend")]
         {
             let mut client = stranger.suppressions();
             let (list, delete) = (
@@ -104,21 +105,21 @@ mod tests {
             ];
             assert_eq!(refusals, ["PERMISSION_MISSING"; 3]);
         }
-        stage.allow("operations.manage", PLATFORM);
+        fixture.allow("operations.manage", PLATFORM);
         create(&mut ada.suppressions(), &email, "").await.unwrap();
     }
 
-    async fn invisible_characters_in_a_note_are_dropped(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut operator = stage.account("operations.manage").suppressions();
+    async fn invisible_characters_in_a_note_are_dropped(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut operator = fixture.account("operations.manage").suppressions();
         let pasted = "\u{200f}עדה asked for it";
         let created = create(&mut operator, "ada@example.com", pasted).await.unwrap();
         assert_eq!(created.note, "עדה asked for it");
     }
 
-    async fn every_violation_is_named_at_once(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut operator = stage.account("operations.manage").suppressions();
+    async fn every_violation_is_named_at_once(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut operator = fixture.account("operations.manage").suppressions();
         for note in ["x".repeat(201), "a\nb".to_owned(), "\u{2028}".to_owned()] {
             let refused = create(&mut operator, "ada", &note).await;
             assert_eq!(violations(refused), ["email", "note"], "{note:?}");

@@ -1,4 +1,4 @@
-//! The stage for tests: the service as production starts it, with test doubles of the services that it calls.
+//! The fixture for tests: the service as production starts it, with test doubles of the services that it calls.
 
 mod peers;
 
@@ -19,7 +19,7 @@ use bus::{Handler, Queue};
 use kernel::{Duration, Uuid};
 use prost::Message as _;
 use service::Message;
-use testkit::{Bench, Connection, Served, eventually};
+use testkit::{Connection, Served, TestInfra, eventually};
 use tokio_util::sync::CancellationToken;
 use tonic::{Status, transport::Channel};
 use tonic_types::StatusExt as _;
@@ -27,42 +27,44 @@ use tonic_types::StatusExt as _;
 use crate::testing::peers::Peers;
 
 /// The running service.
-pub(crate) struct Stage {
-    pub bench: Bench,
+pub(crate) struct TestService {
+    pub test_infra: TestInfra,
     served: Served,
     /// The state that the use cases work with. Tests read its tables, and run use cases in parallel.
     pub notification: Arc<crate::Notification>,
     /// The organisation where everybody may read deliveries, and read and change templates. See
-    /// [`Stage::asked`] and [`Stage::allow`].
+    /// [`TestService::asked`] and [`TestService::allow`].
     pub organisation: Uuid,
     peers: Peers,
     published: Arc<Mutex<Vec<Message>>>,
     _served_peers: [Served; 2],
 }
 
-impl Stage {
-    pub(crate) async fn set(mut bench: Bench) -> Self {
-        let organisation = bench.infra.clock.new_id();
-        let peers = Peers::new(bench.service_token("permissions.check"));
+impl TestService {
+    pub(crate) async fn set(mut test_infra: TestInfra) -> Self {
+        let organisation = test_infra.infra.clock.new_id();
+        let peers = Peers::new(test_infra.service_token("permissions.check"));
         peers.place(&[organisation]);
         for permission in ["deliveries.read", "templates.read", "templates.update"] {
             peers.allow(permission, organisation);
         }
-        let served_peers =
-            [bench.serve(peers.identity()).await, bench.serve(peers.organisation()).await];
-        let settings = Arc::make_mut(&mut bench.infra.settings);
+        let served_peers = [
+            test_infra.serve(peers.identity()).await,
+            test_infra.serve(peers.organisation()).await,
+        ];
+        let settings = Arc::make_mut(&mut test_infra.infra.settings);
         settings.identity_url = served_peers[0].url.clone();
         settings.organisation_url = served_peers[1].url.clone();
 
-        if !bench.has_tables() {
-            crate::migrate(&bench.infra).await.unwrap();
+        if !test_infra.has_tables() {
+            crate::migrate(&test_infra.infra).await.unwrap();
         }
-        let published = listen(&bench);
-        let database = bench.infra.database("notification").await.unwrap();
-        let notification = crate::Notification::new(&bench.infra, database).unwrap();
-        let served = bench.serve(crate::build(&bench.infra).await.unwrap()).await;
+        let published = listen(&test_infra);
+        let database = test_infra.infra.database("notification").await.unwrap();
+        let notification = crate::Notification::new(&test_infra.infra, database).unwrap();
+        let served = test_infra.serve(crate::build(&test_infra.infra).await.unwrap()).await;
         Self {
-            bench,
+            test_infra,
             served,
             notification: Arc::new(notification),
             organisation,
@@ -89,16 +91,16 @@ impl Stage {
 
     /// Returns a new identifier.
     pub(crate) fn id(&self) -> Uuid {
-        self.bench.infra.clock.new_id()
+        self.test_infra.infra.clock.new_id()
     }
 
     /// Restarts the service with other domains for sender addresses.
     pub(crate) async fn restart_with_domains(&mut self, domains: &[&str]) {
         let domains = domains.iter().map(|domain| kernel::MailDomain::parse(domain).unwrap());
-        let settings = Arc::make_mut(&mut self.bench.infra.settings);
+        let settings = Arc::make_mut(&mut self.test_infra.infra.settings);
         settings.mail_sender_domains = domains.collect();
-        let module = crate::build(&self.bench.infra).await.unwrap();
-        self.served = self.bench.serve(module).await;
+        let module = crate::build(&self.test_infra.infra).await.unwrap();
+        self.served = self.test_infra.serve(module).await;
     }
 
     /// Returns the published changes of a delivery, each once and in order: the state in the routing key, and
@@ -168,17 +170,17 @@ impl Stage {
 
     /// Lets time pass.
     pub(crate) fn pass(&self, time: Duration) {
-        self.bench.clock.advance(time);
+        self.test_infra.clock.advance(time);
     }
 
     /// Returns a service account with scopes.
     pub(crate) fn account(&self, scopes: &str) -> Caller {
-        self.caller(self.bench.service_token(scopes))
+        self.caller(self.test_infra.service_token(scopes))
     }
 
     /// Returns a signed-in person.
     pub(crate) fn person(&self) -> Caller {
-        self.caller(self.bench.person_token(self.bench.infra.clock.new_id()))
+        self.caller(self.test_infra.person_token(self.test_infra.infra.clock.new_id()))
     }
 
     /// Returns a connection without a token.
@@ -197,12 +199,12 @@ impl Stage {
 
     /// Returns an organisation that no person may see.
     pub(crate) fn organisation_of_others(&self) -> String {
-        self.bench.infra.clock.new_id().to_string()
+        self.test_infra.infra.clock.new_id().to_string()
     }
 
-    /// Returns a claim for a new delivery at the organisation of the stage.
+    /// Returns a claim for a new delivery at the organisation of the fixture.
     pub(crate) fn new_mail(&self) -> ClaimDeliveryRequest {
-        let clock = &self.bench.infra.clock;
+        let clock = &self.test_infra.infra.clock;
         ClaimDeliveryRequest {
             event_id: clock.new_id().to_string(),
             organisation_id: self.organisation.to_string(),
@@ -235,7 +237,7 @@ pub(crate) fn record_of(
 }
 
 /// Collects the events about deliveries, templates and senders.
-fn listen(bench: &Bench) -> Arc<Mutex<Vec<Message>>> {
+fn listen(test_infra: &TestInfra) -> Arc<Mutex<Vec<Message>>> {
     const KEYS: &[&str] = &[
         "notification.template.updated.v1",
         "notification.template.deleted.v1",
@@ -254,7 +256,7 @@ fn listen(bench: &Bench) -> Arc<Mutex<Vec<Message>>> {
         Box::pin(async { Ok(()) })
     });
     let queue = Queue { name: "listener", bindings: KEYS, concurrency: 8 };
-    tokio::spawn(bench.infra.bus.consume(queue, handler, CancellationToken::new()));
+    tokio::spawn(test_infra.infra.bus.consume(queue, handler, CancellationToken::new()));
     published
 }
 

@@ -29,7 +29,7 @@ use api::organisation::v1::{
 };
 use kernel::{Fields, Malformed, Time, Uuid};
 use sea_orm::{ActiveValue::Set, DbErr, EntityTrait as _};
-use service::{Event, Webhooks};
+use service::{Event, HttpClient};
 use url::{Position, Url};
 
 use crate::{
@@ -154,7 +154,7 @@ fn new_client_secret() -> Result<String, Error> {
 
 /// Refuses a server that Usher may not call. Those that `stored` already has can stay.
 fn require_callable(
-    webhooks: &Webhooks,
+    webhooks: &HttpClient,
     row: &application::ActiveModel,
     stored: Option<&application::Model>,
 ) -> Result<(), Error> {

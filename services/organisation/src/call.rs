@@ -1,6 +1,6 @@
 use std::{ops::Deref, sync::OnceLock};
 
-use db::request::Key;
+use db::idempotency::Key;
 use kernel::{Fields, Malformed, Strength, Time, Uuid, parse_id};
 use prost::Message;
 use sea_orm::DbErr;
@@ -228,22 +228,22 @@ mod tests {
     };
     use kernel::Uuid;
     use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use crate::{
         entity::audit_record,
-        testing::{ACTING, Stage, reason},
+        testing::{ACTING, TestService, reason},
     };
 
     testkit::on_both_databases!(an_application_has_the_rights_of_a_person_in_one_organisation);
 
-    async fn an_application_has_the_rights_of_a_person_in_one_organisation(bench: Bench) {
-        let stage = Stage::of_depth(bench, 3).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let school = stage.organisation(&owner, "Hillside", &root).await;
-        let class = stage.organisation(&owner, "Class 1", &school).await;
-        stage.invite(&owner, &class, "child@example.com").await;
-        let application = stage.application_for(&owner, &school);
+    async fn an_application_has_the_rights_of_a_person_in_one_organisation(test_infra: TestInfra) {
+        let fixture = TestService::of_depth(test_infra, 3).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let school = fixture.organisation(&owner, "Hillside", &root).await;
+        let class = fixture.organisation(&owner, "Class 1", &school).await;
+        fixture.invite(&owner, &class, "child@example.com").await;
+        let application = fixture.application_for(&owner, &school);
 
         let invite = async |organisation: &str, role: &str| {
             let invitation = Some(Invitation {
@@ -258,15 +258,15 @@ mod tests {
         for other in [&root, &class] {
             assert_eq!(reason(invite(other, "user").await), "ORGANISATION_NOT_FOUND");
             let permission = "organisations.read";
-            assert!(stage.allows(&owner, other, permission).await);
-            assert!(!stage.allows(&application, other, permission).await);
+            assert!(fixture.allows(&owner, other, permission).await);
+            assert!(!fixture.allows(&application, other, permission).await);
         }
         assert_eq!(reason(invite(&school, "approver").await), "ROLE_NOT_INVITABLE");
         let invited = invite(&school, "user").await.unwrap().into_inner().invitation.unwrap();
         assert_eq!(invited.inviter_id, owner.id.to_string());
         let record = audit_record::Entity::find()
             .filter(audit_record::Column::InvitationId.eq(invited.id.parse::<Uuid>().unwrap()));
-        let record = record.one(stage.service.database.read()).await.unwrap().unwrap();
+        let record = record.one(fixture.service.database.read()).await.unwrap().unwrap();
         assert!(record.details.contains(&format!("by_application={ACTING}")), "{record:?}");
 
         let list = ListInvitationsRequest {

@@ -1,6 +1,6 @@
 use std::ops::Deref;
 
-use db::{Transaction, request::RequestStatus};
+use db::{Transaction, idempotency::RequestStatus};
 use kernel::Time;
 use prost::Message;
 use sea_orm::DbErr;
@@ -45,7 +45,7 @@ impl Organisations {
         let now = self.clock.now();
         let tx = self.database.begin().await?;
         if let Some(key) = request_key {
-            match db::request::begin(&tx, key, now).await? {
+            match db::idempotency::begin(&tx, key, now).await? {
                 RequestStatus::First => {}
                 RequestStatus::Repeated(answer) => return Err(Error::Repeated(answer)),
                 RequestStatus::Conflict => return Err(Error::RequestIdReused),
@@ -122,7 +122,7 @@ impl Change<'_> {
         if let By::Caller(call) = self.by
             && let Some(key) = call.request_key()?
         {
-            db::request::answer(&self.tx, key, answer.encode_to_vec()).await?;
+            db::idempotency::answer(&self.tx, key, answer.encode_to_vec()).await?;
         }
         self.tx.commit().await?;
         Ok(answer)

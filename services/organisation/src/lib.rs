@@ -51,7 +51,7 @@ use bus::RetrySteps;
 use cache::Cache;
 use db::{Database, DbErr, migration::Migration};
 use kernel::{Clock, Duration, SealKey, Time, Uuid};
-use service::{Check, Chore, Infra, Module, Peers, Webhooks, batch::Batches};
+use service::{Check, HttpClient, Infra, Module, Peers, PeriodicJob, batch::Batches};
 
 use crate::{
     call::Call,
@@ -92,7 +92,7 @@ struct Organisations {
     limits: Limits,
     /// The time limit for one batch of rows in an import.
     rpc_timeout: std::time::Duration,
-    webhooks: Arc<Webhooks>,
+    webhooks: Arc<HttpClient>,
     retry_steps: RetrySteps,
     /// The permission checks that wait for their query.
     checks: Batches<permissions::check::Holder>,
@@ -122,7 +122,7 @@ impl Organisations {
             reminder: infra.settings.invitation_reminder,
             limits: Limits::of(&infra.settings),
             rpc_timeout: infra.settings.rpc_timeout,
-            webhooks: Arc::new(Webhooks::new(&infra.settings)),
+            webhooks: Arc::new(HttpClient::new(&infra.settings)),
             retry_steps: infra.settings.retry_steps.clone(),
             checks: Batches::default(),
             creations: Batches::default(),
@@ -173,9 +173,9 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
         consumers::invitation_callback::consumer(organisations.clone()),
         consumers::access_callback::consumer(organisations.clone()),
     ];
-    module.chores = vec![
+    module.jobs = vec![
         forget_yesterday(database.clone(), infra.clock.clone()),
-        invitation_imports::expire::chore(organisations.clone()),
+        invitation_imports::expire::job(organisations.clone()),
     ];
     module.timers = vec![
         access_requests::remind_and_expire::timer(organisations.clone()),
@@ -195,14 +195,14 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
 }
 
 /// Deletes the removals, removed applications and answers for repeated requests that nothing needs any more.
-fn forget_yesterday(database: Database, clock: Clock) -> Chore {
+fn forget_yesterday(database: Database, clock: Clock) -> PeriodicJob {
     Arc::new(move || {
         let database = database.clone();
         let now = clock.now();
         Box::pin(async move {
             entity::removal::prune(database.write(), now).await?;
             entity::removed_application::prune(database.write(), now).await?;
-            db::request::prune(&database, now - db::request::REMEMBERED).await
+            db::idempotency::prune(&database, now - db::idempotency::REMEMBERED).await
         })
     })
 }

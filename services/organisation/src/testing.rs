@@ -1,4 +1,4 @@
-//! The stage of this service's tests.
+//! The fixture of this service's tests.
 //!
 //! It starts the service as in production, with an identity service that knows the accounts of the test.
 
@@ -22,7 +22,7 @@ use api::{
 use kernel::{Clock, Duration, Strength, Time, Uuid};
 use sea_orm::{ColumnTrait as _, DbErr, EntityTrait as _, PaginatorTrait as _, QueryFilter as _};
 use service::{Claims, Module};
-use testkit::{Bench, Connection, Served, eventually};
+use testkit::{Connection, Served, TestInfra, eventually};
 use tonic::service::Routes;
 
 use accounts::Accounts;
@@ -42,8 +42,8 @@ use crate::{
 };
 
 /// The running service with its environment.
-pub(crate) struct Stage {
-    pub bench: Bench,
+pub(crate) struct TestService {
+    pub test_infra: TestInfra,
     served: Served,
     /// The state of the running service. Tests use it to read tables and to run use cases at the same time.
     pub service: Organisations,
@@ -59,18 +59,18 @@ pub(crate) struct Account {
     connection: Connection,
 }
 
-impl Stage {
-    /// Starts a stage where the tree of organisations can have this many tiers.
-    pub(crate) async fn of_depth(mut bench: Bench, depth: u32) -> Self {
-        Arc::make_mut(&mut bench.infra.settings).organisation_depth = depth;
-        Self::set(bench).await
+impl TestService {
+    /// Starts a fixture where the tree of organisations can have this many tiers.
+    pub(crate) async fn of_depth(mut test_infra: TestInfra, depth: u32) -> Self {
+        Arc::make_mut(&mut test_infra.infra.settings).organisation_depth = depth;
+        Self::set(test_infra).await
     }
 
-    /// Starts the service with the settings of the bench.
-    pub(crate) async fn set(mut bench: Bench) -> Self {
+    /// Starts the service with the settings of `test_infra`.
+    pub(crate) async fn set(mut test_infra: TestInfra) -> Self {
         let accounts = Accounts {
-            clock: bench.infra.clock.clone(),
-            signer: bench.infra.signer(),
+            clock: test_infra.infra.clock.clone(),
+            signer: test_infra.infra.signer(),
             users: Arc::default(),
             services: Arc::default(),
         };
@@ -78,35 +78,35 @@ impl Stage {
             .add_service(ServiceAccountServiceServer::new(accounts.clone()));
         let public = &["/usher.identity.v1.ServiceAccountService/IssueServiceToken"];
         let identity = Module { grpc: Some(routes), public, ..Module::new("identity") };
-        let identity = bench.serve(identity).await;
-        let settings = Arc::make_mut(&mut bench.infra.settings);
+        let identity = test_infra.serve(identity).await;
+        let settings = Arc::make_mut(&mut test_infra.infra.settings);
         settings.identity_url = identity.url.clone();
         // It answers UNIMPLEMENTED, so that the timer reconciles nothing behind the back of a test.
         settings.notification_url = identity.url.clone();
-        if !bench.has_tables() {
-            crate::migrate(&bench.infra).await.unwrap();
+        if !test_infra.has_tables() {
+            crate::migrate(&test_infra.infra).await.unwrap();
         }
-        let (service, served) = start(&bench).await;
-        Self { bench, served, service, accounts, _identity: identity }
+        let (service, served) = start(&test_infra).await;
+        Self { test_infra, served, service, accounts, _identity: identity }
     }
 
     /// Starts another instance of the service.
     pub(crate) async fn start_another(&self) -> Served {
-        self.bench.serve(crate::build(&self.bench.infra).await.unwrap()).await
+        self.test_infra.serve(crate::build(&self.test_infra.infra).await.unwrap()).await
     }
 
     /// Stops the service and its timers. `service` gets new database connections, so tests can still use it.
     pub(crate) async fn halt(&mut self) {
         self.served.halt().await;
-        let database = self.bench.infra.database("organisation").await.unwrap();
-        self.service = Organisations::new(&self.bench.infra, database).unwrap();
+        let database = self.test_infra.infra.database("organisation").await.unwrap();
+        self.service = Organisations::new(&self.test_infra.infra, database).unwrap();
     }
 
     /// Stops the service and starts it again after this time.
     pub(crate) async fn restart_after(&mut self, time: Duration) {
         self.served.halt().await;
         self.pass(time);
-        (self.service, self.served) = start(&self.bench).await;
+        (self.service, self.served) = start(&self.test_infra).await;
     }
 
     /// Waits until all events have been sent to the bus.
@@ -131,19 +131,19 @@ impl Stage {
         self.accounts.users.lock().unwrap().len()
     }
 
-    /// Runs two calls that wait for the same row, such as `roles WHERE id = '…'`. See [`Bench::meet`].
+    /// Runs two calls that wait for the same row, such as `roles WHERE id = '…'`. See [`TestInfra::meet`].
     pub(crate) async fn meet<T>(
         &self,
         round: usize,
         row: &str,
         calls: impl Future<Output = T>,
     ) -> T {
-        self.bench.meet(round, &self.service.database, row, calls).await
+        self.test_infra.meet(round, &self.service.database, row, calls).await
     }
 
     /// Moves the clock forward.
     pub(crate) fn pass(&self, time: Duration) {
-        self.bench.clock.advance(time);
+        self.test_infra.clock.advance(time);
     }
 
     pub(crate) fn now(&self) -> Time {
@@ -162,7 +162,11 @@ impl Stage {
         let clock = &self.service.clock;
         let name = email.split('@').next().unwrap_or_default().to_owned();
         let claims = Claims::person(id, clock.new_id(), email.to_owned(), name, clock.new_id());
-        self.who(id, email, self.bench.sign(Claims { acr: strength.acr().to_owned(), ..claims }))
+        self.who(
+            id,
+            email,
+            self.test_infra.sign(Claims { acr: strength.acr().to_owned(), ..claims }),
+        )
     }
 
     /// Returns a person or a service account with a new token, of the highest strength.
@@ -172,7 +176,7 @@ impl Stage {
         }
         let id = self.service.clock.new_id();
         let claims = Claims::service(who.id, "program".to_owned(), String::new(), None, id);
-        self.who(who.id, "", self.bench.sign(claims))
+        self.who(who.id, "", self.test_infra.sign(claims))
     }
 
     /// Returns a client without an access token.
@@ -203,7 +207,7 @@ impl Stage {
         };
         self.accounts.services.lock().unwrap().insert(id.to_string(), account);
         let claims = Claims::service(id, name.to_owned(), scopes.to_owned(), None, clock.new_id());
-        self.who(id, "", self.bench.sign(claims))
+        self.who(id, "", self.test_infra.sign(claims))
     }
 
     /// Sets the status of a person's account in the identity service.
@@ -352,9 +356,9 @@ pub(crate) async fn add_unchecked(
 }
 
 /// Starts the service, and returns it with its state. Both share one pool of database connections.
-async fn start(bench: &Bench) -> (Organisations, Served) {
-    let database = bench.infra.database("organisation").await.unwrap();
-    let service = Organisations::new(&bench.infra, database).unwrap();
-    let served = bench.serve(crate::module(&bench.infra, service.clone())).await;
+async fn start(test_infra: &TestInfra) -> (Organisations, Served) {
+    let database = test_infra.infra.database("organisation").await.unwrap();
+    let service = Organisations::new(&test_infra.infra, database).unwrap();
+    let served = test_infra.serve(crate::module(&test_infra.infra, service.clone())).await;
     (service, served)
 }

@@ -26,7 +26,7 @@ use proptest::{
     prelude::*,
     test_runner::{RngAlgorithm, TestError, TestRng, TestRunner},
 };
-use testkit::Bench;
+use testkit::TestInfra;
 
 use life::Life;
 use steps::{DEEDS, Deed, Topic};
@@ -41,16 +41,16 @@ const FOCI: [[Topic; 2]; 4] = [
 
 #[test]
 fn random_lives_match_the_model_on_sqlite() {
-    live_all(0..16, Bench::sqlite);
+    live_all(0..16, TestInfra::sqlite);
 }
 
 #[test]
 fn random_lives_match_the_model_on_postgres() {
-    live_all(16..26, Bench::postgres);
+    live_all(16..26, TestInfra::postgres);
 }
 
 /// Runs the lives of these seeds, or of those in `USHER_TEST_LIVES`.
-fn live_all(seeds: Range<u64>, bench: impl AsyncFn() -> Bench) {
+fn live_all(seeds: Range<u64>, test_infra: impl AsyncFn() -> TestInfra) {
     let runtime = tokio::runtime::Runtime::new().unwrap();
     let done = Mutex::new(BTreeMap::<Deed, [u32; 2]>::new());
     let requested = std::env::var("USHER_TEST_LIVES").ok();
@@ -58,7 +58,7 @@ fn live_all(seeds: Range<u64>, bench: impl AsyncFn() -> Bench) {
         let focus = FOCI[usize::try_from(seed).unwrap() % FOCI.len()];
         let outcome = runner(seed).run(&steps::some(focus), |steps| {
             runtime.block_on(async {
-                let mut life = Life::begin(bench().await).await;
+                let mut life = Life::begin(test_infra().await).await;
                 for (deed, is_done) in life.live(&steps).await.map_err(TestCaseError::fail)? {
                     done.lock().unwrap().entry(deed).or_default()[usize::from(is_done)] += 1;
                 }

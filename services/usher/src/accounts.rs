@@ -5,7 +5,7 @@ use std::{net::SocketAddr, path::PathBuf};
 use clap::{Args, Subcommand};
 use db::DatabaseUrl;
 use kernel::Clock;
-use service::{Infra, RawSettings, Role, Settings};
+use service::{Infra, ProcessKind, RawSettings, Settings};
 
 use crate::{VERSION, all_in_one};
 
@@ -58,7 +58,7 @@ impl AccountsCommand {
                 settings
             }
             Some(folder) => anyhow::bail!("{}: there is no such folder", folder.display()),
-            None => Settings::parse(&raw, Role::Identity)?,
+            None => Settings::parse(&raw, ProcessKind::Identity)?,
         };
         let infra = Infra::open(settings, Clock::System, VERSION)?;
         match self {

@@ -17,7 +17,7 @@ use db::{
 use identity::Owner;
 use kernel::Clock;
 use prometheus::Registry;
-use service::{Environment, Infra, Listeners, Management, RawSettings, Role, Settings};
+use service::{Environment, Infra, Listeners, Management, ProcessKind, RawSettings, Settings};
 use tokio::{net::TcpListener, task::JoinHandle};
 use tokio_util::sync::CancellationToken;
 
@@ -129,7 +129,7 @@ pub(crate) async fn embedded(
         accounts.push(format!("{account}={}", random_secret()?));
     }
     raw.set_default("service_secrets", accounts.join(","));
-    Ok(Settings::parse(&raw, Role::AllInOne)?)
+    Ok(Settings::parse(&raw, ProcessKind::AllInOne)?)
 }
 
 /// Creates or upgrades the tables, and starts every service. [`Running::ready`] waits until all are ready.

@@ -3,7 +3,7 @@
 use std::{fmt::Write as _, io::BufWriter, net::SocketAddr, path::PathBuf};
 
 use clap::{Parser, Subcommand, ValueEnum};
-use service::{Role, SETTINGS};
+use service::{ProcessKind, SETTINGS};
 
 use crate::{
     accounts::AccountsCommand,
@@ -12,7 +12,7 @@ use crate::{
         InvitationsCommand, OutboxCommand, SendersCommand, SuppressionsCommand, TemplatesCommand,
     },
     demo,
-    doctor::{self, DoctorOptions, Patient},
+    doctor::{self, DoctorOptions, Target},
     manual, migrate, serve,
     status::{self, StatusOptions},
     up,
@@ -212,7 +212,7 @@ pub enum Service {
     Keycloak,
 }
 
-impl From<Service> for Role {
+impl From<Service> for ProcessKind {
     fn from(service: Service) -> Self {
         match service {
             Service::Identity => Self::Identity,
@@ -228,15 +228,15 @@ impl From<Service> for Role {
 impl Cli {
     /// Returns what the first process of this container runs, and its file of settings. Returns `None` outside
     /// containers, where the first process is not Usher.
-    pub(crate) fn of_this_container() -> Option<(Patient, Option<PathBuf>)> {
+    pub(crate) fn of_this_container() -> Option<(Target, Option<PathBuf>)> {
         Self::of_process(&std::fs::read_to_string("/proc/1/cmdline").ok()?)
     }
 
     /// Reads a command line in which each word ends with a zero byte.
-    fn of_process(words: &str) -> Option<(Patient, Option<PathBuf>)> {
+    fn of_process(words: &str) -> Option<(Target, Option<PathBuf>)> {
         match Self::try_parse_from(words.split_terminator('\0')).ok()?.command {
-            Command::Up { data_dir, config, .. } => Some((Patient::Up(data_dir), config)),
-            Command::Serve { service, config } => Some((Patient::Service(service.into()), config)),
+            Command::Up { data_dir, config, .. } => Some((Target::Up(data_dir), config)),
+            Command::Serve { service, config } => Some((Target::Service(service.into()), config)),
             _ => None,
         }
     }
@@ -320,7 +320,7 @@ A secret can also come from a file: set USHER_…_FILE to its path.
 
 /// Names the services that read a setting.
 fn readers(setting: &service::Setting) -> String {
-    let names: Vec<_> = setting.read_by.iter().map(|role| role.name()).collect();
+    let names: Vec<_> = setting.read_by.iter().map(|process_kind| process_kind.name()).collect();
     if names.len() == Service::value_variants().len() { "all".to_owned() } else { names.join(", ") }
 }
 
@@ -351,16 +351,20 @@ mod tests {
     #[test]
     fn the_chart_gives_each_service_its_secrets() {
         let template = include_str!("../../../deploy/chart/templates/services.yaml");
-        let roles = Service::value_variants().iter().map(|service| Role::from(*service));
+        let process_kinds =
+            Service::value_variants().iter().map(|service| ProcessKind::from(*service));
         // It runs beside a Keycloak, once for each application, so the chart does not have it.
-        for role in roles.filter(|role| *role != Role::Keycloak) {
+        for process_kind in
+            process_kinds.filter(|process_kind| *process_kind != ProcessKind::Keycloak)
+        {
             let (_, part) = template.split_once(&format!("\"{}\" (dict", role.name())).unwrap();
             let (_, list) = part.split_once("\"secrets\" (list").unwrap();
             let (list, _) = list.split_once(')').unwrap();
             let entries = list.split('"').skip(1).step_by(2);
             let given: BTreeSet<_> =
                 entries.map(|it| it.split(['=', '?']).next().unwrap()).collect();
-            let secrets = SETTINGS.iter().filter(|it| it.secret && it.read_by.contains(&role));
+            let secrets =
+                SETTINGS.iter().filter(|it| it.secret && it.read_by.contains(&process_kind));
             let needed: BTreeSet<_> = secrets.map(|it| it.name).collect();
             assert_eq!(given, needed, "{}", role.name());
         }
@@ -507,9 +511,9 @@ mod tests {
         let found = |words: &str| Cli::of_process(&words.replace(' ', "\0")).map(|it| it.0);
         // The arguments are those of the chart.
         let mailer = found("/usr/bin/usher serve mailer ");
-        assert_eq!(mailer, Some(Patient::Service(Role::Mailer)));
+        assert_eq!(mailer, Some(Target::Service(ProcessKind::Mailer)));
         let up = found("/usr/bin/usher up --data-dir /data/usher --management 0.0.0.0:9464 ");
-        assert_eq!(up, Some(Patient::Up("/data/usher".into())));
+        assert_eq!(up, Some(Target::Up("/data/usher".into())));
         for other in ["/sbin/init ", "sh -c usher ", "usher demo ", ""] {
             assert_eq!(found(other), None, "{other}");
         }

@@ -15,7 +15,7 @@ use std::path::{Path, PathBuf};
 use anyhow::ensure;
 use clap::Args;
 use kernel::{Clock, EmailAddress};
-use service::{Infra, RawSettings, Role, Settings};
+use service::{Infra, ProcessKind, RawSettings, Settings};
 
 use crate::{
     VERSION, all_in_one,
@@ -46,11 +46,11 @@ pub(crate) struct DoctorOptions {
 
 /// The process whose needs are checked.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) enum Patient {
+pub(crate) enum Target {
     /// `usher up` with this data folder.
     Up(PathBuf),
     /// `usher serve`.
-    Service(Role),
+    Service(ProcessKind),
 }
 
 /// Prints one finding for each check.
@@ -58,26 +58,26 @@ pub(crate) enum Patient {
 /// Errors: a check has failed.
 pub(crate) async fn doctor(options: DoctorOptions, out: Out<'_>) -> anyhow::Result<()> {
     let DoctorOptions { service, data_dir, mail_to, mut config, output } = options;
-    let patient = match (service, data_dir) {
-        (Some(service), _) => Patient::Service(service.into()),
-        (None, Some(folder)) => Patient::Up(folder),
+    let target = match (service, data_dir) {
+        (Some(service), _) => Target::Service(service.into()),
+        (None, Some(folder)) => Target::Up(folder),
         (None, None) => {
-            let (patient, its_config) = Cli::of_this_container().ok_or_else(|| {
+            let (target, its_config) = Cli::of_this_container().ok_or_else(|| {
                 UsageError::new("name a service, as in `usher doctor identity`, or a --data-dir")
             })?;
             config = config.or(its_config);
-            patient
+            target
         }
     };
-    if let Patient::Up(folder) = &patient {
+    if let Target::Up(folder) = &target {
         ensure!(folder.is_dir(), "{}: there is no such folder", folder.display());
     }
-    let can_send = matches!(patient, Patient::Up(_) | Patient::Service(Role::Mailer));
+    let can_send = matches!(target, Target::Up(_) | Target::Service(ProcessKind::Mailer));
     if mail_to.is_some() && !can_send {
         return Err(UsageError::new("only `usher doctor mailer` can send a mail").into());
     }
-    let findings = match settings(&patient, config.as_deref()).await {
-        Ok((raw, settings)) => examine(&patient, &raw, settings, mail_to.as_ref()).await,
+    let findings = match settings(&target, config.as_deref()).await {
+        Ok((raw, settings)) => examine(&target, &raw, settings, mail_to.as_ref()).await,
         Err(error) => vec![Finding::of_settings(&error)],
     };
     finding::print(&findings, output, out)?;
@@ -88,32 +88,32 @@ pub(crate) async fn doctor(options: DoctorOptions, out: Out<'_>) -> anyhow::Resu
 
 /// Reads the settings as the process itself does.
 async fn settings(
-    patient: &Patient,
+    target: &Target,
     config: Option<&Path>,
 ) -> anyhow::Result<(RawSettings, Settings)> {
     let raw = RawSettings::load(config)?;
-    let settings = match patient {
-        Patient::Up(folder) => all_in_one::embedded(folder, raw.clone(), true).await?,
-        Patient::Service(role) => Settings::parse(&raw, *role)?,
+    let settings = match target {
+        Target::Up(folder) => all_in_one::embedded(folder, raw.clone(), true).await?,
+        Target::Service(process_kind) => Settings::parse(&raw, *process_kind)?,
     };
     Ok((raw, settings))
 }
 
 async fn examine(
-    patient: &Patient,
+    target: &Target,
     raw: &RawSettings,
     settings: Settings,
     mail_to: Option<&EmailAddress>,
 ) -> Vec<Finding> {
-    let (management, should_run) = match patient {
-        Patient::Up(folder) => (lock::last_holder(folder), lock::was_abandoned(folder)),
-        Patient::Service(_) => (Some(settings.management_listen), false),
+    let (management, should_run) = match target {
+        Target::Up(folder) => (lock::last_holder(folder), lock::was_abandoned(folder)),
+        Target::Service(_) => (Some(settings.management_listen), false),
     };
     let mut findings = vec![Finding::of_complete_settings(&settings.warnings)];
     findings.extend(secrets::check(raw, &settings));
     findings.extend(certificates::check(raw, &settings));
     let opened = Infra::open(settings, Clock::System, VERSION).and_then(|infra| {
-        let peers = infra.peers(infra.settings.role.name())?;
+        let peers = infra.peers(infra.settings.process_kind.name())?;
         anyhow::Ok((infra, peers))
     });
     let (infra, peers) = match opened {
@@ -129,7 +129,7 @@ async fn examine(
         servers::broker(&infra),
         servers::cache(&infra),
         servers::mail(&infra, mail_to),
-        servers::services(infra.settings.role, &peers),
+        servers::services(infra.settings.process_kind, &peers),
         servers::process(management, should_run),
         directories::check(&infra),
     );

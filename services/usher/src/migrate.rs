@@ -8,7 +8,7 @@ use db::{
     migration::{Migration, MigrationError, Tables, check, plan},
 };
 use kernel::Clock;
-use service::{Infra, RawSettings, Role, Settings};
+use service::{Infra, ProcessKind, RawSettings, Settings};
 
 use crate::VERSION;
 
@@ -37,7 +37,7 @@ pub async fn migrate(
         raw.set_default("environment", "development");
         raw.set("database_url", format!("sqlite:{}", folder.display()));
     }
-    let settings = Settings::parse(&raw, Role::Migrate)?;
+    let settings = Settings::parse(&raw, ProcessKind::Migrate)?;
     if is_dry_run {
         for tables in TABLES {
             println!("{}", plan(&settings.database_url, &tables).await?);

@@ -6,21 +6,24 @@ use db::migration::MigrationError;
 use kernel::Clock;
 use prometheus::Registry;
 use secrecy::ExposeSecret as _;
-use service::{Infra, Listeners, Management, Module, RawSettings, Role, Settings, Telemetry};
+use service::{
+    Infra, Listeners, Management, Module, ProcessKind, RawSettings, Settings, Telemetry,
+};
 use tokio_util::sync::CancellationToken;
 
 use crate::VERSION;
 
 /// Runs one service until a signal stops it.
-pub async fn serve(role: Role, config: Option<PathBuf>) -> anyhow::Result<()> {
+pub async fn serve(process_kind: ProcessKind, config: Option<PathBuf>) -> anyhow::Result<()> {
     let raw = RawSettings::load(config.as_deref())?;
-    let settings = Settings::parse(&raw, role)?;
+    let settings = Settings::parse(&raw, process_kind)?;
     let telemetry = Telemetry::start(&settings)?;
     let stop = service::stop_on_signal()?;
     let listeners = listeners(&settings, telemetry.registry()).await?;
     let infra = Infra::open(settings, Clock::System, VERSION)?;
-    tracing::info!(service = role.name(), "starting");
-    let outcome = match build_when_ready(role, &infra, &listeners.management, &stop).await? {
+    tracing::info!(service = process_kind.name(), "starting");
+    let outcome = match build_when_ready(process_kind, &infra, &listeners.management, &stop).await?
+    {
         Some(module) => service::run(infra, vec![module], listeners, stop).await,
         None => Ok(()),
     };
@@ -34,13 +37,13 @@ pub async fn serve(role: Role, config: Option<PathBuf>) -> anyhow::Result<()> {
 /// So the database, the migration and the services can start in any order. But if the database refuses the login,
 /// this fails: only a new start reads other settings.
 async fn build_when_ready(
-    role: Role,
+    process_kind: ProcessKind,
     infra: &Infra,
     management: &Management,
     stop: &CancellationToken,
 ) -> anyhow::Result<Option<Module>> {
     while !stop.is_cancelled() {
-        let error = match build(role, infra).await {
+        let error = match build(process_kind, infra).await {
             Ok(module) => return Ok(Some(module)),
             Err(error) => error,
         };
@@ -59,17 +62,17 @@ async fn build_when_ready(
 async fn listeners(settings: &Settings, registry: Registry) -> anyhow::Result<Listeners> {
     let management = Listeners::bind(settings.management_listen).await?;
     let management = Management::start(management, registry);
-    let modules = match settings.role {
+    let modules = match settings.process_kind {
         // The mailer serves no calls: it only consumes events from the bus.
-        Role::Mailer => Vec::new(),
-        role => vec![(role.name(), Listeners::bind(settings.listen).await?)],
+        ProcessKind::Mailer => Vec::new(),
+        process_kind => vec![(process_kind.name(), Listeners::bind(settings.listen).await?)],
     };
     Ok(Listeners { modules, management })
 }
 
-async fn build(role: Role, infra: &Infra) -> anyhow::Result<Module> {
-    match role {
-        Role::Identity => {
+async fn build(process_kind: ProcessKind, infra: &Infra) -> anyhow::Result<Module> {
+    match process_kind {
+        ProcessKind::Identity => {
             let (module, owner) = identity::build(infra).await?;
             if let Some(password) = owner.generated_password {
                 println!("The platform owner is {}", owner.email);
@@ -80,11 +83,13 @@ async fn build(role: Role, infra: &Infra) -> anyhow::Result<Module> {
             }
             Ok(module)
         }
-        Role::Organisation => organisation::build(infra).await,
-        Role::Notification => notification::build(infra).await,
-        Role::Mailer => mailer::build(infra),
-        Role::Gateway => gateway::build(infra),
-        Role::Keycloak => keycloak::build(infra),
-        Role::AllInOne | Role::Migrate => anyhow::bail!("{} is not one service", role.name()),
+        ProcessKind::Organisation => organisation::build(infra).await,
+        ProcessKind::Notification => notification::build(infra).await,
+        ProcessKind::Mailer => mailer::build(infra),
+        ProcessKind::Gateway => gateway::build(infra),
+        ProcessKind::Keycloak => keycloak::build(infra),
+        ProcessKind::AllInOne | ProcessKind::Migrate => {
+            anyhow::bail!("{} is not one service", role.name())
+        }
     }
 }

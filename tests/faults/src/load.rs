@@ -96,7 +96,7 @@ pub struct Load {
 }
 
 /// How long a failed call is repeated, with the same `Idempotency-Key`.
-const PATIENCE: Duration = Duration::from_secs(90);
+const RETRY_TIMEOUT: Duration = Duration::from_secs(90);
 /// The pause before the first repetition. It doubles each time, up to `LONGEST_PAUSE`.
 const PAUSE: Duration = Duration::from_millis(250);
 const LONGEST_PAUSE: Duration = Duration::from_secs(4);
@@ -227,7 +227,7 @@ impl Inviter {
         let body = json!({ "email": email, "role": "user" });
         let (key, begun) = (id.to_string(), Instant::now());
         let mut pause = PAUSE;
-        while begun.elapsed() < PATIENCE {
+        while begun.elapsed() < RETRY_TIMEOUT {
             match self.post(&path, Some(&key), &body).await {
                 Ok((201, _)) => {
                     ledger.lock().insert(email, Some(Instant::now()));

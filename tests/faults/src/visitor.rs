@@ -25,7 +25,7 @@ pub struct Visitor {
 }
 
 /// How long a visitor waits for a response.
-const PATIENCE: Duration = Duration::from_secs(10);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(10);
 /// The most invitees who enrol during one fault.
 const ENROLMENTS: usize = 60;
 
@@ -33,7 +33,7 @@ impl Visitor {
     /// Starts the visits, which may fail. Invitees whose mail has arrived enrol.
     pub fn start(scene: &Scene) -> Self {
         let visit = Visit {
-            http: reqwest::Client::builder().timeout(PATIENCE).build().expect("a client"),
+            http: reqwest::Client::builder().timeout(RESPONSE_TIMEOUT).build().expect("a client"),
             gateway: scene.platform.http.clone(),
             notification: scene.platform.notification(),
             organisation: scene.organisation.clone(),
@@ -101,7 +101,7 @@ impl Visit {
         let organisation_id = self.organisation.clone();
         let request = ListDeliveriesRequest { organisation_id, ..Default::default() };
         let mut request = with_token(answer["access_token"].as_str()?, request);
-        request.set_timeout(PATIENCE);
+        request.set_timeout(RESPONSE_TIMEOUT);
         let mut client = DeliveryServiceClient::new(self.notification.clone());
         client.list_deliveries(request).await.is_ok().then_some(())
     }

@@ -22,7 +22,8 @@ use super::{
     within,
 };
 use crate::{
-    DeadLetter, DeadLetterHandler, FailureReason, Handler, Message, PublishError, Queue, Refusal,
+    DeadLetter, DeadLetterHandler, FailureReason, Handler, HandlerError, Message, PublishError,
+    Queue,
 };
 
 /// The number of dead letters that are stored at once.
@@ -217,36 +218,36 @@ impl RabbitMq {
     }
 
     /// Returns a refused message addressed to the delay queue of its next step, or to the dead letters.
-    fn readdress(&self, queue: &Queue, message: Message, refusal: &Refusal) -> Outgoing {
+    fn readdress(&self, queue: &Queue, message: Message, refusal: &HandlerError) -> Outgoing {
         let attempt = refusal.attempt(&message);
         let (step, reason) = match refusal {
-            Refusal::Retry(_) | Refusal::Counted(..) => {
+            HandlerError::Retry(_) | HandlerError::RetryAttempt(..) => {
                 let min_pause = self.steps.at_least(refusal.min_pause());
                 (
                     self.steps.after(attempt).map(|step| step.max(min_pause)),
                     FailureReason::Exhausted,
                 )
             }
-            Refusal::Later(pause, _) => {
+            HandlerError::Defer(pause, _) => {
                 (Some(self.steps.longest_within(*pause)), FailureReason::Exhausted)
             }
-            Refusal::Reject(_) => (None, FailureReason::Rejected),
+            HandlerError::Reject(_) => (None, FailureReason::Rejected),
         };
         let target = step.map(|step| topology::delay_queue(queue.name, step));
         let (name, to) = (label(&message), target.as_deref().unwrap_or(DEAD_LETTERS));
         tracing::warn!(queue = queue.name, message = name, %refusal, target = to, "refused");
         // In a dead letter, `attempt` is the number of attempts made. In a retry it is the number of the next
         // attempt.
-        let is_attempt = step.is_some() && !matches!(refusal, Refusal::Later(..));
+        let is_attempt = step.is_some() && !matches!(refusal, HandlerError::Defer(..));
         let attempt = attempt.saturating_add(u32::from(is_attempt));
         let next = Message { attempt, ..message };
         if let Some(target) = target {
             return Outgoing::delayed(target, next);
         }
-        let (Refusal::Retry(error)
-        | Refusal::Counted(.., error)
-        | Refusal::Later(_, error)
-        | Refusal::Reject(error)) = refusal;
+        let (HandlerError::Retry(error)
+        | HandlerError::RetryAttempt(.., error)
+        | HandlerError::Defer(_, error)
+        | HandlerError::Reject(error)) = refusal;
         let failure = Failure { queue: queue.name.to_owned(), reason, error: error.clone() };
         Outgoing::dead(publish::properties(&next), next.payload, &failure)
     }

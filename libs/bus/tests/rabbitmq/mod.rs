@@ -73,10 +73,10 @@ async fn a_slow_message_does_not_block_other_messages_after_a_reconnect() {
                 if message.id == slow && !message.redelivered {
                     finish.cancelled().await;
                     has_ended.store(true, Ordering::SeqCst);
-                    return Err(Refusal::Retry("too late".to_owned()));
+                    return Err(HandlerError::Retry("too late".to_owned()));
                 }
                 match message.id == refused && message.attempt == 1 {
-                    true => Err(Refusal::Retry("not yet".to_owned())),
+                    true => Err(HandlerError::Retry("not yet".to_owned())),
                     false => Ok(()),
                 }
             })
@@ -266,7 +266,7 @@ async fn a_retry_that_the_broker_does_not_accept_delays_no_other_message() {
             seen.note(&message);
             let refuses = message.id == poison && message.attempt == 1;
             Box::pin(async move {
-                if refuses { Err(Refusal::Retry("not yet".to_owned())) } else { Ok(()) }
+                if refuses { Err(HandlerError::Retry("not yet".to_owned())) } else { Ok(()) }
             })
         })
     };
@@ -299,7 +299,7 @@ async fn a_refused_message_is_held_while_its_delay_queue_is_missing() {
             seen.note(&message);
             let refuses = message.id == sent && message.attempt == 1;
             Box::pin(async move {
-                if refuses { Err(Refusal::Retry("not yet".to_owned())) } else { Ok(()) }
+                if refuses { Err(HandlerError::Retry("not yet".to_owned())) } else { Ok(()) }
             })
         })
     };
@@ -331,7 +331,7 @@ async fn a_dead_letter_is_held_while_it_cannot_be_stored() {
     };
     tokio::spawn(bus.keep_dead_letters(keeper, CancellationToken::new()));
     let handler: Handler =
-        Arc::new(|_| Box::pin(async { Err(Refusal::Reject("never".to_owned())) }));
+        Arc::new(|_| Box::pin(async { Err(HandlerError::Reject("never".to_owned())) }));
     let _running = RunningConsumer::start(&bus, LEFT, handler);
     let sent = message("test.created.v1");
     publish(&bus, &sent).await;
@@ -509,7 +509,7 @@ async fn the_depth_of_a_queue_includes_its_refused_messages() {
     let bus = Bus::open(&BusUrl::RabbitMq(host.url.clone()), None, long);
     assert_eq!(bus.depth(LEFT.name).await, None, "there is no such queue yet");
     let handler: Handler =
-        Arc::new(|_| Box::pin(async { Err(Refusal::Retry("not yet".to_owned())) }));
+        Arc::new(|_| Box::pin(async { Err(HandlerError::Retry("not yet".to_owned())) }));
     let _running = RunningConsumer::start(&bus, LEFT, handler);
     publish(&bus, &message("test.created.v1")).await;
     let expected = QueueDepth { messages: 1, ready: 0, consumers: 1 };
@@ -529,7 +529,7 @@ async fn a_message_waits_as_long_as_its_consumer_asks() {
     let bus = open(&[10, 20, 30]);
     let handler: Handler = Arc::new(|message| {
         let pause = Some(Duration::from_secs(60 * 15));
-        Box::pin(async move { Err(Refusal::retry(&message, pause, "busy".to_owned())) })
+        Box::pin(async move { Err(HandlerError::retry(&message, pause, "busy".to_owned())) })
     });
     let _running = RunningConsumer::start(&bus, LEFT, handler);
     publish(&bus, &message("test.created.v1")).await;

@@ -2,7 +2,7 @@
 
 use db::{Connection, Database, DatabaseUrl};
 use sea_orm::{ConnectionTrait as _, DbBackend, Statement};
-use testkit::{Bench, proxy::Proxy, servers::postgres};
+use testkit::{TestInfra, proxy::Proxy, servers::postgres};
 
 async fn connect(url: &str, pool: u32) -> Database {
     Database::connect(&DatabaseUrl::parse(url).unwrap(), "test", pool).await.unwrap()
@@ -75,10 +75,10 @@ async fn of_several_hosts_only_a_writable_one_is_used() {
 /// When another server takes over, all connections close in this way.
 #[tokio::test]
 async fn a_connection_that_the_server_has_closed_is_replaced() {
-    let bench = Bench::postgres().await;
-    let database = bench.infra.database("test").await.unwrap();
+    let test_infra = TestInfra::postgres().await;
+    let database = test_infra.infra.database("test").await.unwrap();
     database.ping().await.unwrap();
-    let other = bench.infra.database("other").await.unwrap();
+    let other = test_infra.infra.database("other").await.unwrap();
     let close = "SELECT pg_terminate_backend(pid, 10000) FROM pg_stat_activity
         WHERE datname = current_database() AND application_name = 'usher-test'";
     other.read().execute_unprepared(close).await.unwrap();
@@ -90,9 +90,9 @@ async fn a_connection_that_the_server_has_closed_is_replaced() {
 /// A name can lead to another server while connections to the old one stay open.
 #[tokio::test]
 async fn after_a_failover_writes_go_to_the_new_primary() {
-    let bench = Bench::postgres().await;
-    bench.tables("CREATE TABLE notes (id integer)").await.close().await;
-    let url = &bench.infra.settings.database_url;
+    let test_infra = TestInfra::postgres().await;
+    test_infra.tables("CREATE TABLE notes (id integer)").await.close().await;
+    let url = &test_infra.infra.settings.database_url;
     let database = db::Database::connect(url, "test", 1).await.unwrap();
     let write = async || {
         let tx = database.begin().await.unwrap();

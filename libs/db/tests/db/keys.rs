@@ -3,18 +3,20 @@
 use db::{by_keys, inbox};
 use kernel::Uuid;
 use sea_orm::{ConnectionTrait as _, QueryTrait as _};
-use testkit::Bench;
+use testkit::TestInfra;
 
 testkit::on_both_databases!(each_row_with_a_whole_key_is_found_once);
 
 const KEY: [inbox::Column; 2] = [inbox::Column::Consumer, inbox::Column::EventId];
 
-async fn each_row_with_a_whole_key_is_found_once(bench: Bench) {
-    let database = bench.tables("").await;
+async fn each_row_with_a_whole_key_is_found_once(test_infra: TestInfra) {
+    let database = test_infra.tables("").await;
     let [one, two] = [1, 2].map(Uuid::from_u128);
     let tx = database.begin().await.unwrap();
     for consumer in ["a", "b"] {
-        inbox::claim_all(&tx, consumer, [one, two].into(), bench.infra.clock.now()).await.unwrap();
+        inbox::claim_all(&tx, consumer, [one, two].into(), test_infra.infra.clock.now())
+            .await
+            .unwrap();
     }
     tx.commit().await.unwrap();
     let find = async |keys: &[(&str, Uuid)]| {
@@ -31,8 +33,8 @@ async fn each_row_with_a_whole_key_is_found_once(bench: Bench) {
 
 #[tokio::test]
 async fn many_keys_do_not_make_postgres_read_a_young_table() {
-    let bench = Bench::postgres().await;
-    let database = bench.tables("").await;
+    let test_infra = TestInfra::postgres().await;
+    let database = test_infra.tables("").await;
     let connection = database.read();
     let keys = (0..100).map(|number| ("a", Uuid::from_u128(number)));
     let query = by_keys::<inbox::Entity, _>(connection, &KEY, keys);

@@ -9,7 +9,7 @@ use db::{
     },
 };
 use sea_orm::{ConnectionTrait as _, DbBackend, Statement};
-use testkit::{Bench, eventually, race, until_waiting};
+use testkit::{TestInfra, eventually, race, until_waiting};
 
 testkit::on_both_databases!(
     one_of_many_simultaneous_migrations_creates_the_tables,
@@ -83,44 +83,46 @@ async fn schema(database: &Database) -> BTreeSet<String> {
 }
 
 /// Creates the tables of the first format, with a note of two lines.
-async fn with_a_note(bench: &Bench) -> Database {
-    bench.infra.migrate(&OLD).await.unwrap();
-    let database = bench.infra.tables(&OLD).await.unwrap();
+async fn with_a_note(test_infra: &TestInfra) -> Database {
+    test_infra.infra.migrate(&OLD).await.unwrap();
+    let database = test_infra.infra.tables(&OLD).await.unwrap();
     execute(&database, "INSERT INTO notes VALUES (1, 'new')").await;
     execute(&database, "INSERT INTO lines VALUES (1, 'one'), (1, 'two')").await;
     database
 }
 
-async fn one_of_many_simultaneous_migrations_creates_the_tables(bench: Bench) {
+async fn one_of_many_simultaneous_migrations_creates_the_tables(test_infra: TestInfra) {
     let made = race(4, |_| {
-        let infra = bench.infra.clone();
+        let infra = test_infra.infra.clone();
         async move { infra.migrate(&NEW).await.unwrap() }
     });
     let created = made.await.into_iter().filter(|migration| migration.from.is_none());
     assert_eq!(created.count(), 1);
-    bench.infra.tables(&NEW).await.unwrap();
+    test_infra.infra.tables(&NEW).await.unwrap();
 }
 
 #[tokio::test]
 async fn a_migration_waits_while_another_process_prepares_the_new_file() {
     use sqlx::{ConnectOptions as _, Connection as _, sqlite::SqliteConnectOptions};
-    let bench = Bench::sqlite().await;
-    let DatabaseUrl::Sqlite(folder) = &bench.infra.settings.database_url else { unreachable!() };
+    let test_infra = TestInfra::sqlite().await;
+    let DatabaseUrl::Sqlite(folder) = &test_infra.infra.settings.database_url else {
+        unreachable!()
+    };
     let file = SqliteConnectOptions::new().filename(folder.join("test.db"));
     let mut other = file.create_if_missing(true).connect().await.unwrap();
     let tx = other.begin_with("BEGIN IMMEDIATE").await.unwrap();
-    let mut migration = std::pin::pin!(bench.infra.migrate(&NEW));
+    let mut migration = std::pin::pin!(test_infra.infra.migrate(&NEW));
     let early = tokio::time::timeout(std::time::Duration::from_millis(300), &mut migration).await;
     assert!(early.is_err(), "{early:?}");
     tx.rollback().await.unwrap();
     assert_eq!(migration.await.unwrap().from, None);
 }
 
-async fn one_of_many_simultaneous_migrations_takes_a_step(bench: Bench) {
-    let database = with_a_note(&bench).await;
+async fn one_of_many_simultaneous_migrations_takes_a_step(test_infra: TestInfra) {
+    let database = with_a_note(&test_infra).await;
     database.close().await;
     let made = race(4, |_| {
-        let infra = bench.infra.clone();
+        let infra = test_infra.infra.clone();
         async move { infra.migrate(&NEW).await.unwrap() }
     });
     let made = made.await;
@@ -132,60 +134,60 @@ async fn one_of_many_simultaneous_migrations_takes_a_step(bench: Bench) {
     }
 }
 
-async fn a_step_keeps_the_rows_and_old_programs_go_on(bench: Bench) {
-    let old = with_a_note(&bench).await;
-    let outdated = bench.infra.tables(&NEW).await.map(|_| ()).unwrap_err().to_string();
+async fn a_step_keeps_the_rows_and_old_programs_go_on(test_infra: TestInfra) {
+    let old = with_a_note(&test_infra).await;
+    let outdated = test_infra.infra.tables(&NEW).await.map(|_| ()).unwrap_err().to_string();
     assert!(outdated.contains("run `usher migrate`"), "{outdated}");
 
-    let migration = bench.infra.migrate(&NEW).await.unwrap();
+    let migration = test_infra.infra.migrate(&NEW).await.unwrap();
     assert_eq!((migration.from, migration.to), (Some(1), 2));
-    let new = bench.infra.tables(&NEW).await.unwrap();
+    let new = test_infra.infra.tables(&NEW).await.unwrap();
     execute(&new, "INSERT INTO notes VALUES (2, 'newer')").await;
     assert_eq!(count(&new, "lines").await, 2);
 
     // The old program works on, and a restart finds the tables as it knows them.
     execute(&old, "INSERT INTO lines VALUES (2, 'three')").await;
     check(&old, &OLD).await.unwrap();
-    let again = bench.infra.migrate(&OLD).await.unwrap();
+    let again = test_infra.infra.migrate(&OLD).await.unwrap();
     assert_eq!((again.from, again.to), (Some(2), 2));
     // References are still checked.
     let unknown = "INSERT INTO lines VALUES (3, 'four')";
     new.write().execute_unprepared(unknown).await.unwrap_err();
 }
 
-async fn a_program_refuses_tables_that_it_cannot_read(bench: Bench) {
-    let url = bench.infra.settings.database_url.clone();
+async fn a_program_refuses_tables_that_it_cannot_read(test_infra: TestInfra) {
+    let url = test_infra.infra.settings.database_url.clone();
     migrate(&url, &NEWEST, "3.1.4+1a2b3c4").await.unwrap();
     for refused in [
-        bench.infra.migrate(&NEW).await.unwrap_err().to_string(),
-        bench.infra.tables(&OLD).await.map(|_| ()).unwrap_err().to_string(),
+        test_infra.infra.migrate(&NEW).await.unwrap_err().to_string(),
+        test_infra.infra.tables(&OLD).await.map(|_| ()).unwrap_err().to_string(),
     ] {
         assert!(refused.contains("install Usher 3.1.4+1a2b3c4 or later"), "{refused}");
     }
 }
 
-async fn tables_of_an_unreleased_version_are_refused_and_kept(bench: Bench) {
-    let database = with_a_note(&bench).await;
+async fn tables_of_an_unreleased_version_are_refused_and_kept(test_infra: TestInfra) {
+    let database = with_a_note(&test_infra).await;
     let other = Tables::new("test", "CREATE TABLE notes (id integer)");
-    let refused = bench.infra.migrate(&other).await.unwrap_err();
+    let refused = test_infra.infra.migrate(&other).await.unwrap_err();
     assert!(matches!(refused, MigrationError::Unreleased { .. }), "{refused:?}");
 
     // The step was rewritten after somebody had tried it.
-    bench.infra.migrate(&NEW).await.unwrap();
+    test_infra.infra.migrate(&NEW).await.unwrap();
     let rewritten = Step { sql: "CREATE INDEX lines_text ON lines (text);", ..SECOND };
     let rewritten = Tables { steps: Box::leak(Box::new([rewritten])), ..OLD };
-    let refused = bench.infra.migrate(&rewritten).await.unwrap_err();
+    let refused = test_infra.infra.migrate(&rewritten).await.unwrap_err();
     assert!(matches!(refused, MigrationError::Unreleased { .. }), "{refused:?}");
 
     // These tables are not from any migration.
     execute(&database, "DROP TABLE migrations").await;
-    let refused = bench.infra.migrate(&NEW).await.unwrap_err();
+    let refused = test_infra.infra.migrate(&NEW).await.unwrap_err();
     assert!(matches!(refused, MigrationError::Unreleased { .. }), "{refused:?}");
     assert_eq!(count(&database, "lines").await, 2);
 }
 
-async fn a_step_that_fails_after_any_statement_changes_nothing(bench: Bench) {
-    let database = with_a_note(&bench).await;
+async fn a_step_that_fails_after_any_statement_changes_nothing(test_infra: TestInfra) {
+    let database = with_a_note(&test_infra).await;
     let before = schema(&database).await;
     let of_engine = match database.read().get_database_backend() {
         DbBackend::Postgres => SECOND.postgres,
@@ -198,7 +200,7 @@ async fn a_step_that_fails_after_any_statement_changes_nothing(bench: Bench) {
         let sql = Box::leak(format!("{applied} SELECT 1 FROM nowhere;").into_boxed_str());
         let broken = Step { sql, postgres: "", sqlite: "", ..SECOND };
         let broken = Tables { steps: Box::leak(Box::new([broken])), ..OLD };
-        let error = bench.infra.migrate(&broken).await.unwrap_err().to_string();
+        let error = test_infra.infra.migrate(&broken).await.unwrap_err().to_string();
         assert!(error.contains("nowhere"), "{error}");
         assert_eq!(schema(&database).await, before, "after {applied}");
         assert_eq!(count(&database, "lines").await, 2);
@@ -206,31 +208,31 @@ async fn a_step_that_fails_after_any_statement_changes_nothing(bench: Bench) {
     }
 }
 
-async fn a_dry_run_changes_nothing(bench: Bench) {
-    let url = &bench.infra.settings.database_url;
+async fn a_dry_run_changes_nothing(test_infra: TestInfra) {
+    let url = &test_infra.infra.settings.database_url;
     let text = plan(url, &NEW).await.unwrap().to_string();
     assert_eq!(text, "test: the tables would be created, in format 2");
-    with_a_note(&bench).await;
+    with_a_note(&test_infra).await;
     let text = plan(url, &NEW).await.unwrap().to_string();
     assert_eq!(text, "test: the tables would be upgraded from format 1 to 2");
     assert_eq!(plan(url, &OLD).await.unwrap().to_string(), "test: up to date, in format 1");
 }
 
-async fn a_table_without_rows_is_empty(bench: Bench) {
-    let url = &bench.infra.settings.database_url;
+async fn a_table_without_rows_is_empty(test_infra: TestInfra) {
+    let url = &test_infra.infra.settings.database_url;
     assert!(!has_rows(url, "test", "notes").await.unwrap());
-    bench.infra.migrate(&OLD).await.unwrap();
+    test_infra.infra.migrate(&OLD).await.unwrap();
     assert!(!has_rows(url, "test", "notes").await.unwrap());
-    with_a_note(&bench).await;
+    with_a_note(&test_infra).await;
     assert!(has_rows(url, "test", "notes").await.unwrap());
 }
 
 #[tokio::test]
 async fn an_error_names_the_file_and_its_reason_once() {
-    let bench = Bench::sqlite().await;
-    let broken = bench.folder().join("test.db");
+    let test_infra = TestInfra::sqlite().await;
+    let broken = test_infra.folder().join("test.db");
     std::fs::write(&broken, "no database, but a text").unwrap();
-    let url = DatabaseUrl::Sqlite(bench.folder());
+    let url = DatabaseUrl::Sqlite(test_infra.folder());
     let expected = format!("{}: file is not a database", broken.display());
     let errors =
         [plan(&url, &OLD).await.unwrap_err(), migrate(&url, &OLD, "0.2.0").await.unwrap_err()];
@@ -247,13 +249,13 @@ async fn an_error_names_the_file_and_its_reason_once() {
 #[tokio::test]
 async fn an_embedded_database_is_copied_before_a_step() {
     use std::os::unix::fs::PermissionsExt as _;
-    let bench = Bench::sqlite().await;
-    let database = with_a_note(&bench).await;
-    let first = bench.infra.migrate(&NEW).await.unwrap().kept;
+    let test_infra = TestInfra::sqlite().await;
+    let database = with_a_note(&test_infra).await;
+    let first = test_infra.infra.migrate(&NEW).await.unwrap().kept;
     let Some(Kept::File(first)) = first else { panic!("{first:?}") };
     assert_eq!(std::fs::metadata(&first).unwrap().permissions().mode() & 0o777, 0o600);
     // It works like the original.
-    let elsewhere = bench.folder().join("elsewhere");
+    let elsewhere = test_infra.folder().join("elsewhere");
     std::fs::create_dir(&elsewhere).unwrap();
     std::fs::copy(&first, elsewhere.join("test.db")).unwrap();
     let copy = Database::connect(&DatabaseUrl::Sqlite(elsewhere), "test", 1).await.unwrap();
@@ -263,11 +265,12 @@ async fn an_embedded_database_is_copied_before_a_step() {
 
     let failing = Step { sql: "SELECT 1 FROM nowhere", ..THIRD };
     let failing = Tables { steps: Box::leak(Box::new([SECOND, failing])), ..OLD };
-    bench.infra.migrate(&failing).await.unwrap_err();
+    test_infra.infra.migrate(&failing).await.unwrap_err();
     assert!(first.exists());
-    let second = bench.infra.migrate(&NEWEST).await.unwrap().kept;
+    let second = test_infra.infra.migrate(&NEWEST).await.unwrap().kept;
     assert!(!first.exists());
-    let copies = std::fs::read_dir(bench.folder()).unwrap().flatten().map(|entry| entry.path());
+    let copies =
+        std::fs::read_dir(test_infra.folder()).unwrap().flatten().map(|entry| entry.path());
     let copies: Vec<_> =
         copies.filter(|path| path.to_string_lossy().contains("-format-")).collect();
     assert_eq!(second, Some(Kept::File(copies[0].clone())));
@@ -277,11 +280,11 @@ async fn an_embedded_database_is_copied_before_a_step() {
 /// Without the time limit, everybody would wait until the long transaction has ended.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn others_go_on_while_a_step_waits_for_a_lock() {
-    let bench = Bench::postgres().await;
-    let database = with_a_note(&bench).await;
+    let test_infra = TestInfra::postgres().await;
+    let database = with_a_note(&test_infra).await;
     let long = database.begin().await.unwrap();
     long.execute_unprepared("UPDATE notes SET state = 'new'").await.unwrap();
-    let infra = bench.infra.clone();
+    let infra = test_infra.infra.clone();
     let migration = tokio::spawn(async move { infra.migrate(&NEW).await });
     until_waiting(&database, 1).await;
     assert_eq!(count(&database, "notes").await, 1);
@@ -292,8 +295,8 @@ async fn others_go_on_while_a_step_waits_for_a_lock() {
 /// An old program may start after the migration has looked for others.
 #[tokio::test]
 async fn nobody_writes_to_tables_of_format_0_while_they_are_copied() {
-    let bench = Bench::postgres().await;
-    let database = with_a_note(&bench).await;
+    let test_infra = TestInfra::postgres().await;
+    let database = with_a_note(&test_infra).await;
     execute(&database, "CREATE TABLE seaql_migrations AS SELECT 1 AS version").await;
     database.close().await;
     let fill: Fill = |tx| {
@@ -308,10 +311,11 @@ async fn nobody_writes_to_tables_of_format_0_while_they_are_copied() {
     };
     let tables = Tables { format_0: Some(Format0 { migrations: 1, fill }), ..OLD };
     // The server may take a moment to end the closed connections.
-    let migration =
-        eventually("the tables are converted", async || match bench.infra.migrate(&tables).await {
+    let migration = eventually("the tables are converted", async || {
+        match test_infra.infra.migrate(&tables).await {
             Err(MigrationError::InUse { .. }) => None,
             outcome => Some(outcome.unwrap()),
-        });
+        }
+    });
     assert_eq!(migration.await.from, Some(0));
 }

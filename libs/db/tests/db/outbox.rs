@@ -10,7 +10,7 @@ use kernel::{Duration, Time, Uuid};
 use sea_orm::{
     ConnectionTrait as _, DbBackend, QueryOrder as _, QuerySelect as _, QueryTrait as _,
 };
-use testkit::Bench;
+use testkit::TestInfra;
 
 testkit::on_both_databases!(
     events_of_one_subject_leave_one_at_a_time_in_the_order_of_writing,
@@ -26,8 +26,8 @@ testkit::on_both_databases!(
 
 const LEASE: Duration = Duration::seconds(60);
 
-async fn database(bench: &Bench) -> Database {
-    bench.tables("").await
+async fn database(test_infra: &TestInfra) -> Database {
+    test_infra.tables("").await
 }
 
 fn event(&(id, subject): &(u128, u128), at: Time) -> Event {
@@ -61,9 +61,9 @@ async fn finish(database: &Database, id: u128, now: Time) -> bool {
     outbox::finish(database, &[Uuid::from_u128(id)], now).await.unwrap()
 }
 
-async fn finishing_tells_whether_another_claim_is_needed(bench: Bench) {
-    let database = database(&bench).await;
-    let now = bench.infra.clock.now();
+async fn finishing_tells_whether_another_claim_is_needed(test_infra: TestInfra) {
+    let database = database(&test_infra).await;
+    let now = test_infra.infra.clock.now();
     write(&database, &[(1, 7), (2, 7), (3, 8)], now).await;
     assert_eq!(claim(&database, now).await, [1, 3]);
     assert!(finish(&database, 1, now).await, "event 2 has waited for it");
@@ -71,9 +71,9 @@ async fn finishing_tells_whether_another_claim_is_needed(bench: Bench) {
     assert!(!finish(&database, 2, now).await, "event 3 is claimed");
 }
 
-async fn events_of_one_subject_leave_one_at_a_time_in_the_order_of_writing(bench: Bench) {
-    let database = database(&bench).await;
-    let clock = &bench.infra.clock;
+async fn events_of_one_subject_leave_one_at_a_time_in_the_order_of_writing(test_infra: TestInfra) {
+    let database = database(&test_infra).await;
+    let clock = &test_infra.infra.clock;
     // The identifiers do not show the order: they come from processes whose clocks differ.
     write(&database, &[(5, 1), (3, 1), (4, 2), (2, 1)], clock.now()).await;
     assert_eq!(claim(&database, clock.now()).await, [4, 5]);
@@ -81,15 +81,15 @@ async fn events_of_one_subject_leave_one_at_a_time_in_the_order_of_writing(bench
     finish(&database, 5, clock.now()).await;
     assert_eq!(claim(&database, clock.now()).await, [3]);
     // The relay that claimed event 3 has crashed. Event 2 still waits for event 3 after the lease has ended.
-    bench.clock.advance(LEASE);
+    test_infra.clock.advance(LEASE);
     assert_eq!(claim(&database, clock.now()).await, [3, 4]);
     finish(&database, 3, clock.now()).await;
     assert_eq!(claim(&database, clock.now()).await, [2]);
 }
 
-async fn a_refused_or_dead_event_does_not_hold_up_later_ones(bench: Bench) {
-    let database = database(&bench).await;
-    let clock = &bench.infra.clock;
+async fn a_refused_or_dead_event_does_not_hold_up_later_ones(test_infra: TestInfra) {
+    let database = database(&test_infra).await;
+    let clock = &test_infra.infra.clock;
     write(&database, &[(1, 7), (2, 7), (3, 7)], clock.now()).await;
     assert_eq!(claim(&database, clock.now()).await, [1]);
     let later = clock.now() + Duration::seconds(5);
@@ -99,15 +99,15 @@ async fn a_refused_or_dead_event_does_not_hold_up_later_ones(bench: Bench) {
     assert_eq!(claim(&database, clock.now()).await, [3]);
     let backlog = outbox::backlog(&database).await.unwrap();
     assert_eq!((backlog.waiting, backlog.refused, backlog.dead), (2, 1, 1));
-    bench.clock.advance(Duration::seconds(5));
+    test_infra.clock.advance(Duration::seconds(5));
     let rows = outbox::claim(&database, clock.now(), LEASE, 100).await.unwrap();
     assert_eq!(rows[0].last_error, "nobody listens");
     assert_eq!((rows.len(), rows[0].attempts), (1, 1));
 }
 
-async fn a_stuck_event_leaves_at_once_when_it_is_retried(bench: Bench) {
-    let database = database(&bench).await;
-    let clock = &bench.infra.clock;
+async fn a_stuck_event_leaves_at_once_when_it_is_retried(test_infra: TestInfra) {
+    let database = database(&test_infra).await;
+    let clock = &test_infra.infra.clock;
     write(&database, &[(1, 1), (2, 2), (3, 3)], clock.now()).await;
     assert_eq!(claim(&database, clock.now()).await, [1, 2, 3]);
     let tomorrow = clock.now() + Duration::days(1);
@@ -115,7 +115,7 @@ async fn a_stuck_event_leaves_at_once_when_it_is_retried(bench: Bench) {
     for id in [2, 3] {
         outbox::bury(&database, Uuid::from_u128(id), "it cannot be published").await.unwrap();
     }
-    bench.clock.advance(LEASE);
+    test_infra.clock.advance(LEASE);
     assert_eq!(claim(&database, clock.now()).await, [0_u128; 0]);
     // A retry wakes a relay, just as the writing of the events did.
     let woken = async || {
@@ -136,9 +136,9 @@ async fn a_stuck_event_leaves_at_once_when_it_is_retried(bench: Bench) {
     assert_eq!(outbox::backlog(&database).await.unwrap().dead, 0);
 }
 
-async fn a_restart_releases_claimed_events_but_not_refused_ones(bench: Bench) {
-    let database = database(&bench).await;
-    let now = bench.infra.clock.now();
+async fn a_restart_releases_claimed_events_but_not_refused_ones(test_infra: TestInfra) {
+    let database = database(&test_infra).await;
+    let now = test_infra.infra.clock.now();
     write(&database, &[(1, 1), (2, 2), (3, 3)], now).await;
     assert_eq!(claim(&database, now).await, [1, 2, 3]);
     let step = now + Duration::hours(10);
@@ -151,9 +151,9 @@ async fn a_restart_releases_claimed_events_but_not_refused_ones(bench: Bench) {
     assert_eq!(claim(&database, step).await, [1, 2, 3]);
 }
 
-async fn an_event_that_is_still_in_the_outbox_is_not_written_again(bench: Bench) {
-    let database = database(&bench).await;
-    let now = bench.infra.clock.now();
+async fn an_event_that_is_still_in_the_outbox_is_not_written_again(test_infra: TestInfra) {
+    let database = database(&test_infra).await;
+    let now = test_infra.infra.clock.now();
     write(&database, &[(1, 1)], now).await;
     let again = async || {
         let tx = database.begin().await.unwrap();
@@ -164,14 +164,14 @@ async fn an_event_that_is_still_in_the_outbox_is_not_written_again(bench: Bench)
         is_written
     };
     assert!(!again().await);
-    finish(&database, 1, bench.infra.clock.now()).await;
+    finish(&database, 1, test_infra.infra.clock.now()).await;
     assert!(again().await);
     assert_eq!(claim(&database, now).await, [1]);
 }
 
-async fn relays_share_the_work(bench: Bench) {
-    let database = database(&bench).await;
-    let now = bench.infra.clock.now();
+async fn relays_share_the_work(test_infra: TestInfra) {
+    let database = database(&test_infra).await;
+    let now = test_infra.infra.clock.now();
     let events: Vec<_> = (1..=400).map(|id| (id, id % 40)).collect();
     write(&database, &events, now).await;
     // Neither relay continues before both have claimed.
@@ -199,8 +199,8 @@ async fn relays_share_the_work(bench: Bench) {
 }
 
 /// The plan is good even if the planner believes that the table is empty.
-async fn a_claim_reads_only_the_events_that_it_takes(bench: Bench) {
-    let database = database(&bench).await;
+async fn a_claim_reads_only_the_events_that_it_takes(test_infra: TestInfra) {
+    let database = database(&test_infra).await;
     database.write().execute_unprepared("ANALYZE outbox").await.unwrap();
     let tx = database.begin().await.unwrap();
     let (words, column) = match tx.get_database_backend() {
@@ -210,7 +210,7 @@ async fn a_claim_reads_only_the_events_that_it_takes(bench: Bench) {
             ("EXPLAIN", 0)
         }
     };
-    let now = bench.infra.clock.now();
+    let now = test_infra.infra.clock.now();
     let query = outbox::due(&database, now).order_by_asc(Column::AvailableAt);
     let query = query.order_by_asc(Column::Id).limit(500);
     let mut explain = query.build(tx.get_database_backend());
@@ -228,9 +228,9 @@ async fn a_claim_reads_only_the_events_that_it_takes(bench: Bench) {
     assert!(is_looked_up.iter().any(|it| plan.contains(it)), "{plan}");
 }
 
-async fn an_event_counts_once_its_transaction_has_committed(bench: Bench) {
-    let database = database(&bench).await;
-    let now = bench.infra.clock.now();
+async fn an_event_counts_once_its_transaction_has_committed(test_infra: TestInfra) {
+    let database = database(&test_infra).await;
+    let now = test_infra.infra.clock.now();
     let tx = database.begin().await.unwrap();
     outbox::insert(&tx, vec![event(&(1, 1), now)]).await.unwrap();
     drop(tx);

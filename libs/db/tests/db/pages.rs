@@ -6,7 +6,7 @@ use sea_orm::{
     ActiveModelTrait as _, ActiveValue::Set, ColumnTrait as _, Condition, ConnectionTrait as _,
     DbBackend, EntityTrait as _, QueryFilter as _, QueryTrait as _, Select,
 };
-use testkit::Bench;
+use testkit::TestInfra;
 
 testkit::on_both_databases!(
     every_order_has_every_row_once,
@@ -43,12 +43,12 @@ const PEOPLE: &str = "
 const NAMES: [&str; 9] = ["zoe", "Ada", "ada", "ÁDA", "Zürich", "bo b", "bob", "Ωmega", "\0"];
 
 /// Creates the people, alternately in two groups. Returns them in the order of creation.
-async fn people(bench: &Bench) -> (Database, Vec<person::Model>) {
-    let database = bench.tables(PEOPLE).await;
+async fn people(test_infra: &TestInfra) -> (Database, Vec<person::Model>) {
+    let database = test_infra.tables(PEOPLE).await;
     let mut people = Vec::new();
     for (name, group) in NAMES.iter().zip([0, 1].into_iter().cycle()) {
         let row = person::ActiveModel {
-            id: Set(bench.infra.clock.new_id()),
+            id: Set(test_infra.infra.clock.new_id()),
             group: Set(group),
             name: Set(fold(name).into_bytes()),
         };
@@ -86,8 +86,8 @@ fn in_order(order_by: &str, mut people: Vec<person::Model>) -> Vec<person::Model
 
 const ORDERS: [&str; 4] = ["", "created_at desc", "name", "name desc"];
 
-async fn every_order_has_every_row_once(bench: Bench) {
-    let (database, people) = people(&bench).await;
+async fn every_order_has_every_row_once(test_infra: TestInfra) {
+    let (database, people) = people(&test_infra).await;
     for order in ORDERS {
         let (mut seen, mut token) = (Vec::new(), String::new());
         loop {
@@ -104,8 +104,8 @@ async fn every_order_has_every_row_once(bench: Bench) {
     }
 }
 
-async fn rows_of_two_queries_are_merged_into_one_list(bench: Bench) {
-    let (database, people) = people(&bench).await;
+async fn rows_of_two_queries_are_merged_into_one_list(test_infra: TestInfra) {
+    let (database, people) = people(&test_infra).await;
     for order in ORDERS {
         let (mut seen, mut token) = (Vec::new(), String::new());
         loop {
@@ -125,8 +125,8 @@ async fn rows_of_two_queries_are_merged_into_one_list(bench: Bench) {
     }
 }
 
-async fn a_page_is_found_by_an_index(bench: Bench) {
-    let (database, people) = people(&bench).await;
+async fn a_page_is_found_by_an_index(test_infra: TestInfra) {
+    let (database, people) = people(&test_infra).await;
     for order in ["name", "name desc"] {
         let first = page(order, "").cut_ordered(people.clone(), place);
         let tx = database.begin().await.unwrap();

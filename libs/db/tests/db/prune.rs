@@ -3,16 +3,16 @@
 use db::inbox::{ActiveModel, Column, Entity};
 use kernel::Uuid;
 use sea_orm::{ActiveValue::Set, ColumnTrait as _, EntityTrait as _, QueryFilter as _};
-use testkit::Bench;
+use testkit::TestInfra;
 
 testkit::on_both_databases!(all_rows_of_the_query_are_deleted_and_no_others);
 
-async fn all_rows_of_the_query_are_deleted_and_no_others(bench: Bench) {
-    let database = bench.tables("").await;
+async fn all_rows_of_the_query_are_deleted_and_no_others(test_infra: TestInfra) {
+    let database = test_infra.tables("").await;
     let handled = |n: u128| ActiveModel {
         consumer: Set("test".to_owned()),
         event_id: Set(Uuid::from_u128(n)),
-        handled_at: Set(bench.infra.clock.now()),
+        handled_at: Set(test_infra.infra.clock.now()),
     };
     // More rows than two statements delete.
     let rows = Entity::insert_many((0..2_100).map(handled));

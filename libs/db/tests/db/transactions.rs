@@ -1,7 +1,7 @@
 //! Transactions that are abandoned, on both databases.
 
 use sea_orm::{ConnectionTrait as _, Statement};
-use testkit::{Bench, race};
+use testkit::{TestInfra, race};
 use tokio::task::yield_now;
 
 testkit::on_both_databases!(
@@ -10,8 +10,8 @@ testkit::on_both_databases!(
 );
 
 /// The caller is a client that stops waiting, or a call that has run out of time.
-async fn a_caller_that_goes_away_leaves_no_open_transaction(bench: Bench) {
-    let database = bench.tables("CREATE TABLE notes (id integer)").await;
+async fn a_caller_that_goes_away_leaves_no_open_transaction(test_infra: TestInfra) {
+    let database = test_infra.tables("CREATE TABLE notes (id integer)").await;
     let mut dropped = 0;
     for id in 0..100 {
         // Each transaction gets a little further before its time is up.
@@ -29,7 +29,7 @@ async fn a_caller_that_goes_away_leaves_no_open_transaction(bench: Bench) {
     }
     assert!(dropped > 0, "all transactions had begun");
 
-    let neighbour = bench.infra.database("test").await.unwrap();
+    let neighbour = test_infra.infra.database("test").await.unwrap();
     let backend = neighbour.read().get_database_backend();
     let count = Statement::from_string(backend, "SELECT COUNT(*) FROM notes");
     let count = neighbour.read().query_one_raw(count).await.unwrap().unwrap();
@@ -37,8 +37,8 @@ async fn a_caller_that_goes_away_leaves_no_open_transaction(bench: Bench) {
 }
 
 /// A caller can go away while its rows arrive. The connection must not keep the state of that time for the next read.
-async fn a_read_sees_everything_that_was_committed_before(bench: Bench) {
-    let database = bench.tables("CREATE TABLE notes (id integer)").await;
+async fn a_read_sees_everything_that_was_committed_before(test_infra: TestInfra) {
+    let database = test_infra.tables("CREATE TABLE notes (id integer)").await;
     let backend = database.read().get_database_backend();
     let rows: Vec<_> = (0..500).map(|id| format!("({id})")).collect();
     let fill = format!("INSERT INTO notes VALUES {}", rows.join(", "));

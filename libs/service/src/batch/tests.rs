@@ -45,18 +45,18 @@ impl Batched for Double {
     type Answer = u32;
     const MAX_CALLS: usize = 3;
 
-    async fn alone(self, gate: &Gate) -> u32 {
+    async fn run_one(self, gate: &Gate) -> u32 {
         gate.pass(vec![self.0]).await;
         self.0 * 2
     }
 
-    async fn together(calls: Vec<Self>, gate: &Gate) -> anyhow::Result<Vec<Option<u32>>> {
+    async fn run_batch(calls: Vec<Self>, gate: &Gate) -> anyhow::Result<Vec<Option<u32>>> {
         let numbers: Vec<_> = calls.iter().map(|call| call.0).collect();
         gate.pass(numbers.clone()).await;
         anyhow::ensure!(!numbers.contains(&6));
         assert!(!numbers.contains(&7));
         if numbers.contains(&8) {
-            in_half_the_time(std::future::pending::<()>()).await?;
+            with_half_deadline(std::future::pending::<()>()).await?;
         }
         Ok(numbers.into_iter().map(|number| (number != 5).then_some(number * 2)).collect())
     }
@@ -112,7 +112,7 @@ async fn a_batch_that_hangs_holds_up_the_next_one_for_a_moment() {
     let batches = Batches::default();
     gate.start(&batches, 1).await;
     let next = gate.start(&batches, 2).await;
-    assert!(timeout(PATIENCE * 2, next).await.is_err());
+    assert!(timeout(MAX_WAIT * 2, next).await.is_err());
     assert_eq!(gate.batches(), [[1], [2]]);
 }
 

@@ -70,15 +70,15 @@ pub(super) fn parse_mail_certificates(text: &str) -> Result<Certificate, ()> {
 }
 
 /// How long a link works: one hour to 90 days.
-pub(super) fn parse_life(text: &str) -> Result<kernel::Duration, ()> {
-    let life = kernel::parse_span(text).ok_or(())?;
+pub(super) fn parse_lifetime(text: &str) -> Result<kernel::Duration, ()> {
+    let life = kernel::parse_duration(text).ok_or(())?;
     let fits = kernel::Duration::hours(1) <= life && life <= kernel::Duration::days(90);
     if fits { Ok(life) } else { Err(()) }
 }
 
 /// How long a browser's session lasts: five minutes to 90 days.
 pub(super) fn parse_session(text: &str) -> Result<kernel::Duration, ()> {
-    let life = kernel::parse_span(text).ok_or(())?;
+    let life = kernel::parse_duration(text).ok_or(())?;
     let fits = kernel::Duration::minutes(5) <= life && life <= kernel::Duration::days(90);
     if fits { Ok(life) } else { Err(()) }
 }
@@ -86,19 +86,19 @@ pub(super) fn parse_session(text: &str) -> Result<kernel::Duration, ()> {
 /// Parses how long before the end a reminder is sent: at most 30 days, or `0` for no reminder.
 pub(super) fn parse_reminder(text: &str) -> Result<kernel::Duration, ()> {
     let reminder =
-        if text == "0" { Some(kernel::Duration::zero()) } else { kernel::parse_span(text) };
+        if text == "0" { Some(kernel::Duration::zero()) } else { kernel::parse_duration(text) };
     reminder.filter(|span| *span <= kernel::Duration::days(30)).ok_or(())
 }
 
 /// How long a call may take: 1 to 60 seconds.
 pub(super) fn parse_timeout(text: &str) -> Result<Duration, ()> {
-    let span = kernel::parse_span(text).and_then(|span| span.to_std().ok()).ok_or(())?;
+    let span = kernel::parse_duration(text).and_then(|span| span.to_std().ok()).ok_or(())?;
     if (1..=60).contains(&span.as_secs()) { Ok(span) } else { Err(()) }
 }
 
 /// How long a mailer that stops waits for the mail server: one second to 15 minutes.
 pub(super) fn parse_shutdown_timeout(text: &str) -> Result<Duration, ()> {
-    let span = kernel::parse_span(text).and_then(|span| span.to_std().ok()).ok_or(())?;
+    let span = kernel::parse_duration(text).and_then(|span| span.to_std().ok()).ok_or(())?;
     if (1..=900).contains(&span.as_secs()) { Ok(span) } else { Err(()) }
 }
 
@@ -151,7 +151,7 @@ pub(super) fn parse_realm_url(text: &str) -> Result<String, ()> {
     let url = url::Url::parse(text.trim_end_matches('/')).map_err(|_| ())?;
     let is_realm = url.path().rsplit('/').nth(1) == Some("realms");
     let is_plain = url.query().is_none() && url.fragment().is_none() && url.password().is_none();
-    let is_allowed = crate::Webhooks::trusted().check(&url).is_ok();
+    let is_allowed = crate::HttpClient::trusted().check(&url).is_ok();
     if is_realm && is_plain && is_allowed { Ok(url.into()) } else { Err(()) }
 }
 

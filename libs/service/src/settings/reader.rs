@@ -2,12 +2,12 @@ use std::{net::SocketAddr, str::FromStr};
 
 use secrecy::SecretString;
 
-use super::{RawSettings, Role, SETTINGS, Setting, parse::parse_secret, table::RETIRED};
+use super::{ProcessKind, RawSettings, SETTINGS, Setting, parse::parse_secret, table::RETIRED};
 
 /// Reads the settings of one role, and collects what is wrong with them.
 pub(super) struct Reader<'a> {
     pub(super) raw: &'a RawSettings,
-    pub(super) role: Role,
+    pub(super) process_kind: ProcessKind,
     pub(super) wrong: Vec<String>,
 }
 
@@ -26,7 +26,7 @@ impl Reader<'_> {
 
     /// Returns true if the role needs the setting.
     pub(super) fn reads(&self, name: &str) -> bool {
-        self.role.reads(Self::setting(name))
+        self.process_kind.reads(Self::setting(name))
     }
 
     /// Returns true if the setting has a value.
@@ -66,7 +66,7 @@ impl Reader<'_> {
 
     /// Notes secrets that are still those of the example file, which everybody can read.
     pub(super) fn reject_examples(&mut self) {
-        for setting in SETTINGS.iter().filter(|it| it.secret && self.role.reads(it)) {
+        for setting in SETTINGS.iter().filter(|it| it.secret && self.process_kind.reads(it)) {
             let found = self.raw.0.get(setting.name);
             if let Some(found) = found.filter(|found| found.text.contains("change-me")) {
                 let wrong = "replace `change-me`, which is the secret of the example file";
@@ -119,7 +119,7 @@ impl Entry<'_, '_> {
     pub(super) fn parse_or<T, E>(self, parse: impl Fn(&str) -> Result<T, E>, default: T) -> T {
         let Self { reader, setting } = self;
         let found = reader.raw.0.get(setting.name).filter(|found| !found.text.is_empty());
-        let (Some(found), true) = (found, reader.role.reads(setting)) else {
+        let (Some(found), true) = (found, reader.process_kind.reads(setting)) else {
             return default;
         };
         parse(&found.text).unwrap_or_else(|_| {
@@ -140,14 +140,14 @@ impl Entry<'_, '_> {
 
     /// Parses an address to listen at; the default has one of the role's two ports.
     pub(super) fn address(self, port: impl FnOnce((u16, u16)) -> u16) -> SocketAddr {
-        let port = port(self.reader.role.default_ports());
+        let port = port(self.reader.process_kind.default_ports());
         self.parse_or(SocketAddr::from_str, SocketAddr::from(([127, 0, 0, 1], port)))
     }
 
     /// Parses the secret of the service's own account. The all-in-one has every account's secret in
     /// `service_secrets`.
     pub(super) fn account_secret(self) -> SecretString {
-        if self.reader.role == Role::AllInOne {
+        if self.reader.process_kind == ProcessKind::AllInOne {
             return SecretString::default();
         }
         self.needed(parse_secret, SecretString::default())

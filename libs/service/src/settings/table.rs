@@ -14,14 +14,14 @@ use kernel::{EmailAddress, MailDomain, Uuid, parse_id, parse_origin};
 use lettre::{Address, transport::smtp::client::Certificate};
 use secrecy::SecretString;
 
-use super::{Environment, LogFormat, Role, parse::*, reader::Reader};
+use super::{Environment, LogFormat, ProcessKind, parse::*, reader::Reader};
 use crate::{DkimKey, MailUrl, ReturnTag, SmsUrl};
-use Role::{Gateway, Identity, Keycloak, Mailer, Notification, Organisation};
+use ProcessKind::{Gateway, Identity, Keycloak, Mailer, Notification, Organisation};
 
-const ALL: &[Role] = &[Identity, Organisation, Notification, Mailer, Gateway, Keycloak];
-const CACHING: &[Role] = &[Identity, Organisation, Notification, Mailer, Gateway];
-const STORING: &[Role] = &[Identity, Organisation, Notification];
-const QUEUEING: &[Role] = &[Identity, Organisation, Notification, Mailer];
+const ALL: &[ProcessKind] = &[Identity, Organisation, Notification, Mailer, Gateway, Keycloak];
+const CACHING: &[ProcessKind] = &[Identity, Organisation, Notification, Mailer, Gateway];
+const STORING: &[ProcessKind] = &[Identity, Organisation, Notification];
+const QUEUEING: &[ProcessKind] = &[Identity, Organisation, Notification, Mailer];
 
 /// The documentation of one setting.
 pub struct Setting {
@@ -32,7 +32,7 @@ pub struct Setting {
     /// The value that applies if the setting is left out. Empty if the setting has no default.
     pub default: &'static str,
     /// The services that read the setting.
-    pub read_by: &'static [Role],
+    pub read_by: &'static [ProcessKind],
     /// The purpose.
     pub about: &'static str,
     /// True if the value is never printed, and `USHER_…_FILE` may name a file that holds it.
@@ -49,14 +49,18 @@ pub(super) const RETIRED: [(&str, &str); 4] = [
     ("rpc_timeout_seconds", "set rpc_timeout, such as 10s"),
 ];
 
-const fn plain(expected: &'static str, default: &'static str, read_by: &'static [Role]) -> Setting {
+const fn plain(
+    expected: &'static str,
+    default: &'static str,
+    read_by: &'static [ProcessKind],
+) -> Setting {
     Setting { name: "", expected, default, read_by, about: "", secret: false, bounds: 0..=0 }
 }
 
 const fn secret(
     expected: &'static str,
     default: &'static str,
-    read_by: &'static [Role],
+    read_by: &'static [ProcessKind],
 ) -> Setting {
     Setting { secret: true, ..plain(expected, default, read_by) }
 }
@@ -75,7 +79,7 @@ macro_rules! settings {
         #[derive(Clone, Debug)]
         pub struct Settings {
             /// The process.
-            pub role: Role,
+            pub process_kind: ProcessKind,
             /// A warning for each setting that has no effect any more.
             pub warnings: Vec<String>,
             $(#[doc = $about] pub $name: $type,)*
@@ -87,7 +91,7 @@ macro_rules! settings {
         impl Reader<'_> {
             /// Reads every setting.
             pub(super) fn settings(&mut self) -> Settings {
-                Settings { role: self.role, warnings: self.retired(), $($name: self.one(stringify!($name), $read),)* }
+                Settings { process_kind: self.process_kind, warnings: self.retired(), $($name: self.one(stringify!($name), $read),)* }
             }
         }
     };
@@ -251,7 +255,7 @@ settings! {
     organisation_depth: u32 = |it| it.number();
         number!(1..=8, "2", &[Organisation]),
         "Levels of the organisation tree";
-    invitation_life: kernel::Duration = |it| it.parse(parse_life);
+    invitation_life: kernel::Duration = |it| it.parse(parse_lifetime);
         plain("a span such as 48h or 14d, from 1h to 90d", "48h", &[Organisation]),
         "The time for which an invitation's link works";
     access_request_overdue_days: i64 = |it| it.number();

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use service::{Module, Timer};
-use testkit::Bench;
+use testkit::TestInfra;
 use tokio::{
     sync::Notify,
     time::{Duration, timeout},
@@ -11,12 +11,12 @@ use tokio::{
 
 #[tokio::test]
 async fn a_timer_runs_with_its_module() {
-    let (bench, ran) = (Bench::sqlite().await, Arc::new(Notify::new()));
+    let (test_infra, ran) = (TestInfra::sqlite().await, Arc::new(Notify::new()));
     let run = ran.clone();
     let timer = Timer::new("test.timer", move || {
         run.notify_one();
         Box::pin(async { Ok(false) })
     });
-    let _served = bench.serve(Module { timers: vec![timer], ..Module::new("test") }).await;
+    let _served = test_infra.serve(Module { timers: vec![timer], ..Module::new("test") }).await;
     timeout(Duration::from_secs(10), ran.notified()).await.expect("the timer runs");
 }

@@ -48,7 +48,7 @@ async fn create(mut call: Call) -> Reply {
 
 fn about_create() -> Operation {
     Operation::new("Ask for a role or for an application", 201)
-        .repeatable()
+        .idempotent()
         .query(Field::some::<CreateAccessRequestRequest>(&["organisation_id"]))
         .body(Field::all::<CreateAccessRequestRequest>(&[]))
         // Nobody can ask for an application in the name of another member.
@@ -125,7 +125,7 @@ async fn update(mut call: Call) -> Reply {
 
 fn about_update() -> Operation {
     Operation::new("Approve, reject or withdraw an access request", 200)
-        .repeatable()
+        .idempotent()
         .body([
             Field::one_of("status", &DECISIONS, "The new status."),
             Field::text("reason", "The reason, at most 1000 characters; required to reject."),

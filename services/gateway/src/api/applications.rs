@@ -67,7 +67,7 @@ async fn create(mut call: Call) -> Reply {
 
 fn about_create() -> Operation {
     Operation::new("Create an application", 201)
-        .repeatable()
+        .idempotent()
         .body(Field::all::<CreateApplicationRequest>(&["organisation_id"]))
         .required(&["display_name"])
         .answers::<CreateApplicationResponse>()
@@ -126,7 +126,7 @@ async fn update(mut call: Call) -> Reply {
 
 fn about_update() -> Operation {
     Operation::new("Change an application", 200)
-        .repeatable()
+        .idempotent()
         .conditional()
         .body(Field::all::<CreateApplicationRequest>(&["organisation_id", "public"]))
         .body([Field::etag()])
@@ -145,7 +145,7 @@ async fn remove(mut call: Call) -> Reply {
 
 fn about_remove() -> Operation {
     Operation::new("Remove an application, and all access to it", 204)
-        .repeatable()
+        .idempotent()
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["APPLICATION_NOT_FOUND"])
         .refuses(409, &["ORGANISATION_ARCHIVED"])
@@ -161,7 +161,7 @@ async fn rotate_callback_secret(mut call: Call) -> Reply {
 
 fn about_rotate_callback_secret() -> Operation {
     Operation::new("Replace the secret that signs an application's callbacks", 200)
-        .repeatable()
+        .idempotent()
         .answers::<RotateCallbackSecretResponse>()
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["APPLICATION_NOT_FOUND"])
@@ -176,7 +176,7 @@ async fn rotate_client_secret(mut call: Call) -> Reply {
 
 fn about_rotate_client_secret() -> Operation {
     Operation::new("Replace the secret with which an application signs people in", 200)
-        .repeatable()
+        .idempotent()
         .body(Field::all::<RotateClientSecretRequest>(&["id"]))
         .answers::<RotateClientSecretResponse>()
         .with_etag()
@@ -223,7 +223,7 @@ async fn grant_access(mut call: Call) -> Reply {
 
 fn about_grant_access() -> Operation {
     Operation::new("Give a member access to an application", 200)
-        .repeatable()
+        .idempotent()
         .body(Field::all::<GrantApplicationAccessRequest>(&[
             "application_id",
             "organisation_id",
@@ -248,7 +248,7 @@ async fn withdraw_access(mut call: Call) -> Reply {
 
 fn about_withdraw_access() -> Operation {
     Operation::new("Take away a member's access to an application", 204)
-        .repeatable()
+        .idempotent()
         .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
         .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
         .refuses(409, &["ORGANISATION_ARCHIVED"])

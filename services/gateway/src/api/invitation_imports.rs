@@ -42,7 +42,7 @@ async fn create(mut call: Call) -> Reply {
 
 fn about_create() -> Operation {
     Operation::new("Upload a CSV file with people to invite", 201)
-        .repeatable()
+        .idempotent()
         // JSON is always Unicode, so there is no `encoding`.
         .body(Field::all::<CreateInvitationImportRequest>(&[
             "organisation_id",
@@ -93,7 +93,7 @@ async fn delete(mut call: Call) -> Reply {
 
 fn about_delete() -> Operation {
     Operation::new("Delete an import. Its invitations stay", 204)
-        .repeatable()
+        .idempotent()
         .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
 }
 
@@ -118,7 +118,7 @@ async fn start(mut call: Call) -> Reply {
 
 fn about_start() -> Operation {
     Operation::new("Invite the people of an import", 200)
-        .repeatable()
+        .idempotent()
         .query(Field::all::<StartInvitationImportRequest>(&["id"]))
         .answers::<InvitationImport>()
         .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
@@ -133,7 +133,7 @@ async fn stop(mut call: Call) -> Reply {
 
 fn about_stop() -> Operation {
     Operation::new("Stop an import", 200)
-        .repeatable()
+        .idempotent()
         .answers::<InvitationImport>()
         .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
         .refuses(409, &["INVITATION_IMPORT_NOT_READY"])

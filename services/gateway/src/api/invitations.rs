@@ -63,7 +63,7 @@ async fn create(mut call: Call) -> Reply {
 
 fn about_create() -> Operation {
     Operation::new("Invite an address into an organisation", 201)
-        .repeatable()
+        .idempotent()
         .query(Field::some::<Invitation>(&["organisation_id"]))
         .query([View::field()])
         .body(Field::some::<Invitation>(&["organisation_id", "email", "display_name"]))
@@ -156,7 +156,7 @@ async fn update(mut call: Call) -> Reply {
 
 fn about_update() -> Operation {
     Operation::new("Accept, decline, revoke or change an invitation", 200)
-        .repeatable()
+        .idempotent()
         .conditional()
         .query([View::field()])
         .body([
@@ -188,7 +188,7 @@ async fn reissue(mut call: Call) -> Reply {
 
 fn about_reissue() -> Operation {
     Operation::new("Issue a new link and send a new mail", 200)
-        .repeatable()
+        .idempotent()
         .query([View::field()])
         .answers_as::<InvitationView>(JSON)
         .with_etag()
@@ -212,7 +212,7 @@ async fn take_over(mut call: Call) -> Reply {
 
 fn about_take_over() -> Operation {
     Operation::new("Take over the invitations of those who may no longer invite", 200)
-        .repeatable()
+        .idempotent()
         .query(Field::all::<TakeOverInvitationsRequest>(&[]))
         .required(&["organisation_id"])
         .answers::<TakeOverInvitationsResponse>()

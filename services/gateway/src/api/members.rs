@@ -37,7 +37,7 @@ async fn create(mut call: Call) -> Reply {
 
 fn about_create() -> Operation {
     Operation::new("Add a member who has an account", 201)
-        .repeatable()
+        .idempotent()
         .body(Field::all::<CreateMembershipRequest>(&["organisation_id"]))
         .required(&["user_id"])
         .answers::<Membership>()
@@ -109,7 +109,7 @@ async fn update(mut call: Call) -> Reply {
 
 fn about_update() -> Operation {
     Operation::new("Change a member's roles or time, suspend them, or resume them", 200)
-        .repeatable()
+        .idempotent()
         .conditional()
         .body(Field::all::<CreateMembershipRequest>(&[
             "organisation_id",
@@ -143,7 +143,7 @@ async fn remove(mut call: Call) -> Reply {
 
 fn about_remove() -> Operation {
     Operation::new("Remove a member; with `me` as `user_id` the caller leaves", 204)
-        .repeatable()
+        .idempotent()
         .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED"])
         .refuses(404, &["ORGANISATION_NOT_FOUND", "MEMBERSHIP_NOT_FOUND"])
         .refuses(409, &["LAST_OWNER", "ORGANISATION_ARCHIVED"])

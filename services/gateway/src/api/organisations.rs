@@ -33,7 +33,7 @@ async fn create(mut call: Call) -> Reply {
 
 fn about_create() -> Operation {
     Operation::new("Create a root organisation, or one below another", 201)
-        .repeatable()
+        .idempotent()
         .body(Field::all::<CreateOrganisationRequest>(&[]))
         .required(&["display_name"])
         .answers::<Organisation>()
@@ -107,7 +107,7 @@ async fn update(mut call: Call) -> Reply {
 
 fn about_update() -> Operation {
     Operation::new("Change an organisation, archive it, or restore it", 200)
-        .repeatable()
+        .idempotent()
         .conditional()
         .body(Field::all::<CreateOrganisationRequest>(&["parent_id"]))
         .body(Field::some::<Organisation>(&["appearance", "help_text", "sign_in_policy"]))
@@ -155,7 +155,7 @@ async fn move_to(mut call: Call) -> Reply {
 
 fn about_move_to() -> Operation {
     Operation::new("Move an organisation with everything below it", 200)
-        .repeatable()
+        .idempotent()
         .body(Field::all::<MoveOrganisationRequest>(&["id"]))
         .required(&["etag"])
         .answers::<Organisation>()

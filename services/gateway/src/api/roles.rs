@@ -44,7 +44,7 @@ async fn create(mut call: Call) -> Reply {
 
 fn about_create() -> Operation {
     Operation::new("Create a role", 201)
-        .repeatable()
+        .idempotent()
         .body(Field::all::<CreateRoleRequest>(&["organisation_id", "application_id"]))
         .required(&["key"])
         .answers::<Role>()
@@ -101,7 +101,7 @@ async fn update(mut call: Call) -> Reply {
 
 fn about_update() -> Operation {
     Operation::new("Change a role", 200)
-        .repeatable()
+        .idempotent()
         .conditional()
         .body(Field::all::<CreateRoleRequest>(&["organisation_id", "application_id", "key"]))
         .body([Field::etag()])
@@ -120,7 +120,7 @@ async fn delete(mut call: Call) -> Reply {
 
 fn about_delete() -> Operation {
     Operation::new("Delete a role", 204)
-        .repeatable()
+        .idempotent()
         .query(Field::all::<DeleteRoleRequest>(&["id"]))
         .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
         .refuses(404, &["ROLE_NOT_FOUND"])

@@ -4,7 +4,7 @@ use api::identity::v1::*;
 use kernel::Duration;
 use prost::Message as _;
 use sea_orm::{EntityTrait as _, QueryFilter as _, QueryOrder as _, entity::prelude::*};
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic::Status;
 
 use crate::{
@@ -12,7 +12,7 @@ use crate::{
         challenge::{self, Purpose},
         user,
     },
-    testing::{Caller, OWNER, Stage, reason, violations},
+    testing::{Caller, OWNER, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -29,13 +29,13 @@ testkit::on_both_databases!(
 
 pub(crate) const NEW: &str = "new@example.com";
 
-async fn owner(stage: &Stage) -> Caller {
-    sign_in(stage, OWNER.0).await
+async fn owner(fixture: &TestService) -> Caller {
+    sign_in(fixture, OWNER.0).await
 }
 
-async fn sign_in(stage: &Stage, email: &str) -> Caller {
-    let tokens = stage.sign_in((email, OWNER.1)).await.unwrap().tokens.unwrap();
-    stage.caller(&tokens.access_token)
+async fn sign_in(fixture: &TestService, email: &str) -> Caller {
+    let tokens = fixture.sign_in((email, OWNER.1)).await.unwrap().tokens.unwrap();
+    fixture.caller(&tokens.access_token)
 }
 
 async fn request(who: &Caller, email: &str, is_recovery: bool) -> Result<(), Status> {
@@ -49,15 +49,15 @@ async fn request(who: &Caller, email: &str, is_recovery: bool) -> Result<(), Sta
 
 /// Returns the mail with the newest link for a purpose.
 pub(crate) async fn mail(
-    stage: &Stage,
+    fixture: &TestService,
     purpose: Purpose,
     mail: AccountMail,
 ) -> GetAccountMailResponse {
     let found = challenge::Entity::find().filter(challenge::Column::Purpose.eq(purpose));
-    let found = found.order_by_desc(challenge::Column::Id).one(stage.database.read()).await;
+    let found = found.order_by_desc(challenge::Column::Id).one(fixture.database.read()).await;
     let subject_id = found.unwrap().unwrap().id.to_string();
     let request = GetAccountMailRequest { mail: mail.into(), subject_id };
-    let mut mailer = stage.account("accounts.mail").users();
+    let mut mailer = fixture.account("accounts.mail").users();
     mailer.get_account_mail(request).await.unwrap().into_inner()
 }
 
@@ -70,115 +70,120 @@ async fn confirm(who: &Caller, link_token: &str) -> Result<(), Status> {
     who.challenges().confirm_email(request).await.map(|_| ())
 }
 
-pub(crate) async fn undo(stage: &Stage, link_token: &str) -> Result<(), Status> {
+pub(crate) async fn undo(fixture: &TestService, link_token: &str) -> Result<(), Status> {
     let request = UndoEmailChangeRequest { link_token: link_token.to_owned() };
-    stage.challenges().undo_email_change(request).await.map(|_| ())
+    fixture.challenges().undo_email_change(request).await.map(|_| ())
 }
 
 /// Changes the address of the platform owner. Returns the token of the link that undoes it.
-async fn change(stage: &Stage, email: &str, is_recovery: bool) -> String {
-    change_of(stage, OWNER.0, email, is_recovery).await
+async fn change(fixture: &TestService, email: &str, is_recovery: bool) -> String {
+    change_of(fixture, OWNER.0, email, is_recovery).await
 }
 
 /// Changes the address of a person who has the password of the platform owner, too.
-pub(crate) async fn change_of(stage: &Stage, who: &str, email: &str, is_recovery: bool) -> String {
-    let caller = sign_in(stage, who).await;
+pub(crate) async fn change_of(
+    fixture: &TestService,
+    who: &str,
+    email: &str,
+    is_recovery: bool,
+) -> String {
+    let caller = sign_in(fixture, who).await;
     request(&caller, email, is_recovery).await.unwrap();
     let purpose = if is_recovery { Purpose::RecoveryEmail } else { Purpose::Email };
-    let link = mail(stage, purpose, AccountMail::EmailConfirmation).await;
+    let link = mail(fixture, purpose, AccountMail::EmailConfirmation).await;
     assert_eq!((&*link.template, &*link.recipient_email), ("address-confirmation", email));
     confirm(&caller, &token(&link)).await.unwrap();
-    token(&mail(stage, Purpose::UndoEmail, AccountMail::EmailChanged).await)
+    token(&mail(fixture, Purpose::UndoEmail, AccountMail::EmailChanged).await)
 }
 
-async fn email(stage: &Stage) -> String {
+async fn email(fixture: &TestService) -> String {
     let owner = user::Entity::find().filter(user::Column::IsPlatformOwner.eq(true));
-    owner.one(stage.database.read()).await.unwrap().unwrap().email
+    owner.one(fixture.database.read()).await.unwrap().unwrap().email
 }
 
-async fn a_new_address_counts_after_its_confirmation(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let caller = owner(&stage).await;
+async fn a_new_address_counts_after_its_confirmation(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let caller = owner(&fixture).await;
     let wrong = RequestEmailChangeRequest { email: NEW.to_owned(), ..Default::default() };
     let refused = caller.challenges().request_email_change(wrong).await;
     assert_eq!(violations(refused), ["password"]);
     request(&caller, "first@example.com", false).await.unwrap();
-    let first = token(&mail(&stage, Purpose::Email, AccountMail::EmailConfirmation).await);
+    let first = token(&mail(&fixture, Purpose::Email, AccountMail::EmailConfirmation).await);
     request(&caller, NEW, false).await.unwrap();
-    assert_eq!(email(&stage).await, OWNER.0);
+    assert_eq!(email(&fixture).await, OWNER.0);
     assert_eq!(reason(confirm(&caller, &first).await), "LINK_USED", "another one was asked for");
 
-    let link = token(&mail(&stage, Purpose::Email, AccountMail::EmailConfirmation).await);
-    let elsewhere = reason(undo(&stage, &link).await);
+    let link = token(&mail(&fixture, Purpose::Email, AccountMail::EmailConfirmation).await);
+    let elsewhere = reason(undo(&fixture, &link).await);
     assert_eq!(elsewhere, "LINK_INVALID", "a link has one purpose");
     confirm(&caller, &link).await.unwrap();
     assert_eq!(reason(confirm(&caller, &link).await), "LINK_USED");
-    stage.sign_in((NEW, OWNER.1)).await.unwrap();
-    assert_eq!(reason(stage.sign_in(OWNER).await), "CREDENTIALS_INVALID");
-    let told = mail(&stage, Purpose::UndoEmail, AccountMail::EmailChanged).await;
+    fixture.sign_in((NEW, OWNER.1)).await.unwrap();
+    assert_eq!(reason(fixture.sign_in(OWNER).await), "CREDENTIALS_INVALID");
+    let told = mail(&fixture, Purpose::UndoEmail, AccountMail::EmailChanged).await;
     assert_eq!((&*told.template, &*told.recipient_email), ("address-changed", OWNER.0));
     assert_eq!(told.variables["new_address"], NEW);
-    stage.pass(Duration::days(7));
-    assert_eq!(reason(undo(&stage, &token(&told)).await), "LINK_EXPIRED");
+    fixture.pass(Duration::days(7));
+    assert_eq!(reason(undo(&fixture, &token(&told)).await), "LINK_EXPIRED");
 }
 
-async fn the_earliest_undo_link_wins(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let first = change(&stage, NEW, false).await;
-    stage.pass(Duration::seconds(1));
-    let second = change_of(&stage, NEW, "third@example.com", false).await;
+async fn the_earliest_undo_link_wins(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let first = change(&fixture, NEW, false).await;
+    fixture.pass(Duration::seconds(1));
+    let second = change_of(&fixture, NEW, "third@example.com", false).await;
     // A second change of the address does not disable the first link.
-    undo(&stage, &second).await.unwrap();
+    undo(&fixture, &second).await.unwrap();
     let request = InspectChallengeLinkRequest { link_token: first.clone() };
-    let found = stage.challenges().inspect_challenge_link(request).await.unwrap().into_inner();
+    let found = fixture.challenges().inspect_challenge_link(request).await.unwrap().into_inner();
     assert_eq!(found.challenge.unwrap().email_dispute, None, "the page offers to undo the change");
-    undo(&stage, &first).await.unwrap();
-    assert_eq!(reason(undo(&stage, &second).await), "LINK_USED");
-    assert_eq!(email(&stage).await, "third@example.com");
-    stage.pass(Duration::hours(24));
+    undo(&fixture, &first).await.unwrap();
+    assert_eq!(reason(undo(&fixture, &second).await), "LINK_USED");
+    assert_eq!(email(&fixture).await, "third@example.com");
+    fixture.pass(Duration::hours(24));
     testkit::eventually("the earliest address wins", async || {
-        (email(&stage).await == OWNER.0).then_some(())
+        (email(&fixture).await == OWNER.0).then_some(())
     })
     .await;
 }
 
-async fn a_recovery_address_gets_the_link_for_a_new_password(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let back = change(&stage, NEW, true).await;
-    assert_eq!(email(&stage).await, OWNER.0);
-    assert_eq!(reason(stage.sign_in((NEW, OWNER.1)).await), "CREDENTIALS_INVALID");
+async fn a_recovery_address_gets_the_link_for_a_new_password(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let back = change(&fixture, NEW, true).await;
+    assert_eq!(email(&fixture).await, OWNER.0);
+    assert_eq!(reason(fixture.sign_in((NEW, OWNER.1)).await), "CREDENTIALS_INVALID");
     let forgotten = async || {
         let request = RequestPasswordResetRequest { email: NEW.to_owned(), ..Default::default() };
-        stage.challenges().request_password_reset(request).await.unwrap();
-        mail(&stage, Purpose::Password, AccountMail::PasswordReset).await
+        fixture.challenges().request_password_reset(request).await.unwrap();
+        mail(&fixture, Purpose::Password, AccountMail::PasswordReset).await
     };
     let link = forgotten().await;
     assert_eq!(link.recipient_email, NEW);
-    undo(&stage, &back).await.unwrap();
+    undo(&fixture, &back).await.unwrap();
     let request = ResetPasswordRequest {
         challenge_token: String::new(),
         link_token: token(&link),
         password: "an old grey mare".to_owned(),
         device: None,
     };
-    assert_eq!(reason(stage.challenges().reset_password(request).await), "LINK_USED");
+    assert_eq!(reason(fixture.challenges().reset_password(request).await), "LINK_USED");
     assert!(forgotten().await.superseded);
 }
 
-async fn t03_a_confirmed_address_belongs_to_one_account(bench: Bench) {
-    let stage = Stage::set(bench).await;
+async fn t03_a_confirmed_address_belongs_to_one_account(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
     let invite = async |email: &str| {
         let request = CreateInvitedUserRequest { email: email.to_owned(), ..Default::default() };
-        let mut users = stage.account("users.invite").users();
+        let mut users = fixture.account("users.invite").users();
         users.create_invited_user(request).await.unwrap().into_inner().user.unwrap().id
     };
     let invited = invite(NEW).await;
-    change(&stage, NEW, false).await;
+    change(&fixture, NEW, false).await;
     let request = GetUserRequest { id: invited.clone() };
-    let former = stage.account("users.read").users().get_user(request).await.unwrap();
+    let former = fixture.account("users.read").users().get_user(request).await.unwrap();
     let former = former.into_inner().user.unwrap();
     assert_eq!((former.status(), &*former.email), (UserStatus::Disposed, ""));
-    let events = db::outbox::Entity::find().all(stage.database.read()).await.unwrap();
+    let events = db::outbox::Entity::find().all(fixture.database.read()).await.unwrap();
     let disposed = events.iter().filter(|it| it.routing_key == "identity.user.changed.v1");
     let disposed = disposed.map(|it| UserChanged::decode(&*it.payload).unwrap());
     let disposed: Vec<_> = disposed.filter(|it| it.user_id == invited).collect();
@@ -192,33 +197,33 @@ async fn t03_a_confirmed_address_belongs_to_one_account(bench: Bench) {
         password_hash: sea_orm::ActiveValue::Set(Some("x".to_owned())),
         ..Default::default()
     };
-    user::Entity::update(active).exec(stage.database.write()).await.unwrap();
-    let tokens = stage.sign_in((NEW, OWNER.1)).await.unwrap().tokens.unwrap();
-    let caller = stage.caller(&tokens.access_token);
+    user::Entity::update(active).exec(fixture.database.write()).await.unwrap();
+    let tokens = fixture.sign_in((NEW, OWNER.1)).await.unwrap().tokens.unwrap();
+    let caller = fixture.caller(&tokens.access_token);
     self::request(&caller, "other@example.com", false).await.unwrap();
-    let link = mail(&stage, Purpose::Email, AccountMail::EmailConfirmation).await;
+    let link = mail(&fixture, Purpose::Email, AccountMail::EmailConfirmation).await;
     assert_eq!(reason(confirm(&caller, &token(&link)).await), "EMAIL_TAKEN");
-    assert_eq!(email(&stage).await, NEW);
+    assert_eq!(email(&fixture).await, NEW);
 }
 
-async fn t03_nobody_confirms_an_address_for_somebody_else(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let caller = owner(&stage).await;
+async fn t03_nobody_confirms_an_address_for_somebody_else(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let caller = owner(&fixture).await;
     request(&caller, NEW, false).await.unwrap();
-    let link = token(&mail(&stage, Purpose::Email, AccountMail::EmailConfirmation).await);
+    let link = token(&mail(&fixture, Purpose::Email, AccountMail::EmailConfirmation).await);
     // A person who is led to the link of a stranger does not lose their address to them.
-    assert_eq!(reason(confirm(&stage.person(), &link).await), "LINK_INVALID");
+    assert_eq!(reason(confirm(&fixture.person(), &link).await), "LINK_INVALID");
     let request = ConfirmEmailRequest { link_token: link.clone() };
-    let anonymous = stage.challenges().confirm_email(request).await;
+    let anonymous = fixture.challenges().confirm_email(request).await;
     assert_eq!(reason(anonymous), "TOKEN_INVALID");
     confirm(&caller, &link).await.unwrap();
 }
 
-async fn a_new_password_ends_links_that_confirm_an_address(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let caller = owner(&stage).await;
+async fn a_new_password_ends_links_that_confirm_an_address(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let caller = owner(&fixture).await;
     request(&caller, NEW, false).await.unwrap();
-    let link = token(&mail(&stage, Purpose::Email, AccountMail::EmailConfirmation).await);
+    let link = token(&mail(&fixture, Purpose::Email, AccountMail::EmailConfirmation).await);
     let request = ChangePasswordRequest {
         current_password: OWNER.1.to_owned(),
         new_password: "an old grey mare".to_owned(),
@@ -227,43 +232,43 @@ async fn a_new_password_ends_links_that_confirm_an_address(bench: Bench) {
     assert_eq!(reason(confirm(&caller, &link).await), "LINK_USED");
 }
 
-async fn a_person_who_has_come_back_to_an_address_keeps_it(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let first = change(&stage, NEW, false).await;
-    let tokens = stage.sign_in((NEW, OWNER.1)).await.unwrap().tokens.unwrap();
-    let caller = stage.caller(&tokens.access_token);
-    stage.pass(Duration::seconds(1));
+async fn a_person_who_has_come_back_to_an_address_keeps_it(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let first = change(&fixture, NEW, false).await;
+    let tokens = fixture.sign_in((NEW, OWNER.1)).await.unwrap().tokens.unwrap();
+    let caller = fixture.caller(&tokens.access_token);
+    fixture.pass(Duration::seconds(1));
     request(&caller, OWNER.0, false).await.unwrap();
-    let link = token(&mail(&stage, Purpose::Email, AccountMail::EmailConfirmation).await);
+    let link = token(&mail(&fixture, Purpose::Email, AccountMail::EmailConfirmation).await);
     confirm(&caller, &link).await.unwrap();
-    assert_eq!(email(&stage).await, OWNER.0);
+    assert_eq!(email(&fixture).await, OWNER.0);
     // The address in between got no link to undo this.
     let undoing = challenge::Column::Purpose.eq(Purpose::UndoEmail);
-    let links = challenge::Entity::find().filter(undoing).all(stage.database.read()).await;
+    let links = challenge::Entity::find().filter(undoing).all(fixture.database.read()).await;
     assert_eq!(links.unwrap().len(), 1);
-    undo(&stage, &first).await.unwrap();
-    assert_eq!(email(&stage).await, OWNER.0);
+    undo(&fixture, &first).await.unwrap();
+    assert_eq!(email(&fixture).await, OWNER.0);
 }
 
-async fn a_link_for_a_new_password_ends_with_its_address(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let caller = owner(&stage).await;
+async fn a_link_for_a_new_password_ends_with_its_address(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let caller = owner(&fixture).await;
     assert_eq!(violations(request(&caller, OWNER.0, true).await), ["email"], "it is the first one");
     let forgotten = RequestPasswordResetRequest { email: OWNER.0.to_owned(), ..Default::default() };
-    stage.challenges().request_password_reset(forgotten).await.unwrap();
-    let link = token(&mail(&stage, Purpose::Password, AccountMail::PasswordReset).await);
-    change(&stage, NEW, false).await;
+    fixture.challenges().request_password_reset(forgotten).await.unwrap();
+    let link = token(&mail(&fixture, Purpose::Password, AccountMail::PasswordReset).await);
+    change(&fixture, NEW, false).await;
     let request = InspectChallengeLinkRequest { link_token: link };
-    let found = stage.challenges().inspect_challenge_link(request).await.unwrap().into_inner();
+    let found = fixture.challenges().inspect_challenge_link(request).await.unwrap().into_inner();
     assert_eq!(found.challenge.unwrap().state(), ChallengeState::Used);
 }
 
-async fn a_waiting_address_is_sent_again_or_cancelled_by_its_person(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let person = owner(&stage).await;
+async fn a_waiting_address_is_sent_again_or_cancelled_by_its_person(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let person = owner(&fixture).await;
     let mut challenges = person.challenges();
     request(&person, NEW, false).await.unwrap();
-    let link = token(&mail(&stage, Purpose::Email, AccountMail::EmailConfirmation).await);
+    let link = token(&mail(&fixture, Purpose::Email, AccountMail::EmailConfirmation).await);
     let waiting = challenges.list_email_changes(ListEmailChangesRequest::default()).await;
     let Challenge { email, purpose, user_id, .. } =
         waiting.unwrap().into_inner().challenges.remove(0);
@@ -275,7 +280,7 @@ async fn a_waiting_address_is_sent_again_or_cancelled_by_its_person(bench: Bench
     assert_eq!(reason(challenges.resend_email_change(again).await), "TOO_MANY_ATTEMPTS");
     let cancel = CancelEmailChangeRequest { user_id, purpose };
     assert_eq!(
-        reason(stage.person().challenges().cancel_email_change(cancel.clone()).await),
+        reason(fixture.person().challenges().cancel_email_change(cancel.clone()).await),
         "PERMISSION_MISSING"
     );
     challenges.cancel_email_change(cancel).await.unwrap();

@@ -63,25 +63,25 @@ pub async fn recover(infra: &Infra, email: &str) -> anyhow::Result<String> {
 #[cfg(test)]
 mod tests {
     use api::identity::v1::ResetPasswordRequest;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::{OWNER, Stage};
+    use crate::testing::{OWNER, TestService};
 
     testkit::on_both_databases!(an_operator_can_let_a_lone_administrator_in);
 
-    async fn an_operator_can_let_a_lone_administrator_in(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let unknown = recover(&stage.bench.infra, "nobody@example.com").await.unwrap_err();
+    async fn an_operator_can_let_a_lone_administrator_in(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let unknown = recover(&fixture.test_infra.infra, "nobody@example.com").await.unwrap_err();
         assert!(unknown.to_string().contains("no account"));
-        let link = recover(&stage.bench.infra, " Owner@Example.com").await.unwrap();
+        let link = recover(&fixture.test_infra.infra, " Owner@Example.com").await.unwrap();
         let request = ResetPasswordRequest {
             challenge_token: String::new(),
             link_token: link.rsplit('/').next().unwrap().to_owned(),
             password: "an old grey mare".to_owned(),
             device: None,
         };
-        stage.challenges().reset_password(request).await.unwrap();
-        stage.sign_in((OWNER.0, "an old grey mare")).await.unwrap();
+        fixture.challenges().reset_password(request).await.unwrap();
+        fixture.sign_in((OWNER.0, "an old grey mare")).await.unwrap();
     }
 }

@@ -5,7 +5,7 @@ use bus::Queue;
 use db::DbErr;
 use kernel::{Uuid, parse_id};
 use prost::Message as _;
-use service::{Consumer, Message, Refusal, RootSlots, WebhookAnswer, WebhookFailure, Webhooks};
+use service::{Consumer, HandlerError, HttpClient, HttpError, Message, RootSlots, WebhookResponse};
 
 use crate::{
     Identity,
@@ -24,7 +24,7 @@ pub(crate) const QUEUE: Queue =
 /// attempt has failed. Each application has an event of its own, so none waits for the retries of another one.
 ///
 /// If an answer is lost, the application gets two tokens for the same session.
-pub(crate) fn consumer(identity: Identity, webhooks: Webhooks) -> Consumer {
+pub(crate) fn consumer(identity: Identity, webhooks: HttpClient) -> Consumer {
     let webhooks = Arc::new(webhooks);
     let slots = RootSlots::new(QUEUE);
     Consumer::new(QUEUE, move |message| {
@@ -37,19 +37,20 @@ pub(crate) fn consumer(identity: Identity, webhooks: Webhooks) -> Consumer {
 
 pub(crate) async fn handle(
     identity: &Identity,
-    webhooks: &Webhooks,
+    webhooks: &HttpClient,
     slots: &RootSlots,
     message: Message,
-) -> Result<(), Refusal> {
+) -> Result<(), HandlerError> {
     let event = ApplicationLogoutDue::decode(message.payload.as_slice());
-    let event = event.map_err(|_| Refusal::unreadable())?;
-    let session = parse_id(&event.session_id).map_err(|_| Refusal::unreadable())?;
-    let application = parse_id(&event.application_id).map_err(|_| Refusal::unreadable())?;
+    let event = event.map_err(|_| HandlerError::unreadable())?;
+    let session = parse_id(&event.session_id).map_err(|_| HandlerError::unreadable())?;
+    let application = parse_id(&event.application_id).map_err(|_| HandlerError::unreadable())?;
     if db::inbox::is_handled(&identity.database, QUEUE.name, message.id).await.map_err(retry)? {
         return Ok(());
     }
     let written = logout_token::write(identity, event).await;
-    let written = written.map_err(|error| Refusal::Retry(format!("no logout token: {error:?}")))?;
+    let written =
+        written.map_err(|error| HandlerError::Retry(format!("no logout token: {error:?}")))?;
     let Some(LogoutToken { url, token, root }) = written else { return Ok(()) };
     let _slot = slots.take(root)?;
     // A JWT has only characters that a form need not encode.
@@ -57,16 +58,18 @@ pub(crate) async fn handle(
         Ok(answer) if answer.status.is_success() => {
             confirm(identity, message.id, session, application).await.map_err(retry)
         }
-        Ok(WebhookAnswer { status, retry_after }) => {
-            Err(Refusal::retry(&message, retry_after, format!("the application answered {status}")))
-        }
-        Err(WebhookFailure::Forbidden(why)) => Err(Refusal::Reject(why.to_owned())),
-        Err(WebhookFailure::Unreachable(why)) => Err(Refusal::Retry(why)),
+        Ok(WebhookResponse { status, retry_after }) => Err(HandlerError::retry(
+            &message,
+            retry_after,
+            format!("the application answered {status}"),
+        )),
+        Err(HttpError::Forbidden(why)) => Err(HandlerError::Reject(why.to_owned())),
+        Err(HttpError::Unreachable(why)) => Err(HandlerError::Retry(why)),
     }
 }
 
-fn retry(error: DbErr) -> Refusal {
-    Refusal::Retry(error.to_string())
+fn retry(error: DbErr) -> HandlerError {
+    HandlerError::Retry(error.to_string())
 }
 
 /// Notes the answer after the request, so that no transaction is open while the application answers.

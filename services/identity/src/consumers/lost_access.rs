@@ -8,7 +8,7 @@ use bus::Queue;
 use kernel::{Uuid, parse_id};
 use prost::Message as _;
 use sea_orm::{Condition, ExprTrait as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
-use service::{Consumer, Message, Refusal};
+use service::{Consumer, HandlerError, Message};
 
 use crate::{
     Identity,
@@ -51,10 +51,10 @@ pub(crate) fn consumer(identity: Identity) -> Consumer {
     })
 }
 
-pub(crate) async fn handle(identity: &Identity, message: Message) -> Result<(), Refusal> {
-    let affected = affected(&message).ok_or_else(Refusal::unreadable)?;
+pub(crate) async fn handle(identity: &Identity, message: Message) -> Result<(), HandlerError> {
+    let affected = affected(&message).ok_or_else(HandlerError::unreadable)?;
     let checked = check(identity, affected).await;
-    checked.map_err(|error| Refusal::Retry(format!("access is not checked: {error:?}")))
+    checked.map_err(|error| HandlerError::Retry(format!("access is not checked: {error:?}")))
 }
 
 /// Returns the condition for the sign-ins that an event can affect. `None` if it cannot be read.

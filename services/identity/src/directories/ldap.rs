@@ -20,7 +20,7 @@ use crate::{
 pub(super) const MAX_PEOPLE: usize = 20;
 
 /// The time limit for connecting, binding and searching together.
-const PATIENCE: Duration = Duration::from_secs(2);
+const LDAP_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The attributes that are searched and read: those of Active Directory and of OpenLDAP. Servers ignore unknown ones.
 const ATTRIBUTES: [&str; 7] =
@@ -50,10 +50,13 @@ pub(super) async fn find_people(
     let password = secrets::decrypt(identity, row.id, &row.ldap_password)?;
     let search = read_entries(row.clone(), password, filter(&row.ldap_filter, &domains, words));
     // The library panics on malformed answers, so it runs in a task of its own.
-    let (entries, has_more) = match tokio::spawn(tokio::time::timeout(PATIENCE, search)).await {
+    let (entries, has_more) = match tokio::spawn(tokio::time::timeout(LDAP_TIMEOUT, search)).await {
         Ok(Ok(found)) => found?,
         Ok(Err(_)) => {
-            return Err(format!("the LDAP server gives no answer within {} s", PATIENCE.as_secs()));
+            return Err(format!(
+                "the LDAP server gives no answer within {} s",
+                LDAP_TIMEOUT.as_secs()
+            ));
         }
         Err(_) => return Err("the answer of the LDAP server is malformed".to_owned()),
     };
@@ -137,7 +140,7 @@ async fn read_entries(
         bound.and_then(|it| it.success()).map_err(failed("the bind"))?;
         let limits = SearchOptions::new()
             .sizelimit(MAX_PEOPLE as i32 + 1)
-            .timelimit(PATIENCE.as_secs() as i32);
+            .timelimit(LDAP_TIMEOUT.as_secs() as i32);
         let search = ldap.with_search_options(limits).streaming_search(
             &row.ldap_base,
             Scope::Subtree,
@@ -226,7 +229,8 @@ mod tests {
             ..Default::default()
         };
         let found =
-            tokio::time::timeout(PATIENCE, read_entries(row, "".into(), "(cn=*)".to_owned())).await;
+            tokio::time::timeout(LDAP_TIMEOUT, read_entries(row, "".into(), "(cn=*)".to_owned()))
+                .await;
         assert!(found.unwrap().unwrap_err().contains("no password"));
         assert!(server.accept().is_err());
     }

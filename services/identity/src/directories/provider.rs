@@ -17,7 +17,7 @@ use openidconnect::{
 };
 use secrecy::ExposeSecret as _;
 use serde_json::Value;
-use service::{WebhookFailure, Webhooks};
+use service::{HttpClient, HttpError};
 
 use super::{
     CLOCK_TOLERANCE, claims::Claims, failure::Failure, redirect_url, secrets, visit::Visit,
@@ -25,7 +25,7 @@ use super::{
 use crate::{Identity, domain::issuer::IssuerKind, entity::directory};
 
 /// The time limit for one request to a provider.
-const PATIENCE: Duration = Duration::from_secs(4);
+const PROVIDER_TIMEOUT: Duration = Duration::from_secs(4);
 
 type Client = CoreClient<
     EndpointSet,
@@ -240,7 +240,7 @@ fn payload(token: &str) -> Option<Value> {
 
 /// Our HTTP client, for the library.
 struct Http<'a> {
-    client: &'a Webhooks,
+    client: &'a HttpClient,
     authorities: &'a str,
 }
 
@@ -251,15 +251,18 @@ impl<'a> Http<'a> {
 }
 
 impl<'c> AsyncHttpClient<'c> for Http<'_> {
-    type Error = WebhookFailure;
-    type Future = BoxFuture<'c, Result<HttpResponse, WebhookFailure>>;
+    type Error = HttpError;
+    type Future = BoxFuture<'c, Result<HttpResponse, HttpError>>;
 
     fn call(&'c self, request: HttpRequest) -> Self::Future {
         let late = |_| {
-            Err(WebhookFailure::Unreachable(format!("no answer within {} s", PATIENCE.as_secs())))
+            Err(HttpError::Unreachable(format!(
+                "no answer within {} s",
+                PROVIDER_TIMEOUT.as_secs()
+            )))
         };
         Box::pin(async move {
-            tokio::time::timeout(PATIENCE, self.client.fetch(request, self.authorities))
+            tokio::time::timeout(PROVIDER_TIMEOUT, self.client.fetch(request, self.authorities))
                 .await
                 .unwrap_or_else(late)
         })

@@ -5,13 +5,13 @@ use kernel::Duration;
 use prost_types::FieldMask;
 use sea_orm::EntityTrait;
 use serde_json::json;
-use testkit::{Bench, Issuer, Signature};
+use testkit::{Issuer, Signature, TestInfra};
 use tonic::Status;
 
 use crate::{
     Identity,
     entity::{challenge, directory, user},
-    testing::{OWNER, STAFF, Stage, reason, staff, violations},
+    testing::{OWNER, STAFF, TestService, reason, staff, violations},
 };
 
 testkit::on_both_databases!(
@@ -29,8 +29,8 @@ testkit::on_both_databases!(
     the_secrets_are_encrypted_anew_after_a_change_of_the_key,
 );
 
-async fn create(stage: &Stage, directory: Directory) -> Result<Directory, Status> {
-    let created = stage
+async fn create(fixture: &TestService, directory: Directory) -> Result<Directory, Status> {
+    let created = fixture
         .owner()
         .await
         .directories()
@@ -39,9 +39,13 @@ async fn create(stage: &Stage, directory: Directory) -> Result<Directory, Status
     Ok(created?.into_inner().directory.unwrap())
 }
 
-async fn update(stage: &Stage, directory: Directory, paths: &[&str]) -> Result<Directory, Status> {
+async fn update(
+    fixture: &TestService,
+    directory: Directory,
+    paths: &[&str],
+) -> Result<Directory, Status> {
     let update_mask = Some(FieldMask { paths: paths.iter().map(|it| (*it).to_owned()).collect() });
-    let updated = stage
+    let updated = fixture
         .owner()
         .await
         .directories()
@@ -50,13 +54,13 @@ async fn update(stage: &Stage, directory: Directory, paths: &[&str]) -> Result<D
     Ok(updated?.into_inner().directory.unwrap())
 }
 
-async fn refresh(stage: &Stage, tokens: &SessionTokens) -> Result<SessionTokens, Status> {
+async fn refresh(fixture: &TestService, tokens: &SessionTokens) -> Result<SessionTokens, Status> {
     let request = RefreshSessionRequest { refresh_token: tokens.refresh_token.clone() };
-    Ok(stage.sessions().refresh_session(request).await?.into_inner().tokens.unwrap())
+    Ok(fixture.sessions().refresh_session(request).await?.into_inner().tokens.unwrap())
 }
 
-async fn one_answer_names_every_wrong_field_of_a_directory(bench: Bench) {
-    let stage = Stage::set(bench).await;
+async fn one_answer_names_every_wrong_field_of_a_directory(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
     let wrong = Directory {
         issuer: "https://login.microsoftonline.com/common/v2.0".to_owned(),
         domains: vec!["staff.example".to_owned(), "not a domain".to_owned()],
@@ -65,7 +69,7 @@ async fn one_answer_names_every_wrong_field_of_a_directory(bench: Bench) {
         authorities: testkit::certificates::FIRST.key.to_owned(),
         ..Default::default()
     };
-    let named = violations(create(&stage, wrong).await);
+    let named = violations(create(&fixture, wrong).await);
     let expected = [
         "issuer",
         "display_name",
@@ -86,30 +90,30 @@ async fn one_answer_names_every_wrong_field_of_a_directory(bench: Bench) {
         "https://id.example/.well-known/openid-configuration",
     ] {
         let named = violations(
-            create(&stage, Directory { issuer: issuer.to_owned(), ..Default::default() }).await,
+            create(&fixture, Directory { issuer: issuer.to_owned(), ..Default::default() }).await,
         );
         assert_eq!(named[0], "directory.issuer", "{issuer}");
     }
 }
 
-async fn a_domain_and_an_issuer_have_one_directory(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (_, first) = stage.with_directory(false).await;
+async fn a_domain_and_an_issuer_have_one_directory(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_, first) = fixture.with_directory(false).await;
     assert_eq!(first.client_secret, "");
     let same = Directory { client_secret: "secret".to_owned(), ..first.clone() };
-    assert_eq!(reason(create(&stage, same.clone()).await), "DIRECTORY_EXISTS");
+    assert_eq!(reason(create(&fixture, same.clone()).await), "DIRECTORY_EXISTS");
     let other = Directory { issuer: "https://id.example".to_owned(), ..same };
-    assert_eq!(reason(create(&stage, other.clone()).await), "DIRECTORY_DOMAIN_TAKEN");
-    let second = create(&stage, Directory { domains: vec!["Other.Example".to_owned()], ..other })
+    assert_eq!(reason(create(&fixture, other.clone()).await), "DIRECTORY_DOMAIN_TAKEN");
+    let second = create(&fixture, Directory { domains: vec!["Other.Example".to_owned()], ..other })
         .await
         .unwrap();
     let greedy = Directory { domains: first.domains.clone(), ..second };
     assert_eq!(
-        reason(update(&stage, greedy.clone(), &["domains"]).await),
+        reason(update(&fixture, greedy.clone(), &["domains"]).await),
         "DIRECTORY_DOMAIN_TAKEN"
     );
-    assert_eq!(violations(update(&stage, greedy, &["issuer"]).await), ["update_mask"]);
-    let listed = stage
+    assert_eq!(violations(update(&fixture, greedy, &["issuer"]).await), ["update_mask"]);
+    let listed = fixture
         .owner()
         .await
         .directories()
@@ -123,9 +127,9 @@ async fn a_domain_and_an_issuer_have_one_directory(bench: Bench) {
     );
 }
 
-async fn another_ldap_server_needs_its_password_again(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (_, stored) = stage.with_directory(false).await;
+async fn another_ldap_server_needs_its_password_again(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_, stored) = fixture.with_directory(false).await;
     let text = str::to_owned;
     let search = Directory {
         ldap_url: text("ldaps://dc.example"),
@@ -135,10 +139,10 @@ async fn another_ldap_server_needs_its_password_again(bench: Bench) {
         etag: String::new(),
         ..stored
     };
-    update(&stage, search.clone(), &["ldap_url", "ldap_bind_name", "ldap_password", "ldap_base"])
+    update(&fixture, search.clone(), &["ldap_url", "ldap_bind_name", "ldap_password", "ldap_base"])
         .await
         .unwrap();
-    assert_eq!(update(&stage, search.clone(), &["ldap_url"]).await.unwrap().ldap_password, "");
+    assert_eq!(update(&fixture, search.clone(), &["ldap_url"]).await.unwrap().ldap_password, "");
     let moved = Directory {
         ldap_url: text("ldaps://thief.example"),
         ldap_password: String::new(),
@@ -146,67 +150,67 @@ async fn another_ldap_server_needs_its_password_again(bench: Bench) {
     };
     for path in ["ldap_url", "ldap_password"] {
         assert_eq!(
-            violations(update(&stage, moved.clone(), &[path]).await),
+            violations(update(&fixture, moved.clone(), &[path]).await),
             ["directory.ldap_password"]
         );
     }
 }
 
-async fn joining_ends_the_sessions_and_removes_the_password(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (issuer, directory) = stage.with_directory(false).await;
-    let earlier = stage.sign_in(STAFF).await.unwrap();
-    let user = stage.sign_in_at(&issuer, staff()).await.user.unwrap();
+async fn joining_ends_the_sessions_and_removes_the_password(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (issuer, directory) = fixture.with_directory(false).await;
+    let earlier = fixture.sign_in(STAFF).await.unwrap();
+    let user = fixture.sign_in_at(&issuer, staff()).await.user.unwrap();
     assert_eq!(user.id, earlier.user.unwrap().id);
     assert_eq!((&user.directory_id, user.has_password), (&directory.id, Some(false)));
-    assert_eq!(reason(refresh(&stage, &earlier.tokens.unwrap()).await), "REFRESH_TOKEN_INVALID");
-    assert_eq!(reason(stage.sign_in(STAFF).await), "CREDENTIALS_INVALID");
+    assert_eq!(reason(refresh(&fixture, &earlier.tokens.unwrap()).await), "REFRESH_TOKEN_INVALID");
+    assert_eq!(reason(fixture.sign_in(STAFF).await), "CREDENTIALS_INVALID");
 
     // Later sign-ins need only the subject, and leave other sessions alone.
-    let first = stage.sign_in_at(&issuer, json!({"sub": "ada"})).await;
-    assert_eq!(stage.sign_in_at(&issuer, staff()).await.user.unwrap().id, user.id);
-    refresh(&stage, &first.tokens.unwrap()).await.unwrap();
+    let first = fixture.sign_in_at(&issuer, json!({"sub": "ada"})).await;
+    assert_eq!(fixture.sign_in_at(&issuer, staff()).await.user.unwrap().id, user.id);
+    refresh(&fixture, &first.tokens.unwrap()).await.unwrap();
     let update_mask = Some(FieldMask { paths: vec!["must_change_password".to_owned()] });
     let request = UpdateUserRequest {
         user: Some(User { must_change_password: true, ..user }),
         update_mask,
         password: String::new(),
     };
-    assert_eq!(reason(stage.manager().users().update_user(request).await), "DIRECTORY_REQUIRED");
+    assert_eq!(reason(fixture.manager().users().update_user(request).await), "DIRECTORY_REQUIRED");
 }
 
-async fn the_platform_owner_keeps_their_password(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (issuer, stored) = stage.with_directory(false).await;
+async fn the_platform_owner_keeps_their_password(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (issuer, stored) = fixture.with_directory(false).await;
     let domains = vec!["staff.example".to_owned(), "example.com".to_owned()];
-    update(&stage, Directory { domains, ..stored }, &["domains"]).await.unwrap();
-    let owner = stage
+    update(&fixture, Directory { domains, ..stored }, &["domains"]).await.unwrap();
+    let owner = fixture
         .sign_in_at(&issuer, json!({"email": OWNER.0, "email_verified": true}))
         .await
         .user
         .unwrap();
     assert!(owner.is_platform_owner && !owner.directory_id.is_empty());
     issuer.go_away();
-    stage.sign_in(OWNER).await.unwrap();
+    fixture.sign_in(OWNER).await.unwrap();
     let request = RemoveDirectoryIdentityRequest { user_id: owner.id };
     assert_eq!(
-        reason(stage.manager().directories().remove_directory_identity(request).await),
+        reason(fixture.manager().directories().remove_directory_identity(request).await),
         "PLATFORM_OWNER"
     );
     // An operator gets the account back from a stranger at the directory.
-    crate::recover(&stage.bench.infra, OWNER.0).await.unwrap();
-    assert_eq!(stage.sign_in(OWNER).await.unwrap().user.unwrap().directory_id, "");
+    crate::recover(&fixture.test_infra.infra, OWNER.0).await.unwrap();
+    assert_eq!(fixture.sign_in(OWNER).await.unwrap().user.unwrap().directory_id, "");
 }
 
-async fn t27_an_answer_works_once_in_its_browser_and_for_its_directory(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (issuer, _) = stage.with_directory(false).await;
+async fn t27_an_answer_works_once_in_its_browser_and_for_its_directory(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (issuer, _) = fixture.with_directory(false).await;
     issuer.answer_with(staff(), Signature::Genuine);
-    let answer = stage.visit(&issuer).await;
-    for browser_token in [String::new(), stage.visit(&issuer).await.browser_token] {
+    let answer = fixture.visit(&issuer).await;
+    for browser_token in [String::new(), fixture.visit(&issuer).await.browser_token] {
         assert_eq!(
             reason(
-                stage
+                fixture
                     .come_back(FinishDirectorySignInRequest { browser_token, ..answer.clone() })
                     .await
             ),
@@ -214,46 +218,46 @@ async fn t27_an_answer_works_once_in_its_browser_and_for_its_directory(bench: Be
         );
     }
     let outcomes =
-        futures::future::join_all((0..10).map(|_| stage.come_back(answer.clone()))).await;
+        futures::future::join_all((0..10).map(|_| fixture.come_back(answer.clone()))).await;
     assert_eq!(outcomes.into_iter().flatten().filter(|it| it.tokens.is_some()).count(), 1);
 
     let mixed_up = [
         FinishDirectorySignInRequest {
             iss: "https://other.example".to_owned(),
-            ..stage.visit(&issuer).await
+            ..fixture.visit(&issuer).await
         },
         FinishDirectorySignInRequest {
-            directory_id: stage.new_id().to_string(),
-            ..stage.visit(&issuer).await
+            directory_id: fixture.new_id().to_string(),
+            ..fixture.visit(&issuer).await
         },
-        FinishDirectorySignInRequest { code: answer.code, ..stage.visit(&issuer).await },
+        FinishDirectorySignInRequest { code: answer.code, ..fixture.visit(&issuer).await },
     ];
     for request in mixed_up {
         assert_eq!(
-            stage.come_back(request).await.unwrap().failure(),
+            fixture.come_back(request).await.unwrap().failure(),
             DirectoryFailure::AnswerInvalid
         );
     }
-    let late = stage.visit(&issuer).await;
-    let stored = challenge::Entity::find().all(stage.database.read()).await.unwrap();
+    let late = fixture.visit(&issuer).await;
+    let stored = challenge::Entity::find().all(fixture.database.read()).await.unwrap();
     assert!(stored.iter().all(|it| !it.state.contains("link_token")) && !stored.is_empty());
-    stage.pass(Duration::minutes(15));
-    assert_eq!(reason(stage.come_back(late).await), "CHALLENGE_INVALID");
+    fixture.pass(Duration::minutes(15));
+    assert_eq!(reason(fixture.come_back(late).await), "CHALLENGE_INVALID");
 }
 
-async fn t36_of_two_simultaneous_subjects_one_gets_the_account(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (issuer, _) = stage.with_directory(false).await;
+async fn t36_of_two_simultaneous_subjects_one_gets_the_account(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (issuer, _) = fixture.with_directory(false).await;
     let mut answers = Vec::new();
     for number in 0..8 {
         issuer.answer_with(
             json!({"sub": number.to_string(), "email": STAFF.0, "email_verified": true}),
             Signature::Genuine,
         );
-        answers.push(stage.visit(&issuer).await);
+        answers.push(fixture.visit(&issuer).await);
     }
     let outcomes =
-        futures::future::join_all(answers.into_iter().map(|it| stage.come_back(it))).await;
+        futures::future::join_all(answers.into_iter().map(|it| fixture.come_back(it))).await;
     let failures = Vec::from_iter(
         outcomes
             .into_iter()
@@ -264,39 +268,39 @@ async fn t36_of_two_simultaneous_subjects_one_gets_the_account(bench: Bench) {
     assert_eq!(failures, [DirectoryFailure::AddressReused; 7]);
 }
 
-async fn a_session_and_its_program_end_after_twelve_hours(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (issuer, _) = stage.with_directory(false).await;
-    let mut browser = stage.sign_in_at(&issuer, staff()).await.tokens.unwrap();
-    stage.pass(Duration::minutes(6));
-    let login = stage
+async fn a_session_and_its_program_end_after_twelve_hours(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (issuer, _) = fixture.with_directory(false).await;
+    let mut browser = fixture.sign_in_at(&issuer, staff()).await.tokens.unwrap();
+    fixture.pass(Duration::minutes(6));
+    let login = fixture
         .device_logins()
         .start_device_login(StartDeviceLoginRequest::default())
         .await
         .unwrap()
         .into_inner();
     let approval = ApproveDeviceLoginRequest { user_code: login.user_code };
-    stage
+    fixture
         .caller(&browser.access_token)
         .device_logins()
         .approve_device_login(approval)
         .await
         .unwrap();
-    let finished = stage
+    let finished = fixture
         .device_logins()
         .finish_device_login(FinishDeviceLoginRequest { device_code: login.device_code })
         .await;
     let mut program = finished.unwrap().into_inner().tokens.unwrap();
     for minutes in [356, 356] {
-        stage.pass(Duration::minutes(minutes));
-        browser = refresh(&stage, &browser).await.unwrap();
-        program = refresh(&stage, &program).await.unwrap();
+        fixture.pass(Duration::minutes(minutes));
+        browser = refresh(&fixture, &browser).await.unwrap();
+        program = refresh(&fixture, &program).await.unwrap();
     }
-    stage.pass(Duration::minutes(3));
+    fixture.pass(Duration::minutes(3));
     for tokens in [browser, program] {
         assert_eq!(tokens.expires_in.unwrap().seconds, 120);
-        assert_eq!(reason(refresh(&stage, &tokens).await), "REFRESH_TOKEN_INVALID");
-        let own = stage
+        assert_eq!(reason(refresh(&fixture, &tokens).await), "REFRESH_TOKEN_INVALID");
+        let own = fixture
             .caller(&tokens.access_token)
             .users()
             .get_current_user(GetCurrentUserRequest {})
@@ -305,37 +309,37 @@ async fn a_session_and_its_program_end_after_twelve_hours(bench: Bench) {
     }
 }
 
-async fn a_person_without_a_password_erases_only_after_a_new_sign_in(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (issuer, _) = stage.with_directory(false).await;
+async fn a_person_without_a_password_erases_only_after_a_new_sign_in(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (issuer, _) = fixture.with_directory(false).await;
     let erase = async |tokens: Option<SessionTokens>| {
         reason(
-            stage
+            fixture
                 .caller(&tokens.unwrap().access_token)
                 .users()
                 .erase_user(EraseUserRequest::default())
                 .await,
         )
     };
-    assert_eq!(erase(stage.sign_in(STAFF).await.unwrap().tokens).await, "InvalidArgument");
-    let old = stage.sign_in_at(&issuer, staff()).await.tokens;
-    stage.pass(Duration::minutes(5));
+    assert_eq!(erase(fixture.sign_in(STAFF).await.unwrap().tokens).await, "InvalidArgument");
+    let old = fixture.sign_in_at(&issuer, staff()).await.tokens;
+    fixture.pass(Duration::minutes(5));
     assert_eq!(erase(old).await, "RECENT_SIGN_IN_REQUIRED");
     let silent =
-        json!({"sub": "ada", "auth_time": stage.bench.infra.clock.now().timestamp() - 300});
+        json!({"sub": "ada", "auth_time": fixture.test_infra.infra.clock.now().timestamp() - 300});
     assert_eq!(
-        erase(stage.sign_in_at(&issuer, silent).await.tokens).await,
+        erase(fixture.sign_in_at(&issuer, silent).await.tokens).await,
         "RECENT_SIGN_IN_REQUIRED"
     );
-    assert_eq!(erase(stage.sign_in_at(&issuer, staff()).await.tokens).await, "OK");
+    assert_eq!(erase(fixture.sign_in_at(&issuer, staff()).await.tokens).await, "OK");
 }
 
-async fn deleting_a_directory_signs_its_people_out(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (issuer, directory) = stage.with_directory(false).await;
-    let tokens = stage.sign_in_at(&issuer, staff()).await.tokens.unwrap();
-    let waiting = stage.visit(&issuer).await;
-    let owner = stage.owner().await;
+async fn deleting_a_directory_signs_its_people_out(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (issuer, directory) = fixture.with_directory(false).await;
+    let tokens = fixture.sign_in_at(&issuer, staff()).await.tokens.unwrap();
+    let waiting = fixture.visit(&issuer).await;
+    let owner = fixture.owner().await;
     for _ in 0..2 {
         owner
             .directories()
@@ -343,11 +347,11 @@ async fn deleting_a_directory_signs_its_people_out(bench: Bench) {
             .await
             .unwrap();
     }
-    assert_eq!(reason(refresh(&stage, &tokens).await), "REFRESH_TOKEN_INVALID");
-    assert_eq!(reason(stage.come_back(waiting).await), "CHALLENGE_INVALID");
+    assert_eq!(reason(refresh(&fixture, &tokens).await), "REFRESH_TOKEN_INVALID");
+    assert_eq!(reason(fixture.come_back(waiting).await), "CHALLENGE_INVALID");
     assert!(
         user::Entity::find()
-            .all(stage.database.read())
+            .all(fixture.database.read())
             .await
             .unwrap()
             .iter()
@@ -355,31 +359,31 @@ async fn deleting_a_directory_signs_its_people_out(bench: Bench) {
     );
 }
 
-async fn a_new_key_of_the_directory_works_at_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (issuer, _) = stage.with_directory(false).await;
-    assert!(stage.sign_in_at(&issuer, staff()).await.tokens.is_some());
+async fn a_new_key_of_the_directory_works_at_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (issuer, _) = fixture.with_directory(false).await;
+    assert!(fixture.sign_in_at(&issuer, staff()).await.tokens.is_some());
     issuer.rotate_key();
-    assert!(stage.sign_in_at(&issuer, staff()).await.tokens.is_some());
+    assert!(fixture.sign_in_at(&issuer, staff()).await.tokens.is_some());
 }
 
-async fn the_secrets_are_encrypted_anew_after_a_change_of_the_key(bench: Bench) {
-    let mut stage = Stage::without_chores(bench).await;
-    stage.with_directory(false).await;
-    let settings = Arc::make_mut(&mut stage.bench.infra.settings);
+async fn the_secrets_are_encrypted_anew_after_a_change_of_the_key(test_infra: TestInfra) {
+    let mut fixture = TestService::without_chores(test_infra).await;
+    fixture.with_directory(false).await;
+    let settings = Arc::make_mut(&mut fixture.test_infra.infra.settings);
     settings.earlier_secret_keys = vec![std::mem::replace(
         &mut settings.secret_key,
         "another secret key of more than 32 bytes".into(),
     )];
     super::secrets::encrypt_anew(
-        &Identity::open(&stage.bench.infra, stage.database.clone()).unwrap(),
+        &Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap(),
     )
     .await
     .unwrap();
 
-    Arc::make_mut(&mut stage.bench.infra.settings).earlier_secret_keys.clear();
-    let identity = Identity::open(&stage.bench.infra, stage.database.clone()).unwrap();
-    let row = directory::all(stage.database.read()).await.unwrap().remove(0);
+    Arc::make_mut(&mut fixture.test_infra.infra.settings).earlier_secret_keys.clear();
+    let identity = Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
+    let row = directory::all(fixture.database.read()).await.unwrap().remove(0);
     assert!(!String::from_utf8_lossy(&row.client_secret).contains(Issuer::CLIENT_SECRET));
     assert!(super::findings::examine(&identity, &row).await.iter().all(|it| it.ok));
 }

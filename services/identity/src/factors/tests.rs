@@ -8,14 +8,14 @@ use api::{
 };
 use kernel::Duration;
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, QueryOrder};
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic::Status;
 use tonic_types::StatusExt;
 use totp_rs::Totp;
 
 use crate::{
     entity::challenge::{self, Purpose},
-    testing::{Caller, OWNER, Stage, reason},
+    testing::{Caller, OWNER, TestService, reason},
 };
 
 mod changing;
@@ -29,11 +29,11 @@ const ORIGIN: &str = "https://id.example.com";
 const PHONE: &str = "+442079460000";
 
 /// The service with a host name and text messages. The person of all tests is the platform owner.
-async fn stage(mut bench: Bench) -> Stage {
-    let settings = Arc::make_mut(&mut bench.infra.settings);
+async fn fixture(mut test_infra: TestInfra) -> TestService {
+    let settings = Arc::make_mut(&mut test_infra.infra.settings);
     settings.public_url = ORIGIN.to_owned();
     settings.sms_url = Some(service::SmsUrl::Mailbox);
-    Stage::set(bench).await
+    TestService::set(test_infra).await
 }
 
 /// Returns the token of the challenge with which a call was refused.
@@ -64,7 +64,7 @@ struct WithApp {
     tokens: SessionTokens,
 }
 
-impl Stage {
+impl TestService {
     fn want(&self, factor: SignInFactor, phone: PhoneNumberPolicy) {
         self.organisations().sign_in_policy = SignInPolicy {
             sign_in_factor: factor.into(),
@@ -191,7 +191,7 @@ impl Stage {
     /// Returns the code that an app shows now.
     fn shown_by(&self, app: &Totp) -> Answer {
         Answer::Code(
-            app.generate(self.bench.infra.clock.now().timestamp().unsigned_abs()).to_string(),
+            app.generate(self.test_infra.infra.clock.now().timestamp().unsigned_abs()).to_string(),
         )
     }
 

@@ -16,13 +16,13 @@ use ring::signature::{
     ECDSA_P256_SHA256_FIXED, RSA_PKCS1_2048_8192_SHA256, RsaPublicKeyComponents, UnparsedPublicKey,
 };
 use serde_json::Value;
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic::Status;
 
 use crate::{
     Identity,
     entity::id_token_key::Algorithm,
-    testing::{Caller, FakeClient, OWNER, Stage, reason},
+    testing::{Caller, FakeClient, OWNER, TestService, reason},
 };
 
 const PORTAL: &str = "00000000-0000-0000-0000-000000000007";
@@ -38,7 +38,7 @@ const RSA_KEY: &[u8] = include_bytes!("tests/rsa.pk8");
 
 /// A person who is signed in to Usher, and two applications.
 struct Scene {
-    stage: Stage,
+    fixture: TestService,
     /// A second instance of the service, for calls to its parts.
     identity: Identity,
     /// The tokens of the person's browser.
@@ -46,9 +46,9 @@ struct Scene {
 }
 
 impl Scene {
-    async fn set(bench: Bench) -> Self {
-        let stage = Stage::without_chores(bench).await;
-        let identity = Identity::open(&stage.bench.infra, stage.database.clone()).unwrap();
+    async fn set(test_infra: TestInfra) -> Self {
+        let fixture = TestService::without_chores(test_infra).await;
+        let identity = Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
         super::keys::store(&identity, Algorithm::Rs256, RSA_KEY.to_vec()).await.unwrap();
         for id in [PORTAL, SHOP] {
             let application = Application {
@@ -61,35 +61,35 @@ impl Scene {
             };
             let (secret, access) = (format!("the secret of {id}"), vec![access(1)]);
             let client = FakeClient { application, secret, access };
-            stage.organisations().clients.insert(id.to_owned(), client);
+            fixture.organisations().clients.insert(id.to_owned(), client);
         }
-        let browser = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
-        Self { stage, identity, browser }
+        let browser = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
+        Self { fixture, identity, browser }
     }
 
     /// Changes the portal.
     fn change(&self, change: impl FnOnce(&mut FakeClient)) {
-        change(self.stage.organisations().clients.get_mut(PORTAL).unwrap());
+        change(self.fixture.organisations().clients.get_mut(PORTAL).unwrap());
     }
 
     /// The person, with a new access token.
     async fn person(&self) -> Caller {
         let refresh_token = self.browser.refresh_token.clone();
         let request = RefreshSessionRequest { refresh_token };
-        let answer = self.stage.sessions().refresh_session(request).await.unwrap().into_inner();
-        self.stage.caller(&answer.tokens.unwrap().access_token)
+        let answer = self.fixture.sessions().refresh_session(request).await.unwrap().into_inner();
+        self.fixture.caller(&answer.tokens.unwrap().access_token)
     }
 
     /// Signs another person in, at the same browser.
     async fn sign_in_stranger(&self) -> SessionTokens {
         use crate::entity::user;
         use sea_orm::{EntityTrait as _, IntoActiveModel as _};
-        let database = self.stage.database.write();
+        let database = self.fixture.database.write();
         let owner = user::Entity::find().one(database).await.unwrap().unwrap();
-        let (id, email) = (self.stage.new_id(), "eve@example.com".to_owned());
+        let (id, email) = (self.fixture.new_id(), "eve@example.com".to_owned());
         let eve = user::Model { id, email, is_platform_owner: false, ..owner }.into_active_model();
         user::Entity::insert(eve).exec_without_returning(database).await.unwrap();
-        self.stage.sign_in(("eve@example.com", OWNER.1)).await.unwrap().tokens.unwrap()
+        self.fixture.sign_in(("eve@example.com", OWNER.1)).await.unwrap().tokens.unwrap()
     }
 
     /// What happens when an application sends the person to Usher.
@@ -106,7 +106,7 @@ impl Scene {
     }
 
     async fn issue(&self, request: IssueTokensRequest) -> Result<IssueTokensResponse, Status> {
-        Ok(self.stage.open_id().issue_tokens(request).await?.into_inner())
+        Ok(self.fixture.open_id().issue_tokens(request).await?.into_inner())
     }
 
     /// Signs the person in to the portal.
@@ -118,7 +118,7 @@ impl Scene {
 
     async fn user_info(&self, access_token: &str) -> Result<GetUserInfoResponse, Status> {
         let request = GetUserInfoRequest { access_token: access_token.to_owned() };
-        Ok(self.stage.open_id().get_user_info(request).await?.into_inner())
+        Ok(self.fixture.open_id().get_user_info(request).await?.into_inner())
     }
 
     /// Uses both tokens. Returns the reasons why they do not work.
@@ -128,7 +128,7 @@ impl Scene {
     }
 
     async fn published_keys(&self) -> Vec<IdTokenKey> {
-        let answer = self.stage.open_id().list_id_token_keys(ListIdTokenKeysRequest {}).await;
+        let answer = self.fixture.open_id().list_id_token_keys(ListIdTokenKeysRequest {}).await;
         answer.unwrap().into_inner().keys
     }
 

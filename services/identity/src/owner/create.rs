@@ -101,19 +101,19 @@ mod tests {
     use std::sync::Arc;
 
     use api::identity::v1::CreateSessionRequest;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
-    use crate::testing::Stage;
+    use crate::testing::TestService;
 
     testkit::on_both_databases!(the_password_setting_may_be_typed_in_any_normal_form);
 
-    async fn the_password_setting_may_be_typed_in_any_normal_form(mut bench: Bench) {
-        let settings = Arc::make_mut(&mut bench.infra.settings);
+    async fn the_password_setting_may_be_typed_in_any_normal_form(mut test_infra: TestInfra) {
+        let settings = Arc::make_mut(&mut test_infra.infra.settings);
         settings.owner_password = Some("zwo\u{308}lf gru\u{308}ne A\u{308}pfel".into());
         let email = settings.owner_email.to_string();
-        let stage = Stage::set(bench).await;
+        let fixture = TestService::set(test_infra).await;
         let password = "zw\u{f6}lf gr\u{fc}ne \u{c4}pfel".to_owned();
         let request = CreateSessionRequest { email, password, ..Default::default() };
-        stage.sessions().create_session(request).await.unwrap();
+        fixture.sessions().create_session(request).await.unwrap();
     }
 }

@@ -27,23 +27,23 @@ pub(crate) async fn get(
 
 #[cfg(test)]
 mod tests {
-    use testkit::Bench;
+    use testkit::TestInfra;
     use tonic::Code;
 
     use super::*;
-    use crate::testing::{Stage, reason};
+    use crate::testing::{TestService, reason};
 
     testkit::on_both_databases!(
         an_account_is_found_by_id_with_its_scopes,
         a_missing_scope_and_an_unknown_account_are_refused,
     );
 
-    async fn an_account_is_found_by_id_with_its_scopes(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mailer = service_account::of_name("mailer").one(stage.database.read()).await.unwrap();
+    async fn an_account_is_found_by_id_with_its_scopes(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mailer = service_account::of_name("mailer").one(fixture.database.read()).await.unwrap();
         let mailer = mailer.unwrap();
         let request = GetServiceAccountRequest { id: mailer.id.to_string() };
-        let mut reader = stage.account("users.read").service_accounts();
+        let mut reader = fixture.account("users.read").service_accounts();
         let answer = reader.get_service_account(request).await.unwrap().into_inner();
         let account = answer.service_account.unwrap();
         assert_eq!((account.id, account.name), (mailer.id.to_string(), "mailer".to_owned()));
@@ -61,15 +61,15 @@ mod tests {
         assert_eq!(account.created_at, Some(api::timestamp(mailer.created_at)));
     }
 
-    async fn a_missing_scope_and_an_unknown_account_are_refused(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let nothing = GetServiceAccountRequest { id: stage.new_id().to_string() };
+    async fn a_missing_scope_and_an_unknown_account_are_refused(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let nothing = GetServiceAccountRequest { id: fixture.new_id().to_string() };
         let malformed = GetServiceAccountRequest { id: "7".to_owned() };
-        for caller in [stage.account("users.invite"), stage.person()] {
+        for caller in [fixture.account("users.invite"), fixture.person()] {
             let answer = caller.service_accounts().get_service_account(nothing.clone()).await;
             assert_eq!(reason(answer), "SCOPE_MISSING");
         }
-        let mut reader = stage.account("users.read").service_accounts();
+        let mut reader = fixture.account("users.read").service_accounts();
         let answer = reader.get_service_account(nothing).await;
         assert_eq!(reason(answer), "SERVICE_ACCOUNT_NOT_FOUND");
         let refused = reader.get_service_account(malformed).await.unwrap_err();

@@ -29,26 +29,26 @@ pub(crate) async fn issue_token(
 mod tests {
     use sea_orm::sea_query::Expr;
     use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
-    use testkit::Bench;
+    use testkit::TestInfra;
     use tonic::Status;
 
     use super::*;
-    use crate::testing::Stage;
+    use crate::testing::TestService;
 
     testkit::on_both_databases!(an_unknown_name_and_a_wrong_secret_get_the_same_answer);
 
-    async fn an_unknown_name_and_a_wrong_secret_get_the_same_answer(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn an_unknown_name_and_a_wrong_secret_get_the_same_answer(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         service_account::Entity::update_many()
             .col_expr(service_account::Column::SecretHash, Expr::value(hash("secret")))
             .filter(service_account::Column::Name.eq("mailer"))
-            .exec(stage.database.write())
+            .exec(fixture.database.write())
             .await
             .unwrap();
         let issue = async |name: &str, secret: &str| {
             let request =
                 IssueServiceTokenRequest { name: name.to_owned(), secret: secret.to_owned() };
-            stage.person().service_accounts().issue_service_token(request).await
+            fixture.person().service_accounts().issue_service_token(request).await
         };
         assert!(!issue("mailer", "secret").await.unwrap().into_inner().access_token.is_empty());
         for (name, secret) in [("mailer", "wrong"), ("nobody", "secret"), ("no name", "secret")] {

@@ -40,16 +40,16 @@ pub(crate) async fn seed(
 #[cfg(test)]
 mod tests {
     use sea_orm::sea_query::Expr;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::Stage;
+    use crate::testing::TestService;
 
     testkit::on_both_databases!(a_new_version_gives_an_existing_account_its_new_scopes);
 
-    async fn a_new_version_gives_an_existing_account_its_new_scopes(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (database, mailer) = (&stage.database, service_account::of_name("mailer"));
+    async fn a_new_version_gives_an_existing_account_its_new_scopes(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (database, mailer) = (&fixture.database, service_account::of_name("mailer"));
         service_account::Entity::update_many()
             .col_expr(service_account::Column::Scopes, Expr::value("invitations.mail users.read"))
             .filter(service_account::Column::Name.eq("mailer"))
@@ -57,7 +57,7 @@ mod tests {
             .await
             .unwrap();
         let before = mailer.clone().one(database.read()).await.unwrap().unwrap();
-        stage.start_again().await;
+        fixture.start_again().await;
         let after = mailer.one(database.read()).await.unwrap().unwrap();
         assert_eq!(before.scopes, "invitations.mail users.read");
         let scopes = scope::built_in("mailer").unwrap().join(" ");

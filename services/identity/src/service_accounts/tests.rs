@@ -2,9 +2,9 @@ use api::identity::v1::*;
 use kernel::{Duration, Uuid};
 use prost::Message as _;
 use sea_orm::{EntityTrait as _, QueryOrder as _};
-use testkit::Bench;
+use testkit::TestInfra;
 
-use crate::testing::{Caller, OWNER, Stage, reason, violations};
+use crate::testing::{Caller, OWNER, TestService, reason, violations};
 
 testkit::on_both_databases!(
     a_new_secret_can_be_introduced_without_a_gap,
@@ -18,9 +18,9 @@ testkit::on_both_databases!(
     every_change_is_announced,
 );
 
-async fn owner(stage: &Stage) -> Caller {
-    let tokens = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
-    stage.caller(&tokens.access_token)
+async fn owner(fixture: &TestService) -> Caller {
+    let tokens = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
+    fixture.caller(&tokens.access_token)
 }
 
 /// Creates an account that may read users. Returns its identifier and its secret.
@@ -36,11 +36,11 @@ async fn create(owner: &Caller, name: &str) -> (String, String) {
 }
 
 /// Returns a caller with a token for this secret, or the reason why there is none.
-async fn issue(stage: &Stage, name: &str, secret: &str) -> Result<Caller, String> {
+async fn issue(fixture: &TestService, name: &str, secret: &str) -> Result<Caller, String> {
     let request = IssueServiceTokenRequest { name: name.to_owned(), secret: secret.to_owned() };
-    let answer = stage.person().service_accounts().issue_service_token(request).await;
+    let answer = fixture.person().service_accounts().issue_service_token(request).await;
     match answer {
-        Ok(answer) => Ok(stage.caller(&answer.into_inner().access_token)),
+        Ok(answer) => Ok(fixture.caller(&answer.into_inner().access_token)),
         refused => Err(reason(refused)),
     }
 }
@@ -58,48 +58,48 @@ async fn rotate(owner: &Caller, id: &str, seconds: i64) -> Result<String, tonic:
     Ok(answer?.into_inner().secret)
 }
 
-async fn a_new_secret_can_be_introduced_without_a_gap(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let owner = owner(&stage).await;
+async fn a_new_secret_can_be_introduced_without_a_gap(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let owner = owner(&fixture).await;
     let (id, first) = create(&owner, "portal").await;
-    let before = issue(&stage, "portal", &first).await.unwrap();
+    let before = issue(&fixture, "portal", &first).await.unwrap();
     let second = rotate(&owner, &id, 3_600).await.unwrap();
     for secret in [&first, &second] {
-        issue(&stage, "portal", secret).await.unwrap();
+        issue(&fixture, "portal", secret).await.unwrap();
     }
     assert_eq!(works(&before, &id).await, "OK");
-    stage.pass(Duration::hours(1));
-    assert_eq!(issue(&stage, "portal", &first).await.err().unwrap(), "CREDENTIALS_INVALID");
+    fixture.pass(Duration::hours(1));
+    assert_eq!(issue(&fixture, "portal", &first).await.err().unwrap(), "CREDENTIALS_INVALID");
 
     // Without an overlap, the secret may have been stolen: its tokens are invalid, too.
-    let after = issue(&stage, "portal", &second).await.unwrap();
-    let owner = self::owner(&stage).await;
+    let after = issue(&fixture, "portal", &second).await.unwrap();
+    let owner = self::owner(&fixture).await;
     let third = rotate(&owner, &id, 0).await.unwrap();
     assert_eq!(works(&after, &id).await, "TOKEN_INVALID");
-    assert_eq!(issue(&stage, "portal", &second).await.err().unwrap(), "CREDENTIALS_INVALID");
-    assert_eq!(works(&issue(&stage, "portal", &third).await.unwrap(), &id).await, "OK");
+    assert_eq!(issue(&fixture, "portal", &second).await.err().unwrap(), "CREDENTIALS_INVALID");
+    assert_eq!(works(&issue(&fixture, "portal", &third).await.unwrap(), &id).await, "OK");
     for seconds in [-1, 31 * 86_400, i64::MAX] {
         assert_eq!(violations(rotate(&owner, &id, seconds).await), ["overlap"]);
     }
 }
 
-async fn a_disabled_account_has_no_valid_token_and_enabling_revives_none(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let owner = owner(&stage).await;
+async fn a_disabled_account_has_no_valid_token_and_enabling_revives_none(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let owner = owner(&fixture).await;
     let (id, secret) = create(&owner, "portal").await;
-    let before = issue(&stage, "portal", &secret).await.unwrap();
+    let before = issue(&fixture, "portal", &secret).await.unwrap();
     for disabled in [true, true, false] {
         let request = UpdateServiceAccountRequest { id: id.clone(), disabled, update_mask: None };
         let answer = owner.service_accounts().update_service_account(request).await.unwrap();
         assert_eq!(answer.into_inner().service_account.unwrap().disabled, disabled);
         assert_eq!(works(&before, &id).await, "TOKEN_INVALID");
-        assert_eq!(issue(&stage, "portal", &secret).await.is_err(), disabled);
+        assert_eq!(issue(&fixture, "portal", &secret).await.is_err(), disabled);
     }
 }
 
-async fn an_update_with_a_mask_changes_only_what_it_names(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let owner = owner(&stage).await;
+async fn an_update_with_a_mask_changes_only_what_it_names(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let owner = owner(&fixture).await;
     let (id, secret) = create(&owner, "portal").await;
     let update = async |disabled, paths: &[&str]| {
         let paths = paths.iter().map(|&path| path.to_owned()).collect();
@@ -111,29 +111,29 @@ async fn an_update_with_a_mask_changes_only_what_it_names(bench: Bench) {
     for paths in [&[][..], &["name"]] {
         assert_eq!(violations(update(false, paths).await), ["update_mask"]);
     }
-    assert!(issue(&stage, "portal", &secret).await.is_err());
+    assert!(issue(&fixture, "portal", &secret).await.is_err());
     update(false, &["disabled"]).await.unwrap();
-    issue(&stage, "portal", &secret).await.unwrap();
+    issue(&fixture, "portal", &secret).await.unwrap();
 }
 
-async fn a_deleted_account_is_gone_at_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let owner = owner(&stage).await;
+async fn a_deleted_account_is_gone_at_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let owner = owner(&fixture).await;
     let (id, secret) = create(&owner, "portal").await;
-    let before = issue(&stage, "portal", &secret).await.unwrap();
+    let before = issue(&fixture, "portal", &secret).await.unwrap();
     for _ in 0..2 {
         let request = DeleteServiceAccountRequest { id: id.clone() };
         owner.service_accounts().delete_service_account(request).await.unwrap();
     }
     assert_eq!(works(&before, &id).await, "TOKEN_INVALID");
-    assert!(issue(&stage, "portal", &secret).await.is_err());
+    assert!(issue(&fixture, "portal", &secret).await.is_err());
     assert_ne!(create(&owner, "portal").await.0, id);
 }
 
-async fn only_the_platform_owner_manages_accounts(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (id, _) = create(&owner(&stage).await, "portal").await;
-    for other in [stage.manager(), stage.account("users.read")] {
+async fn only_the_platform_owner_manages_accounts(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (id, _) = create(&owner(&fixture).await, "portal").await;
+    for other in [fixture.manager(), fixture.account("users.read")] {
         let mut accounts = other.service_accounts();
         let missing = "SCOPE_MISSING";
         let request = ListServiceAccountsRequest::default();
@@ -147,10 +147,10 @@ async fn only_the_platform_owner_manages_accounts(bench: Bench) {
     }
 }
 
-async fn the_account_of_an_organisation_has_no_rights_on_the_platform(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let owner = owner(&stage).await;
-    let organisation = stage.new_id().to_string();
+async fn the_account_of_an_organisation_has_no_rights_on_the_platform(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let owner = owner(&fixture).await;
+    let organisation = fixture.new_id().to_string();
     let create = async |scope: &str| {
         let request = CreateServiceAccountRequest {
             name: "school".to_owned(),
@@ -166,9 +166,9 @@ async fn the_account_of_an_organisation_has_no_rights_on_the_platform(bench: Ben
     assert!(!created.built_in);
 }
 
-async fn the_accounts_of_the_services_come_from_the_settings(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let owner = owner(&stage).await;
+async fn the_accounts_of_the_services_come_from_the_settings(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let owner = owner(&fixture).await;
     let list = ListServiceAccountsRequest::default();
     let listed = owner.service_accounts().list_service_accounts(list).await.unwrap().into_inner();
     let mailer = listed.service_accounts.into_iter().find(|it| it.name == "mailer").unwrap();
@@ -179,20 +179,20 @@ async fn the_accounts_of_the_services_come_from_the_settings(bench: Bench) {
     assert_eq!(reason(refused), "SERVICE_ACCOUNT_BUILT_IN");
 }
 
-async fn an_account_belongs_to_an_organisation_that_exists(bench: Bench) {
-    let stage = Stage::set(bench).await;
+async fn an_account_belongs_to_an_organisation_that_exists(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
     let request = CreateServiceAccountRequest {
         name: "portal".to_owned(),
         scopes: Vec::new(),
         organisation_id: Uuid::from_u128(9).to_string(),
     };
-    let refused = owner(&stage).await.service_accounts().create_service_account(request).await;
+    let refused = owner(&fixture).await.service_accounts().create_service_account(request).await;
     assert_eq!(violations(refused), ["organisation_id"]);
 }
 
-async fn every_change_is_announced(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let owner = owner(&stage).await;
+async fn every_change_is_announced(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let owner = owner(&fixture).await;
     let (id, _) = create(&owner, "portal").await;
     rotate(&owner, &id, 0).await.unwrap();
     let mut accounts = owner.service_accounts();
@@ -202,7 +202,7 @@ async fn every_change_is_announced(bench: Bench) {
     }
     accounts.delete_service_account(DeleteServiceAccountRequest { id }).await.unwrap();
     let events = db::outbox::Entity::find().order_by_asc(db::outbox::Column::Id);
-    let events = events.all(stage.database.read()).await.unwrap().into_iter();
+    let events = events.all(fixture.database.read()).await.unwrap().into_iter();
     let events = events.filter(|it| it.routing_key == "identity.service_account.changed.v1");
     let changes: Vec<_> =
         events.map(|it| ServiceAccountChanged::decode(&*it.payload).unwrap().change()).collect();

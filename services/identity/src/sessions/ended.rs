@@ -81,25 +81,25 @@ pub(super) async fn has_ended(database: &Database, session: Uuid) -> Result<bool
 #[cfg(test)]
 mod tests {
     use api::identity::v1::{CheckSessionRequest, RevokeCurrentSessionRequest};
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::{OWNER, Stage, reason};
+    use crate::testing::{OWNER, TestService, reason};
 
     testkit::on_both_databases!(
         a_cache_that_was_away_learns_which_sessions_have_ended,
         a_session_is_checked_in_the_database,
     );
 
-    async fn a_cache_that_was_away_learns_which_sessions_have_ended(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn a_cache_that_was_away_learns_which_sessions_have_ended(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         let mut identity =
-            crate::Identity::open(&stage.bench.infra, stage.database.clone()).unwrap();
-        let session = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
-        let caller = stage.caller(&session.access_token);
+            crate::Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
+        let session = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
+        let caller = fixture.caller(&session.access_token);
         let sign_out = RevokeCurrentSessionRequest::default();
         caller.sessions().revoke_current_session(sign_out).await.unwrap();
-        let ended = session::Entity::find().one(stage.database.read()).await.unwrap().unwrap().id;
+        let ended = session::Entity::find().one(fixture.database.read()).await.unwrap().unwrap().id;
 
         // Another cache, which was not there at the sign-out.
         identity.cache = Cache::open(&cache::CacheUrl::Memory, None).unwrap();
@@ -110,19 +110,19 @@ mod tests {
             assert_eq!(identity.cache.values(&marks).await.unwrap(), [1, 1]);
             // It loses its contents.
             identity.cache = Cache::open(&cache::CacheUrl::Memory, None).unwrap();
-            stage.pass(kernel::Duration::minutes(4));
+            fixture.pass(kernel::Duration::minutes(4));
         }
     }
 
-    async fn a_session_is_checked_in_the_database(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let tokens = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
-        let mut sessions = stage.caller(&tokens.access_token).sessions();
+    async fn a_session_is_checked_in_the_database(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let tokens = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
+        let mut sessions = fixture.caller(&tokens.access_token).sessions();
         sessions.check_session(CheckSessionRequest {}).await.unwrap();
         // No cache is told that the session has ended.
-        let tx = stage.database.begin().await.unwrap();
+        let tx = fixture.database.begin().await.unwrap();
         let session = session::Entity::find().one(&*tx).await.unwrap().unwrap().id;
-        session::end(&tx, session, stage.bench.infra.clock.now()).await.unwrap();
+        session::end(&tx, session, fixture.test_infra.infra.clock.now()).await.unwrap();
         tx.commit().await.unwrap();
         assert_eq!(reason(sessions.check_session(CheckSessionRequest {}).await), "TOKEN_INVALID");
     }

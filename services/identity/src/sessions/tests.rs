@@ -6,7 +6,7 @@ use std::sync::{
 use api::identity::v1::*;
 use kernel::Duration;
 use sea_orm::EntityTrait as _;
-use testkit::{Bench, race};
+use testkit::{TestInfra, race};
 use tonic::Status;
 
 use crate::{
@@ -17,7 +17,7 @@ use crate::{
     error::Error,
     sessions::password::lock_own,
     source::Source,
-    testing::{Caller, OWNER, Stage, reason},
+    testing::{Caller, OWNER, TestService, reason},
 };
 
 testkit::on_both_databases!(
@@ -32,33 +32,33 @@ testkit::on_both_databases!(
     nothing_changes_after_the_session_or_the_password_has_ended,
 );
 
-async fn refresh(stage: &Stage, tokens: &SessionTokens) -> Result<SessionTokens, Status> {
+async fn refresh(fixture: &TestService, tokens: &SessionTokens) -> Result<SessionTokens, Status> {
     let request = RefreshSessionRequest { refresh_token: tokens.refresh_token.clone() };
-    Ok(stage.sessions().refresh_session(request).await?.into_inner().tokens.unwrap())
+    Ok(fixture.sessions().refresh_session(request).await?.into_inner().tokens.unwrap())
 }
 
-async fn a_browser_stays_signed_in_while_it_is_used(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let used = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
-    let idle = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
+async fn a_browser_stays_signed_in_while_it_is_used(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let used = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
+    let idle = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
     for _ in 0..2 {
-        stage.pass(Duration::hours(11));
-        assert_eq!(refresh(&stage, &used).await.unwrap().refresh_token, used.refresh_token);
+        fixture.pass(Duration::hours(11));
+        assert_eq!(refresh(&fixture, &used).await.unwrap().refresh_token, used.refresh_token);
     }
-    assert_eq!(reason(refresh(&stage, &idle).await), "REFRESH_TOKEN_INVALID");
+    assert_eq!(reason(refresh(&fixture, &idle).await), "REFRESH_TOKEN_INVALID");
     // After 30 days the person signs in again in any case.
     for _ in 0..70 {
-        stage.pass(Duration::hours(10));
-        let _ = refresh(&stage, &used).await;
+        fixture.pass(Duration::hours(10));
+        let _ = refresh(&fixture, &used).await;
     }
-    assert_eq!(reason(refresh(&stage, &used).await), "REFRESH_TOKEN_INVALID");
+    assert_eq!(reason(refresh(&fixture, &used).await), "REFRESH_TOKEN_INVALID");
 }
 
-async fn two_tabs_can_refresh_at_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let tokens = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
-    stage.pass(Duration::minutes(10));
-    let (sessions, refresh_token) = (stage.sessions(), tokens.refresh_token);
+async fn two_tabs_can_refresh_at_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let tokens = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
+    fixture.pass(Duration::minutes(10));
+    let (sessions, refresh_token) = (fixture.sessions(), tokens.refresh_token);
     let outcomes = race(20, |_| {
         let request = RefreshSessionRequest { refresh_token: refresh_token.clone() };
         let mut sessions = sessions.clone();
@@ -73,13 +73,13 @@ async fn list(caller: &Caller) -> Vec<Session> {
     caller.sessions().list_sessions(request).await.unwrap().into_inner().sessions
 }
 
-async fn a_person_sees_their_sessions_and_ends_them(bench: Bench) {
-    let stage = Stage::set(bench).await;
+async fn a_person_sees_their_sessions_and_ends_them(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
     let mut tokens = Vec::new();
     for _ in 0..4 {
-        tokens.push(stage.sign_in(OWNER).await.unwrap().tokens.unwrap());
+        tokens.push(fixture.sign_in(OWNER).await.unwrap().tokens.unwrap());
     }
-    let here = stage.caller(&tokens[1].access_token);
+    let here = fixture.caller(&tokens[1].access_token);
     let sessions = list(&here).await;
     let current: Vec<_> = sessions.iter().map(|session| session.is_current).collect();
     assert_eq!(current, [false, false, true, false], "the newest is first");
@@ -89,64 +89,64 @@ async fn a_person_sees_their_sessions_and_ends_them(bench: Bench) {
         here.sessions().revoke_session(request.clone()).await.unwrap();
     }
     assert_eq!(list(&here).await.len(), 3);
-    assert_eq!(reason(refresh(&stage, &tokens[2]).await), "REFRESH_TOKEN_INVALID");
+    assert_eq!(reason(refresh(&fixture, &tokens[2]).await), "REFRESH_TOKEN_INVALID");
     here.sessions().revoke_other_sessions(RevokeOtherSessionsRequest {}).await.unwrap();
     assert_eq!(list(&here).await, [sessions[2].clone()]);
     for ended in [&tokens[0], &tokens[3]] {
-        assert_eq!(reason(refresh(&stage, ended).await), "REFRESH_TOKEN_INVALID");
-        let mut there = stage.caller(&ended.access_token).sessions();
+        assert_eq!(reason(refresh(&fixture, ended).await), "REFRESH_TOKEN_INVALID");
+        let mut there = fixture.caller(&ended.access_token).sessions();
         let answer = there.list_sessions(ListSessionsRequest::default()).await;
         assert_eq!(reason(answer), "TOKEN_INVALID");
     }
 }
 
-async fn nobody_ends_the_session_of_another_person(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let tokens = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
-    let session = list(&stage.caller(&tokens.access_token)).await.pop().unwrap();
+async fn nobody_ends_the_session_of_another_person(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let tokens = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
+    let session = list(&fixture.caller(&tokens.access_token)).await.pop().unwrap();
     let request = RevokeSessionRequest { id: session.id };
-    let answer = stage.person().sessions().revoke_session(request.clone()).await;
+    let answer = fixture.person().sessions().revoke_session(request.clone()).await;
     assert_eq!(reason(answer), "SESSION_NOT_FOUND");
-    let answer = stage.account("users.read").sessions().revoke_session(request).await;
+    let answer = fixture.account("users.read").sessions().revoke_session(request).await;
     assert_eq!(reason(answer), "TOKEN_INVALID");
-    refresh(&stage, &tokens).await.unwrap();
+    refresh(&fixture, &tokens).await.unwrap();
 }
 
-async fn a_manager_signs_a_person_out_everywhere(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let sessions = [stage.sign_in(OWNER).await.unwrap(), stage.sign_in(OWNER).await.unwrap()];
+async fn a_manager_signs_a_person_out_everywhere(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let sessions = [fixture.sign_in(OWNER).await.unwrap(), fixture.sign_in(OWNER).await.unwrap()];
     let user_id = sessions[0].user.clone().unwrap().id;
     let request = RevokeUserSessionsRequest { user_id };
-    for stranger in [stage.person(), stage.account("users.read")] {
+    for stranger in [fixture.person(), fixture.account("users.read")] {
         let answer = stranger.sessions().revoke_user_sessions(request.clone()).await;
         assert_eq!(reason(answer), "PERMISSION_MISSING");
     }
     for _ in 0..2 {
-        stage.manager().sessions().revoke_user_sessions(request.clone()).await.unwrap();
+        fixture.manager().sessions().revoke_user_sessions(request.clone()).await.unwrap();
     }
     for session in sessions {
         let tokens = session.tokens.unwrap();
-        assert_eq!(reason(refresh(&stage, &tokens).await), "REFRESH_TOKEN_INVALID");
-        let mut caller = stage.caller(&tokens.access_token).sessions();
+        assert_eq!(reason(refresh(&fixture, &tokens).await), "REFRESH_TOKEN_INVALID");
+        let mut caller = fixture.caller(&tokens.access_token).sessions();
         assert_eq!(reason(caller.check_session(CheckSessionRequest {}).await), "TOKEN_INVALID");
     }
-    let events = db::outbox::Entity::find().all(stage.database.read()).await.unwrap();
+    let events = db::outbox::Entity::find().all(fixture.database.read()).await.unwrap();
     let changes = events.iter().filter(|event| event.routing_key == "identity.user.changed.v1");
     assert_eq!(changes.count(), 1, "a repetition changes nothing");
-    stage.sign_in(OWNER).await.unwrap();
+    fixture.sign_in(OWNER).await.unwrap();
 }
 
 /// Counts the hashes and the statements of a call.
-async fn t18_known_and_unknown_addresses_cause_the_same_work(bench: Bench) {
-    let stage = Stage::set(bench).await;
+async fn t18_known_and_unknown_addresses_cause_the_same_work(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
     let statements = Arc::new(AtomicUsize::new(0));
     let counted = statements.clone();
-    let database = stage.database.clone().observed(move |_| {
+    let database = fixture.database.clone().observed(move |_| {
         counted.fetch_add(1, Ordering::Relaxed);
     });
-    let identity = Identity::open(&stage.bench.infra, database).unwrap();
+    let identity = Identity::open(&fixture.test_infra.infra, database).unwrap();
     let invited = CreateInvitedUserRequest { email: "ada@x.org".to_owned(), ..Default::default() };
-    stage.account("users.invite").users().create_invited_user(invited).await.unwrap();
+    fixture.account("users.invite").users().create_invited_user(invited).await.unwrap();
     let work = || {
         let hashed = identity.hashing.hashed.swap(0, Ordering::Relaxed);
         (hashed, statements.swap(0, Ordering::Relaxed))
@@ -180,14 +180,14 @@ async fn t18_known_and_unknown_addresses_cause_the_same_work(bench: Bench) {
     }
 }
 
-async fn a_flood_of_sign_ins_delays_no_other_call(mut bench: Bench) {
+async fn a_flood_of_sign_ins_delays_no_other_call(mut test_infra: TestInfra) {
     // The hashes of a flood have a low priority. On a busy machine, the last ones would miss the usual deadline.
-    Arc::make_mut(&mut bench.infra.settings).rpc_timeout = std::time::Duration::from_secs(60);
-    let stage = Stage::set(bench).await;
-    let tokens = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
-    let mut users = stage.caller(&tokens.access_token).users();
+    Arc::make_mut(&mut test_infra.infra.settings).rpc_timeout = std::time::Duration::from_secs(60);
+    let fixture = TestService::set(test_infra).await;
+    let tokens = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
+    let mut users = fixture.caller(&tokens.access_token).users();
     let flood = race(500, |number| {
-        let mut sessions = stage.sessions();
+        let mut sessions = fixture.sessions();
         let request = CreateSessionRequest {
             email: format!("person-{number}@example.com"),
             password: "a wrong password".to_owned(),
@@ -214,8 +214,8 @@ async fn a_flood_of_sign_ins_delays_no_other_call(mut bench: Bench) {
     assert_eq!(checked + of("BUSY") + of("TOO_MANY_ATTEMPTS"), 500, "{answers:?}");
 }
 
-async fn a_browser_is_new_even_if_a_program_has_signed_in(bench: Bench) {
-    let stage = Stage::set(bench).await;
+async fn a_browser_is_new_even_if_a_program_has_signed_in(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
     let sign_in = async |token: &str, is_browser: bool| {
         let request = CreateSessionRequest {
             email: OWNER.0.to_owned(),
@@ -226,10 +226,10 @@ async fn a_browser_is_new_even_if_a_program_has_signed_in(bench: Bench) {
                 ..Default::default()
             }),
         };
-        stage.sessions().create_session(request).await.unwrap().into_inner().device_token
+        fixture.sessions().create_session(request).await.unwrap().into_inner().device_token
     };
     let mails = async || {
-        let events = db::outbox::Entity::find().all(stage.database.read()).await.unwrap();
+        let events = db::outbox::Entity::find().all(fixture.database.read()).await.unwrap();
         events.iter().filter(|event| event.routing_key == "identity.account.mail.v1").count()
     };
     let program = sign_in("", false).await;
@@ -240,15 +240,15 @@ async fn a_browser_is_new_even_if_a_program_has_signed_in(bench: Bench) {
 }
 
 /// Another call can end the session or change the password while a password is being hashed.
-async fn nothing_changes_after_the_session_or_the_password_has_ended(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let tokens = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
+async fn nothing_changes_after_the_session_or_the_password_has_ended(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let tokens = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
     let token = tokens.access_token.as_str();
-    let keys = &stage.bench.infra.keys;
-    let claims = keys.verify(token, &stage.bench.infra.clock).await.unwrap().unwrap();
+    let keys = &fixture.test_infra.infra.keys;
+    let claims = keys.verify(token, &fixture.test_infra.infra.clock).await.unwrap().unwrap();
     let caller = service::Caller::from_claims(claims, token).unwrap();
-    let now = stage.bench.infra.clock.now();
-    let tx = stage.database.begin().await.unwrap();
+    let now = fixture.test_infra.infra.clock.now();
+    let tx = fixture.database.begin().await.unwrap();
     let chosen_at = user::lock(&tx, caller.subject).await.unwrap().unwrap().password_changed_at;
     assert!(lock_own(&tx, &caller, chosen_at, now).await.is_ok());
     let earlier = chosen_at.map(|at| at - Duration::seconds(1));

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use testkit::{Issuer, Signature};
 use tonic::Status;
 
-use super::{Caller, OWNER, Stage};
+use super::{Caller, OWNER, TestService};
 use crate::entity::user;
 
 /// The mail address and the password of a person at the directory's domain.
@@ -17,14 +17,14 @@ pub(crate) fn staff() -> Value {
     json!({"sub": "ada", "email": STAFF.0, "email_verified": true})
 }
 
-impl Stage {
+impl TestService {
     pub(crate) async fn owner(&self) -> Caller {
         self.caller(&self.sign_in(OWNER).await.unwrap().tokens.unwrap().access_token)
     }
 
     /// Creates a directory for the domain of [`STAFF`], and an account with that address and password.
     pub(crate) async fn with_directory(&self, trusts_mfa: bool) -> (Issuer, Directory) {
-        let issuer = Issuer::start("", self.bench.infra.clock.clone()).await;
+        let issuer = Issuer::start("", self.test_infra.infra.clock.clone()).await;
         let directory = Directory {
             display_name: "Staff".to_owned(),
             issuer: issuer.url.clone(),

@@ -188,10 +188,10 @@ mod tests {
     use api::identity::v1::{CreateSessionRequest, User, UserStatus};
     use sea_orm::{ColumnTrait as _, QueryFilter as _, sea_query::Expr};
     use secrecy::ExposeSecret as _;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::{Stage, reason, violations};
+    use crate::testing::{TestService, reason, violations};
 
     testkit::on_both_databases!(
         a_random_password_is_hashed_and_never_returned,
@@ -208,23 +208,23 @@ mod tests {
         CreateInvitedUserRequest { email: email.to_owned(), random_password, ..Default::default() }
     }
 
-    async fn invite(stage: &Stage, request: CreateInvitedUserRequest) -> User {
-        let mut organisation = stage.account("users.invite").users();
+    async fn invite(fixture: &TestService, request: CreateInvitedUserRequest) -> User {
+        let mut organisation = fixture.account("users.invite").users();
         organisation.create_invited_user(request).await.unwrap().into_inner().user.unwrap()
     }
 
-    async fn row(stage: &Stage, email: &str) -> user::Model {
+    async fn row(fixture: &TestService, email: &str) -> user::Model {
         let email = EmailAddress::parse(email).unwrap();
-        user::of_email(&email).one(stage.database.read()).await.unwrap().unwrap()
+        user::of_email(&email).one(fixture.database.read()).await.unwrap().unwrap()
     }
 
-    async fn a_random_password_is_hashed_and_never_returned(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn a_random_password_is_hashed_and_never_returned(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         let mut hashes = Vec::new();
         for email in ["ada@example.com", "zoe@example.com"] {
-            let user = invite(&stage, wanted(email, true)).await;
+            let user = invite(&fixture, wanted(email, true)).await;
             assert_eq!(user.status(), UserStatus::Invited);
-            hashes.extend(row(&stage, email).await.password_hash);
+            hashes.extend(row(&fixture, email).await.password_hash);
         }
         assert_eq!(hashes.len(), 2);
         assert_ne!(hashes[0], hashes[1]);
@@ -237,38 +237,38 @@ mod tests {
         assert_ne!(one.expose_secret(), other.expose_secret());
     }
 
-    async fn an_account_has_no_password_unless_one_is_requested(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        invite(&stage, wanted("ada@example.com", false)).await;
-        assert_eq!(row(&stage, "ada@example.com").await.password_hash, None);
+    async fn an_account_has_no_password_unless_one_is_requested(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        invite(&fixture, wanted("ada@example.com", false)).await;
+        assert_eq!(row(&fixture, "ada@example.com").await.password_hash, None);
     }
 
-    async fn an_existing_account_stays_unchanged(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let new = invite(&stage, wanted("eve@example.com", false)).await;
+    async fn an_existing_account_stays_unchanged(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let new = invite(&fixture, wanted("eve@example.com", false)).await;
         // The identifier is random. A creation time in it would tell the inviter that the account is old.
         assert_eq!(kernel::parse_id(&new.id).unwrap().get_version_num(), 4);
-        invite(&stage, wanted("ada@example.com", false)).await;
+        invite(&fixture, wanted("ada@example.com", false)).await;
         for email in ["ada@example.com", "owner@example.com"] {
-            let before = row(&stage, email).await;
-            let user = invite(&stage, wanted(email, true)).await;
+            let before = row(&fixture, email).await;
+            let user = invite(&fixture, wanted(email, true)).await;
             assert_eq!(user, before.clone().into());
-            assert_eq!(row(&stage, email).await, before);
+            assert_eq!(row(&fixture, email).await, before);
         }
     }
 
     async fn invite_all(
-        stage: &Stage,
+        fixture: &TestService,
         requests: Vec<CreateInvitedUserRequest>,
     ) -> Result<Vec<User>, tonic::Status> {
-        let mut organisation = stage.account("users.invite").users();
+        let mut organisation = fixture.account("users.invite").users();
         let request = BatchCreateInvitedUsersRequest { requests };
         Ok(organisation.batch_create_invited_users(request).await?.into_inner().users)
     }
 
-    async fn a_batch_is_answered_in_order_and_creates_each_account_once(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let ada = invite(&stage, wanted("ada@example.com", false)).await;
+    async fn a_batch_is_answered_in_order_and_creates_each_account_once(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let ada = invite(&fixture, wanted("ada@example.com", false)).await;
         let requests = vec![
             wanted("zoe@example.com", true),
             wanted("Ada@Example.com", true),
@@ -276,33 +276,33 @@ mod tests {
             wanted("zoe@example.com", false),
             wanted("bob@example.com", false),
         ];
-        let users = invite_all(&stage, requests.clone()).await.unwrap();
+        let users = invite_all(&fixture, requests.clone()).await.unwrap();
         let emails: Vec<_> = users.iter().map(|user| user.email.as_str()).collect();
         let expected = ["zoe", "ada", "owner", "zoe", "bob"].map(|it| format!("{it}@example.com"));
         assert_eq!(emails, expected);
         assert_eq!((&users[1], users[2].status()), (&ada, UserStatus::Active));
         assert_eq!(users[0], users[3]);
-        assert_eq!(invite_all(&stage, requests).await.unwrap(), users);
+        assert_eq!(invite_all(&fixture, requests).await.unwrap(), users);
         for (email, has_one) in
             [("zoe@example.com", true), ("ada@example.com", false), ("bob@example.com", false)]
         {
-            assert_eq!(row(&stage, email).await.password_hash.is_some(), has_one, "{email}");
+            assert_eq!(row(&fixture, email).await.password_hash.is_some(), has_one, "{email}");
         }
-        assert_eq!(invite_all(&stage, Vec::new()).await.unwrap(), []);
+        assert_eq!(invite_all(&fixture, Vec::new()).await.unwrap(), []);
     }
 
     /// Each call has the same hundred addresses in another order. None may wait for another for ever.
-    async fn simultaneous_batches_return_the_same_accounts(bench: Bench) {
-        let stage = std::sync::Arc::new(Stage::set(bench).await);
-        for round in 0..stage.bench.rounds() / 10 {
+    async fn simultaneous_batches_return_the_same_accounts(test_infra: TestInfra) {
+        let fixture = std::sync::Arc::new(TestService::set(test_infra).await);
+        for round in 0..fixture.test_infra.rounds() / 10 {
             let answers = testkit::race(20, |number| {
-                let stage = stage.clone();
+                let fixture = fixture.clone();
                 let address = move |it| wanted(&format!("{}@{round}.example.com", it % 100), false);
                 let mut requests: Vec<_> = (number..number + 100).map(address).collect();
                 if number % 2 == 0 {
                     requests.reverse();
                 }
-                async move { invite_all(&stage, requests).await.unwrap() }
+                async move { invite_all(&fixture, requests).await.unwrap() }
             });
             let mut ids = HashMap::new();
             for user in answers.await.into_iter().flatten() {
@@ -312,22 +312,22 @@ mod tests {
         }
     }
 
-    async fn one_invalid_request_refuses_the_whole_batch(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn one_invalid_request_refuses_the_whole_batch(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         let wrong =
             CreateInvitedUserRequest { display_name: "a\nb".to_owned(), ..wanted("nobody", false) };
-        let refused = invite_all(&stage, vec![wanted("ada@example.com", false), wrong]).await;
+        let refused = invite_all(&fixture, vec![wanted("ada@example.com", false), wrong]).await;
         assert_eq!(violations(refused), ["requests[1].email", "requests[1].display_name"]);
         let many = (0..101).map(|it| wanted(&format!("{it}@example.com"), false)).collect();
-        assert_eq!(violations(invite_all(&stage, many).await), ["requests"]);
+        assert_eq!(violations(invite_all(&fixture, many).await), ["requests"]);
         let email = EmailAddress::parse("ada@example.com").unwrap();
-        assert_eq!(user::of_email(&email).one(stage.database.read()).await.unwrap(), None);
+        assert_eq!(user::of_email(&email).one(fixture.database.read()).await.unwrap(), None);
     }
 
-    async fn t18_sign_in_answers_alike_for_invited_and_unknown_accounts(bench: Bench) {
+    async fn t18_sign_in_answers_alike_for_invited_and_unknown_accounts(test_infra: TestInfra) {
         const PASSWORD: &str = "Zm9vYmFyMTIzNDU2Nzg5MGFiY2RlZmdo";
-        let stage = Stage::set(bench).await;
-        invite(&stage, wanted("ada@example.com", true)).await;
+        let fixture = TestService::set(test_infra).await;
+        invite(&fixture, wanted("ada@example.com", true)).await;
         // Nobody knows the password, so the test replaces it with one that it knows.
         let hash = crate::hashing::Hashing::new(1)
             .hash(Source::PLATFORM, SecretString::from(PASSWORD))
@@ -337,14 +337,14 @@ mod tests {
                 .col_expr(user::Column::PasswordHash, Expr::value(hash.as_ref().unwrap().as_str()))
                 .col_expr(user::Column::Status, Expr::value(status))
                 .filter(user::Column::Email.eq("ada@example.com"))
-                .exec(stage.database.write())
+                .exec(fixture.database.write())
                 .await
                 .unwrap();
         };
         let sign_in = async |email: &str, password: &str| {
             let email = email.to_owned();
             let password = password.to_owned();
-            stage
+            fixture
                 .sessions()
                 .create_session(CreateSessionRequest { email, password, ..Default::default() })
                 .await
@@ -364,9 +364,9 @@ mod tests {
         assert_eq!(reason(sign_in("ada@example.com", PASSWORD).await), "OK");
     }
 
-    async fn inviting_needs_the_scope(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        for caller in [stage.account("users.read"), stage.person()] {
+    async fn inviting_needs_the_scope(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        for caller in [fixture.account("users.read"), fixture.person()] {
             let answer = caller.users().create_invited_user(wanted("ada@example.com", true)).await;
             assert_eq!(reason(answer), "SCOPE_MISSING");
             let requests = vec![wanted("ada@example.com", true)];

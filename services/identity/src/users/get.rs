@@ -68,16 +68,16 @@ async fn find_all(identity: &Identity, ids: &[Uuid]) -> Result<HashMap<Uuid, Use
 #[cfg(test)]
 mod tests {
     use api::identity::v1::CreateInvitedUserRequest;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::{Stage, reason};
+    use crate::testing::{TestService, reason};
 
     testkit::on_both_databases!(a_batch_has_the_users_that_exist_and_needs_the_scope);
 
-    async fn a_batch_has_the_users_that_exist_and_needs_the_scope(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut inviter = stage.account("users.invite").users();
+    async fn a_batch_has_the_users_that_exist_and_needs_the_scope(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut inviter = fixture.account("users.invite").users();
         let mut ids = vec!["no id".to_owned(), Uuid::from_u128(7).to_string()];
         for email in ["ada@example.com", "eve@example.com"] {
             let request =
@@ -89,7 +89,7 @@ mod tests {
         let requests = ids.into_iter().map(|id| GetUserRequest { id }).collect();
         let request = BatchGetUsersRequest { requests };
         assert_eq!(reason(inviter.batch_get_users(request.clone()).await), "SCOPE_MISSING");
-        let answer = stage.account("users.read").users().batch_get_users(request).await;
+        let answer = fixture.account("users.read").users().batch_get_users(request).await;
         let users = answer.unwrap().into_inner().responses.into_iter();
         let emails: HashMap<_, _> =
             users.map(|(index, it)| (index, it.user.unwrap().email)).collect();

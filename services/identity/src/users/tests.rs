@@ -2,12 +2,12 @@ use api::identity::v1::*;
 use kernel::{Duration, Uuid};
 use prost_types::FieldMask;
 use sea_orm::EntityTrait as _;
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic::Status;
 
 use crate::{
     entity::{challenge, user},
-    testing::{Caller, OWNER, Stage, reason, violations},
+    testing::{Caller, OWNER, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -22,13 +22,13 @@ testkit::on_both_databases!(
     an_old_hash_is_renewed_at_sign_in,
 );
 
-async fn invite(stage: &Stage, email: &str, display_name: &str) -> User {
+async fn invite(fixture: &TestService, email: &str, display_name: &str) -> User {
     let request = CreateInvitedUserRequest {
         email: email.to_owned(),
         display_name: display_name.to_owned(),
         random_password: false,
     };
-    let mut users = stage.account("users.invite").users();
+    let mut users = fixture.account("users.invite").users();
     users.create_invited_user(request).await.unwrap().into_inner().user.unwrap()
 }
 
@@ -43,24 +43,24 @@ async fn update(who: &Caller, user: User, paths: &[&str], password: &str) -> Res
 }
 
 /// Signs the platform owner in.
-async fn owner(stage: &Stage) -> (Caller, SessionTokens) {
-    let tokens = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
-    (stage.caller(&tokens.access_token), tokens)
+async fn owner(fixture: &TestService) -> (Caller, SessionTokens) {
+    let tokens = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
+    (fixture.caller(&tokens.access_token), tokens)
 }
 
-async fn refresh(stage: &Stage, tokens: &SessionTokens) -> String {
+async fn refresh(fixture: &TestService, tokens: &SessionTokens) -> String {
     let request = RefreshSessionRequest { refresh_token: tokens.refresh_token.clone() };
-    reason(stage.sessions().refresh_session(request).await)
+    reason(fixture.sessions().refresh_session(request).await)
 }
 
-async fn changes(stage: &Stage) -> usize {
-    let events = db::outbox::Entity::find().all(stage.database.read()).await.unwrap();
+async fn changes(fixture: &TestService) -> usize {
+    let events = db::outbox::Entity::find().all(fixture.database.read()).await.unwrap();
     events.iter().filter(|event| event.routing_key == "identity.user.changed.v1").count()
 }
 
-async fn a_person_changes_their_own_account(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, _) = owner(&stage).await;
+async fn a_person_changes_their_own_account(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, _) = owner(&fixture).await;
     let wanted = User {
         display_name: " Grace Hopper ".to_owned(),
         locale: "de-AT".to_owned(),
@@ -71,7 +71,7 @@ async fn a_person_changes_their_own_account(bench: Bench) {
         let after = update(&owner, wanted.clone(), &["display_name", "locale"], "").await.unwrap();
         assert_eq!((&*after.display_name, &*after.locale), ("Grace Hopper", "de-AT"));
     }
-    assert_eq!(changes(&stage).await, 1, "a repetition changes nothing");
+    assert_eq!(changes(&fixture).await, 1, "a repetition changes nothing");
 
     let wrong = User { locale: "german".to_owned(), ..wanted };
     let answer = update(&owner, wrong, &["email", "locale", "phone", "display_name"], "").await;
@@ -79,9 +79,9 @@ async fn a_person_changes_their_own_account(bench: Bench) {
     assert_eq!(violations(update(&owner, User::default(), &[], "").await), ["update_mask"]);
 }
 
-async fn another_phone_number_needs_the_password(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, _) = owner(&stage).await;
+async fn another_phone_number_needs_the_password(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, _) = owner(&fixture).await;
     let wanted = User { phone: "+44 20 7946 0000".to_owned(), ..Default::default() };
     assert_eq!(violations(update(&owner, wanted.clone(), &["phone"], "").await), ["password"]);
     let refused = update(&owner, wanted.clone(), &["phone"], "a wrong password").await;
@@ -90,9 +90,9 @@ async fn another_phone_number_needs_the_password(bench: Bench) {
     assert_eq!(after.phone, "+442079460000");
 }
 
-async fn a_new_password_ends_the_other_sessions(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let ((owner, here), (_, there)) = (owner(&stage).await, owner(&stage).await);
+async fn a_new_password_ends_the_other_sessions(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let ((owner, here), (_, there)) = (owner(&fixture).await, owner(&fixture).await);
     let change = async |current: &str, new: &str| {
         let request = ChangePasswordRequest {
             current_password: current.to_owned(),
@@ -103,18 +103,18 @@ async fn a_new_password_ends_the_other_sessions(bench: Bench) {
     assert_eq!(violations(change("", "short").await), ["current_password", "new_password"]);
     assert_eq!(violations(change(OWNER.1, OWNER.1).await), ["new_password"]);
     assert_eq!(reason(change("a wrong password", "an old grey mare").await), "CREDENTIALS_INVALID");
-    assert_eq!(refresh(&stage, &there).await, "OK");
+    assert_eq!(refresh(&fixture, &there).await, "OK");
     change(OWNER.1, "an old grey mare").await.unwrap();
-    assert_eq!(refresh(&stage, &here).await, "OK");
-    assert_eq!(refresh(&stage, &there).await, "REFRESH_TOKEN_INVALID");
-    stage.sign_in((OWNER.0, "an old grey mare")).await.unwrap();
+    assert_eq!(refresh(&fixture, &here).await, "OK");
+    assert_eq!(refresh(&fixture, &there).await, "REFRESH_TOKEN_INVALID");
+    fixture.sign_in((OWNER.0, "an old grey mare")).await.unwrap();
 }
 
-async fn t16_a_suspended_user_is_signed_out_and_resuming_revives_no_session(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, tokens) = owner(&stage).await;
-    let manager = stage.manager();
-    let id = user::Entity::find().one(stage.database.read()).await.unwrap().unwrap().id;
+async fn t16_a_suspended_user_is_signed_out_and_resuming_revives_no_session(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, tokens) = owner(&fixture).await;
+    let manager = fixture.manager();
+    let id = user::Entity::find().one(fixture.database.read()).await.unwrap().unwrap().id;
     let suspend = async || {
         let request = SuspendUserRequest { id: id.to_string() };
         manager.users().suspend_user(request).await
@@ -125,29 +125,29 @@ async fn t16_a_suspended_user_is_signed_out_and_resuming_revives_no_session(benc
         is_platform_owner: sea_orm::ActiveValue::Set(false),
         ..Default::default()
     };
-    user::Entity::update(plain).exec(stage.database.write()).await.unwrap();
+    user::Entity::update(plain).exec(fixture.database.write()).await.unwrap();
     for _ in 0..2 {
         let user = suspend().await.unwrap().into_inner().user.unwrap();
         assert_eq!(user.status(), UserStatus::Suspended);
     }
-    assert_eq!(refresh(&stage, &tokens).await, "REFRESH_TOKEN_INVALID");
+    assert_eq!(refresh(&fixture, &tokens).await, "REFRESH_TOKEN_INVALID");
     let current = owner.users().get_current_user(GetCurrentUserRequest {}).await;
     assert_eq!(reason(current), "TOKEN_INVALID");
-    assert_eq!(reason(stage.sign_in(OWNER).await), "CREDENTIALS_INVALID");
+    assert_eq!(reason(fixture.sign_in(OWNER).await), "CREDENTIALS_INVALID");
 
     let request = ResumeUserRequest { id: id.to_string() };
     manager.users().resume_user(request).await.unwrap();
-    assert_eq!(refresh(&stage, &tokens).await, "REFRESH_TOKEN_INVALID");
-    stage.sign_in(OWNER).await.unwrap();
-    assert_eq!(changes(&stage).await, 2);
+    assert_eq!(refresh(&fixture, &tokens).await, "REFRESH_TOKEN_INVALID");
+    fixture.sign_in(OWNER).await.unwrap();
+    assert_eq!(changes(&fixture).await, 2);
 }
 
-async fn managers_find_users_by_address_and_by_name(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    invite(&stage, "ada@example.com", "Ada Lovelace").await;
-    stage.pass(Duration::seconds(1));
-    invite(&stage, "zoe@example.com", "Zo\u{eb} Love").await;
-    let manager = stage.manager();
+async fn managers_find_users_by_address_and_by_name(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    invite(&fixture, "ada@example.com", "Ada Lovelace").await;
+    fixture.pass(Duration::seconds(1));
+    invite(&fixture, "zoe@example.com", "Zo\u{eb} Love").await;
+    let manager = fixture.manager();
     let find = async |query: &str, status: UserStatus| {
         let request = ListUsersRequest {
             query: query.to_owned(),
@@ -167,12 +167,12 @@ async fn managers_find_users_by_address_and_by_name(bench: Bench) {
     assert_eq!(find("", UserStatus::Active).await, [OWNER.0]);
 }
 
-async fn accounts_of_others_need_the_permission(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let ada = invite(&stage, "ada@example.com", "Ada").await;
-    let (owner, _) = owner(&stage).await;
+async fn accounts_of_others_need_the_permission(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let ada = invite(&fixture, "ada@example.com", "Ada").await;
+    let (owner, _) = owner(&fixture).await;
     let (id, missing) = (ada.id.clone(), "PERMISSION_MISSING");
-    for who in [&owner, &stage.account("users.read")] {
+    for who in [&owner, &fixture.account("users.read")] {
         let mut users = who.users();
         assert_eq!(reason(users.list_users(ListUsersRequest::default()).await), missing);
         assert_eq!(
@@ -182,7 +182,7 @@ async fn accounts_of_others_need_the_permission(bench: Bench) {
         assert_eq!(reason(users.resume_user(ResumeUserRequest { id: id.clone() }).await), missing);
         assert_eq!(reason(update(who, ada.clone(), &["display_name"], "").await), missing);
     }
-    let manager = stage.manager();
+    let manager = fixture.manager();
     let renamed = User { display_name: "Ada L".to_owned(), ..ada };
     let after = update(&manager, renamed, &["display_name"], "").await.unwrap();
     assert_eq!(after.display_name, "Ada L");
@@ -193,44 +193,44 @@ async fn accounts_of_others_need_the_permission(bench: Bench) {
 }
 
 /// Makes the platform owner an ordinary user. Returns the identifier.
-async fn plain_user(stage: &Stage) -> Uuid {
-    let id = user::Entity::find().one(stage.database.read()).await.unwrap().unwrap().id;
+async fn plain_user(fixture: &TestService) -> Uuid {
+    let id = user::Entity::find().one(fixture.database.read()).await.unwrap().unwrap().id;
     let plain = user::ActiveModel {
         id: sea_orm::ActiveValue::Unchanged(id),
         is_platform_owner: sea_orm::ActiveValue::Set(false),
         ..Default::default()
     };
-    user::Entity::update(plain).exec(stage.database.write()).await.unwrap();
+    user::Entity::update(plain).exec(fixture.database.write()).await.unwrap();
     id
 }
 
-async fn an_erased_account_leaves_only_its_identifier(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, tokens) = owner(&stage).await;
+async fn an_erased_account_leaves_only_its_identifier(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, tokens) = owner(&fixture).await;
     let erase = async |who: &Caller, id: &str, password: &str| {
         let request = EraseUserRequest { id: id.to_owned(), password: password.to_owned() };
         who.users().erase_user(request).await
     };
     assert_eq!(reason(erase(&owner, "", OWNER.1).await), "PLATFORM_OWNER");
-    let id = plain_user(&stage).await.to_string();
+    let id = plain_user(&fixture).await.to_string();
     assert_eq!(violations(erase(&owner, "", "").await), ["password"]);
-    assert_eq!(reason(erase(&stage.person(), &id, "").await), "PERMISSION_MISSING");
-    stage.organisations().last_owner_of = "ABC".to_owned();
+    assert_eq!(reason(erase(&fixture.person(), &id, "").await), "PERMISSION_MISSING");
+    fixture.organisations().last_owner_of = "ABC".to_owned();
     let refused = erase(&owner, &id, OWNER.1).await;
     let about = tonic_types::StatusExt::get_details_error_info(refused.as_ref().unwrap_err());
     assert_eq!(about.unwrap().metadata["organisation"], "ABC");
     assert_eq!(reason(refused), "LAST_OWNER");
-    assert_eq!(refresh(&stage, &tokens).await, "OK");
+    assert_eq!(refresh(&fixture, &tokens).await, "OK");
 
-    stage.organisations().last_owner_of.clear();
+    fixture.organisations().last_owner_of.clear();
     erase(&owner, "", OWNER.1).await.unwrap();
-    assert_eq!(stage.organisations().removed, [&*id]);
-    assert_eq!(refresh(&stage, &tokens).await, "REFRESH_TOKEN_INVALID");
-    assert_eq!(reason(stage.sign_in(OWNER).await), "CREDENTIALS_INVALID");
+    assert_eq!(fixture.organisations().removed, [&*id]);
+    assert_eq!(refresh(&fixture, &tokens).await, "REFRESH_TOKEN_INVALID");
+    assert_eq!(reason(fixture.sign_in(OWNER).await), "CREDENTIALS_INVALID");
     let request = GetUserRequest { id: id.clone() };
-    let former = stage.account("users.read").users().get_user(request).await.unwrap();
+    let former = fixture.account("users.read").users().get_user(request).await.unwrap();
     let former = former.into_inner().user.unwrap();
-    erase(&stage.manager(), &id, "").await.unwrap();
+    erase(&fixture.manager(), &id, "").await.unwrap();
     let left = User {
         id,
         status: UserStatus::Disposed.into(),
@@ -241,45 +241,45 @@ async fn an_erased_account_leaves_only_its_identifier(bench: Bench) {
     assert_eq!(former, left);
 }
 
-async fn a_person_can_be_asked_for_a_new_password(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let id = plain_user(&stage).await.to_string();
+async fn a_person_can_be_asked_for_a_new_password(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let id = plain_user(&fixture).await.to_string();
     let wanted = User { id, must_change_password: true, ..Default::default() };
-    let (owner, tokens) = owner(&stage).await;
+    let (owner, tokens) = owner(&fixture).await;
     let refused = update(&owner, wanted.clone(), &["must_change_password"], "").await;
     assert_eq!(reason(refused), "PERMISSION_MISSING");
-    update(&stage.manager(), wanted, &["must_change_password"], "").await.unwrap();
-    assert_eq!(refresh(&stage, &tokens).await, "REFRESH_TOKEN_INVALID");
-    assert_eq!(reason(stage.sign_in(OWNER).await), "PASSWORD_CHANGE_REQUIRED");
-    let wrong = stage.sign_in((OWNER.0, "a wrong password")).await;
+    update(&fixture.manager(), wanted, &["must_change_password"], "").await.unwrap();
+    assert_eq!(refresh(&fixture, &tokens).await, "REFRESH_TOKEN_INVALID");
+    assert_eq!(reason(fixture.sign_in(OWNER).await), "PASSWORD_CHANGE_REQUIRED");
+    let wrong = fixture.sign_in((OWNER.0, "a wrong password")).await;
     assert_eq!(reason(wrong), "CREDENTIALS_INVALID", "only the password reveals it");
     // The sign-in with the right password has caused a mail with a link.
-    let link = challenge::Entity::find().one(stage.database.read()).await.unwrap().unwrap();
+    let link = challenge::Entity::find().one(fixture.database.read()).await.unwrap().unwrap();
     let request = GetAccountMailRequest {
         mail: AccountMail::PasswordReset.into(),
         subject_id: link.id.to_string(),
     };
-    let mail = stage.account("accounts.mail").users().get_account_mail(request).await.unwrap();
+    let mail = fixture.account("accounts.mail").users().get_account_mail(request).await.unwrap();
     let mut request = ResetPasswordRequest {
         challenge_token: String::new(),
         link_token: mail.into_inner().variables["link"].rsplit('/').next().unwrap().to_owned(),
         password: OWNER.1.to_owned(),
         device: None,
     };
-    let unchanged = stage.challenges().reset_password(request.clone()).await;
+    let unchanged = fixture.challenges().reset_password(request.clone()).await;
     assert_eq!(violations(unchanged), ["password"], "somebody else may know it");
     request.password = "an old grey mare".to_owned();
-    stage.challenges().reset_password(request).await.unwrap();
-    stage.sign_in((OWNER.0, "an old grey mare")).await.unwrap();
+    fixture.challenges().reset_password(request).await.unwrap();
+    fixture.sign_in((OWNER.0, "an old grey mare")).await.unwrap();
 }
 
-async fn an_old_hash_is_renewed_at_sign_in(bench: Bench) {
+async fn an_old_hash_is_renewed_at_sign_in(test_infra: TestInfra) {
     use argon2::{Algorithm, Argon2, Params, Version, password_hash::PasswordHasher as _};
-    let stage = Stage::set(bench).await;
+    let fixture = TestService::set(test_infra).await;
     let weaker = Params::new(8 * 1_024, 1, 1, None).unwrap();
     let weaker = Argon2::new(Algorithm::Argon2id, Version::V0x13, weaker);
     let old = weaker.hash_password(OWNER.1.as_bytes()).unwrap().to_string();
-    let before = user::Entity::find().one(stage.database.read()).await.unwrap().unwrap();
+    let before = user::Entity::find().one(fixture.database.read()).await.unwrap().unwrap();
     assert!(!crate::hashing::is_outdated(before.password_hash.as_ref().unwrap()));
     assert!(crate::hashing::is_outdated(&old));
     let weak = user::ActiveModel {
@@ -287,10 +287,10 @@ async fn an_old_hash_is_renewed_at_sign_in(bench: Bench) {
         password_hash: sea_orm::ActiveValue::Set(Some(old)),
         ..Default::default()
     };
-    user::Entity::update(weak).exec(stage.database.write()).await.unwrap();
+    user::Entity::update(weak).exec(fixture.database.write()).await.unwrap();
     for _ in 0..2 {
-        stage.sign_in(OWNER).await.unwrap();
-        let after = user::Entity::find().one(stage.database.read()).await.unwrap().unwrap();
+        fixture.sign_in(OWNER).await.unwrap();
+        let after = user::Entity::find().one(fixture.database.read()).await.unwrap().unwrap();
         assert!(!crate::hashing::is_outdated(after.password_hash.as_ref().unwrap()));
         assert_eq!(after.password_changed_at, before.password_changed_at);
     }

@@ -1,12 +1,12 @@
 use api::identity::v1::*;
 use kernel::{Duration, Uuid};
 use sea_orm::{EntityTrait as _, QueryOrder as _};
-use testkit::{Bench, race};
+use testkit::{TestInfra, race};
 use tonic::Status;
 
 use crate::{
     entity::challenge,
-    testing::{Caller, Stage, reason, violations},
+    testing::{Caller, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -40,16 +40,16 @@ async fn check(who: &Caller, email: &str, code: &str) -> Result<(), Status> {
 }
 
 /// Returns the message for the newest challenge.
-async fn newest(stage: &Stage, mail: AccountMail) -> GetAccountMailResponse {
+async fn newest(fixture: &TestService, mail: AccountMail) -> GetAccountMailResponse {
     let rows = challenge::Entity::find().order_by_desc(challenge::Column::Id);
-    let subject_id = rows.one(stage.database.read()).await.unwrap().unwrap().id.to_string();
+    let subject_id = rows.one(fixture.database.read()).await.unwrap().unwrap().id.to_string();
     let request = GetAccountMailRequest { mail: mail.into(), subject_id };
-    let mut mailer = stage.account("accounts.mail").users();
+    let mut mailer = fixture.account("accounts.mail").users();
     mailer.get_account_mail(request).await.unwrap().into_inner()
 }
 
-async fn code(stage: &Stage) -> String {
-    newest(stage, AccountMail::VerificationCode).await.variables["code"].clone()
+async fn code(fixture: &TestService) -> String {
+    newest(fixture, AccountMail::VerificationCode).await.variables["code"].clone()
 }
 
 /// Tries a code fifty times at once.
@@ -71,15 +71,15 @@ fn other_than(codes: &[&str]) -> String {
     others.find(|other| !codes.contains(&other.as_str())).unwrap()
 }
 
-async fn every_code_works_until_it_expires(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let id = stage.new_id();
-    let portal = stage.account_of(id, "verifications.create");
+async fn every_code_works_until_it_expires(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let id = fixture.new_id();
+    let portal = fixture.account_of(id, "verifications.create");
     send(&portal, " Ada@Example.com ", "").await.unwrap();
-    let first = code(&stage).await;
-    stage.pass(Duration::minutes(6));
+    let first = code(&fixture).await;
+    fixture.pass(Duration::minutes(6));
     send(&portal, ADA, "").await.unwrap();
-    let second = code(&stage).await;
+    let second = code(&fixture).await;
     let typed = format!("{} {}", &first[..3], &first[3..]);
     check(&portal, ADA, &typed).await.unwrap();
     for used in [&first, &second] {
@@ -87,21 +87,21 @@ async fn every_code_works_until_it_expires(bench: Bench) {
     }
 
     send(&portal, ADA, "").await.unwrap();
-    let last = code(&stage).await;
-    stage.pass(Duration::minutes(10));
-    let portal = stage.account_of(id, "verifications.create");
+    let last = code(&fixture).await;
+    fixture.pass(Duration::minutes(10));
+    let portal = fixture.account_of(id, "verifications.create");
     assert_eq!(reason(check(&portal, ADA, &last).await), "CODE_WRONG");
     assert_eq!(violations(check(&portal, ADA, "12345").await), ["code"]);
 }
 
-async fn wrong_codes_are_counted_together(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let id = stage.new_id();
-    let portal = stage.account_of(id, "verifications.create");
+async fn wrong_codes_are_counted_together(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let id = fixture.new_id();
+    let portal = fixture.account_of(id, "verifications.create");
     let mut codes = Vec::new();
     for _ in 0..2 {
         send(&portal, ADA, "").await.unwrap();
-        codes.push(code(&stage).await);
+        codes.push(code(&fixture).await);
     }
     let wrong = other_than(&[&codes[0], &codes[1]]);
     let guesses = check_often(&portal, &wrong).await;
@@ -110,28 +110,28 @@ async fn wrong_codes_are_counted_together(bench: Bench) {
     assert_eq!(reason(check(&portal, ADA, &codes[1]).await), "TOO_MANY_ATTEMPTS");
     assert_eq!(reason(send(&portal, ADA, "").await), "TOO_MANY_ATTEMPTS", "it would not help");
     // Nobody is locked out for good.
-    stage.pass(Duration::minutes(10));
-    let portal = stage.account_of(id, "verifications.create");
+    fixture.pass(Duration::minutes(10));
+    let portal = fixture.account_of(id, "verifications.create");
     send(&portal, ADA, "").await.unwrap();
-    check(&portal, ADA, &code(&stage).await).await.unwrap();
+    check(&portal, ADA, &code(&fixture).await).await.unwrap();
 }
 
-async fn t17_of_fifty_right_codes_one_succeeds(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let portal = stage.account("verifications.create");
+async fn t17_of_fifty_right_codes_one_succeeds(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let portal = fixture.account("verifications.create");
     send(&portal, ADA, "").await.unwrap();
-    let code = code(&stage).await;
+    let code = code(&fixture).await;
     let answers = check_often(&portal, &code).await;
     assert_eq!(answers.iter().filter(|answer| answer.is_ok()).count(), 1);
 }
 
-async fn a_phone_gets_its_code_by_text_message(mut bench: Bench) {
-    let settings = std::sync::Arc::make_mut(&mut bench.infra.settings);
+async fn a_phone_gets_its_code_by_text_message(mut test_infra: TestInfra) {
+    let settings = std::sync::Arc::make_mut(&mut test_infra.infra.settings);
     settings.sms_url = Some(service::SmsUrl::Mailbox);
-    let stage = Stage::set(bench).await;
-    let portal = stage.account("verifications.create");
+    let fixture = TestService::set(test_infra).await;
+    let portal = fixture.account("verifications.create");
     send(&portal, "", "+44 20 7946 0000").await.unwrap();
-    let message = newest(&stage, AccountMail::VerificationCode).await;
+    let message = newest(&fixture, AccountMail::VerificationCode).await;
     assert_eq!((&*message.recipient_phone, &*message.recipient_email), ("+442079460000", ""));
     assert_eq!(violations(send(&portal, ADA, "+44 20 7946 0000").await), ["phone"]);
     assert_eq!(violations(send(&portal, "", "020 7946 0000").await), ["phone"]);
@@ -148,12 +148,12 @@ fn registration(redirect_url: &str) -> CreateRegistrationRequest {
     }
 }
 
-async fn a_registration_leads_back_to_its_application(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let portal = stage.account("verifications.create");
+async fn a_registration_leads_back_to_its_application(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let portal = fixture.account("verifications.create");
     let created = portal.verifications().create_registration(registration("")).await.unwrap();
     let created = created.into_inner().registration.unwrap();
-    let mail = newest(&stage, AccountMail::Registration).await;
+    let mail = newest(&fixture, AccountMail::Registration).await;
     assert_eq!((&*mail.template, &*mail.recipient_email), ("anonymous-registration", ADA));
     assert_eq!(mail.variables["application_name"], "Portal");
     assert_eq!(mail.organisation_path, [Uuid::from_u128(8).to_string()]);
@@ -166,24 +166,24 @@ async fn a_registration_leads_back_to_its_application(bench: Bench) {
     assert_eq!(read().await, None);
     for _ in 0..2 {
         let request = ConfirmRegistrationRequest { link_token: link_token.clone() };
-        let answer = stage.person().verifications().confirm_registration(request).await.unwrap();
+        let answer = fixture.person().verifications().confirm_registration(request).await.unwrap();
         let expected = format!("https://portal.example/back?a=b&registration={}", created.id);
         assert_eq!(answer.into_inner().redirect_url, expected);
     }
     assert!(read().await.is_some());
 
     portal.verifications().create_registration(registration("")).await.unwrap();
-    let mail = newest(&stage, AccountMail::Registration).await;
+    let mail = newest(&fixture, AccountMail::Registration).await;
     let link_token = mail.variables["link"].rsplit('/').next().unwrap().to_owned();
-    stage.pass(Duration::hours(48));
+    fixture.pass(Duration::hours(48));
     let late = ConfirmRegistrationRequest { link_token };
-    let answer = stage.person().verifications().confirm_registration(late).await;
+    let answer = fixture.person().verifications().confirm_registration(late).await;
     assert_eq!(reason(answer), "LINK_EXPIRED");
 }
 
-async fn people_go_back_only_to_registered_urls(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let portal = stage.account("verifications.create");
+async fn people_go_back_only_to_registered_urls(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let portal = fixture.account("verifications.create");
     for (url, expected) in [
         ("https://portal.example/other", "OK"),
         ("https://evil.example/", "REDIRECT_NOT_REGISTERED"),
@@ -200,19 +200,19 @@ async fn people_go_back_only_to_registered_urls(bench: Bench) {
     assert_eq!(reason(answer), "APPLICATION_NOT_FOUND");
 }
 
-async fn verifications_need_the_scope_and_belong_to_their_account(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let portal = stage.account("verifications.create");
+async fn verifications_need_the_scope_and_belong_to_their_account(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let portal = fixture.account("verifications.create");
     send(&portal, ADA, "").await.unwrap();
-    let code = code(&stage).await;
-    let other = stage.account("verifications.create");
+    let code = code(&fixture).await;
+    let other = fixture.account("verifications.create");
     assert_eq!(reason(check(&other, ADA, &code).await), "CODE_WRONG");
     let created = portal.verifications().create_registration(registration("")).await.unwrap();
     let id = created.into_inner().registration.unwrap().id;
     let request = GetRegistrationRequest { id };
     let answer = other.verifications().get_registration(request.clone()).await;
     assert_eq!(reason(answer), "REGISTRATION_NOT_FOUND");
-    let without = stage.account("users.read");
+    let without = fixture.account("users.read");
     assert_eq!(reason(send(&without, ADA, "").await), "SCOPE_MISSING");
     assert_eq!(reason(check(&without, ADA, &code).await), "SCOPE_MISSING");
     let answer = without.verifications().get_registration(request).await;

@@ -3,11 +3,11 @@ use std::collections::VecDeque;
 use testkit::{Reply, eventually};
 
 use super::*;
-use crate::testing::{Stage, World};
+use crate::testing::{TestService, World};
 
 /// Waits until the mail server holds the mail.
-async fn wait_until_held(stage: &Stage) {
-    eventually("it is held", async || (stage.sink.offered().len() == 1).then_some(())).await;
+async fn wait_until_held(fixture: &TestService) {
+    eventually("it is held", async || (fixture.sink.offered().len() == 1).then_some(())).await;
 }
 
 /// Moves the clock forward, and lets it run on.
@@ -19,31 +19,31 @@ async fn pass(seconds: u64) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_event_of_a_delivery_that_was_given_up_is_rejected() {
-    let stage = Stage::set(World::default()).await;
-    let event = stage.event();
-    stage.sink.reply(&[Reply::Delay, Reply::Delay]);
-    assert!(matches!(stage.consume(event.clone()).await, Err(Refusal::Retry(_))));
+    let fixture = TestService::set(World::default()).await;
+    let event = fixture.event();
+    fixture.sink.reply(&[Reply::Delay, Reply::Delay]);
+    assert!(matches!(fixture.consume(event.clone()).await, Err(HandlerError::Retry(_))));
     // The mailer learns it when it records the last attempt, or when the event comes again after that.
     for (attempt, call, why) in
         [(2, "RecordAttempt", "exhausted"), (3, "ClaimDelivery", "crash_loop")]
     {
-        stage.world().gives_up = Some((call, why));
-        let set_aside = Refusal::Reject(format!("the delivery was given up: {why}"));
+        fixture.world().gives_up = Some((call, why));
+        let set_aside = HandlerError::Reject(format!("the delivery was given up: {why}"));
         let event = Message { attempt, ..event.clone() };
-        assert_eq!(stage.consume(event).await, Err(set_aside));
+        assert_eq!(fixture.consume(event).await, Err(set_aside));
     }
     // A mail that the mail server refused needs no further action.
-    stage.world().gives_up = Some(("ClaimDelivery", "refused"));
-    assert_eq!(stage.consume(stage.event()).await, Ok(()));
-    assert_eq!(stage.sink.mails().len(), 0);
+    fixture.world().gives_up = Some(("ClaimDelivery", "refused"));
+    assert_eq!(fixture.consume(fixture.event()).await, Ok(()));
+    assert_eq!(fixture.sink.mails().len(), 0);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_claim_names_the_event_that_asked_for_the_mail() {
-    let stage = Stage::set(World::default()).await;
-    let event = stage.event();
-    stage.consume(event.clone()).await.unwrap();
-    let claims = stage.world().claims.clone();
+    let fixture = TestService::set(World::default()).await;
+    let event = fixture.event();
+    fixture.consume(event.clone()).await.unwrap();
+    let claims = fixture.world().claims.clone();
     assert_eq!(claims[0].issue, 1);
     assert_eq!(claims[0].event_time, Some(api::timestamp(event.time)));
     assert_eq!(claims[0].cause_routing_key, event.routing_key);
@@ -51,22 +51,22 @@ async fn a_claim_names_the_event_that_asked_for_the_mail() {
     assert!(!claims[0].replayed);
 
     let queue = Some("mailer.invitations".to_owned());
-    stage.consume(Message { queue, ..event }).await.unwrap();
-    assert!(stage.world().claims[1].replayed);
+    fixture.consume(Message { queue, ..event }).await.unwrap();
+    assert!(fixture.world().claims[1].replayed);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_recorded_attempt_has_a_reason_and_the_servers_reply() {
-    let stage = Stage::set(World::default()).await;
-    stage.sink.reply(&[
+    let fixture = TestService::set(World::default()).await;
+    fixture.sink.reply(&[
         Reply::Line("451 4.7.1 ask ada@example.com again later"),
         Reply::Line("550 5.1.1 no such user"),
         Reply::Line("550 never"),
     ]);
     for _ in 0..3 {
-        let _ = stage.consume(stage.event()).await;
+        let _ = fixture.consume(fixture.event()).await;
     }
-    let replies = stage.world().replies.clone();
+    let replies = fixture.world().replies.clone();
     let expected = [("delayed", 451, "4.7.1"), ("refused", 550, "5.1.1"), ("refused", 550, "")];
     let expected = expected.map(|(why, code, status)| (why.into(), code, status.into()));
     assert_eq!(replies, expected);
@@ -74,18 +74,18 @@ async fn a_recorded_attempt_has_a_reason_and_the_servers_reply() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_delayed_mail_is_sent_again_with_the_same_message_id() {
-    let stage = Stage::set(World::default()).await;
-    stage.sink.reply(&[Reply::Line("451 ask ada@example.com again later")]);
-    let event = stage.event();
-    let refusal = stage.consume(event.clone()).await.unwrap_err();
-    assert!(matches!(&refusal, Refusal::Retry(why) if !why.contains("ada")), "{refusal}");
-    assert_eq!(stage.consume(event).await, Ok(()));
+    let fixture = TestService::set(World::default()).await;
+    fixture.sink.reply(&[Reply::Line("451 ask ada@example.com again later")]);
+    let event = fixture.event();
+    let refusal = fixture.consume(event.clone()).await.unwrap_err();
+    assert!(matches!(&refusal, HandlerError::Retry(why) if !why.contains("ada")), "{refusal}");
+    assert_eq!(fixture.consume(event).await, Ok(()));
 
     let ids: Vec<_> =
-        stage.sink.offered().iter().map(|mail| mail.header("Message-ID").unwrap()).collect();
+        fixture.sink.offered().iter().map(|mail| mail.header("Message-ID").unwrap()).collect();
     assert_eq!(ids.len(), 2);
     assert_eq!(ids[0], ids[1]);
-    let recorded = stage.world().recorded.clone();
+    let recorded = fixture.world().recorded.clone();
     assert_eq!(recorded[0].0, AttemptOutcome::Delayed);
     assert!(recorded[0].1.contains("ask ada@example.com again later"));
     assert_eq!(recorded[1].0, AttemptOutcome::Sent);
@@ -93,13 +93,13 @@ async fn a_delayed_mail_is_sent_again_with_the_same_message_id() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_refused_mail_is_recorded_and_not_retried() {
-    let stage = Stage::set(World::default()).await;
-    stage.sink.reply(&[Reply::Line("550 no such user")]);
-    let event = stage.event();
-    assert_eq!(stage.consume(event.clone()).await, Ok(()));
-    assert_eq!(stage.consume(event).await, Ok(()));
-    assert_eq!(stage.sink.offered().len(), 1);
-    let recorded = stage.world().recorded.clone();
+    let fixture = TestService::set(World::default()).await;
+    fixture.sink.reply(&[Reply::Line("550 no such user")]);
+    let event = fixture.event();
+    assert_eq!(fixture.consume(event.clone()).await, Ok(()));
+    assert_eq!(fixture.consume(event).await, Ok(()));
+    assert_eq!(fixture.sink.offered().len(), 1);
+    let recorded = fixture.world().recorded.clone();
     assert_eq!(recorded.len(), 1);
     assert_eq!(recorded[0].0, AttemptOutcome::Failed);
     assert!(recorded[0].1.contains("no such user"));
@@ -107,164 +107,164 @@ async fn a_refused_mail_is_recorded_and_not_retried() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_sent_mail_is_recorded_even_if_that_takes_several_attempts() {
-    let stage = Stage::set(World::default()).await;
+    let fixture = TestService::set(World::default()).await;
     let codes = VecDeque::from([Code::Unavailable, Code::DeadlineExceeded]);
-    stage.world().failures.insert("RecordAttempt", codes);
-    let event = stage.event();
-    assert_eq!(stage.consume(event.clone()).await, Ok(()));
-    assert_eq!(stage.consume(event).await, Ok(()));
-    assert_eq!(stage.sink.mails().len(), 1);
-    assert_eq!(stage.world().recorded, [(AttemptOutcome::Sent, String::new())]);
+    fixture.world().failures.insert("RecordAttempt", codes);
+    let event = fixture.event();
+    assert_eq!(fixture.consume(event.clone()).await, Ok(()));
+    assert_eq!(fixture.consume(event).await, Ok(()));
+    assert_eq!(fixture.sink.mails().len(), 1);
+    assert_eq!(fixture.world().recorded, [(AttemptOutcome::Sent, String::new())]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_template_that_cannot_be_filled_ends_the_attempt() {
-    let stage = Stage::set(World::default()).await;
+    let fixture = TestService::set(World::default()).await;
     let codes = VecDeque::from([Code::Unavailable, Code::InvalidArgument]);
-    stage.world().failures.insert("RenderMail", codes);
-    let event = stage.event();
-    let delayed = Refusal::Retry("the template cannot be filled".to_owned());
-    assert_eq!(stage.consume(event.clone()).await, Err(delayed));
-    assert_eq!(stage.consume(event).await, Ok(()));
-    let recorded = stage.world().recorded.clone();
+    fixture.world().failures.insert("RenderMail", codes);
+    let event = fixture.event();
+    let delayed = HandlerError::Retry("the template cannot be filled".to_owned());
+    assert_eq!(fixture.consume(event.clone()).await, Err(delayed));
+    assert_eq!(fixture.consume(event).await, Ok(()));
+    let recorded = fixture.world().recorded.clone();
     let words = |code: &str| format!("RenderMail: {code}");
     assert_eq!(recorded[0], (AttemptOutcome::Delayed, words("Unavailable")));
     assert_eq!(recorded[1], (AttemptOutcome::Failed, words("InvalidArgument")));
-    assert!(stage.sink.commands().is_empty());
+    assert!(fixture.sink.commands().is_empty());
 }
 
 #[tokio::test]
 async fn a_mail_that_the_server_holds_keeps_its_claim_and_is_sent_once() {
-    let stage = Stage::set(World::default()).await;
-    stage.sink.reply(&[Reply::Hold]);
+    let fixture = TestService::set(World::default()).await;
+    fixture.sink.reply(&[Reply::Hold]);
     // The claim survives two failed calls.
     let failures = [Code::Unavailable, Code::DeadlineExceeded].into();
-    stage.world().failures.insert("ExtendClaim", failures);
-    let event = stage.event();
+    fixture.world().failures.insert("ExtendClaim", failures);
+    let event = fixture.event();
     let holding = async {
-        wait_until_held(&stage).await;
+        wait_until_held(&fixture).await;
         // Six minutes: a claim would lapse six times.
         for calls in 1..=18 {
             let asked = async || {
                 pass(5).await;
-                (stage.world().extended == calls).then_some(())
+                (fixture.world().extended == calls).then_some(())
             };
             eventually("the claim is extended", asked).await;
         }
-        stage.sink.release();
+        fixture.sink.release();
     };
-    let (result, ()) = tokio::join!(stage.consume(event.clone()), holding);
+    let (result, ()) = tokio::join!(fixture.consume(event.clone()), holding);
     assert_eq!(result, Ok(()));
-    assert_eq!(stage.consume(event).await, Ok(()));
-    assert_eq!(stage.sink.offered().len(), 1);
-    assert_eq!(stage.world().recorded, [(AttemptOutcome::Sent, String::new())]);
+    assert_eq!(fixture.consume(event).await, Ok(()));
+    assert_eq!(fixture.sink.offered().len(), 1);
+    assert_eq!(fixture.world().recorded, [(AttemptOutcome::Sent, String::new())]);
 }
 
 #[tokio::test]
 async fn a_server_without_smtputf8_fails_a_mail_to_a_non_ascii_address() {
     let address = "संपर्क@xn--c2bd4bq1db8d.xn--h2brj9c";
     for takes_it in [true, false] {
-        let stage = Stage::set(World::default()).await;
+        let fixture = TestService::set(World::default()).await;
         if !takes_it {
-            stage.sink.accept_only_ascii();
+            fixture.sink.accept_only_ascii();
         }
-        assert_eq!(stage.consume(stage.event_to("संपर्क@डाटामेल.भारत")).await, Ok(()));
-        let recorded = stage.world().recorded.clone();
+        assert_eq!(fixture.consume(fixture.event_to("संपर्क@डाटामेल.भारत")).await, Ok(()));
+        let recorded = fixture.world().recorded.clone();
         if takes_it {
             assert_eq!(recorded, [(AttemptOutcome::Sent, String::new())]);
-            assert_eq!(stage.sink.mails()[0].recipient, address);
+            assert_eq!(fixture.sink.mails()[0].recipient, address);
         } else {
             let words =
                 "the mail server does not accept addresses with non-ASCII characters (SMTPUTF8)";
             assert_eq!(recorded, [(AttemptOutcome::Failed, words.to_owned())]);
-            assert_eq!(stage.sink.mails().len(), 0);
+            assert_eq!(fixture.sink.mails().len(), 0);
         }
     }
 }
 
 #[tokio::test]
 async fn a_mail_is_stopped_if_another_worker_takes_over_its_delivery() {
-    let stage = Stage::set(World::default()).await;
-    stage.sink.reply(&[Reply::Hold]);
+    let fixture = TestService::set(World::default()).await;
+    fixture.sink.reply(&[Reply::Hold]);
     for call in ["ExtendClaim", "RecordAttempt"] {
-        stage.world().failures.insert(call, VecDeque::from([Code::Aborted]));
+        fixture.world().failures.insert(call, VecDeque::from([Code::Aborted]));
     }
     let passing = async {
-        wait_until_held(&stage).await;
+        wait_until_held(&fixture).await;
         pass(20).await;
     };
-    let (result, ()) = tokio::join!(stage.consume(stage.event()), passing);
+    let (result, ()) = tokio::join!(fixture.consume(fixture.event()), passing);
     let lost = "the claim was lost while the mail was on its way".to_owned();
-    assert_eq!(result, Err(Refusal::Retry(lost)));
-    assert_eq!(stage.world().recorded, []);
+    assert_eq!(result, Err(HandlerError::Retry(lost)));
+    assert_eq!(fixture.world().recorded, []);
 }
 
 #[tokio::test]
 async fn a_mail_server_that_never_answers_times_out_and_is_tried_again() {
-    let stage = Stage::set(World::default()).await;
-    stage.sink.reply(&[Reply::Hold]);
-    let event = stage.event();
+    let fixture = TestService::set(World::default()).await;
+    fixture.sink.reply(&[Reply::Hold]);
+    let event = fixture.event();
     let passing = async {
-        wait_until_held(&stage).await;
+        wait_until_held(&fixture).await;
         // RFC 5321 says to wait this long for the answer to the last byte.
         pass(10 * 60).await;
-        eventually("it is waited", async || (stage.world().extended > 0).then_some(())).await;
-        assert_eq!(stage.world().recorded, []);
+        eventually("it is waited", async || (fixture.world().extended > 0).then_some(())).await;
+        assert_eq!(fixture.world().recorded, []);
         pass(3 * 60).await;
     };
-    let (result, ()) = tokio::join!(stage.consume(event.clone()), passing);
+    let (result, ()) = tokio::join!(fixture.consume(event.clone()), passing);
     let late = "the mail server does not answer in time".to_owned();
-    assert_eq!(result, Err(Refusal::Retry(late)));
-    assert_eq!(stage.world().replies, [("timeout".to_owned(), 0, String::new())]);
-    assert_eq!(stage.consume(event).await, Ok(()));
-    assert_eq!(stage.sink.taken(), 1);
+    assert_eq!(result, Err(HandlerError::Retry(late)));
+    assert_eq!(fixture.world().replies, [("timeout".to_owned(), 0, String::new())]);
+    assert_eq!(fixture.consume(event).await, Ok(()));
+    assert_eq!(fixture.sink.taken(), 1);
 }
 
 #[tokio::test]
 async fn a_mail_is_recorded_with_the_old_token_if_the_identity_service_hangs() {
-    let stage = Stage::set(World::default()).await;
-    stage.sink.reply(&[Reply::Hold]);
+    let fixture = TestService::set(World::default()).await;
+    fixture.sink.reply(&[Reply::Hold]);
     let holding = async {
-        wait_until_held(&stage).await;
-        stage.outlive_token();
-        stage.world().no_tokens = true;
+        wait_until_held(&fixture).await;
+        fixture.outlive_token();
+        fixture.world().no_tokens = true;
         pass(20).await;
-        let extended = async || (stage.world().extended == 1).then_some(());
+        let extended = async || (fixture.world().extended == 1).then_some(());
         eventually("the claim is extended", extended).await;
-        stage.sink.release();
+        fixture.sink.release();
     };
-    let (result, ()) = tokio::join!(stage.consume(stage.event()), holding);
+    let (result, ()) = tokio::join!(fixture.consume(fixture.event()), holding);
     assert_eq!(result, Ok(()));
-    assert_eq!(stage.world().recorded, [(AttemptOutcome::Sent, String::new())]);
-    assert_eq!(stage.world().tokens, 1, "only the message asked for one");
+    assert_eq!(fixture.world().recorded, [(AttemptOutcome::Sent, String::new())]);
+    assert_eq!(fixture.world().tokens, 1, "only the message asked for one");
 }
 
 #[tokio::test]
 async fn a_refused_token_is_renewed_without_a_long_wait() {
-    let stage = Stage::set(World::default()).await;
-    stage.sink.reply(&[Reply::Hold]);
-    stage.world().failures.insert("RecordAttempt", [Code::Unauthenticated; 2].into());
+    let fixture = TestService::set(World::default()).await;
+    fixture.sink.reply(&[Reply::Hold]);
+    fixture.world().failures.insert("RecordAttempt", [Code::Unauthenticated; 2].into());
     let recording = async {
-        wait_until_held(&stage).await;
-        stage.outlive_token();
-        stage.world().no_tokens = true;
-        stage.sink.release();
-        let asked = async || (stage.world().tokens == 2).then_some(());
+        wait_until_held(&fixture).await;
+        fixture.outlive_token();
+        fixture.world().no_tokens = true;
+        fixture.sink.release();
+        let asked = async || (fixture.world().tokens == 2).then_some(());
         eventually("a token is asked for", asked).await;
         let begun = tokio::time::Instant::now();
         pass(5).await;
         // If the time limit was over just before the next call, the attempt is already recorded.
         let asked = async || {
-            let world = stage.world();
+            let world = fixture.world();
             (world.tokens == 3 || !world.recorded.is_empty()).then_some(())
         };
         eventually("a token is asked for again", asked).await;
         pass(5).await;
         begun
     };
-    let (result, begun) = tokio::join!(stage.consume(stage.event()), recording);
+    let (result, begun) = tokio::join!(fixture.consume(fixture.event()), recording);
     assert_eq!(result, Ok(()));
-    assert_eq!(stage.world().recorded, [(AttemptOutcome::Sent, String::new())]);
+    assert_eq!(fixture.world().recorded, [(AttemptOutcome::Sent, String::new())]);
     // Two time limits of five seconds, not two of the longer one that `own` has.
     assert!(begun.elapsed() < Duration::from_secs(18));
 }
@@ -284,16 +284,20 @@ fn an_enhanced_status_is_found_in_the_words_of_a_server() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_last_step_repeats_and_each_record_names_the_end_of_the_link() {
-    let stage = Stage::set(World::default()).await;
-    stage.world().account_mail.variables.insert("expires_at".into(), "1970-01-01T00:10:00Z".into());
-    let reset = stage.account(api::identity::v1::AccountMail::PasswordReset);
-    stage.sink.reply(&[Reply::Delay; 4]);
-    for event in [stage.event(), reset, stage.expired(), stage.added()] {
-        let refusal = stage.consume(Message { attempt: 8, ..event }).await.unwrap_err();
+    let fixture = TestService::set(World::default()).await;
+    fixture
+        .world()
+        .account_mail
+        .variables
+        .insert("expires_at".into(), "1970-01-01T00:10:00Z".into());
+    let reset = fixture.account(api::identity::v1::AccountMail::PasswordReset);
+    fixture.sink.reply(&[Reply::Delay; 4]);
+    for event in [fixture.event(), reset, fixture.expired(), fixture.added()] {
+        let refusal = fixture.consume(Message { attempt: 8, ..event }).await.unwrap_err();
         assert!(
-            matches!(refusal, Refusal::Later(wait, _) if wait.as_secs() == 36_000),
+            matches!(refusal, HandlerError::Defer(wait, _) if wait.as_secs() == 36_000),
             "{refusal}"
         );
     }
-    assert_eq!(stage.world().link_ends, [Some(1_780_488_000), Some(600), None, None]);
+    assert_eq!(fixture.world().link_ends, [Some(1_780_488_000), Some(600), None, None]);
 }

@@ -10,7 +10,7 @@ use api::{
 };
 use kernel::parse_id;
 use prost::Message as _;
-use service::{Auth, Message, Refusal};
+use service::{Auth, HandlerError, Message};
 
 use crate::{
     Mailer,
@@ -35,7 +35,7 @@ pub(super) async fn access_request_mail(
     auth: Auth,
     message: &Message,
     only_to: Option<&str>,
-) -> Result<(), Refusal> {
+) -> Result<(), HandlerError> {
     let (event, template) = decode(message)?;
     let mail = get_mail(mailer, auth.clone(), &event).await?;
     if mail.superseded {
@@ -78,11 +78,11 @@ pub(super) async fn access_request_mail(
 }
 
 /// Decodes the event, and chooses the template that it asks for.
-fn decode(message: &Message) -> Result<(AccessRequestMailDue, &'static str), Refusal> {
+fn decode(message: &Message) -> Result<(AccessRequestMailDue, &'static str), HandlerError> {
     let event = AccessRequestMailDue::decode(message.payload.as_slice())
-        .map_err(|_| Refusal::unreadable())?;
+        .map_err(|_| HandlerError::unreadable())?;
     for id in [&event.access_request_id, &event.recipient_id] {
-        parse_id(id).map_err(|_| Refusal::unreadable())?;
+        parse_id(id).map_err(|_| HandlerError::unreadable())?;
     }
     let template = match event.mail() {
         AccessRequestMail::Received => "access-request-received",
@@ -91,7 +91,7 @@ fn decode(message: &Message) -> Result<(AccessRequestMailDue, &'static str), Ref
         AccessRequestMail::Decided => "access-request-decided",
         AccessRequestMail::Settled => "access-request-settled",
         AccessRequestMail::Undecidable => "access-request-undecidable",
-        AccessRequestMail::Unspecified => return Err(Refusal::unreadable()),
+        AccessRequestMail::Unspecified => return Err(HandlerError::unreadable()),
     };
     Ok((event, template))
 }
@@ -100,7 +100,7 @@ async fn get_mail(
     mailer: &Mailer,
     auth: Auth,
     event: &AccessRequestMailDue,
-) -> Result<GetAccessRequestMailResponse, Refusal> {
+) -> Result<GetAccessRequestMailResponse, HandlerError> {
     let request = GetAccessRequestMailRequest {
         access_request_id: event.access_request_id.clone(),
         recipient_id: event.recipient_id.clone(),
@@ -116,7 +116,7 @@ fn template_variables(
     kind: AccessRequestMail,
     mail: &GetAccessRequestMailResponse,
     request: &AccessRequest,
-) -> Result<Vec<(&'static str, String)>, Refusal> {
+) -> Result<Vec<(&'static str, String)>, HandlerError> {
     use AccessRequestMail::{
         Asked, Decided, Received, Reminded, Settled, Undecidable, Unspecified,
     };
@@ -164,7 +164,10 @@ fn template_variables(
 
 /// The requested access in words: roles of the organisation, or an application and its roles. An invitation can
 /// give both.
-fn wanted(mail: &GetAccessRequestMailResponse, request: &AccessRequest) -> Result<String, Refusal> {
+fn wanted(
+    mail: &GetAccessRequestMailResponse,
+    request: &AccessRequest,
+) -> Result<String, HandlerError> {
     let access = |application: &str, roles: &[String]| {
         let roles = role_names(roles, &mail.locale);
         match (application, roles.as_str()) {
@@ -185,7 +188,7 @@ fn wanted(mail: &GetAccessRequestMailResponse, request: &AccessRequest) -> Resul
 
 /// The outcome of a request in words. A request that is still pending has none: then the answer is
 /// incomplete.
-fn outcome(request: &AccessRequest) -> Result<&'static str, Refusal> {
+fn outcome(request: &AccessRequest) -> Result<&'static str, HandlerError> {
     match request.state() {
         AccessRequestState::Approved => Ok("approved"),
         AccessRequestState::Rejected => Ok("rejected"),
@@ -204,23 +207,23 @@ mod tests {
     use tonic::Code;
 
     use super::*;
-    use crate::testing::{ATTACKS, Stage, World, assert_is_one_clean_mail};
+    use crate::testing::{ATTACKS, TestService, World, assert_is_one_clean_mail};
 
     const EVERY: [AccessRequestMail; 6] =
         [Received, Asked, Reminded, Decided, Settled, Undecidable];
 
     #[tokio::test(flavor = "multi_thread")]
     async fn a_repeated_event_sends_one_mail_about_the_request() {
-        let stage = Stage::set(World::default()).await;
+        let fixture = TestService::set(World::default()).await;
         for mail in EVERY {
-            let event = stage.request(mail);
+            let event = fixture.request(mail);
             for _ in 0..3 {
-                assert_eq!(stage.consume(event.clone()).await, Ok(()));
+                assert_eq!(fixture.consume(event.clone()).await, Ok(()));
             }
         }
-        assert_eq!(stage.sink.mails().len(), EVERY.len());
-        assert!(stage.sink.mails().iter().all(|mail| mail.recipient == "ada@example.com"));
-        let world = stage.world();
+        assert_eq!(fixture.sink.mails().len(), EVERY.len());
+        assert!(fixture.sink.mails().iter().all(|mail| mail.recipient == "ada@example.com"));
+        let world = fixture.world();
         assert_eq!(world.asked, EVERY.map(|mail| [mail; 3]).concat());
         assert_eq!(world.deliveries.len(), EVERY.len());
         for (delivery, _) in world.deliveries.values() {
@@ -234,20 +237,20 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread")]
     async fn an_earlier_notification_service_gets_only_the_variables_that_it_knows() {
-        let stage = Stage::set(World::default()).await;
-        stage.world().request.access_request.as_mut().unwrap().invited_by_display_name =
+        let fixture = TestService::set(World::default()).await;
+        fixture.world().request.access_request.as_mut().unwrap().invited_by_display_name =
             "Grace".to_owned();
-        stage.world().failures.insert("RenderMail", VecDeque::from([Code::InvalidArgument]));
-        stage.consume(stage.request(Asked)).await.unwrap();
-        assert_eq!(stage.sink.mails().len(), 1);
-        assert!(!stage.world().filled[0].variables.contains_key("invited_by"));
+        fixture.world().failures.insert("RenderMail", VecDeque::from([Code::InvalidArgument]));
+        fixture.consume(fixture.request(Asked)).await.unwrap();
+        assert_eq!(fixture.sink.mails().len(), 1);
+        assert!(!fixture.world().filled[0].variables.contains_key("invited_by"));
     }
 
     #[tokio::test(flavor = "multi_thread")]
     async fn each_template_gets_exactly_the_variables_that_it_knows() {
-        let stage = Stage::set(World::default()).await;
+        let fixture = TestService::set(World::default()).await;
         for mail in EVERY {
-            stage.consume(stage.request(mail)).await.unwrap();
+            fixture.consume(fixture.request(mail)).await.unwrap();
         }
         let every = [
             ("recipient_name", "Ada Lovelace"),
@@ -275,7 +278,7 @@ mod tests {
             ("access-request-settled", [&[requester], end.as_slice()].concat()),
             ("access-request-undecidable", vec![requester]),
         ];
-        let filled = stage.world().filled.clone();
+        let filled = fixture.world().filled.clone();
         assert_eq!(filled.len(), EVERY.len());
         for (mail, (template, own)) in filled.iter().zip(expected) {
             let given: BTreeMap<_, _> =
@@ -287,11 +290,11 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread")]
     async fn the_application_its_roles_and_every_outcome_are_put_into_words() {
-        let stage = Stage::set(World::default()).await;
-        stage.world().request.application_display_name = "Payroll".to_owned();
-        stage.consume(stage.request(Asked)).await.unwrap();
+        let fixture = TestService::set(World::default()).await;
+        fixture.world().request.application_display_name = "Payroll".to_owned();
+        fixture.consume(fixture.request(Asked)).await.unwrap();
         let change = |how: fn(&mut AccessRequest)| {
-            how(stage.world().request.access_request.as_mut().unwrap());
+            how(fixture.world().request.access_request.as_mut().unwrap());
         };
         change(|request| request.role_display_names.clear());
         change(|request| request.requester_display_name.clear());
@@ -299,16 +302,16 @@ mod tests {
             request.offered_application_display_name = "Timetable".to_owned();
             request.offered_application_roles = vec!["reader".to_owned()];
         });
-        stage.consume(stage.request(Asked)).await.unwrap();
+        fixture.consume(fixture.request(Asked)).await.unwrap();
         for state in [
             AccessRequestState::Approved,
             AccessRequestState::Withdrawn,
             AccessRequestState::Expired,
         ] {
-            stage.world().request.access_request.as_mut().unwrap().state = state.into();
-            stage.consume(stage.request(Decided)).await.unwrap();
+            fixture.world().request.access_request.as_mut().unwrap().state = state.into();
+            fixture.consume(fixture.request(Decided)).await.unwrap();
         }
-        let filled = stage.world().filled.clone();
+        let filled = fixture.world().filled.clone();
         assert_eq!(filled[0].variables["wanted"], "Payroll (Genehmiger)");
         assert_eq!(filled[1].variables["wanted"], "Payroll, Timetable (reader)");
         assert_eq!(filled[1].variables["requester_name"], "mary@example.com");
@@ -319,21 +322,21 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread")]
     async fn outdated_requests_and_closed_accounts_cause_no_mail() {
-        let stage = Stage::set(World::default()).await;
-        stage.world().request.superseded = true;
-        assert_eq!(stage.consume(stage.request(Asked)).await, Ok(()));
-        stage.world().request.superseded = false;
+        let fixture = TestService::set(World::default()).await;
+        fixture.world().request.superseded = true;
+        assert_eq!(fixture.consume(fixture.request(Asked)).await, Ok(()));
+        fixture.world().request.superseded = false;
         for status in [UserStatus::Suspended, UserStatus::Disposed] {
-            stage.world().user.status = status.into();
-            assert_eq!(stage.consume(stage.request(Asked)).await, Ok(()));
+            fixture.world().user.status = status.into();
+            assert_eq!(fixture.consume(fixture.request(Asked)).await, Ok(()));
         }
-        assert!(stage.sink.commands().is_empty());
-        assert!(stage.world().deliveries.is_empty());
+        assert!(fixture.sink.commands().is_empty());
+        assert!(fixture.world().deliveries.is_empty());
     }
 
     #[tokio::test(flavor = "multi_thread")]
     async fn temporary_errors_are_retried_and_permanent_ones_reject_the_event() {
-        let stage = Stage::set(World::default()).await;
+        let fixture = TestService::set(World::default()).await;
         for (call, code, retried) in [
             ("GetAccessRequestMail", Code::Unavailable, true),
             ("GetAccessRequestMail", Code::Unimplemented, true),
@@ -341,24 +344,25 @@ mod tests {
             ("GetUser", Code::NotFound, false),
             ("ClaimDelivery", Code::Unavailable, true),
         ] {
-            stage.world().failures.insert(call, VecDeque::from([code]));
+            fixture.world().failures.insert(call, VecDeque::from([code]));
             let why = format!("{call}: {code:?}");
-            let expected = if retried { Refusal::Retry(why) } else { Refusal::Reject(why) };
-            assert_eq!(stage.consume(stage.request(Asked)).await, Err(expected));
+            let expected =
+                if retried { HandlerError::Retry(why) } else { HandlerError::Reject(why) };
+            assert_eq!(fixture.consume(fixture.request(Asked)).await, Err(expected));
         }
-        stage.world().request.access_request.as_mut().unwrap().state =
+        fixture.world().request.access_request.as_mut().unwrap().state =
             AccessRequestState::Pending.into();
         let incomplete =
-            Refusal::Retry("GetAccessRequestMail: the answer is incomplete".to_owned());
-        assert_eq!(stage.consume(stage.request(Decided)).await, Err(incomplete));
-        let broken = Refusal::Reject("the event cannot be read".to_owned());
+            HandlerError::Retry("GetAccessRequestMail: the answer is incomplete".to_owned());
+        assert_eq!(fixture.consume(fixture.request(Decided)).await, Err(incomplete));
+        let broken = HandlerError::Reject("the event cannot be read".to_owned());
         for payload in [b"\xff\xff".to_vec(), Vec::new()] {
-            let event = Message { payload, ..stage.request(Asked) };
-            assert_eq!(stage.consume(event).await, Err(broken.clone()));
+            let event = Message { payload, ..fixture.request(Asked) };
+            assert_eq!(fixture.consume(event).await, Err(broken.clone()));
         }
-        let nothing = stage.request(AccessRequestMail::Unspecified);
-        assert_eq!(stage.consume(nothing).await, Err(broken));
-        assert!(stage.sink.commands().is_empty());
+        let nothing = fixture.request(AccessRequestMail::Unspecified);
+        assert_eq!(fixture.consume(nothing).await, Err(broken));
+        assert!(fixture.sink.commands().is_empty());
     }
 
     /// Tries every text that a person can type, with everything that could end a line or a mail.
@@ -375,9 +379,9 @@ mod tests {
                 html: format!("<p>{text}</p>"),
                 sender: None,
             };
-            let stage = Stage::set(world).await;
-            assert_eq!(stage.consume(stage.request(Asked)).await, Ok(()), "{attack:?}");
-            assert_is_one_clean_mail(&stage, attack);
+            let fixture = TestService::set(world).await;
+            assert_eq!(fixture.consume(fixture.request(Asked)).await, Ok(()), "{attack:?}");
+            assert_is_one_clean_mail(&fixture, attack);
         }
     }
 }

@@ -11,7 +11,7 @@ use api::{
 };
 use kernel::{EmailAddress, Uuid};
 use prost::Message as _;
-use service::{Auth, Message, Refusal, SmsError};
+use service::{Auth, HandlerError, Message, SmsError};
 
 use crate::{
     Mailer,
@@ -36,7 +36,7 @@ pub(super) async fn account_mail(
     auth: Auth,
     message: &Message,
     only_to: Option<&str>,
-) -> Result<(), Refusal> {
+) -> Result<(), HandlerError> {
     let request = decode(message)?;
     let mut client = UserServiceClient::new(mailer.peers.identity(auth.clone()));
     let answer = client.get_account_mail(request).await;
@@ -50,8 +50,9 @@ pub(super) async fn account_mail(
     if !mail.recipient_phone.is_empty() {
         return text_message(mailer, auth, message, mail).await;
     }
-    let recipient = EmailAddress::parse(&mail.recipient_email)
-        .map_err(|_| Refusal::Reject("the recipient's mail address is not valid".to_owned()))?;
+    let recipient = EmailAddress::parse(&mail.recipient_email).map_err(|_| {
+        HandlerError::Reject("the recipient's mail address is not valid".to_owned())
+    })?;
     let mut variables: Vec<_> =
         mail.variables.iter().map(|(name, text)| (&**name, text.clone())).collect();
     variables.push(("recipient_name", mail.recipient_display_name.clone()));
@@ -86,9 +87,9 @@ async fn text_message(
     auth: Auth,
     message: &Message,
     mail: GetAccountMailResponse,
-) -> Result<(), Refusal> {
+) -> Result<(), HandlerError> {
     let Some(sms) = &mailer.sms else {
-        return Err(Refusal::Reject("there is no gateway for text messages".to_owned()));
+        return Err(HandlerError::Reject("there is no gateway for text messages".to_owned()));
     };
     let code = mail.variables.get("code").cloned().unwrap_or_default();
     let request = RenderMailRequest {
@@ -108,19 +109,19 @@ async fn text_message(
     match outcome {
         Ok(()) => Ok(()),
         Err(error @ SmsError::Delayed(_, pause)) => {
-            Err(Refusal::retry(message, pause, error.to_string()))
+            Err(HandlerError::retry(message, pause, error.to_string()))
         }
-        Err(error @ SmsError::Refused(_)) => Err(Refusal::Reject(error.to_string())),
+        Err(error @ SmsError::Refused(_)) => Err(HandlerError::Reject(error.to_string())),
     }
 }
 
-fn decode(message: &Message) -> Result<GetAccountMailRequest, Refusal> {
-    let event =
-        AccountMailDue::decode(message.payload.as_slice()).map_err(|_| Refusal::unreadable())?;
+fn decode(message: &Message) -> Result<GetAccountMailRequest, HandlerError> {
+    let event = AccountMailDue::decode(message.payload.as_slice())
+        .map_err(|_| HandlerError::unreadable())?;
     match event.mail() {
         // The kind may come from a later version of the identity service.
         AccountMail::Unspecified => {
-            Err(Refusal::Retry("this version of the mailer does not know the mail".to_owned()))
+            Err(HandlerError::Retry("this version of the mailer does not know the mail".to_owned()))
         }
         _ => {
             let AccountMailDue { mail, subject_id } = event;
@@ -136,18 +137,18 @@ mod tests {
     use tonic::Code;
 
     use super::*;
-    use crate::testing::{Stage, World};
+    use crate::testing::{TestService, World};
 
     #[tokio::test(flavor = "multi_thread")]
     async fn a_repeated_event_sends_one_mail_as_the_identity_service_wants_it() {
-        let stage = Stage::set(World::default()).await;
-        let event = stage.account(AccountMail::PasswordReset);
+        let fixture = TestService::set(World::default()).await;
+        let event = fixture.account(AccountMail::PasswordReset);
         for _ in 0..3 {
-            assert_eq!(stage.consume(event.clone()).await, Ok(()));
+            assert_eq!(fixture.consume(event.clone()).await, Ok(()));
         }
-        assert_eq!(stage.sink.mails().len(), 1);
-        let claim = stage.world().claims[0].clone();
-        let filled = stage.world().filled[0].clone();
+        assert_eq!(fixture.sink.mails().len(), 1);
+        let claim = fixture.world().claims[0].clone();
+        let filled = fixture.world().filled[0].clone();
         assert_eq!(claim.user_id, Uuid::from_u128(3).to_string());
         assert_eq!(claim.organisation_id, Uuid::nil().to_string());
         assert_eq!((&*filled.template, &*filled.locale), ("password-reset", "de"));
@@ -158,17 +159,17 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread")]
     async fn a_link_that_no_longer_works_is_not_mailed() {
-        let stage = Stage::set(World::default()).await;
-        stage.world().failures.insert(CALL, VecDeque::from([Code::Unavailable]));
-        let event = stage.account(AccountMail::PasswordReset);
+        let fixture = TestService::set(World::default()).await;
+        fixture.world().failures.insert(CALL, VecDeque::from([Code::Unavailable]));
+        let event = fixture.account(AccountMail::PasswordReset);
         let why = format!("{CALL}: Unavailable");
-        assert_eq!(stage.consume(event.clone()).await, Err(Refusal::Retry(why)));
-        stage.world().account_mail =
+        assert_eq!(fixture.consume(event.clone()).await, Err(HandlerError::Retry(why)));
+        fixture.world().account_mail =
             GetAccountMailResponse { superseded: true, ..Default::default() };
-        assert_eq!(stage.consume(event).await, Ok(()));
-        assert_eq!(stage.world().withdrawn[0].1, WithdrawalReason::Superseded);
-        let unknown = stage.account(AccountMail::Unspecified);
-        assert!(matches!(stage.consume(unknown).await, Err(Refusal::Retry(_))));
-        assert!(stage.sink.commands().is_empty());
+        assert_eq!(fixture.consume(event).await, Ok(()));
+        assert_eq!(fixture.world().withdrawn[0].1, WithdrawalReason::Superseded);
+        let unknown = fixture.account(AccountMail::Unspecified);
+        assert!(matches!(fixture.consume(unknown).await, Err(HandlerError::Retry(_))));
+        assert!(fixture.sink.commands().is_empty());
     }
 }

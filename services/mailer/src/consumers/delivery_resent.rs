@@ -6,7 +6,7 @@ use api::notification::v1::{
 };
 use kernel::parse_id;
 use prost::Message as _;
-use service::{Auth, Message, Refusal};
+use service::{Auth, HandlerError, Message};
 
 use super::send;
 use crate::{
@@ -32,10 +32,10 @@ pub(super) async fn delivery_resent(
     mailer: &Mailer,
     auth: Auth,
     message: &Message,
-) -> Result<(), Refusal> {
+) -> Result<(), HandlerError> {
     let event = DeliveryChanged::decode(message.payload.as_slice());
-    let event = event.map_err(|_| Refusal::unreadable())?;
-    parse_id(&event.delivery_id).map_err(|_| Refusal::unreadable())?;
+    let event = event.map_err(|_| HandlerError::unreadable())?;
+    parse_id(&event.delivery_id).map_err(|_| HandlerError::unreadable())?;
 
     let request = GetDeliveryCauseRequest { delivery_id: event.delivery_id };
     let mut client = DeliveryServiceClient::new(mailer.peers.notification(auth.clone()));
@@ -48,7 +48,7 @@ pub(super) async fn delivery_resent(
 }
 
 /// Rebuilds the event that first asked for the mail.
-fn event_of(cause: GetDeliveryCauseResponse, message: &Message) -> Result<Message, Refusal> {
+fn event_of(cause: GetDeliveryCauseResponse, message: &Message) -> Result<Message, HandlerError> {
     let GetDeliveryCauseResponse { event_id, event_time, routing_key, payload, recipient: _ } =
         cause;
     let time = event_time.as_ref().and_then(api::time).unwrap_or(message.time);
@@ -66,20 +66,20 @@ mod tests {
     use tonic::Code;
 
     use super::*;
-    use crate::testing::{Stage, World};
+    use crate::testing::{TestService, World};
 
     #[tokio::test(flavor = "multi_thread")]
     async fn a_resent_mail_is_handled_like_the_event_that_first_asked_for_it() {
-        let stage = Stage::set(World::default()).await;
-        let decided = stage.request(AccessRequestMail::Decided);
-        let causes = [stage.event(), stage.reminder(), decided, stage.added()];
+        let fixture = TestService::set(World::default()).await;
+        let decided = fixture.request(AccessRequestMail::Decided);
+        let causes = [fixture.event(), fixture.reminder(), decided, fixture.added()];
         for (number, cause) in causes.into_iter().enumerate() {
-            let event = stage.resend(&cause);
+            let event = fixture.resend(&cause);
             for _ in 0..3 {
-                assert_eq!(stage.consume(event.clone()).await, Ok(()));
+                assert_eq!(fixture.consume(event.clone()).await, Ok(()));
             }
-            assert_eq!(stage.sink.mails().len(), number + 1);
-            let claim = stage.world().claims.last().unwrap().clone();
+            assert_eq!(fixture.sink.mails().len(), number + 1);
+            let claim = fixture.world().claims.last().unwrap().clone();
             assert_eq!(claim.event_id, cause.id.to_string());
             assert_eq!(claim.event_time, Some(api::timestamp(cause.time)));
             assert_eq!(claim.cause_routing_key, cause.routing_key);
@@ -88,52 +88,53 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread")]
     async fn an_early_retry_that_fails_starts_no_second_series_of_attempts() {
-        let stage = Stage::set(World::default()).await;
-        stage.sink.reply(&[testkit::Reply::Delay; 2]);
-        let resent = stage.resend(&stage.event());
+        let fixture = TestService::set(World::default()).await;
+        fixture.sink.reply(&[testkit::Reply::Delay; 2]);
+        let resent = fixture.resend(&fixture.event());
         let mut change = DeliveryChanged::decode(&*resent.payload).unwrap();
         change.reason = "retried".to_owned();
         let retried = Message { payload: change.encode_to_vec(), ..resent.clone() };
-        stage.world().failures.insert("ClaimDelivery", VecDeque::from([Code::Unavailable]));
-        assert!(stage.consume(retried.clone()).await.is_err(), "no attempt was made");
-        assert_eq!(stage.consume(retried).await, Ok(()));
-        assert!(matches!(stage.consume(resent).await, Err(Refusal::Retry(_))));
-        assert_eq!(stage.sink.offered().len(), 2);
+        fixture.world().failures.insert("ClaimDelivery", VecDeque::from([Code::Unavailable]));
+        assert!(fixture.consume(retried.clone()).await.is_err(), "no attempt was made");
+        assert_eq!(fixture.consume(retried).await, Ok(()));
+        assert!(matches!(fixture.consume(resent).await, Err(HandlerError::Retry(_))));
+        assert_eq!(fixture.sink.offered().len(), 2);
     }
 
     #[tokio::test(flavor = "multi_thread")]
     async fn a_mail_to_a_former_address_or_a_closed_account_is_withdrawn() {
-        let stage = Stage::set(World::default()).await;
-        for cause in [stage.request(AccessRequestMail::Decided), stage.added()] {
-            let event = stage.resend(&cause);
-            stage.world().cause.recipient = "an-earlier@example.com".to_owned();
-            assert_eq!(stage.consume(event.clone()).await, Ok(()));
-            stage.world().user.set_status(UserStatus::Suspended);
-            stage.world().cause.recipient = "ada@example.com".to_owned();
-            assert_eq!(stage.consume(event).await, Ok(()));
-            stage.world().user.set_status(UserStatus::Active);
-            let withdrawn = std::mem::take(&mut stage.world().withdrawn);
+        let fixture = TestService::set(World::default()).await;
+        for cause in [fixture.request(AccessRequestMail::Decided), fixture.added()] {
+            let event = fixture.resend(&cause);
+            fixture.world().cause.recipient = "an-earlier@example.com".to_owned();
+            assert_eq!(fixture.consume(event.clone()).await, Ok(()));
+            fixture.world().user.set_status(UserStatus::Suspended);
+            fixture.world().cause.recipient = "ada@example.com".to_owned();
+            assert_eq!(fixture.consume(event).await, Ok(()));
+            fixture.world().user.set_status(UserStatus::Active);
+            let withdrawn = std::mem::take(&mut fixture.world().withdrawn);
             let reasons = [WithdrawalReason::RecipientChanged, WithdrawalReason::AccountClosed];
             assert_eq!(withdrawn, reasons.map(|reason| (cause.id.to_string(), reason)));
         }
-        assert!(stage.sink.commands().is_empty());
+        assert!(fixture.sink.commands().is_empty());
     }
 
     #[tokio::test(flavor = "multi_thread")]
     async fn an_undecodable_event_is_rejected_and_a_temporary_error_is_retried() {
-        let stage = Stage::set(World::default()).await;
-        let event = stage.resend(&stage.event());
+        let fixture = TestService::set(World::default()).await;
+        let event = fixture.resend(&fixture.event());
         let broken = Message { payload: b"\xff\xff".to_vec(), ..event.clone() };
-        let refusal = Refusal::Reject("the event cannot be read".to_owned());
-        assert_eq!(stage.consume(broken).await, Err(refusal));
+        let refusal = HandlerError::Reject("the event cannot be read".to_owned());
+        assert_eq!(fixture.consume(broken).await, Err(refusal));
         for (code, retried) in [(Code::Unavailable, true), (Code::NotFound, false)] {
-            stage.world().failures.insert(CALL, VecDeque::from([code]));
+            fixture.world().failures.insert(CALL, VecDeque::from([code]));
             let why = format!("{CALL}: {code:?}");
-            let expected = if retried { Refusal::Retry(why) } else { Refusal::Reject(why) };
-            assert_eq!(stage.consume(event.clone()).await, Err(expected));
+            let expected =
+                if retried { HandlerError::Retry(why) } else { HandlerError::Reject(why) };
+            assert_eq!(fixture.consume(event.clone()).await, Err(expected));
         }
-        stage.world().cause.routing_key = "organisation.invitation.forwarded.v9".to_owned();
-        assert!(matches!(stage.consume(event).await, Err(Refusal::Retry(_))));
-        assert!(stage.sink.commands().is_empty());
+        fixture.world().cause.routing_key = "organisation.invitation.forwarded.v9".to_owned();
+        assert!(matches!(fixture.consume(event).await, Err(HandlerError::Retry(_))));
+        assert!(fixture.sink.commands().is_empty());
     }
 }

@@ -12,7 +12,7 @@ use api::{
 };
 use kernel::{Uuid, parse_id};
 use prost::Message as _;
-use service::{Auth, Message, Refusal};
+use service::{Auth, HandlerError, Message};
 
 use crate::{
     Mailer,
@@ -39,7 +39,7 @@ pub(super) async fn invitation_issued(
     auth: Auth,
     message: &Message,
     only_to: Option<&str>,
-) -> Result<(), Refusal> {
+) -> Result<(), HandlerError> {
     let InvitationEvent { invitation_id, issue, kind } = decode(message)?;
     let group = mailer.groups.join().await;
     let request = GetInvitationMailRequest {
@@ -126,28 +126,32 @@ enum MailKind {
     Expired,
 }
 
-fn decode(message: &Message) -> Result<InvitationEvent, Refusal> {
+fn decode(message: &Message) -> Result<InvitationEvent, HandlerError> {
     let payload = message.payload.as_slice();
     let (invitation_id, issue, kind) = match message.routing_key.as_str() {
         CREATED => {
-            let event = InvitationCreated::decode(payload).map_err(|_| Refusal::unreadable())?;
+            let event =
+                InvitationCreated::decode(payload).map_err(|_| HandlerError::unreadable())?;
             (event.invitation_id, event.issue, MailKind::Link)
         }
         REISSUED => {
-            let event = InvitationReissued::decode(payload).map_err(|_| Refusal::unreadable())?;
+            let event =
+                InvitationReissued::decode(payload).map_err(|_| HandlerError::unreadable())?;
             (event.invitation_id, event.issue, MailKind::Link)
         }
         REMINDED => {
-            let event = InvitationReminded::decode(payload).map_err(|_| Refusal::unreadable())?;
+            let event =
+                InvitationReminded::decode(payload).map_err(|_| HandlerError::unreadable())?;
             (event.invitation_id, event.issue, MailKind::Reminder)
         }
         EXPIRED => {
-            let event = InvitationExpired::decode(payload).map_err(|_| Refusal::unreadable())?;
+            let event =
+                InvitationExpired::decode(payload).map_err(|_| HandlerError::unreadable())?;
             (event.invitation_id, event.issue, MailKind::Expired)
         }
-        _ => return Err(Refusal::unreadable()),
+        _ => return Err(HandlerError::unreadable()),
     };
-    let invitation_id = parse_id(&invitation_id).map_err(|_| Refusal::unreadable())?;
+    let invitation_id = parse_id(&invitation_id).map_err(|_| HandlerError::unreadable())?;
     Ok(InvitationEvent { invitation_id, issue, kind })
 }
 
@@ -164,18 +168,18 @@ mod tests {
     use tonic::Code;
 
     use super::*;
-    use crate::testing::{ATTACKS, Stage, World, assert_is_one_clean_mail};
+    use crate::testing::{ATTACKS, TestService, World, assert_is_one_clean_mail};
 
     #[tokio::test(flavor = "multi_thread")]
     async fn a_repeated_event_sends_one_mail_to_the_invitee() {
-        let stage = Stage::set(World::default()).await;
-        let event = stage.event();
+        let fixture = TestService::set(World::default()).await;
+        let event = fixture.event();
         for _ in 0..3 {
-            assert_eq!(stage.consume(event.clone()).await, Ok(()));
+            assert_eq!(fixture.consume(event.clone()).await, Ok(()));
         }
-        let mails = stage.sink.mails();
+        let mails = fixture.sink.mails();
         assert_eq!(mails.len(), 1);
-        assert_eq!(stage.world().recorded, [(AttemptOutcome::Sent, String::new())]);
+        assert_eq!(fixture.world().recorded, [(AttemptOutcome::Sent, String::new())]);
         let raw = String::from_utf8(mails[0].raw.clone()).unwrap();
         assert_eq!(raw.matches("Content-Transfer-Encoding: quoted-printable\r\n").count(), 2);
 
@@ -195,15 +199,15 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread")]
     async fn the_template_gets_the_data_of_the_invitation() {
-        let stage = Stage::set(World::default()).await;
-        stage.consume(stage.event()).await.unwrap();
-        stage.world().user = User {
+        let fixture = TestService::set(World::default()).await;
+        fixture.consume(fixture.event()).await.unwrap();
+        fixture.world().user = User {
             status: UserStatus::Active.into(),
             display_name: "Ada".to_owned(),
             ..Default::default()
         };
-        stage.consume(stage.event()).await.unwrap();
-        let filled = stage.world().filled.clone();
+        fixture.consume(fixture.event()).await.unwrap();
+        let filled = fixture.world().filled.clone();
         let variable = |index: usize, name: &str| filled[index].variables[name].clone();
         assert_eq!(filled[0].template, "invitation-new-user");
         assert_eq!(filled[1].template, "invitation-existing-user");
@@ -219,16 +223,16 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread")]
     async fn the_template_gets_an_application_and_a_message_only_if_there_are_any() {
-        let stage = Stage::set(World::default()).await;
-        stage.consume(stage.event()).await.unwrap();
+        let fixture = TestService::set(World::default()).await;
+        fixture.consume(fixture.event()).await.unwrap();
         {
-            let mut world = stage.world();
+            let mut world = fixture.world();
             world.mail.application_display_name = "Payroll".to_owned();
             let invitation = world.mail.invitation.as_mut().unwrap();
             invitation.personal_message = "Welcome aboard.\nUntil Monday!".to_owned();
         }
-        stage.consume(stage.event()).await.unwrap();
-        let filled = stage.world().filled.clone();
+        fixture.consume(fixture.event()).await.unwrap();
+        let filled = fixture.world().filled.clone();
         for name in ["application_name", "personal_message"] {
             assert!(!filled[0].variables.contains_key(name), "{name}");
         }
@@ -238,16 +242,16 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread")]
     async fn new_and_existing_users_get_the_same_reminder_once() {
-        let stage = Stage::set(World::default()).await;
+        let fixture = TestService::set(World::default()).await;
         for status in [UserStatus::Invited, UserStatus::Active] {
-            stage.world().user.status = status.into();
-            let event = stage.reminder();
+            fixture.world().user.status = status.into();
+            let event = fixture.reminder();
             for _ in 0..2 {
-                assert_eq!(stage.consume(event.clone()).await, Ok(()));
+                assert_eq!(fixture.consume(event.clone()).await, Ok(()));
             }
         }
-        assert_eq!(stage.sink.mails().len(), 2);
-        let filled = stage.world().filled.clone();
+        assert_eq!(fixture.sink.mails().len(), 2);
+        let filled = fixture.world().filled.clone();
         assert_eq!(filled.len(), 2);
         for mail in filled {
             assert_eq!(mail.template, "invitation-reminder");
@@ -257,13 +261,13 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread")]
     async fn only_a_reminder_says_how_to_stop_reminders() {
-        let stage = Stage::set(World::default()).await;
-        let asked = stage.request(AccessRequestMail::Asked);
-        let reminded = stage.request(AccessRequestMail::Reminded);
-        for event in [stage.event(), stage.expired(), asked, stage.reminder(), reminded] {
-            assert_eq!(stage.consume(event).await, Ok(()));
+        let fixture = TestService::set(World::default()).await;
+        let asked = fixture.request(AccessRequestMail::Asked);
+        let reminded = fixture.request(AccessRequestMail::Reminded);
+        for event in [fixture.event(), fixture.expired(), asked, fixture.reminder(), reminded] {
+            assert_eq!(fixture.consume(event).await, Ok(()));
         }
-        let mails = stage.sink.mails();
+        let mails = fixture.sink.mails();
         let heads = mails.iter().map(|mail| String::from_utf8(mail.raw.clone()).unwrap());
         // Each header must be in one piece in the raw mail.
         let heads: Vec<_> = heads.map(|raw| format!("\r\n{raw}")).collect();
@@ -282,12 +286,12 @@ mod tests {
     async fn an_unsubscribe_link_cannot_break_out_of_its_header() {
         for attack in ATTACKS {
             let unsubscribe_url = format!("https://usher.example/before{attack}after");
-            let stage = Stage::set(World { unsubscribe_url, ..World::default() }).await;
-            assert_eq!(stage.consume(stage.reminder()).await, Ok(()), "{attack:?}");
-            let commands = stage.sink.commands();
+            let fixture = TestService::set(World { unsubscribe_url, ..World::default() }).await;
+            assert_eq!(fixture.consume(fixture.reminder()).await, Ok(()), "{attack:?}");
+            let commands = fixture.sink.commands();
             let verbs: Vec<_> = commands.iter().map(|line| line.get(..4).unwrap()).collect();
             assert_eq!(verbs, ["EHLO", "MAIL", "RCPT", "DATA"], "{attack:?}");
-            let raw = String::from_utf8(stage.sink.mails()[0].raw.clone()).unwrap();
+            let raw = String::from_utf8(fixture.sink.mails()[0].raw.clone()).unwrap();
             for line in raw.split("\r\n") {
                 assert!(!line.contains(['\r', '\n', '\0']), "{attack:?}: {line:?}");
                 assert!(!line.starts_with("Bcc:"), "{attack:?}: {line:?}");
@@ -297,14 +301,14 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread")]
     async fn the_mail_about_an_expired_invitation_is_sent_once_and_has_no_link() {
-        let stage = Stage::set(World::default()).await;
-        stage.world().mail.link = String::new();
-        let event = stage.expired();
+        let fixture = TestService::set(World::default()).await;
+        fixture.world().mail.link = String::new();
+        let event = fixture.expired();
         for _ in 0..2 {
-            assert_eq!(stage.consume(event.clone()).await, Ok(()));
+            assert_eq!(fixture.consume(event.clone()).await, Ok(()));
         }
-        assert_eq!(stage.sink.mails().len(), 1);
-        let filled = stage.world().filled.clone();
+        assert_eq!(fixture.sink.mails().len(), 1);
+        let filled = fixture.world().filled.clone();
         assert_eq!(filled[0].template, "invitation-expired");
         let mut names: Vec<_> = filled[0].variables.keys().map(String::as_str).collect();
         names.sort_unstable();
@@ -313,11 +317,11 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread")]
     async fn organisation_and_application_decide_the_template_and_the_sender() {
-        let stage = Stage::set(World::default()).await;
+        let fixture = TestService::set(World::default()).await;
         let (root, child) = (Uuid::from_u128(7).to_string(), Uuid::from_u128(2).to_string());
         let application = Uuid::from_u128(8).to_string();
         {
-            let mut world = stage.world();
+            let mut world = fixture.world();
             world.mail.organisation_path = vec![root.clone(), child.clone()];
             world.mail.invitation.as_mut().unwrap().application_id = application.clone();
             world.request.organisation_path = vec![root.clone()];
@@ -329,14 +333,14 @@ mod tests {
                 from_address: "people@abc.example".to_owned(),
             });
         }
-        stage.consume(stage.event()).await.unwrap();
-        stage.consume(stage.request(AccessRequestMail::Asked)).await.unwrap();
-        let filled = stage.world().filled.clone();
+        fixture.consume(fixture.event()).await.unwrap();
+        fixture.consume(fixture.request(AccessRequestMail::Asked)).await.unwrap();
+        let filled = fixture.world().filled.clone();
         assert_eq!(filled[0].organisation_path, [root.clone(), child]);
         assert_eq!(filled[1].organisation_path, [root]);
         assert!(filled.iter().all(|it| it.application_id == application));
 
-        for mail in stage.sink.mails() {
+        for mail in fixture.sink.mails() {
             let mail = MessageParser::default().parse(&mail.raw).unwrap();
             let from = mail.from().and_then(|from| from.first()).unwrap();
             assert_eq!(
@@ -346,55 +350,55 @@ mod tests {
             let reply_to = mail.reply_to().and_then(|to| to.first()).unwrap();
             assert_eq!(reply_to.address(), Some("help@abc.example"));
         }
-        let senders = stage.sink.commands().into_iter().filter(|line| line.starts_with("MAIL"));
+        let senders = fixture.sink.commands().into_iter().filter(|line| line.starts_with("MAIL"));
         assert!(senders.into_iter().all(|line| line.contains("<people@abc.example>")));
     }
 
     #[tokio::test(flavor = "multi_thread")]
     async fn outdated_invitations_and_erased_accounts_cause_no_mail() {
-        let stage = Stage::set(World::default()).await;
-        for event in [stage.event(), stage.reminder()] {
-            stage.world().mail.superseded = true;
-            assert_eq!(stage.consume(event.clone()).await, Ok(()));
-            stage.world().mail.superseded = false;
-            stage.world().user.set_status(UserStatus::Disposed);
-            assert_eq!(stage.consume(event.clone()).await, Ok(()));
+        let fixture = TestService::set(World::default()).await;
+        for event in [fixture.event(), fixture.reminder()] {
+            fixture.world().mail.superseded = true;
+            assert_eq!(fixture.consume(event.clone()).await, Ok(()));
+            fixture.world().mail.superseded = false;
+            fixture.world().user.set_status(UserStatus::Disposed);
+            assert_eq!(fixture.consume(event.clone()).await, Ok(()));
             // The delivery is withdrawn, so nobody waits for it.
-            let withdrawn = std::mem::take(&mut stage.world().withdrawn);
+            let withdrawn = std::mem::take(&mut fixture.world().withdrawn);
             let reasons = [WithdrawalReason::Superseded, WithdrawalReason::AccountClosed];
             assert_eq!(withdrawn, reasons.map(|reason| (event.id.to_string(), reason)));
         }
-        assert!(stage.sink.commands().is_empty());
+        assert!(fixture.sink.commands().is_empty());
     }
 
     /// The inviter sees if the mail was sent.
     #[tokio::test(flavor = "multi_thread")]
     async fn t18_an_inviter_does_not_learn_that_an_account_is_locked() {
-        let stage = Stage::set(World::default()).await;
-        stage.world().user.set_status(UserStatus::Suspended);
-        for event in [stage.event(), stage.reminder(), stage.expired()] {
-            assert_eq!(stage.consume(event).await, Ok(()));
+        let fixture = TestService::set(World::default()).await;
+        fixture.world().user.set_status(UserStatus::Suspended);
+        for event in [fixture.event(), fixture.reminder(), fixture.expired()] {
+            assert_eq!(fixture.consume(event).await, Ok(()));
         }
-        assert_eq!(stage.sink.mails().len(), 3);
-        assert_eq!(stage.world().filled[0].template, "invitation-existing-user");
-        assert!(stage.world().withdrawn.is_empty());
+        assert_eq!(fixture.sink.mails().len(), 3);
+        assert_eq!(fixture.world().filled[0].template, "invitation-existing-user");
+        assert!(fixture.world().withdrawn.is_empty());
     }
 
     #[tokio::test(flavor = "multi_thread")]
     async fn a_failed_withdrawal_is_retried() {
-        let stage = Stage::set(World::default()).await;
-        stage.world().mail.superseded = true;
-        stage.world().failures.insert("WithdrawDelivery", VecDeque::from([Code::Aborted]));
-        let event = stage.event();
+        let fixture = TestService::set(World::default()).await;
+        fixture.world().mail.superseded = true;
+        fixture.world().failures.insert("WithdrawDelivery", VecDeque::from([Code::Aborted]));
+        let event = fixture.event();
         let refusal =
-            Refusal::Later(Duration::from_secs(5), "WithdrawDelivery: Aborted".to_owned());
-        assert_eq!(stage.consume(event.clone()).await, Err(refusal));
-        assert_eq!(stage.consume(event).await, Ok(()));
+            HandlerError::Defer(Duration::from_secs(5), "WithdrawDelivery: Aborted".to_owned());
+        assert_eq!(fixture.consume(event.clone()).await, Err(refusal));
+        assert_eq!(fixture.consume(event).await, Ok(()));
     }
 
     #[tokio::test(flavor = "multi_thread")]
     async fn the_code_of_a_failed_call_decides_about_a_retry() {
-        let stage = Stage::set(World::default()).await;
+        let fixture = TestService::set(World::default()).await;
         for (call, code, retried) in [
             ("IssueServiceToken", Code::Unavailable, true),
             ("IssueServiceToken", Code::NotFound, true),
@@ -406,21 +410,23 @@ mod tests {
             ("ClaimDelivery", Code::Unavailable, true),
             ("ClaimDelivery", Code::InvalidArgument, false),
         ] {
-            stage.world().failures.insert(call, VecDeque::from([code]));
+            fixture.world().failures.insert(call, VecDeque::from([code]));
             let why = format!("{call}: {code:?}");
-            let expected = if retried { Refusal::Retry(why) } else { Refusal::Reject(why) };
-            assert_eq!(stage.consume(stage.event()).await, Err(expected));
+            let expected =
+                if retried { HandlerError::Retry(why) } else { HandlerError::Reject(why) };
+            assert_eq!(fixture.consume(fixture.event()).await, Err(expected));
         }
-        assert!(stage.sink.commands().is_empty());
+        assert!(fixture.sink.commands().is_empty());
     }
 
     #[tokio::test(flavor = "multi_thread")]
     async fn an_undecodable_event_is_rejected() {
-        let stage = Stage::set(World::default()).await;
+        let fixture = TestService::set(World::default()).await;
         let nameless = InvitationCreated { invitation_id: "7".to_owned(), ..Default::default() };
         for payload in [b"\xff\xff".to_vec(), Vec::new(), nameless.encode_to_vec()] {
-            let refusal = stage.consume(Message { payload, ..stage.event() }).await.unwrap_err();
-            assert_eq!(refusal, Refusal::Reject("the event cannot be read".to_owned()));
+            let refusal =
+                fixture.consume(Message { payload, ..fixture.event() }).await.unwrap_err();
+            assert_eq!(refusal, HandlerError::Reject("the event cannot be read".to_owned()));
         }
     }
 
@@ -445,9 +451,9 @@ mod tests {
                         from_address: format!("{text}@abc.example"),
                     }),
                 };
-                let stage = Stage::set(world).await;
-                assert_eq!(stage.consume(stage.event()).await, Ok(()), "{attack:?}");
-                assert_is_one_clean_mail(&stage, attack);
+                let fixture = TestService::set(world).await;
+                assert_eq!(fixture.consume(fixture.event()).await, Ok(()), "{attack:?}");
+                assert_is_one_clean_mail(&fixture, attack);
             }
         }
     }

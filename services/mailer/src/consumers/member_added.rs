@@ -10,7 +10,7 @@ use api::{
 };
 use kernel::parse_id;
 use prost::Message as _;
-use service::{Auth, Message, Refusal};
+use service::{Auth, HandlerError, Message};
 
 use crate::{
     Mailer,
@@ -34,7 +34,7 @@ pub(super) async fn member_added(
     auth: Auth,
     message: &Message,
     only_to: Option<&str>,
-) -> Result<(), Refusal> {
+) -> Result<(), HandlerError> {
     let request = decode(message)?;
     let mut client = MembershipServiceClient::new(mailer.peers.organisation(auth.clone()));
     let answer = client.get_membership_mail(request).await;
@@ -88,12 +88,12 @@ pub(super) async fn member_added(
     deliver(mailer, auth, request).await
 }
 
-fn decode(message: &Message) -> Result<GetMembershipMailRequest, Refusal> {
-    let event =
-        MembershipMailDue::decode(message.payload.as_slice()).map_err(|_| Refusal::unreadable())?;
+fn decode(message: &Message) -> Result<GetMembershipMailRequest, HandlerError> {
+    let event = MembershipMailDue::decode(message.payload.as_slice())
+        .map_err(|_| HandlerError::unreadable())?;
     let MembershipMailDue { organisation_id, user_id, added_by_id, invitation_id } = event;
     for id in [&organisation_id, &user_id, &added_by_id] {
-        parse_id(id).map_err(|_| Refusal::unreadable())?;
+        parse_id(id).map_err(|_| HandlerError::unreadable())?;
     }
     Ok(GetMembershipMailRequest { organisation_id, user_id, added_by_id, invitation_id })
 }
@@ -106,26 +106,26 @@ mod tests {
     use tonic::Code;
 
     use super::*;
-    use crate::testing::{Stage, World};
+    use crate::testing::{TestService, World};
 
     #[tokio::test(flavor = "multi_thread")]
     async fn a_repeated_event_sends_one_mail_with_the_current_data() {
         let mut world = World::default();
         world.user.display_name = "Ada Lovelace".to_owned();
-        let stage = Stage::set(world).await;
-        let event = stage.added();
+        let fixture = TestService::set(world).await;
+        let event = fixture.added();
         for _ in 0..3 {
-            assert_eq!(stage.consume(event.clone()).await, Ok(()));
+            assert_eq!(fixture.consume(event.clone()).await, Ok(()));
         }
-        assert_eq!(stage.sink.mails().len(), 1);
-        let claim = stage.world().claims[0].clone();
+        assert_eq!(fixture.sink.mails().len(), 1);
+        let claim = fixture.world().claims[0].clone();
         assert_eq!((claim.invitation_id, claim.access_request_id), Default::default());
         assert_eq!(claim.user_id, "00000000-0000-0000-0000-000000000003");
 
-        stage.world().membership.membership.as_mut().unwrap().state =
+        fixture.world().membership.membership.as_mut().unwrap().state =
             MembershipState::NotYetValid.into();
-        stage.consume(stage.added()).await.unwrap();
-        let filled = stage.world().filled.clone();
+        fixture.consume(fixture.added()).await.unwrap();
+        let filled = fixture.world().filled.clone();
         let given = |mail: usize| -> BTreeMap<String, String> {
             filled[mail].variables.clone().into_iter().collect()
         };
@@ -146,25 +146,25 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread")]
     async fn former_members_and_closed_accounts_get_no_mail() {
-        let stage = Stage::set(World::default()).await;
-        stage.world().user.set_status(UserStatus::Suspended);
-        assert_eq!(stage.consume(stage.added()).await, Ok(()));
-        stage.world().user.set_status(UserStatus::Active);
-        stage.world().membership.superseded = true;
-        assert_eq!(stage.consume(stage.added()).await, Ok(()));
-        let reasons: Vec<_> = stage.world().withdrawn.iter().map(|(_, reason)| *reason).collect();
+        let fixture = TestService::set(World::default()).await;
+        fixture.world().user.set_status(UserStatus::Suspended);
+        assert_eq!(fixture.consume(fixture.added()).await, Ok(()));
+        fixture.world().user.set_status(UserStatus::Active);
+        fixture.world().membership.superseded = true;
+        assert_eq!(fixture.consume(fixture.added()).await, Ok(()));
+        let reasons: Vec<_> = fixture.world().withdrawn.iter().map(|(_, reason)| *reason).collect();
         assert_eq!(reasons, [WithdrawalReason::AccountClosed, WithdrawalReason::Superseded]);
-        assert!(stage.sink.commands().is_empty());
+        assert!(fixture.sink.commands().is_empty());
     }
 
     #[tokio::test(flavor = "multi_thread")]
     async fn a_temporary_error_is_retried_and_an_undecodable_event_is_rejected() {
-        let stage = Stage::set(World::default()).await;
-        stage.world().failures.insert(CALL, VecDeque::from([Code::Unavailable]));
+        let fixture = TestService::set(World::default()).await;
+        fixture.world().failures.insert(CALL, VecDeque::from([Code::Unavailable]));
         let why = format!("{CALL}: Unavailable");
-        assert_eq!(stage.consume(stage.added()).await, Err(Refusal::Retry(why)));
-        let broken = Message { payload: b"\xff\xff".to_vec(), ..stage.added() };
-        let refusal = Refusal::Reject("the event cannot be read".to_owned());
-        assert_eq!(stage.consume(broken).await, Err(refusal));
+        assert_eq!(fixture.consume(fixture.added()).await, Err(HandlerError::Retry(why)));
+        let broken = Message { payload: b"\xff\xff".to_vec(), ..fixture.added() };
+        let refusal = HandlerError::Reject("the event cannot be read".to_owned());
+        assert_eq!(fixture.consume(broken).await, Err(refusal));
     }
 }

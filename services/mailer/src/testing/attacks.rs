@@ -1,6 +1,6 @@
 use mail_parser::MessageParser;
 
-use super::Stage;
+use super::TestService;
 
 /// Texts that could end a line, a header or a mail.
 pub(crate) const ATTACKS: [&str; 8] = [
@@ -15,12 +15,12 @@ pub(crate) const ATTACKS: [&str; 8] = [
 ];
 
 /// Checks that exactly one mail to one recipient has arrived, whatever the attack was.
-pub(crate) fn assert_is_one_clean_mail(stage: &Stage, attack: &str) {
-    let commands = stage.sink.commands();
+pub(crate) fn assert_is_one_clean_mail(fixture: &TestService, attack: &str) {
+    let commands = fixture.sink.commands();
     let verbs: Vec<_> = commands.iter().map(|line| line.get(..4).unwrap()).collect();
     assert_eq!(verbs, ["EHLO", "MAIL", "RCPT", "DATA"], "{attack:?}");
     assert_eq!(commands[2], "RCPT TO:<ada@example.com>\r\n", "{attack:?}");
-    let mails = stage.sink.mails();
+    let mails = fixture.sink.mails();
     let raw = String::from_utf8(mails[0].raw.clone()).unwrap();
     for line in raw.split("\r\n") {
         assert!(!line.contains(['\r', '\n', '\0']), "{attack:?}: {line:?}");

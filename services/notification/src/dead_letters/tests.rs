@@ -7,17 +7,17 @@ use api::{
     },
     organisation::v1::InvitationCreated,
 };
-use bus::{FailureReason, Handler, Message, Queue, Refusal};
+use bus::{FailureReason, Handler, HandlerError, Message, Queue};
 use kernel::{Duration, Uuid};
 use prost::Message as _;
 use std::sync::{Arc, Mutex};
-use testkit::{Bench, eventually};
+use testkit::{TestInfra, eventually};
 use tokio_util::sync::CancellationToken;
 
 use crate::{
     domain::delivery::CLAIM_LIFETIME,
     rights::PLATFORM,
-    testing::{Caller, Stage, reason, record_of, violations},
+    testing::{Caller, TestService, reason, record_of, violations},
 };
 
 testkit::on_both_databases!(
@@ -46,18 +46,23 @@ struct TestConsumer {
 const QUEUE: Queue = Queue { name: "test.mails", bindings: &["test.told.v1"], concurrency: 1 };
 
 impl TestConsumer {
-    async fn listen(stage: &Stage) -> Self {
+    async fn listen(fixture: &TestService) -> Self {
         // Once the service answers, it also stores dead letters.
-        list(&stage.account("operations.manage"), DeadLetterState::Waiting).await;
+        list(&fixture.account("operations.manage"), DeadLetterState::Waiting).await;
         let this = Self { seen: Arc::default(), refuses: Arc::new(Mutex::new(true)) };
         let (seen, refuses) = (this.seen.clone(), this.refuses.clone());
         let handler: Handler = Arc::new(move |message| {
             seen.lock().unwrap().push(message);
             let refused = *refuses.lock().unwrap();
-            let answer = if refused { Err(Refusal::Reject("no\nroom".to_owned())) } else { Ok(()) };
+            let answer =
+                if refused { Err(HandlerError::Reject("no\nroom".to_owned())) } else { Ok(()) };
             Box::pin(async move { answer })
         });
-        tokio::spawn(stage.bench.infra.bus.consume(QUEUE, handler, CancellationToken::new()));
+        tokio::spawn(fixture.test_infra.infra.bus.consume(
+            QUEUE,
+            handler,
+            CancellationToken::new(),
+        ));
         this
     }
 
@@ -66,8 +71,8 @@ impl TestConsumer {
     }
 }
 
-fn message(stage: &Stage) -> Message {
-    let clock = &stage.bench.infra.clock;
+fn message(fixture: &TestService) -> Message {
+    let clock = &fixture.test_infra.infra.clock;
     Message {
         id: clock.new_id(),
         routing_key: QUEUE.bindings[0].to_owned(),
@@ -83,8 +88,8 @@ fn message(stage: &Stage) -> Message {
     }
 }
 
-async fn give_up(stage: &Stage, message: Message) {
-    let answers = stage.bench.infra.bus.publish(vec![message]).await;
+async fn give_up(fixture: &TestService, message: Message) {
+    let answers = fixture.test_infra.infra.bus.publish(vec![message]).await;
     assert_eq!(answers, [Ok(())]);
 }
 
@@ -94,17 +99,17 @@ async fn list(operator: &Caller, state: DeadLetterState) -> Vec<DeadLetter> {
     answer.unwrap().into_inner().dead_letters
 }
 
-async fn a_dead_letter_is_stored_with_all_its_details(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let _consumer = TestConsumer::listen(&stage).await;
-    let operator = stage.account("operations.manage");
-    let message = message(&stage);
+async fn a_dead_letter_is_stored_with_all_its_details(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let _consumer = TestConsumer::listen(&fixture).await;
+    let operator = fixture.account("operations.manage");
+    let message = message(&fixture);
     // The message is given up twice, but stored once.
-    give_up(&stage, message.clone()).await;
-    give_up(&stage, message.clone()).await;
+    give_up(&fixture, message.clone()).await;
+    give_up(&fixture, message.clone()).await;
     let listed = list(&operator, DeadLetterState::Unspecified).await;
     assert_eq!(listed.len(), 1);
-    let now = Some(api::timestamp(stage.bench.infra.clock.now()));
+    let now = Some(api::timestamp(fixture.test_infra.infra.clock.now()));
     let expected = DeadLetter {
         id: listed[0].id.clone(),
         event_id: message.id.to_string(),
@@ -128,12 +133,12 @@ async fn a_dead_letter_is_stored_with_all_its_details(bench: Bench) {
     assert_eq!(got.dead_letter, Some(DeadLetter { payload: vec![1, 2, 3], ..expected }));
 }
 
-async fn a_replayed_message_that_fails_again_waits_for_an_operator_again(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let consumer = TestConsumer::listen(&stage).await;
-    let operator = stage.account("operations.manage");
-    let first = message(&stage);
-    give_up(&stage, first.clone()).await;
+async fn a_replayed_message_that_fails_again_waits_for_an_operator_again(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let consumer = TestConsumer::listen(&fixture).await;
+    let operator = fixture.account("operations.manage");
+    let first = message(&fixture);
+    give_up(&fixture, first.clone()).await;
     let id = list(&operator, DeadLetterState::Waiting).await.remove(0).id;
     let replay = ReplayDeadLetterRequest { id: id.clone() };
     // The dead letter waits again a moment before its event has left the outbox.
@@ -172,12 +177,12 @@ async fn a_replayed_message_that_fails_again_waits_for_an_operator_again(bench: 
     );
 }
 
-async fn a_replay_page_by_page_meets_each_dead_letter_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let mut operator = stage.account("operations.manage").dead_letters();
-    let messages: Vec<_> = (0..5).map(|_| message(&stage)).collect();
+async fn a_replay_page_by_page_meets_each_dead_letter_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mut operator = fixture.account("operations.manage").dead_letters();
+    let messages: Vec<_> = (0..5).map(|_| message(&fixture)).collect();
     for message in &messages {
-        given_up(&stage, QUEUE.name, message.clone()).await;
+        given_up(&fixture, QUEUE.name, message.clone()).await;
     }
     let (mut met, mut request) =
         (Vec::new(), ListDeadLettersRequest { page_size: 2, ..Default::default() });
@@ -188,7 +193,7 @@ async fn a_replay_page_by_page_meets_each_dead_letter_once(bench: Bench) {
             operator.replay_dead_letter(replay).await.unwrap();
             // The message fails again before the last page is read.
             let again = messages.iter().find(|it| it.id.to_string() == letter.event_id).unwrap();
-            given_up(&stage, QUEUE.name, again.clone()).await;
+            given_up(&fixture, QUEUE.name, again.clone()).await;
             met.push(again.id);
         }
         request.page_token = page.next_page_token;
@@ -199,13 +204,15 @@ async fn a_replay_page_by_page_meets_each_dead_letter_once(bench: Bench) {
     assert_eq!(met, messages.iter().map(|message| message.id).collect::<Vec<_>>());
 }
 
-async fn an_event_that_two_queues_gave_up_is_replayed_to_one_after_the_other(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let operator = stage.account("operations.manage");
-    let message = message(&stage);
+async fn an_event_that_two_queues_gave_up_is_replayed_to_one_after_the_other(
+    test_infra: TestInfra,
+) {
+    let fixture = TestService::set(test_infra).await;
+    let operator = fixture.account("operations.manage");
+    let message = message(&fixture);
     // Neither queue has a consumer, so a replayed message stays in the outbox.
     for queue in ["test.one", "test.other"] {
-        given_up(&stage, queue, message.clone()).await;
+        given_up(&fixture, queue, message.clone()).await;
     }
     let letters = list(&operator, DeadLetterState::Waiting).await;
     let replay = async |letter: &DeadLetter| {
@@ -215,16 +222,16 @@ async fn an_event_that_two_queues_gave_up_is_replayed_to_one_after_the_other(ben
     assert_eq!(replay(&letters[0]).await, "OK");
     assert_eq!(replay(&letters[1]).await, "DEAD_LETTER_ON_ITS_WAY");
     assert_eq!(list(&operator, DeadLetterState::Waiting).await, [letters[1].clone()]);
-    db::outbox::finish(&stage.notification.database, &[message.id], message.time).await.unwrap();
+    db::outbox::finish(&fixture.notification.database, &[message.id], message.time).await.unwrap();
     assert_eq!(replay(&letters[1]).await, "OK");
 }
 
-async fn one_of_two_parallel_decisions_wins(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let consumer = TestConsumer::listen(&stage).await;
-    let operator = stage.account("operations.manage");
+async fn one_of_two_parallel_decisions_wins(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let consumer = TestConsumer::listen(&fixture).await;
+    let operator = fixture.account("operations.manage");
     for _ in 0..50 {
-        give_up(&stage, message(&stage)).await;
+        give_up(&fixture, message(&fixture)).await;
         let id = list(&operator, DeadLetterState::Waiting).await.remove(0).id;
         let before = consumer.seen().len();
         *consumer.refuses.lock().unwrap() = false;
@@ -238,7 +245,7 @@ async fn one_of_two_parallel_decisions_wins(bench: Bench) {
         outcomes.sort();
         assert_eq!(outcomes, ["DEAD_LETTER_DECIDED", "OK"]);
         eventually("the outbox is empty", async || {
-            let backlog = db::outbox::backlog(&stage.notification.database).await.unwrap();
+            let backlog = db::outbox::backlog(&fixture.notification.database).await.unwrap();
             (backlog.waiting == 0).then_some(())
         })
         .await;
@@ -247,30 +254,30 @@ async fn one_of_two_parallel_decisions_wins(bench: Bench) {
     }
 }
 
-async fn a_discarded_dead_letter_stays_discarded(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let _consumer = TestConsumer::listen(&stage).await;
-    let operator = stage.account("operations.manage");
-    let message = message(&stage);
-    give_up(&stage, message.clone()).await;
+async fn a_discarded_dead_letter_stays_discarded(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let _consumer = TestConsumer::listen(&fixture).await;
+    let operator = fixture.account("operations.manage");
+    let message = message(&fixture);
+    give_up(&fixture, message.clone()).await;
     let id = list(&operator, DeadLetterState::Waiting).await.remove(0).id;
     operator.dead_letters().discard_dead_letter(DiscardDeadLetterRequest { id }).await.unwrap();
     // The broker sends a dead letter again if its acknowledgement was lost.
-    give_up(&stage, message).await;
+    give_up(&fixture, message).await;
     assert!(list(&operator, DeadLetterState::Waiting).await.is_empty());
     assert!(!list(&operator, DeadLetterState::Discarded).await[0].decided_by.is_empty());
 }
 
-async fn an_unreadable_dead_letter_can_only_be_discarded(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let operator = stage.account("operations.manage");
+async fn an_unreadable_dead_letter_can_only_be_discarded(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let operator = fixture.account("operations.manage");
     let noise = bus::DeadLetter {
         queue: QUEUE.name.to_owned(),
         reason: FailureReason::Unreadable,
         error: "it is not one of our messages".to_owned(),
         message: Err(b"noise".to_vec()),
     };
-    super::keep::keep(&stage.notification, noise).await.unwrap();
+    super::keep::keep(&fixture.notification, noise).await.unwrap();
     let letter = list(&operator, DeadLetterState::Waiting).await.remove(0);
     assert_eq!((letter.event_id, letter.r#type), (String::new(), String::new()));
     let replay = ReplayDeadLetterRequest { id: letter.id.clone() };
@@ -285,7 +292,7 @@ async fn an_unreadable_dead_letter_can_only_be_discarded(bench: Bench) {
 }
 
 /// Stores a message that a queue gave up.
-async fn given_up(stage: &Stage, queue: &str, message: Message) {
+async fn given_up(fixture: &TestService, queue: &str, message: Message) {
     let dead = bus::DeadLetter {
         queue: queue.to_owned(),
         reason: FailureReason::Exhausted,
@@ -294,16 +301,16 @@ async fn given_up(stage: &Stage, queue: &str, message: Message) {
     };
     // Reporting the message twice stores it once.
     for _ in 0..2 {
-        super::keep::keep(&stage.notification, dead.clone()).await.unwrap();
+        super::keep::keep(&fixture.notification, dead.clone()).await.unwrap();
     }
 }
 
 /// Returns the message that asked for a delivery.
-fn cause(stage: &Stage, event: &str) -> Message {
+fn cause(fixture: &TestService, event: &str) -> Message {
     Message {
         id: event.parse().unwrap(),
         routing_key: "organisation.invitation.created.v1".to_owned(),
-        ..message(stage)
+        ..message(fixture)
     }
 }
 
@@ -311,120 +318,123 @@ fn failed() -> (String, String) {
     ("failed".to_owned(), "set_aside".to_owned())
 }
 
-async fn a_dead_letter_fails_the_delivery_that_waits_for_it(bench: Bench) {
-    let stage = Stage::set(bench).await;
+async fn a_dead_letter_fails_the_delivery_that_waits_for_it(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
     // One delivery waits for its next attempt, one has lost its worker, and one waits to be sent again.
-    let delayed = stage.new_mail();
-    let waits = stage.attempt(&delayed, AttemptOutcome::Delayed, "delayed").await;
-    given_up(&stage, "mailer.invitations", cause(&stage, &delayed.event_id)).await;
-    assert_eq!(stage.delivery_changes(&waits.id).await, [failed()]);
-    let left = stage.new_mail();
-    let lapsed = stage.claim(&left).await.delivery.unwrap();
-    stage.pass(CLAIM_LIFETIME);
-    given_up(&stage, "mailer.invitations", cause(&stage, &left.event_id)).await;
-    assert_eq!(stage.delivery_changes(&lapsed.id).await, [failed()]);
-    assert_eq!(stage.look_at(&lapsed.id).await.attempts[0].outcome(), AttemptOutcome::Lost);
-    let resent = stage.attempt(&stage.new_mail(), AttemptOutcome::Failed, "refused").await;
+    let delayed = fixture.new_mail();
+    let waits = fixture.attempt(&delayed, AttemptOutcome::Delayed, "delayed").await;
+    given_up(&fixture, "mailer.invitations", cause(&fixture, &delayed.event_id)).await;
+    assert_eq!(fixture.delivery_changes(&waits.id).await, [failed()]);
+    let left = fixture.new_mail();
+    let lapsed = fixture.claim(&left).await.delivery.unwrap();
+    fixture.pass(CLAIM_LIFETIME);
+    given_up(&fixture, "mailer.invitations", cause(&fixture, &left.event_id)).await;
+    assert_eq!(fixture.delivery_changes(&lapsed.id).await, [failed()]);
+    assert_eq!(fixture.look_at(&lapsed.id).await.attempts[0].outcome(), AttemptOutcome::Lost);
+    let resent = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Failed, "refused").await;
     let request = ResendDeliveryRequest { id: resent.id.clone(), force: false };
-    let mut operator = stage.account("deliveries.resend").deliveries();
+    let mut operator = fixture.account("deliveries.resend").deliveries();
     operator.resend_delivery(request).await.unwrap();
     let queued = Message {
         routing_key: "notification.delivery.queued.v1".to_owned(),
         subject: resent.id.parse().unwrap(),
         payload: b"\xff\xff".to_vec(),
-        ..message(&stage)
+        ..message(&fixture)
     };
-    given_up(&stage, "mailer.resends", queued).await;
-    assert_eq!(stage.delivery_changes(&resent.id).await.last(), Some(&failed()));
+    given_up(&fixture, "mailer.resends", queued).await;
+    assert_eq!(fixture.delivery_changes(&resent.id).await.last(), Some(&failed()));
 
     // The mail is sent only after a replay.
-    assert_eq!(stage.claim(&delayed).await.claim_id, "");
+    assert_eq!(fixture.claim(&delayed).await.claim_id, "");
     let replayed = ClaimDeliveryRequest { replayed: true, ..delayed };
-    let sent = stage.attempt(&replayed, AttemptOutcome::Sent, "").await;
+    let sent = fixture.attempt(&replayed, AttemptOutcome::Sent, "").await;
     assert_eq!((sent.state(), sent.id), (DeliveryState::Sent, waits.id));
 }
 
-async fn an_invitation_mail_without_a_delivery_is_published_as_failed(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let invitation = stage.id();
+async fn an_invitation_mail_without_a_delivery_is_published_as_failed(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let invitation = fixture.id();
     let event = InvitationCreated {
         invitation_id: invitation.to_string(),
-        organisation_id: stage.organisation.to_string(),
+        organisation_id: fixture.organisation.to_string(),
         issue: 3,
     };
     let of = |payload: Vec<u8>| Message {
         subject: invitation,
         payload,
-        ..cause(&stage, &stage.id().to_string())
+        ..cause(&fixture, &fixture.id().to_string())
     };
     let malformed = InvitationCreated { invitation_id: "7".to_owned(), ..event.clone() };
     for (payload, issue) in
         [(event.encode_to_vec(), 3), (malformed.encode_to_vec(), 0), (b"\xff\xff".to_vec(), 0)]
     {
         let message = of(payload);
-        given_up(&stage, "mailer.invitations", message.clone()).await;
-        assert_eq!(stage.delivery_changes(&invitation.to_string()).await, [failed()]);
-        let change = stage.last_change();
+        given_up(&fixture, "mailer.invitations", message.clone()).await;
+        assert_eq!(fixture.delivery_changes(&invitation.to_string()).await, [failed()]);
+        let change = fixture.last_change();
         let expected = DeliveryChanged {
             event_id: message.id.to_string(),
             invitation_id: invitation.to_string(),
             organisation_id: if issue == 0 {
                 String::new()
             } else {
-                stage.organisation.to_string()
+                fixture.organisation.to_string()
             },
             state: DeliveryState::Failed.into(),
             reason: "set_aside".to_owned(),
             issue,
-            changed_at: Some(api::timestamp(stage.bench.infra.clock.now())),
+            changed_at: Some(api::timestamp(fixture.test_infra.infra.clock.now())),
             ..Default::default()
         };
         assert_eq!(change, expected);
     }
 }
 
-async fn a_dead_letter_does_not_change_claimed_finished_or_unrelated_deliveries(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (held, over, other) = (stage.new_mail(), stage.new_mail(), stage.new_mail());
-    let works_on = stage.claim(&held).await;
-    given_up(&stage, "mailer.invitations", cause(&stage, &held.event_id)).await;
-    let mut mailer = stage.account("deliveries.write").deliveries();
+async fn a_dead_letter_does_not_change_claimed_finished_or_unrelated_deliveries(
+    test_infra: TestInfra,
+) {
+    let fixture = TestService::set(test_infra).await;
+    let (held, over, other) = (fixture.new_mail(), fixture.new_mail(), fixture.new_mail());
+    let works_on = fixture.claim(&held).await;
+    given_up(&fixture, "mailer.invitations", cause(&fixture, &held.event_id)).await;
+    let mut mailer = fixture.account("deliveries.write").deliveries();
     mailer.record_attempt(record_of(&works_on, AttemptOutcome::Sent, "")).await.unwrap();
-    let sent = stage.delivery_changes(&works_on.delivery.unwrap().id).await;
+    let sent = fixture.delivery_changes(&works_on.delivery.unwrap().id).await;
     assert_eq!(sent, [("sent".to_owned(), String::new())]);
-    let done = stage.attempt(&over, AttemptOutcome::Failed, "refused").await;
-    given_up(&stage, "mailer.invitations", cause(&stage, &over.event_id)).await;
-    assert_eq!(stage.delivery_changes(&done.id).await.len(), 1);
-    let waits = stage.attempt(&other, AttemptOutcome::Delayed, "delayed").await;
-    let foreign = Message { subject: waits.id.parse().unwrap(), ..cause(&stage, &other.event_id) };
-    given_up(&stage, "organisation.deliveries", foreign).await;
-    assert_eq!(stage.delivery_changes(&waits.id).await, []);
+    let done = fixture.attempt(&over, AttemptOutcome::Failed, "refused").await;
+    given_up(&fixture, "mailer.invitations", cause(&fixture, &over.event_id)).await;
+    assert_eq!(fixture.delivery_changes(&done.id).await.len(), 1);
+    let waits = fixture.attempt(&other, AttemptOutcome::Delayed, "delayed").await;
+    let foreign =
+        Message { subject: waits.id.parse().unwrap(), ..cause(&fixture, &other.event_id) };
+    given_up(&fixture, "organisation.deliveries", foreign).await;
+    assert_eq!(fixture.delivery_changes(&waits.id).await, []);
     // No service stores the state of mails about access requests.
     let request = Message {
         routing_key: "organisation.access_request.mail.v1".to_owned(),
-        ..cause(&stage, &stage.id().to_string())
+        ..cause(&fixture, &fixture.id().to_string())
     };
     let subject = request.subject.to_string();
-    given_up(&stage, "mailer.access-requests", request).await;
-    assert_eq!(stage.delivery_changes(&subject).await, []);
+    given_up(&fixture, "mailer.access-requests", request).await;
+    assert_eq!(fixture.delivery_changes(&subject).await, []);
 }
 
-async fn every_dead_letter_is_announced(bench: Bench) {
+async fn every_dead_letter_is_announced(test_infra: TestInfra) {
     const KEPT: Queue = Queue {
         name: "test.dead-letters",
         bindings: &["notification.dead_letter.kept.v1"],
         concurrency: 1,
     };
-    let stage = Stage::set(bench).await;
+    let fixture = TestService::set(test_infra).await;
     let heard = Arc::<Mutex<Vec<DeadLetterKept>>>::default();
     let keeping = heard.clone();
     let handler: Handler = Arc::new(move |message| {
         keeping.lock().unwrap().push(DeadLetterKept::decode(&*message.payload).unwrap());
         Box::pin(async { Ok(()) })
     });
-    tokio::spawn(stage.bench.infra.bus.consume(KEPT, handler, CancellationToken::new()));
-    let message = message(&stage);
-    given_up(&stage, "organisation.callbacks", message.clone()).await;
+    tokio::spawn(fixture.test_infra.infra.bus.consume(KEPT, handler, CancellationToken::new()));
+    let message = message(&fixture);
+    given_up(&fixture, "organisation.callbacks", message.clone()).await;
     let expected = DeadLetterKept {
         event_id: message.id.to_string(),
         queue: "organisation.callbacks".to_owned(),
@@ -435,33 +445,34 @@ async fn every_dead_letter_is_announced(bench: Bench) {
         .await;
 }
 
-async fn only_decided_dead_letters_are_deleted_after_thirty_days(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let _consumer = TestConsumer::listen(&stage).await;
-    let operator = stage.account("operations.manage");
-    give_up(&stage, message(&stage)).await;
-    give_up(&stage, message(&stage)).await;
+async fn only_decided_dead_letters_are_deleted_after_thirty_days(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let _consumer = TestConsumer::listen(&fixture).await;
+    let operator = fixture.account("operations.manage");
+    give_up(&fixture, message(&fixture)).await;
+    give_up(&fixture, message(&fixture)).await;
     let id = list(&operator, DeadLetterState::Waiting).await.remove(0).id;
     let discard = DiscardDeadLetterRequest { id };
     operator.dead_letters().discard_dead_letter(discard).await.unwrap();
-    stage.pass(Duration::days(30));
-    super::keep::prune(&stage.notification).await.unwrap();
-    let left = async |state| list(&stage.account("operations.manage"), state).await.len();
+    fixture.pass(Duration::days(30));
+    super::keep::prune(&fixture.notification).await.unwrap();
+    let left = async |state| list(&fixture.account("operations.manage"), state).await.len();
     assert_eq!(left(DeadLetterState::Discarded).await, 1);
-    stage.pass(Duration::seconds(1));
-    super::keep::prune(&stage.notification).await.unwrap();
+    fixture.pass(Duration::seconds(1));
+    super::keep::prune(&fixture.notification).await.unwrap();
     assert_eq!(left(DeadLetterState::Discarded).await, 0);
     assert_eq!(left(DeadLetterState::Waiting).await, 1);
 }
 
-async fn only_operators_see_dead_letters_and_decide_about_them(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let _consumer = TestConsumer::listen(&stage).await;
-    give_up(&stage, message(&stage)).await;
-    let id = list(&stage.account("operations.manage"), DeadLetterState::Waiting).await.remove(0).id;
+async fn only_operators_see_dead_letters_and_decide_about_them(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let _consumer = TestConsumer::listen(&fixture).await;
+    give_up(&fixture, message(&fixture)).await;
+    let id =
+        list(&fixture.account("operations.manage"), DeadLetterState::Waiting).await.remove(0).id;
     // The permission at an organisation is not enough: it is needed at the platform.
-    stage.allow("operations.manage", stage.organisation);
-    for stranger in [stage.person(), stage.account("deliveries.write deliveries.read")] {
+    fixture.allow("operations.manage", fixture.organisation);
+    for stranger in [fixture.person(), fixture.account("deliveries.write deliveries.read")] {
         let mut letters = stranger.dead_letters();
         let expected = "PERMISSION_MISSING";
         assert_eq!(
@@ -477,16 +488,16 @@ async fn only_operators_see_dead_letters_and_decide_about_them(bench: Bench) {
             assert_eq!(reason(letters.discard_dead_letter(discard).await), expected);
         }
     }
-    stage.allow("operations.manage", PLATFORM);
-    assert_eq!(list(&stage.person(), DeadLetterState::Waiting).await.len(), 1);
+    fixture.allow("operations.manage", PLATFORM);
+    assert_eq!(list(&fixture.person(), DeadLetterState::Waiting).await.len(), 1);
     let unknown = GetDeadLetterRequest { id: Uuid::from_u128(1).to_string() };
-    let answer = stage.person().dead_letters().get_dead_letter(unknown).await;
+    let answer = fixture.person().dead_letters().get_dead_letter(unknown).await;
     assert_eq!(reason(answer), "DEAD_LETTER_NOT_FOUND");
 }
 
-async fn every_violation_is_named_at_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let operator = stage.account("operations.manage");
+async fn every_violation_is_named_at_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let operator = fixture.account("operations.manage");
     let request = ListDeadLettersRequest {
         queue: "q".repeat(256),
         state: 9,

@@ -42,13 +42,13 @@ pub(crate) async fn extend_claim(
 mod tests {
     use api::notification::v1::{AttemptOutcome, ClaimDeliveryResponse, DeliveryState};
     use kernel::Duration;
-    use testkit::Bench;
+    use testkit::TestInfra;
     use tonic::Status;
 
     use super::*;
     use crate::{
         domain::delivery::CLAIM_LIFETIME,
-        testing::{Stage, reason, record_of, violations},
+        testing::{TestService, reason, record_of, violations},
     };
 
     testkit::on_both_databases!(
@@ -62,63 +62,63 @@ mod tests {
         ExtendClaimRequest { delivery_id, claim_id: claim.claim_id.clone() }
     }
 
-    async fn extend(stage: &Stage, claim: &ClaimDeliveryResponse) -> Result<(), Status> {
-        let mut mailer = stage.account("deliveries.write").deliveries();
+    async fn extend(fixture: &TestService, claim: &ClaimDeliveryResponse) -> Result<(), Status> {
+        let mut mailer = fixture.account("deliveries.write").deliveries();
         mailer.extend_claim(of(claim)).await.map(|_| ())
     }
 
-    async fn a_slow_mail_is_not_taken_over_while_its_claim_is_extended(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mail = stage.new_mail();
-        let claim = stage.claim(&mail).await;
+    async fn a_slow_mail_is_not_taken_over_while_its_claim_is_extended(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
+        let claim = fixture.claim(&mail).await;
         let other = async || {
-            let mut other = stage.account("deliveries.write").deliveries();
+            let mut other = fixture.account("deliveries.write").deliveries();
             reason(other.claim_delivery(mail.clone()).await)
         };
         // Twenty minutes, forty seconds at a time.
         for _ in 0..30 {
-            stage.pass(Duration::seconds(40));
-            extend(&stage, &claim).await.unwrap();
+            fixture.pass(Duration::seconds(40));
+            extend(&fixture, &claim).await.unwrap();
             assert_eq!(other().await, "DELIVERY_CLAIMED");
         }
-        let delivery = stage.look_at(&claim.delivery.clone().unwrap().id).await;
+        let delivery = fixture.look_at(&claim.delivery.clone().unwrap().id).await;
         assert_eq!(delivery.delivery.unwrap().state(), DeliveryState::Sending);
         assert_eq!(delivery.attempts.len(), 1);
         // Its worker crashes.
-        stage.pass(CLAIM_LIFETIME - Duration::seconds(1));
+        fixture.pass(CLAIM_LIFETIME - Duration::seconds(1));
         assert_eq!(other().await, "DELIVERY_CLAIMED");
-        stage.pass(Duration::seconds(1));
-        assert_ne!(stage.claim(&mail).await.claim_id, "");
+        fixture.pass(Duration::seconds(1));
+        assert_ne!(fixture.claim(&mail).await.claim_id, "");
     }
 
-    async fn a_replaced_or_finished_claim_cannot_be_extended(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mail = stage.new_mail();
-        let first = stage.claim(&mail).await;
-        stage.pass(CLAIM_LIFETIME);
+    async fn a_replaced_or_finished_claim_cannot_be_extended(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
+        let first = fixture.claim(&mail).await;
+        fixture.pass(CLAIM_LIFETIME);
         // The claim has ended, but no other worker has taken the delivery over.
-        extend(&stage, &first).await.unwrap();
-        stage.pass(CLAIM_LIFETIME);
-        let second = stage.claim(&mail).await;
-        assert_eq!(reason(extend(&stage, &first).await), "CLAIM_LOST");
-        extend(&stage, &second).await.unwrap();
+        extend(&fixture, &first).await.unwrap();
+        fixture.pass(CLAIM_LIFETIME);
+        let second = fixture.claim(&mail).await;
+        assert_eq!(reason(extend(&fixture, &first).await), "CLAIM_LOST");
+        extend(&fixture, &second).await.unwrap();
 
-        let mut mailer = stage.account("deliveries.write").deliveries();
+        let mut mailer = fixture.account("deliveries.write").deliveries();
         let record = record_of(&second, AttemptOutcome::Delayed, "timeout");
         mailer.record_attempt(record).await.unwrap();
-        assert_eq!(reason(extend(&stage, &second).await), "CLAIM_LOST");
+        assert_eq!(reason(extend(&fixture, &second).await), "CLAIM_LOST");
         // The lost claim does not stop the next worker.
-        assert_ne!(stage.claim(&mail).await.claim_id, "");
+        assert_ne!(fixture.claim(&mail).await.claim_id, "");
     }
 
-    async fn strangers_and_wrong_input_are_refused(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let claim = stage.claim(&stage.new_mail()).await;
-        for stranger in [stage.account("deliveries.read"), stage.person()] {
+    async fn strangers_and_wrong_input_are_refused(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let claim = fixture.claim(&fixture.new_mail()).await;
+        for stranger in [fixture.account("deliveries.read"), fixture.person()] {
             let refused = stranger.deliveries().extend_claim(of(&claim)).await;
             assert_eq!(reason(refused), "SCOPE_MISSING");
         }
-        let mut mailer = stage.account("deliveries.write").deliveries();
+        let mut mailer = fixture.account("deliveries.write").deliveries();
         let wrong = mailer.extend_claim(ExtendClaimRequest::default()).await;
         assert_eq!(violations(wrong), ["delivery_id", "claim_id"]);
         let unknown = ExtendClaimRequest { delivery_id: claim.claim_id.clone(), ..of(&claim) };

@@ -36,41 +36,41 @@ pub(crate) async fn get_delivery(
 #[cfg(test)]
 mod tests {
     use api::notification::v1::ClaimDeliveryRequest;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::{Stage, reason};
+    use crate::testing::{TestService, reason};
 
     testkit::on_both_databases!(
         a_readers_permission_is_checked_with_their_own_token,
         a_foreign_delivery_answers_like_a_missing_one,
     );
 
-    async fn delivery_at(stage: &Stage, organisation_id: &str) -> GetDeliveryRequest {
+    async fn delivery_at(fixture: &TestService, organisation_id: &str) -> GetDeliveryRequest {
         let mail = ClaimDeliveryRequest {
             organisation_id: organisation_id.to_owned(),
-            ..stage.new_mail()
+            ..fixture.new_mail()
         };
-        let mut mailer = stage.account("deliveries.write").deliveries();
+        let mut mailer = fixture.account("deliveries.write").deliveries();
         let claim = mailer.claim_delivery(mail).await.unwrap().into_inner();
         GetDeliveryRequest { id: claim.delivery.unwrap().id }
     }
 
-    async fn a_readers_permission_is_checked_with_their_own_token(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let request = delivery_at(&stage, &stage.organisation.to_string()).await;
-        let ada = stage.person();
+    async fn a_readers_permission_is_checked_with_their_own_token(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let request = delivery_at(&fixture, &fixture.organisation.to_string()).await;
+        let ada = fixture.person();
         let answer = ada.deliveries().get_delivery(request).await.unwrap().into_inner();
         assert_eq!(answer.delivery.unwrap().recipient, "ada@example.com");
         let asked = format!("Bearer {}", ada.token);
-        assert_eq!(stage.asked(), [asked.clone(), asked]);
+        assert_eq!(fixture.asked(), [asked.clone(), asked]);
     }
 
-    async fn a_foreign_delivery_answers_like_a_missing_one(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let foreign = delivery_at(&stage, "01890a5d-ac96-774b-bcce-b302099a8057").await;
+    async fn a_foreign_delivery_answers_like_a_missing_one(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let foreign = delivery_at(&fixture, "01890a5d-ac96-774b-bcce-b302099a8057").await;
         let nothing = GetDeliveryRequest { id: "01890a5d-ac96-774b-bcce-b302099a8057".to_owned() };
-        for caller in [stage.person(), stage.account("deliveries.write users.read")] {
+        for caller in [fixture.person(), fixture.account("deliveries.write users.read")] {
             let mut caller = caller.deliveries();
             let foreign = caller.get_delivery(foreign.clone()).await.unwrap_err();
             let nothing = caller.get_delivery(nothing.clone()).await.unwrap_err();
@@ -80,7 +80,7 @@ mod tests {
                 (nothing.code(), nothing.message(), nothing.details()),
             );
         }
-        let operator = stage.account("deliveries.read").deliveries().get_delivery(foreign).await;
+        let operator = fixture.account("deliveries.read").deliveries().get_delivery(foreign).await;
         assert_eq!(reason(operator), "OK");
     }
 }

@@ -30,18 +30,18 @@ pub(crate) async fn get_delivery_cause(
 
 #[cfg(test)]
 mod tests {
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::{Stage, reason};
+    use crate::testing::{TestService, reason};
 
     testkit::on_both_databases!(only_workers_can_read_the_event_of_a_delivery);
 
-    async fn only_workers_can_read_the_event_of_a_delivery(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut mailer = stage.account("deliveries.write").deliveries();
-        let mail = stage.new_mail();
-        let delivery = stage.claim(&mail).await.delivery.unwrap();
+    async fn only_workers_can_read_the_event_of_a_delivery(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut mailer = fixture.account("deliveries.write").deliveries();
+        let mail = fixture.new_mail();
+        let delivery = fixture.claim(&mail).await.delivery.unwrap();
         let known = GetDeliveryCauseRequest { delivery_id: delivery.id };
         let answer = mailer.get_delivery_cause(known.clone()).await.unwrap().into_inner();
         let expected = GetDeliveryCauseResponse {
@@ -55,7 +55,7 @@ mod tests {
 
         let unknown = GetDeliveryCauseRequest { delivery_id: mail.event_id };
         assert_eq!(reason(mailer.get_delivery_cause(unknown).await), "DELIVERY_NOT_FOUND");
-        let mut reader = stage.account("deliveries.read").deliveries();
+        let mut reader = fixture.account("deliveries.read").deliveries();
         assert_eq!(reason(reader.get_delivery_cause(known).await), "SCOPE_MISSING");
     }
 }

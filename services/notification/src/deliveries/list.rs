@@ -81,11 +81,11 @@ mod tests {
     use api::notification::v1::{
         AttemptOutcome, ClaimDeliveryRequest, Delivery, RecordAttemptRequest,
     };
-    use testkit::Bench;
+    use testkit::TestInfra;
     use tonic_types::StatusExt as _;
 
     use super::*;
-    use crate::testing::{Stage, reason, violations};
+    use crate::testing::{TestService, reason, violations};
 
     testkit::on_both_databases!(
         pages_have_only_the_deliveries_of_the_organisation,
@@ -95,14 +95,16 @@ mod tests {
         every_violation_is_named_at_once,
     );
 
-    async fn pages_have_only_the_deliveries_of_the_organisation(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut mailer = stage.account("deliveries.write").deliveries();
+    async fn pages_have_only_the_deliveries_of_the_organisation(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut mailer = fixture.account("deliveries.write").deliveries();
         let mut made = Vec::new();
         for _ in 0..3 {
-            let mail = stage.new_mail();
-            let neighbour =
-                ClaimDeliveryRequest { organisation_id: mail.event_id.clone(), ..stage.new_mail() };
+            let mail = fixture.new_mail();
+            let neighbour = ClaimDeliveryRequest {
+                organisation_id: mail.event_id.clone(),
+                ..fixture.new_mail()
+            };
             mailer.claim_delivery(neighbour).await.unwrap();
             let claim = mailer.claim_delivery(mail).await.unwrap().into_inner();
             made.push(Delivery {
@@ -110,11 +112,11 @@ mod tests {
                 message_id: String::new(),
                 ..claim.delivery.unwrap()
             });
-            stage.pass(kernel::Duration::seconds(1));
+            fixture.pass(kernel::Duration::seconds(1));
         }
-        let mut ada = stage.person().deliveries();
+        let mut ada = fixture.person().deliveries();
         let mut request = ListDeliveriesRequest {
-            organisation_id: stage.organisation.to_string(),
+            organisation_id: fixture.organisation.to_string(),
             page_size: 2,
             ..Default::default()
         };
@@ -132,42 +134,42 @@ mod tests {
         assert_eq!(one.deliveries, made[1..2]);
     }
 
-    async fn a_foreign_organisation_answers_like_a_missing_one(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut mailer = stage.account("deliveries.write").deliveries();
-        let mail = stage.new_mail();
+    async fn a_foreign_organisation_answers_like_a_missing_one(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut mailer = fixture.account("deliveries.write").deliveries();
+        let mail = fixture.new_mail();
         let full = mail.event_id.clone();
         let neighbour = ClaimDeliveryRequest { organisation_id: full.clone(), ..mail };
         mailer.claim_delivery(neighbour).await.unwrap();
         let empty = "01890a5d-ac96-774b-bcce-b302099a8057".to_owned();
         for organisation_id in [full, empty] {
             let request = ListDeliveriesRequest { organisation_id, ..Default::default() };
-            let answer = stage.person().deliveries().list_deliveries(request).await;
+            let answer = fixture.person().deliveries().list_deliveries(request).await;
             assert_eq!(reason(answer), "DELIVERY_NOT_FOUND");
         }
     }
 
-    async fn the_mails_to_one_address_are_found_in_any_spelling(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut mailer = stage.account("deliveries.write").deliveries();
+    async fn the_mails_to_one_address_are_found_in_any_spelling(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut mailer = fixture.account("deliveries.write").deliveries();
         for recipient in ["ada@example.com", "eve@example.com"] {
-            let mail = ClaimDeliveryRequest { recipient: recipient.into(), ..stage.new_mail() };
+            let mail = ClaimDeliveryRequest { recipient: recipient.into(), ..fixture.new_mail() };
             mailer.claim_delivery(mail).await.unwrap();
         }
         let request =
             ListDeliveriesRequest { recipient: "ADA@Example.com".into(), ..Default::default() };
-        let mut operator = stage.account("operations.manage").deliveries();
+        let mut operator = fixture.account("operations.manage").deliveries();
         let found = operator.list_deliveries(request).await.unwrap().into_inner().deliveries;
         let found: Vec<_> = found.iter().map(|it| it.recipient.as_str()).collect();
         assert_eq!(found, ["ada@example.com"]);
     }
 
-    async fn an_operator_sees_the_failed_deliveries_of_all_organisations(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut mailer = stage.account("deliveries.write").deliveries();
+    async fn an_operator_sees_the_failed_deliveries_of_all_organisations(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut mailer = fixture.account("deliveries.write").deliveries();
         let mut failed = Vec::new();
         for outcome in [AttemptOutcome::Failed, AttemptOutcome::Sent, AttemptOutcome::Failed] {
-            let elsewhere = stage.new_mail();
+            let elsewhere = fixture.new_mail();
             let elsewhere =
                 ClaimDeliveryRequest { organisation_id: elsewhere.event_id.clone(), ..elsewhere };
             let claim = mailer.claim_delivery(elsewhere).await.unwrap().into_inner();
@@ -184,7 +186,7 @@ mod tests {
                 ..Default::default()
             };
             mailer.record_attempt(record).await.unwrap();
-            stage.pass(kernel::Duration::seconds(1));
+            fixture.pass(kernel::Duration::seconds(1));
         }
         let mut request = ListDeliveriesRequest {
             state: DeliveryState::Failed.into(),
@@ -192,11 +194,11 @@ mod tests {
             page_size: 1,
             ..Default::default()
         };
-        let refused = stage.person().deliveries().list_deliveries(request.clone()).await;
+        let refused = fixture.person().deliveries().list_deliveries(request.clone()).await;
         let refused = refused.unwrap_err().get_details_error_info().unwrap();
         assert_eq!(refused.reason, "PERMISSION_MISSING");
         assert_eq!(refused.metadata["permission"], "operations.manage");
-        let mut operator = stage.account("operations.manage").deliveries();
+        let mut operator = fixture.account("operations.manage").deliveries();
         for delivery_id in failed {
             let page = operator.list_deliveries(request.clone()).await.unwrap().into_inner();
             let ids: Vec<_> = page.deliveries.iter().map(|it| it.id.as_str()).collect();
@@ -207,8 +209,8 @@ mod tests {
         assert_eq!(request.page_token, "");
     }
 
-    async fn every_violation_is_named_at_once(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn every_violation_is_named_at_once(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         let request = ListDeliveriesRequest {
             organisation_id: "7".to_owned(),
             invitation_id: "7".to_owned(),
@@ -219,7 +221,7 @@ mod tests {
             recipient: String::new(),
         };
         assert_eq!(
-            violations(stage.person().deliveries().list_deliveries(request).await),
+            violations(fixture.person().deliveries().list_deliveries(request).await),
             ["organisation_id", "invitation_id", "state", "page_size", "page_token"],
         );
     }

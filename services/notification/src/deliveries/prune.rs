@@ -48,22 +48,22 @@ fn first_id_at(time: Time) -> Uuid {
 #[cfg(test)]
 mod tests {
     use api::notification::v1::AttemptOutcome;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::Stage;
+    use crate::testing::TestService;
 
     testkit::on_both_databases!(only_old_deliveries_that_have_ended_are_deleted);
 
-    async fn only_old_deliveries_that_have_ended_are_deleted(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let waiting = stage.claim(&stage.new_mail()).await.delivery.unwrap();
-        let old = stage.attempt(&stage.new_mail(), AttemptOutcome::Sent, "").await;
-        stage.pass(Duration::days(1));
-        let young = stage.attempt(&stage.new_mail(), AttemptOutcome::Sent, "").await;
-        stage.pass(KEPT - Duration::hours(1));
-        prune(&stage.notification).await.unwrap();
-        let database = stage.notification.database.read();
+    async fn only_old_deliveries_that_have_ended_are_deleted(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let waiting = fixture.claim(&fixture.new_mail()).await.delivery.unwrap();
+        let old = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Sent, "").await;
+        fixture.pass(Duration::days(1));
+        let young = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Sent, "").await;
+        fixture.pass(KEPT - Duration::hours(1));
+        prune(&fixture.notification).await.unwrap();
+        let database = fixture.notification.database.read();
         let left = Entity::find().order_by_asc(Column::Id).all(database).await.unwrap();
         let left: Vec<_> = left.into_iter().map(|row| row.id.to_string()).collect();
         assert_eq!(left, [waiting.id, young.id]);

@@ -196,10 +196,10 @@ mod tests {
     use api::notification::v1::{
         ClaimDeliveryRequest, DeliveryState, delivery_service_client::DeliveryServiceClient,
     };
-    use testkit::{Bench, Connection};
+    use testkit::{Connection, TestInfra};
 
     use super::*;
-    use crate::testing::{Stage, reason, record_of, violations};
+    use crate::testing::{TestService, reason, record_of, violations};
 
     testkit::on_both_databases!(
         a_delayed_mail_is_claimed_again_and_a_repeated_record_changes_nothing,
@@ -211,17 +211,17 @@ mod tests {
         each_attempt_of_a_batch_has_its_own_outcome,
     );
 
-    async fn each_attempt_of_a_batch_has_its_own_outcome(bench: Bench) {
+    async fn each_attempt_of_a_batch_has_its_own_outcome(test_infra: TestInfra) {
         use AttemptOutcome::{Delayed, Failed, Sent};
-        let stage = Stage::set(bench).await;
+        let fixture = TestService::set(test_infra).await;
         let mut requests = vec![RecordAttemptRequest::default()];
         for outcome in [Sent, Delayed, Failed, Sent] {
-            requests.push(record_of(&stage.claim(&stage.new_mail()).await, outcome, "refused"));
+            requests.push(record_of(&fixture.claim(&fixture.new_mail()).await, outcome, "refused"));
         }
-        requests[4].claim_id = stage.id().to_string();
+        requests[4].claim_id = fixture.id().to_string();
         requests.push(requests[1].clone());
         requests.push(RecordAttemptRequest { outcome: Failed.into(), ..requests[1].clone() });
-        let mut mailer = stage.account("deliveries.write").deliveries();
+        let mut mailer = fixture.account("deliveries.write").deliveries();
         let request = BatchRecordAttemptsRequest { requests: requests.clone() };
         let responses = mailer.batch_record_attempts(request).await.unwrap().into_inner().responses;
         let answered: Vec<_> = (0..7).filter(|index| responses.contains_key(index)).collect();
@@ -229,8 +229,8 @@ mod tests {
 
         let mut found = Vec::new();
         for RecordAttemptRequest { delivery_id, .. } in &requests[1..5] {
-            let stored = stage.look_at(delivery_id).await;
-            let events = stage.delivery_changes(delivery_id).await.len();
+            let stored = fixture.look_at(delivery_id).await;
+            let events = fixture.delivery_changes(delivery_id).await.len();
             found.push((stored.delivery.unwrap().state(), stored.attempts[0].outcome(), events));
         }
         let expected = [
@@ -242,13 +242,13 @@ mod tests {
         assert_eq!(found, expected);
     }
 
-    async fn each_attempt_is_stored_with_the_answer_of_the_mail_server(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut mailer = stage.account("deliveries.write").deliveries();
-        let mail = stage.new_mail();
+    async fn each_attempt_is_stored_with_the_answer_of_the_mail_server(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut mailer = fixture.account("deliveries.write").deliveries();
+        let mail = fixture.new_mail();
         let delayed = claim(&mut mailer, &mail).await;
         mailer.record_attempt(delayed).await.unwrap();
-        stage.pass(kernel::Duration::seconds(5));
+        fixture.pass(kernel::Duration::seconds(5));
         let refused = RecordAttemptRequest {
             outcome: AttemptOutcome::Failed.into(),
             reason: "a word of a later version".to_owned(),
@@ -259,7 +259,7 @@ mod tests {
         };
         let delivery = mailer.record_attempt(refused).await.unwrap().into_inner().delivery.unwrap();
         assert_eq!((delivery.state(), delivery.reason.as_str()), (DeliveryState::Failed, "other"));
-        let attempts = stage.look_at(&delivery.id).await.attempts;
+        let attempts = fixture.look_at(&delivery.id).await.attempts;
         let recorded: Vec<_> = attempts
             .iter()
             .map(|it| (it.number, it.reason.as_str(), it.reply_code, it.enhanced_status.as_str()))
@@ -270,13 +270,13 @@ mod tests {
         assert!(attempts.iter().all(|it| it.begun_at.is_some() && it.ended_at.is_some()));
     }
 
-    async fn a_delivery_fails_after_the_last_delay(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut mailer = stage.account("deliveries.write").deliveries();
-        let now = || stage.notification.clock.now();
+    async fn a_delivery_fails_after_the_last_delay(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut mailer = fixture.account("deliveries.write").deliveries();
+        let now = || fixture.notification.clock.now();
         // The eighth attempt is after 17.6 hours, and each further one ten hours later.
         for (link_hours, attempts) in [(None, 9), (Some(20), 8), (Some(48), 11), (Some(336), 18)] {
-            let mail = stage.new_mail();
+            let mail = fixture.new_mail();
             let end =
                 link_hours.map(|hours| api::timestamp(now() + kernel::Duration::hours(hours)));
             for attempt in 1..=attempts {
@@ -286,14 +286,14 @@ mod tests {
                     mailer.record_attempt(request).await.unwrap().into_inner().delivery.unwrap();
                 if attempt == attempts {
                     let changes = [("failed".to_owned(), "exhausted".to_owned())];
-                    assert_eq!(stage.delivery_changes(&delivery.id).await, changes);
+                    assert_eq!(fixture.delivery_changes(&delivery.id).await, changes);
                     break;
                 }
                 assert_eq!(delivery.state(), DeliveryState::Queued, "{link_hours:?} {attempt}");
-                let wait = stage.notification.retry_steps.after_or_last(attempt);
-                stage.pass(kernel::Duration::from_std(wait).unwrap());
+                let wait = fixture.notification.retry_steps.after_or_last(attempt);
+                fixture.pass(kernel::Duration::from_std(wait).unwrap());
                 // The token has ended.
-                mailer = stage.account("deliveries.write").deliveries();
+                mailer = fixture.account("deliveries.write").deliveries();
             }
         }
     }
@@ -307,12 +307,12 @@ mod tests {
         assert_eq!(reply.words, "b+…@example.com is not verified");
     }
 
-    async fn a_sent_mail_is_published_once(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let claim = stage.claim(&stage.new_mail()).await;
+    async fn a_sent_mail_is_published_once(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let claim = fixture.claim(&fixture.new_mail()).await;
         let sent = crate::testing::record_of(&claim, AttemptOutcome::Sent, "");
         let records = testkit::race(10, |_| {
-            let mut mailer = stage.account("deliveries.write").deliveries();
+            let mut mailer = fixture.account("deliveries.write").deliveries();
             let sent = sent.clone();
             async move { mailer.record_attempt(sent).await }
         });
@@ -321,7 +321,7 @@ mod tests {
             assert_eq!(delivery.state(), DeliveryState::Sent);
         }
         let changes = [("sent".to_owned(), String::new())];
-        assert_eq!(stage.delivery_changes(&sent.delivery_id).await, changes);
+        assert_eq!(fixture.delivery_changes(&sent.delivery_id).await, changes);
     }
 
     async fn claim(
@@ -341,10 +341,12 @@ mod tests {
         }
     }
 
-    async fn a_delayed_mail_is_claimed_again_and_a_repeated_record_changes_nothing(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut mailer = stage.account("deliveries.write").deliveries();
-        let mail = stage.new_mail();
+    async fn a_delayed_mail_is_claimed_again_and_a_repeated_record_changes_nothing(
+        test_infra: TestInfra,
+    ) {
+        let fixture = TestService::set(test_infra).await;
+        let mut mailer = fixture.account("deliveries.write").deliveries();
+        let mail = fixture.new_mail();
         let delayed = claim(&mut mailer, &mail).await;
         for _ in 0..2 {
             let answer = mailer.record_attempt(delayed.clone()).await.unwrap().into_inner();
@@ -363,10 +365,10 @@ mod tests {
         assert_eq!((delivery.attempts, delivery.last_error.as_str()), (2, ""));
     }
 
-    async fn a_refused_mail_is_not_sent_again(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut mailer = stage.account("deliveries.write").deliveries();
-        let mail = stage.new_mail();
+    async fn a_refused_mail_is_not_sent_again(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut mailer = fixture.account("deliveries.write").deliveries();
+        let mail = fixture.new_mail();
         let failed = RecordAttemptRequest {
             outcome: AttemptOutcome::Failed.into(),
             ..claim(&mut mailer, &mail).await
@@ -377,9 +379,9 @@ mod tests {
         assert_eq!(again.delivery.unwrap().state(), DeliveryState::Failed);
     }
 
-    async fn wrong_input_strangers_and_unknown_deliveries_are_refused(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut mailer = stage.account("deliveries.write").deliveries();
+    async fn wrong_input_strangers_and_unknown_deliveries_are_refused(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut mailer = fixture.account("deliveries.write").deliveries();
         let answer = mailer.record_attempt(RecordAttemptRequest::default()).await;
         assert_eq!(violations(answer), ["delivery_id", "claim_id", "outcome"]);
         let wrong = RecordAttemptRequest {
@@ -392,9 +394,9 @@ mod tests {
             violations(mailer.record_attempt(wrong).await),
             ["delivery_id", "claim_id", "outcome", "reply_code", "enhanced_status"],
         );
-        let claimed = claim(&mut mailer, &stage.new_mail()).await;
+        let claimed = claim(&mut mailer, &fixture.new_mail()).await;
         let stranger =
-            stage.account("deliveries.read").deliveries().record_attempt(claimed.clone()).await;
+            fixture.account("deliveries.read").deliveries().record_attempt(claimed.clone()).await;
         assert_eq!(reason(stranger), "SCOPE_MISSING");
         let unknown = RecordAttemptRequest { delivery_id: claimed.claim_id.clone(), ..claimed };
         assert_eq!(reason(mailer.record_attempt(unknown).await), "DELIVERY_NOT_FOUND");

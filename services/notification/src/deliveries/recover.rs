@@ -132,12 +132,12 @@ mod tests {
     use api::notification::v1::{AttemptOutcome, DeliveryState, ResendDeliveryRequest};
     use kernel::Duration;
     use sea_orm::{ActiveValue::Set, ConnectionTrait as _, EntityTrait as _, QueryTrait as _};
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
     use crate::{
         domain::delivery::{CLAIM_LIFETIME, QUEUE_GRACE},
-        testing::{Stage, record_of},
+        testing::{TestService, record_of},
     };
 
     testkit::on_both_databases!(
@@ -159,62 +159,68 @@ mod tests {
 
     /// Returns the published changes of a delivery one second before a time has passed, and when it has
     /// passed.
-    async fn changes_around(stage: &Stage, id: &str, time: Duration) -> [Vec<(String, String)>; 2] {
-        stage.pass(time - SECOND);
-        recover(&stage.notification).await.unwrap();
-        let before = stage.delivery_changes(id).await;
-        stage.pass(SECOND);
-        recover(&stage.notification).await.unwrap();
-        [before, stage.delivery_changes(id).await]
+    async fn changes_around(
+        fixture: &TestService,
+        id: &str,
+        time: Duration,
+    ) -> [Vec<(String, String)>; 2] {
+        fixture.pass(time - SECOND);
+        recover(&fixture.notification).await.unwrap();
+        let before = fixture.delivery_changes(id).await;
+        fixture.pass(SECOND);
+        recover(&fixture.notification).await.unwrap();
+        [before, fixture.delivery_changes(id).await]
     }
 
-    async fn the_mail_of_a_crashed_worker_is_queued_again_once(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mail = stage.new_mail();
-        let claim = stage.claim(&mail).await;
+    async fn the_mail_of_a_crashed_worker_is_queued_again_once(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
+        let claim = fixture.claim(&mail).await;
         let id = claim.delivery.as_ref().unwrap().id.clone();
-        stage.pass(CLAIM_LIFETIME + CLAIM_GRACE - SECOND);
-        recover(&stage.notification).await.unwrap();
-        assert_eq!(stage.delivery_changes(&id).await, []);
-        stage.pass(SECOND);
+        fixture.pass(CLAIM_LIFETIME + CLAIM_GRACE - SECOND);
+        recover(&fixture.notification).await.unwrap();
+        assert_eq!(fixture.delivery_changes(&id).await, []);
+        fixture.pass(SECOND);
         let runs = testkit::race(20, |_| {
-            let notification = stage.notification.clone();
+            let notification = fixture.notification.clone();
             async move { recover(&notification).await }
         });
         assert!(runs.await.into_iter().all(|run| run.is_ok()));
-        assert_eq!(stage.delivery_changes(&id).await, [pair("queued", "recovered")]);
-        let found = stage.look_at(&id).await;
+        assert_eq!(fixture.delivery_changes(&id).await, [pair("queued", "recovered")]);
+        let found = fixture.look_at(&id).await;
         assert_eq!(found.attempts[0].outcome(), AttemptOutcome::Lost);
         assert_eq!(found.delivery.unwrap().state(), DeliveryState::Queued);
         // The record of the first worker comes too late.
-        let mut mailer = stage.account("deliveries.write").deliveries();
+        let mut mailer = fixture.account("deliveries.write").deliveries();
         let late = mailer.record_attempt(record_of(&claim, AttemptOutcome::Sent, "")).await;
         assert_eq!(crate::testing::reason(late), "CLAIM_LOST");
-        let sent = stage.attempt(&mail, AttemptOutcome::Sent, "").await;
+        let sent = fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
         assert_eq!((sent.id.as_str(), sent.generation), (id.as_str(), 1), "the same mail");
     }
 
-    async fn a_delayed_mail_is_recovered_when_its_next_attempt_is_an_hour_late(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mail = stage.new_mail();
+    async fn a_delayed_mail_is_recovered_when_its_next_attempt_is_an_hour_late(
+        test_infra: TestInfra,
+    ) {
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
         for step in [5, 60, 300, 1_800, 7_200, 18_000, 36_000] {
-            let delayed = stage.attempt(&mail, AttemptOutcome::Delayed, "delayed").await;
-            let changes = stage.delivery_changes(&delayed.id).await;
+            let delayed = fixture.attempt(&mail, AttemptOutcome::Delayed, "delayed").await;
+            let changes = fixture.delivery_changes(&delayed.id).await;
             let wait = Duration::seconds(step) + QUEUE_GRACE;
-            let [before, after] = changes_around(&stage, &delayed.id, wait).await;
+            let [before, after] = changes_around(&fixture, &delayed.id, wait).await;
             assert_eq!(before, changes, "after a step of {step} s");
             assert_eq!(after.len(), changes.len() + 1, "after a step of {step} s");
             assert_eq!(after.last(), Some(&pair("queued", "recovered")));
         }
     }
 
-    async fn with_empty_queues_a_late_mail_is_recovered_after_two_minutes(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let id = stage.attempt(&stage.new_mail(), AttemptOutcome::Delayed, "delayed").await.id;
+    async fn with_empty_queues_a_late_mail_is_recovered_after_two_minutes(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let id = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Delayed, "delayed").await.id;
         let changes_after = async |time, are_empty: bool| {
-            stage.pass(time);
-            recover_late(&stage.notification, async { are_empty }).await.unwrap();
-            stage.delivery_changes(&id).await
+            fixture.pass(time);
+            recover_late(&fixture.notification, async { are_empty }).await.unwrap();
+            fixture.delivery_changes(&id).await
         };
         assert_eq!(changes_after(Duration::seconds(124), true).await, []);
         assert_eq!(changes_after(SECOND, false).await, []);
@@ -223,73 +229,73 @@ mod tests {
         assert_eq!(changes_after(nearly_a_day, true).await.len(), 1, "it is recovered once");
     }
 
-    async fn a_lost_resend_is_recovered(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let failed = stage.attempt(&stage.new_mail(), AttemptOutcome::Failed, "refused").await;
+    async fn a_lost_resend_is_recovered(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let failed = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Failed, "refused").await;
         let request = ResendDeliveryRequest { id: failed.id.clone(), force: false };
-        let mut operator = stage.account("deliveries.resend").deliveries();
+        let mut operator = fixture.account("deliveries.resend").deliveries();
         operator.resend_delivery(request).await.unwrap();
-        let [before, after] = changes_around(&stage, &failed.id, QUEUE_GRACE).await;
+        let [before, after] = changes_around(&fixture, &failed.id, QUEUE_GRACE).await;
         assert_eq!(before, [pair("failed", "refused"), pair("queued", "resent")]);
         assert_eq!(after[2..], [pair("queued", "recovered")]);
     }
 
-    async fn the_late_message_of_a_lost_delivery_sends_one_mail(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mail = stage.new_mail();
-        let delivery = stage.claim(&mail).await.delivery.unwrap();
-        stage.pass(CLAIM_LIFETIME + CLAIM_GRACE);
-        recover(&stage.notification).await.unwrap();
-        let [before, after] = changes_around(&stage, &delivery.id, LOST_AFTER).await;
+    async fn the_late_message_of_a_lost_delivery_sends_one_mail(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
+        let delivery = fixture.claim(&mail).await.delivery.unwrap();
+        fixture.pass(CLAIM_LIFETIME + CLAIM_GRACE);
+        recover(&fixture.notification).await.unwrap();
+        let [before, after] = changes_around(&fixture, &delivery.id, LOST_AFTER).await;
         assert_eq!(before, [pair("queued", "recovered")]);
         assert_eq!(after, [pair("queued", "recovered"), pair("failed", "lost")]);
 
         // The message was still in its queue.
-        let sent = stage.attempt(&mail, AttemptOutcome::Sent, "").await;
+        let sent = fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
         assert_eq!(sent.state(), DeliveryState::Sent);
         assert_eq!(sent.message_id, delivery.message_id, "a server may know the mail");
-        assert_eq!(stage.claim(&mail).await.claim_id, "");
+        assert_eq!(fixture.claim(&mail).await.claim_id, "");
     }
 
-    async fn a_mail_that_crashes_every_worker_fails_with_that_reason(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mail = stage.new_mail();
+    async fn a_mail_that_crashes_every_worker_fails_with_that_reason(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
         let mut id = String::new();
         for _ in 0..MOST_CRASHES {
-            id = stage.claim(&mail).await.delivery.unwrap().id;
-            stage.pass(CLAIM_LIFETIME + CLAIM_GRACE);
-            recover(&stage.notification).await.unwrap();
+            id = fixture.claim(&mail).await.delivery.unwrap().id;
+            fixture.pass(CLAIM_LIFETIME + CLAIM_GRACE);
+            recover(&fixture.notification).await.unwrap();
         }
-        assert_eq!(stage.delivery_changes(&id).await.last(), Some(&pair("failed", "crash_loop")));
-        assert_eq!(stage.claim(&mail).await.claim_id, "");
+        assert_eq!(fixture.delivery_changes(&id).await.last(), Some(&pair("failed", "crash_loop")));
+        assert_eq!(fixture.claim(&mail).await.claim_id, "");
     }
 
-    async fn claimed_and_finished_deliveries_are_not_recovered(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let sent = stage.attempt(&stage.new_mail(), AttemptOutcome::Sent, "").await;
-        let failed = stage.attempt(&stage.new_mail(), AttemptOutcome::Failed, "refused").await;
-        let held = stage.claim(&stage.new_mail()).await.delivery.unwrap();
+    async fn claimed_and_finished_deliveries_are_not_recovered(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let sent = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Sent, "").await;
+        let failed = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Failed, "refused").await;
+        let held = fixture.claim(&fixture.new_mail()).await.delivery.unwrap();
         // A claim that was extended lasts longer.
-        let until = stage.bench.infra.clock.now() + Duration::hours(3);
+        let until = fixture.test_infra.infra.clock.now() + Duration::hours(3);
         let longer = delivery::ActiveModel {
             id: Set(held.id.parse().unwrap()),
             claim_expires_at: Set(Some(until)),
             ..Default::default()
         };
-        let database = stage.notification.database.write();
+        let database = fixture.notification.database.write();
         delivery::Entity::update(longer).exec(database).await.unwrap();
         let [before, after] =
-            changes_around(&stage, &held.id, Duration::hours(3) + CLAIM_GRACE).await;
+            changes_around(&fixture, &held.id, Duration::hours(3) + CLAIM_GRACE).await;
         assert_eq!((before, after), (vec![], vec![pair("queued", "recovered")]));
-        assert_eq!(stage.delivery_changes(&sent.id).await, [pair("sent", "")]);
-        assert_eq!(stage.delivery_changes(&failed.id).await, [pair("failed", "refused")]);
+        assert_eq!(fixture.delivery_changes(&sent.id).await, [pair("sent", "")]);
+        assert_eq!(fixture.delivery_changes(&failed.id).await, [pair("failed", "refused")]);
     }
 
     /// With parameters the query planner does not use the index (seen on SQLite).
-    async fn the_query_has_the_states_as_constants_like_its_index(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let tx = stage.notification.database.begin().await.unwrap();
-        let query = delivery::overdue_query(stage.bench.infra.clock.now());
+    async fn the_query_has_the_states_as_constants_like_its_index(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let tx = fixture.notification.database.begin().await.unwrap();
+        let query = delivery::overdue_query(fixture.test_infra.infra.clock.now());
         let sql = query.build(tx.get_database_backend()).sql;
         assert!(sql.contains("IN ('queued', 'sending')"), "{sql}");
     }

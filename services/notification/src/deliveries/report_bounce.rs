@@ -120,10 +120,10 @@ mod tests {
         ListSuppressionsRequest, RecordAttemptRequest, ResendDeliveryRequest, Suppression,
         SuppressionReason,
     };
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::{Caller, Stage, complaint, dsn, reason, record_of};
+    use crate::testing::{Caller, TestService, complaint, dsn, reason, record_of};
 
     testkit::on_both_databases!(
         a_bounced_mail_suppresses_its_address,
@@ -140,91 +140,94 @@ mod tests {
         the_largest_report_is_accepted_and_strangers_are_refused,
     );
 
-    async fn report(stage: &Stage, raw: String) -> BounceOutcome {
-        let mut mailer = stage.account("bounces.report").deliveries();
+    async fn report(fixture: &TestService, raw: String) -> BounceOutcome {
+        let mut mailer = fixture.account("bounces.report").deliveries();
         let request = ReportBounceRequest { raw: raw.into_bytes() };
         mailer.report_bounce(request).await.unwrap().into_inner().outcome()
     }
 
-    async fn sent(stage: &Stage) -> Delivery {
-        stage.attempt(&stage.new_mail(), AttemptOutcome::Sent, "").await
+    async fn sent(fixture: &TestService) -> Delivery {
+        fixture.attempt(&fixture.new_mail(), AttemptOutcome::Sent, "").await
     }
 
-    async fn suppressions(stage: &Stage) -> Vec<Suppression> {
-        let mut operator = stage.account("operations.manage").suppressions();
+    async fn suppressions(fixture: &TestService) -> Vec<Suppression> {
+        let mut operator = fixture.account("operations.manage").suppressions();
         let answer = operator.list_suppressions(ListSuppressionsRequest::default()).await;
         answer.unwrap().into_inner().suppressions
     }
 
-    async fn now(stage: &Stage, delivery: &Delivery) -> (DeliveryState, String) {
-        let found = stage.look_at(&delivery.id).await.delivery.unwrap();
+    async fn now(fixture: &TestService, delivery: &Delivery) -> (DeliveryState, String) {
+        let found = fixture.look_at(&delivery.id).await.delivery.unwrap();
         (found.state(), found.reason)
     }
 
-    async fn a_mail_with_a_replaced_message_id_is_known_by_its_return_address(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let delivery = sent(&stage).await;
+    async fn a_mail_with_a_replaced_message_id_is_known_by_its_return_address(
+        test_infra: TestInfra,
+    ) {
+        let fixture = TestService::set(test_infra).await;
+        let delivery = sent(&fixture).await;
         let raw =
             dsn("<0100018a-000000@email.amazonses.com>", "ada@example.com", "failed", "5.1.1");
-        assert_eq!(report(&stage, raw.clone()).await, BounceOutcome::Unknown);
+        assert_eq!(report(&fixture, raw.clone()).await, BounceOutcome::Unknown);
         let guess = format!("<{}.guess@example.com>", delivery.id);
         for (message_id, outcome) in
             [(guess, BounceOutcome::Overtaken), (delivery.message_id, BounceOutcome::Bounced)]
         {
             let tag = ReturnTag::of(&message_id).unwrap();
             let raw = format!("Delivered-To: bounces+{tag}@example.com\r\n{raw}");
-            assert_eq!(report(&stage, raw).await, outcome);
+            assert_eq!(report(&fixture, raw).await, outcome);
         }
     }
 
-    async fn a_bounced_mail_suppresses_its_address(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let delivery = sent(&stage).await;
+    async fn a_bounced_mail_suppresses_its_address(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let delivery = sent(&fixture).await;
         let raw = dsn(&delivery.message_id, "Ada@Example.com", "failed", "5.1.1");
-        assert_eq!(report(&stage, raw.clone()).await, BounceOutcome::Bounced);
-        assert_eq!(report(&stage, raw).await, BounceOutcome::Repeated);
-        let found = stage.look_at(&delivery.id).await.delivery.unwrap();
+        assert_eq!(report(&fixture, raw.clone()).await, BounceOutcome::Bounced);
+        assert_eq!(report(&fixture, raw).await, BounceOutcome::Repeated);
+        let found = fixture.look_at(&delivery.id).await.delivery.unwrap();
         assert_eq!((found.state(), found.reason.as_str()), (DeliveryState::Bounced, "address"));
         assert_eq!(found.last_error, "550 5.1.1 what the server said");
         let changes = [("sent", ""), ("bounced", "address")];
         let changes: Vec<_> = changes.map(|(a, b)| (a.to_owned(), b.to_owned())).into();
-        assert_eq!(stage.delivery_changes(&delivery.id).await, changes);
-        let list = suppressions(&stage).await;
+        assert_eq!(fixture.delivery_changes(&delivery.id).await, changes);
+        let list = suppressions(&fixture).await;
         assert_eq!(list.len(), 1);
         assert_eq!(list[0].email, "ada@example.com");
         assert_eq!(list[0].reason(), SuppressionReason::Bounced);
         assert_eq!(list[0].delivery_id, delivery.id);
-        let next = stage.claim(&stage.new_mail()).await.delivery.unwrap();
+        let next = fixture.claim(&fixture.new_mail()).await.delivery.unwrap();
         assert_eq!((next.state(), next.reason.as_str()), (DeliveryState::Suppressed, "bounced"));
     }
 
-    async fn a_full_mailbox_or_a_policy_does_not_suppress_the_address(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn a_full_mailbox_or_a_policy_does_not_suppress_the_address(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         for (status, why) in [("5.2.2", "mailbox_full"), ("5.7.1", "policy"), ("4.4.7", "other")] {
-            let delivery = sent(&stage).await;
+            let delivery = sent(&fixture).await;
             let raw = dsn(&delivery.message_id, "ada@example.com", "failed", status);
-            assert_eq!(report(&stage, raw).await, BounceOutcome::Bounced);
-            assert_eq!(now(&stage, &delivery).await, (DeliveryState::Bounced, why.to_owned()));
+            assert_eq!(report(&fixture, raw).await, BounceOutcome::Bounced);
+            assert_eq!(now(&fixture, &delivery).await, (DeliveryState::Bounced, why.to_owned()));
         }
-        assert_eq!(suppressions(&stage).await, []);
+        assert_eq!(suppressions(&fixture).await, []);
     }
 
-    async fn a_report_of_a_delay_or_an_arrival_changes_nothing(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let delivery = sent(&stage).await;
+    async fn a_report_of_a_delay_or_an_arrival_changes_nothing(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let delivery = sent(&fixture).await;
         for (action, status) in [("delayed", "4.4.1"), ("delivered", "2.0.0"), ("delayed", "5.1.1")]
         {
             let raw = dsn(&delivery.message_id, "ada@example.com", action, status);
-            assert_eq!(report(&stage, raw).await, BounceOutcome::Noted);
+            assert_eq!(report(&fixture, raw).await, BounceOutcome::Noted);
         }
-        assert_eq!(now(&stage, &delivery).await, (DeliveryState::Sent, String::new()));
-        assert_eq!(suppressions(&stage).await, []);
+        assert_eq!(now(&fixture, &delivery).await, (DeliveryState::Sent, String::new()));
+        assert_eq!(suppressions(&fixture).await, []);
     }
 
-    async fn forged_and_unknown_reports_change_nothing(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let delivery = sent(&stage).await;
-        let waiting = stage.attempt(&stage.new_mail(), AttemptOutcome::Delayed, "timeout").await;
+    async fn forged_and_unknown_reports_change_nothing(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let delivery = sent(&fixture).await;
+        let waiting =
+            fixture.attempt(&fixture.new_mail(), AttemptOutcome::Delayed, "timeout").await;
         let (known, id) = (delivery.message_id.as_str(), &delivery.id);
         let unknown = known.replace(id, &delivery.event_id);
         let elsewhere = known.replace('@', "@mx.");
@@ -240,41 +243,41 @@ mod tests {
             (&waiting.message_id, ada, Overtaken),
         ] {
             let raw = dsn(message_id, recipient, "failed", "5.1.1");
-            assert_eq!(report(&stage, raw).await, outcome, "{message_id}, {recipient}");
+            assert_eq!(report(&fixture, raw).await, outcome, "{message_id}, {recipient}");
             let raw = complaint(message_id, recipient);
-            assert_eq!(report(&stage, raw).await, outcome, "{message_id}, {recipient}");
+            assert_eq!(report(&fixture, raw).await, outcome, "{message_id}, {recipient}");
         }
         for raw in [String::new(), "Subject: hello\r\n\r\nhello".to_owned(), "\0".repeat(100)] {
-            assert_eq!(report(&stage, raw).await, Unreadable);
+            assert_eq!(report(&fixture, raw).await, Unreadable);
         }
-        assert_eq!(now(&stage, &delivery).await.0, DeliveryState::Sent);
-        assert_eq!(now(&stage, &waiting).await.0, DeliveryState::Queued);
-        assert_eq!(suppressions(&stage).await, []);
+        assert_eq!(now(&fixture, &delivery).await.0, DeliveryState::Sent);
+        assert_eq!(now(&fixture, &waiting).await.0, DeliveryState::Queued);
+        assert_eq!(suppressions(&fixture).await, []);
     }
 
-    async fn an_administrator_cannot_forge_a_report_from_what_they_see(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mail = stage.new_mail();
-        let claim = stage.claim(&mail).await;
+    async fn an_administrator_cannot_forge_a_report_from_what_they_see(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
+        let claim = fixture.claim(&mail).await;
         let known = claim.delivery.clone().unwrap().message_id;
         // The mail server repeats the Message-ID in an answer, before it accepts the mail.
-        let mut mailer = stage.account("deliveries.write").deliveries();
+        let mut mailer = fixture.account("deliveries.write").deliveries();
         let delayed = RecordAttemptRequest {
             error: format!("451 4.7.1 {known} is to come again"),
             ..record_of(&claim, AttemptOutcome::Delayed, "delayed")
         };
         mailer.record_attempt(delayed).await.unwrap();
-        let sent = stage.attempt(&mail, AttemptOutcome::Sent, "").await;
+        let sent = fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
 
         let seen_by = async |who: &Caller| {
             let get = GetDeliveryRequest { id: sent.id.clone() };
             let got = who.deliveries().get_delivery(get).await.unwrap().into_inner();
-            let organisation_id = stage.organisation.to_string();
+            let organisation_id = fixture.organisation.to_string();
             let list = ListDeliveriesRequest { organisation_id, ..Default::default() };
             let listed = who.deliveries().list_deliveries(list).await.unwrap().into_inner();
             format!("{got:?} {listed:?}")
         };
-        let admin = stage.person();
+        let admin = fixture.person();
         let seen_by_admin = seen_by(&admin).await;
         // Try each identifier that the administrator sees, in each form that a Message-ID has had.
         let is_of_id = |c: char| !(c.is_ascii_alphanumeric() || "-_.@".contains(c));
@@ -288,131 +291,133 @@ mod tests {
                 format!("<{word}@{domain}>"),
                 format!("<{word}.@{domain}>"),
             ] {
-                report(&stage, dsn(&forged, "ada@example.com", "failed", "5.1.1")).await;
-                report(&stage, complaint(&forged, "ada@example.com")).await;
+                report(&fixture, dsn(&forged, "ada@example.com", "failed", "5.1.1")).await;
+                report(&fixture, complaint(&forged, "ada@example.com")).await;
                 tried += 1;
             }
         }
         assert!(tried >= 20, "{seen_by_admin}");
-        assert_eq!(now(&stage, &sent).await.0, DeliveryState::Sent);
-        assert_eq!(suppressions(&stage).await, []);
+        assert_eq!(now(&fixture, &sent).await.0, DeliveryState::Sent);
+        assert_eq!(suppressions(&fixture).await, []);
 
         // A person who may resend does not see the Message-ID either. A person who runs the platform does.
         let resend = ResendDeliveryRequest { id: sent.id.clone(), force: true };
-        stage.allow("deliveries.resend", stage.organisation);
+        fixture.allow("deliveries.resend", fixture.organisation);
         let resent = admin.deliveries().resend_delivery(resend).await.unwrap().into_inner();
         assert_eq!(resent.delivery.unwrap().message_id, "");
-        let known = stage.attempt(&mail, AttemptOutcome::Sent, "").await.message_id;
-        let operator = stage.account("deliveries.read operations.manage");
+        let known = fixture.attempt(&mail, AttemptOutcome::Sent, "").await.message_id;
+        let operator = fixture.account("deliveries.read operations.manage");
         for (who, times) in [(&admin, 0), (&operator, 2)] {
             assert_eq!(seen_by(who).await.matches(&known).count(), times);
         }
-        stage.allow("operations.manage", kernel::Uuid::nil());
+        fixture.allow("operations.manage", kernel::Uuid::nil());
         assert!(seen_by(&admin).await.contains(&known));
         let raw = dsn(&known, "ada@example.com", "failed", "5.1.1");
-        assert_eq!(report(&stage, raw).await, BounceOutcome::Bounced);
+        assert_eq!(report(&fixture, raw).await, BounceOutcome::Bounced);
     }
 
-    async fn a_report_about_an_earlier_mail_changes_nothing(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mail = stage.new_mail();
-        let first = stage.attempt(&mail, AttemptOutcome::Sent, "").await;
+    async fn a_report_about_an_earlier_mail_changes_nothing(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
+        let first = fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
         let request = ResendDeliveryRequest { id: first.id.clone(), force: true };
-        let mut operator = stage.account("deliveries.resend").deliveries();
+        let mut operator = fixture.account("deliveries.resend").deliveries();
         operator.resend_delivery(request).await.unwrap();
         let raw = dsn(&first.message_id, "ada@example.com", "failed", "5.1.1");
-        assert_eq!(report(&stage, raw.clone()).await, BounceOutcome::Overtaken);
-        let second = stage.attempt(&mail, AttemptOutcome::Sent, "").await;
-        assert_eq!(report(&stage, raw).await, BounceOutcome::Overtaken);
-        assert_eq!(now(&stage, &second).await.0, DeliveryState::Sent);
-        assert_eq!(suppressions(&stage).await, []);
+        assert_eq!(report(&fixture, raw.clone()).await, BounceOutcome::Overtaken);
+        let second = fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
+        assert_eq!(report(&fixture, raw).await, BounceOutcome::Overtaken);
+        assert_eq!(now(&fixture, &second).await.0, DeliveryState::Sent);
+        assert_eq!(suppressions(&fixture).await, []);
         let raw = dsn(&second.message_id, "ada@example.com", "failed", "5.1.1");
-        assert_eq!(report(&stage, raw).await, BounceOutcome::Bounced);
+        assert_eq!(report(&fixture, raw).await, BounceOutcome::Bounced);
     }
 
-    async fn a_complaint_suppresses_the_address_and_does_not_change_the_delivery(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let delivery = sent(&stage).await;
+    async fn a_complaint_suppresses_the_address_and_does_not_change_the_delivery(
+        test_infra: TestInfra,
+    ) {
+        let fixture = TestService::set(test_infra).await;
+        let delivery = sent(&fixture).await;
         for _ in 0..2 {
             let raw = complaint(&delivery.message_id, "ada@example.com");
-            assert_eq!(report(&stage, raw).await, BounceOutcome::Complained);
+            assert_eq!(report(&fixture, raw).await, BounceOutcome::Complained);
         }
-        assert_eq!(now(&stage, &delivery).await.0, DeliveryState::Sent);
-        let list = suppressions(&stage).await;
+        assert_eq!(now(&fixture, &delivery).await.0, DeliveryState::Sent);
+        let list = suppressions(&fixture).await;
         assert_eq!(list.len(), 1);
         assert_eq!(list[0].reason(), SuppressionReason::Complained);
     }
 
-    async fn a_mail_that_bounces_before_its_record_stays_bounced(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mail = stage.new_mail();
-        let claim = stage.claim(&mail).await;
+    async fn a_mail_that_bounces_before_its_record_stays_bounced(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
+        let claim = fixture.claim(&mail).await;
         let delivery = claim.delivery.clone().unwrap();
         let raw = dsn(&delivery.message_id, "ada@example.com", "failed", "5.2.2");
-        assert_eq!(report(&stage, raw).await, BounceOutcome::Bounced);
-        let mut mailer = stage.account("deliveries.write").deliveries();
+        assert_eq!(report(&fixture, raw).await, BounceOutcome::Bounced);
+        let mut mailer = fixture.account("deliveries.write").deliveries();
         let record = record_of(&claim, AttemptOutcome::Sent, "");
         for _ in 0..2 {
             let answer = mailer.record_attempt(record.clone()).await.unwrap().into_inner();
             assert_eq!(answer.delivery.unwrap().state(), DeliveryState::Bounced);
         }
-        let attempts = stage.look_at(&delivery.id).await.attempts;
+        let attempts = fixture.look_at(&delivery.id).await.attempts;
         assert_eq!(attempts[0].outcome(), AttemptOutcome::Sent);
         let changes = [("bounced".to_owned(), "mailbox_full".to_owned())];
-        assert_eq!(stage.delivery_changes(&delivery.id).await, changes);
+        assert_eq!(fixture.delivery_changes(&delivery.id).await, changes);
 
         // The mail is sent again before the first record arrives, so the record comes too late.
         let request = ResendDeliveryRequest { id: delivery.id.clone(), force: false };
-        let mut operator = stage.account("deliveries.resend").deliveries();
+        let mut operator = fixture.account("deliveries.resend").deliveries();
         operator.resend_delivery(request).await.unwrap();
         assert_eq!(reason(mailer.record_attempt(record).await), "CLAIM_LOST");
     }
 
-    async fn a_record_and_a_report_may_come_in_any_order(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn a_record_and_a_report_may_come_in_any_order(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         for _ in 0..20 {
-            let claim = stage.claim(&stage.new_mail()).await;
+            let claim = fixture.claim(&fixture.new_mail()).await;
             let delivery = claim.delivery.clone().unwrap();
             let raw = dsn(&delivery.message_id, "ada@example.com", "failed", "5.2.2");
-            let mut mailer = stage.account("deliveries.write").deliveries();
+            let mut mailer = fixture.account("deliveries.write").deliveries();
             let record = record_of(&claim, AttemptOutcome::Sent, "");
             let (recorded, reported) =
-                tokio::join!(mailer.record_attempt(record), report(&stage, raw));
+                tokio::join!(mailer.record_attempt(record), report(&fixture, raw));
             assert_eq!(reason(recorded), "OK");
             assert_eq!(reported, BounceOutcome::Bounced);
-            assert_eq!(now(&stage, &delivery).await.0, DeliveryState::Bounced);
-            let attempts = stage.look_at(&delivery.id).await.attempts;
+            assert_eq!(now(&fixture, &delivery).await.0, DeliveryState::Bounced);
+            let attempts = fixture.look_at(&delivery.id).await.attempts;
             assert_eq!(attempts[0].outcome(), AttemptOutcome::Sent);
-            assert_eq!(stage.delivery_changes(&delivery.id).await.last().unwrap().0, "bounced");
+            assert_eq!(fixture.delivery_changes(&delivery.id).await.last().unwrap().0, "bounced");
         }
     }
 
-    async fn a_resend_and_a_report_may_come_in_any_order(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn a_resend_and_a_report_may_come_in_any_order(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         for _ in 0..20 {
-            let delivery = sent(&stage).await;
+            let delivery = sent(&fixture).await;
             let raw = dsn(&delivery.message_id, "ada@example.com", "failed", "5.2.2");
-            let mut operator = stage.account("deliveries.resend").deliveries();
+            let mut operator = fixture.account("deliveries.resend").deliveries();
             let request = ResendDeliveryRequest { id: delivery.id.clone(), force: true };
             let (resent, reported) =
-                tokio::join!(operator.resend_delivery(request), report(&stage, raw));
+                tokio::join!(operator.resend_delivery(request), report(&fixture, raw));
             assert_eq!(reason(resent), "OK");
             // The report comes before the resend, or too late. The new mail has not bounced.
             let expected = [BounceOutcome::Bounced, BounceOutcome::Overtaken];
             assert!(expected.contains(&reported), "{reported:?}");
-            let found = stage.look_at(&delivery.id).await.delivery.unwrap();
+            let found = fixture.look_at(&delivery.id).await.delivery.unwrap();
             assert_eq!((found.state(), found.generation), (DeliveryState::Queued, 2));
-            assert_eq!(stage.delivery_changes(&delivery.id).await.last().unwrap().0, "queued");
+            assert_eq!(fixture.delivery_changes(&delivery.id).await.last().unwrap().0, "queued");
         }
     }
 
-    async fn the_largest_report_is_accepted_and_strangers_are_refused(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn the_largest_report_is_accepted_and_strangers_are_refused(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         let large = ReportBounceRequest { raw: vec![b' '; MOST_BYTES - 1_000] };
-        let mut mailer = stage.account("bounces.report").deliveries();
+        let mut mailer = fixture.account("bounces.report").deliveries();
         let answer = mailer.report_bounce(large).await.unwrap().into_inner();
         assert_eq!(answer.outcome(), BounceOutcome::Unreadable);
-        for stranger in [stage.account("deliveries.write"), stage.person()] {
+        for stranger in [fixture.account("deliveries.write"), fixture.person()] {
             let refused = stranger.deliveries().report_bounce(ReportBounceRequest::default()).await;
             assert_eq!(reason(refused), "SCOPE_MISSING");
         }

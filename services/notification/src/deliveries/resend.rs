@@ -129,12 +129,12 @@ mod tests {
         AttemptOutcome, ClaimDeliveryRequest, CreateSuppressionRequest, DeleteSuppressionRequest,
         Delivery, DeliveryState, WithdrawDeliveryRequest, WithdrawalReason,
     };
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
     use crate::{
         domain::delivery::CLAIM_LIFETIME,
-        testing::{Stage, reason, violations},
+        testing::{TestService, reason, violations},
     };
 
     testkit::on_both_databases!(
@@ -149,171 +149,178 @@ mod tests {
         the_mail_of_an_answered_invitation_is_not_sent_again,
     );
 
-    async fn the_mail_of_an_answered_invitation_is_not_sent_again(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mail = stage.new_mail();
-        let sent = stage.attempt(&mail, AttemptOutcome::Sent, "").await;
-        resend(&stage, &sent.id, true).await.unwrap();
-        stage.attempt(&mail, AttemptOutcome::Failed, "refused").await;
-        stage.settle(&mail.invitation_id);
+    async fn the_mail_of_an_answered_invitation_is_not_sent_again(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
+        let sent = fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
+        resend(&fixture, &sent.id, true).await.unwrap();
+        fixture.attempt(&mail, AttemptOutcome::Failed, "refused").await;
+        fixture.settle(&mail.invitation_id);
         for force in [false, true] {
-            let refused = resend(&stage, &sent.id, force).await;
+            let refused = resend(&fixture, &sent.id, force).await;
             assert_eq!(reason(refused), "DELIVERY_SUPERSEDED");
         }
     }
 
-    async fn a_resend_counts_towards_the_daily_limit_of_its_address(mut bench: Bench) {
-        let settings = std::sync::Arc::make_mut(&mut bench.infra.settings);
+    async fn a_resend_counts_towards_the_daily_limit_of_its_address(mut test_infra: TestInfra) {
+        let settings = std::sync::Arc::make_mut(&mut test_infra.infra.settings);
         settings.mails_per_recipient_day = 3;
-        let cache = bench.infra.cache.clone();
-        let stage = Stage::set(bench).await;
-        let mail = stage.new_mail();
-        let sent = stage.attempt(&mail, AttemptOutcome::Sent, "").await;
+        let cache = test_infra.infra.cache.clone();
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
+        let sent = fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
         // The organisation service has counted an invitation.
         let key = service::recipient_key(&sent.recipient);
         cache.count(&key, service::RECIPIENT_WINDOW).await.unwrap();
         for _ in 0..2 {
-            resend(&stage, &sent.id, true).await.unwrap();
+            resend(&fixture, &sent.id, true).await.unwrap();
             // A resend that is refused because of the delivery's state does not count.
-            let waits = resend(&stage, &sent.id, true).await;
+            let waits = resend(&fixture, &sent.id, true).await;
             assert_eq!(reason(waits), "DELIVERY_NOT_RESENDABLE");
-            stage.attempt(&mail, AttemptOutcome::Sent, "").await;
+            fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
         }
-        assert_eq!(reason(resend(&stage, &sent.id, true).await), "TOO_MANY_MAILS");
+        assert_eq!(reason(resend(&fixture, &sent.id, true).await), "TOO_MANY_MAILS");
     }
 
-    async fn resend(stage: &Stage, id: &str, force: bool) -> Result<Delivery, tonic::Status> {
-        let mut operator = stage.account("deliveries.resend operations.manage").deliveries();
+    async fn resend(
+        fixture: &TestService,
+        id: &str,
+        force: bool,
+    ) -> Result<Delivery, tonic::Status> {
+        let mut operator = fixture.account("deliveries.resend operations.manage").deliveries();
         let request = ResendDeliveryRequest { id: id.to_owned(), force };
         let answer = operator.resend_delivery(request).await?;
         Ok(answer.into_inner().delivery.unwrap())
     }
 
-    async fn a_failed_delivery_is_resent_as_a_new_mail_and_keeps_its_attempts(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mail = stage.new_mail();
-        let failed = stage.attempt(&mail, AttemptOutcome::Failed, "refused").await;
-        let queued = resend(&stage, &failed.id, false).await.unwrap();
+    async fn a_failed_delivery_is_resent_as_a_new_mail_and_keeps_its_attempts(
+        test_infra: TestInfra,
+    ) {
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
+        let failed = fixture.attempt(&mail, AttemptOutcome::Failed, "refused").await;
+        let queued = resend(&fixture, &failed.id, false).await.unwrap();
         assert_eq!((queued.state(), queued.reason.as_str()), (DeliveryState::Queued, "resent"));
         assert_eq!(queued.generation, 2);
         assert_ne!(queued.message_id, failed.message_id);
 
         // The original event, or any copy of it, sends the new mail once.
-        let sent = stage.attempt(&mail, AttemptOutcome::Sent, "").await;
+        let sent = fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
         assert_eq!((sent.state(), sent.message_id), (DeliveryState::Sent, queued.message_id));
-        assert_eq!(stage.claim(&mail).await.claim_id, "");
-        let attempts = stage.look_at(&failed.id).await.attempts;
+        assert_eq!(fixture.claim(&mail).await.claim_id, "");
+        let attempts = fixture.look_at(&failed.id).await.attempts;
         let generations: Vec<_> = attempts.iter().map(|it| (it.number, it.generation)).collect();
         assert_eq!(generations, [(1, 1), (2, 2)]);
         let changes = [("failed", "refused"), ("queued", "resent"), ("sent", "")];
         let changes: Vec<_> = changes.map(|(a, b)| (a.to_owned(), b.to_owned())).into();
-        assert_eq!(stage.delivery_changes(&failed.id).await, changes);
+        assert_eq!(fixture.delivery_changes(&failed.id).await, changes);
     }
 
-    async fn a_resend_resets_the_count_of_delays(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mail = stage.new_mail();
+    async fn a_resend_resets_the_count_of_delays(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
         let mut id = String::new();
         for _ in 0..8 {
-            stage.pass(kernel::Duration::hours(3));
-            id = stage.attempt(&mail, AttemptOutcome::Delayed, "timeout").await.id;
+            fixture.pass(kernel::Duration::hours(3));
+            id = fixture.attempt(&mail, AttemptOutcome::Delayed, "timeout").await.id;
         }
-        resend(&stage, &id, false).await.unwrap();
+        resend(&fixture, &id, false).await.unwrap();
         // The 30 hours begin anew, too.
         for _ in 0..8 {
-            let delivery = stage.attempt(&mail, AttemptOutcome::Delayed, "timeout").await;
+            let delivery = fixture.attempt(&mail, AttemptOutcome::Delayed, "timeout").await;
             assert_eq!(delivery.state(), DeliveryState::Queued);
         }
-        stage.pass(kernel::Duration::hours(20));
-        let delivery = stage.attempt(&mail, AttemptOutcome::Delayed, "timeout").await;
+        fixture.pass(kernel::Duration::hours(20));
+        let delivery = fixture.attempt(&mail, AttemptOutcome::Delayed, "timeout").await;
         assert_eq!(delivery.state(), DeliveryState::Failed);
     }
 
-    async fn a_sent_mail_needs_force_and_an_unfinished_one_is_refused(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mail = stage.new_mail();
-        let claim = stage.claim(&mail).await;
+    async fn a_sent_mail_needs_force_and_an_unfinished_one_is_refused(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
+        let claim = fixture.claim(&mail).await;
         let id = claim.delivery.clone().unwrap().id;
         for force in [false, true] {
-            assert_eq!(reason(resend(&stage, &id, force).await), "DELIVERY_NOT_RESENDABLE");
+            assert_eq!(reason(resend(&fixture, &id, force).await), "DELIVERY_NOT_RESENDABLE");
         }
-        stage.pass(CLAIM_LIFETIME);
-        stage.attempt(&mail, AttemptOutcome::Sent, "").await;
-        assert_eq!(reason(resend(&stage, &id, false).await), "DELIVERY_NOT_RESENDABLE");
-        assert_eq!(resend(&stage, &id, true).await.unwrap().state(), DeliveryState::Queued);
+        fixture.pass(CLAIM_LIFETIME);
+        fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
+        assert_eq!(reason(resend(&fixture, &id, false).await), "DELIVERY_NOT_RESENDABLE");
+        assert_eq!(resend(&fixture, &id, true).await.unwrap().state(), DeliveryState::Queued);
         for force in [false, true] {
-            assert_eq!(reason(resend(&stage, &id, force).await), "DELIVERY_NOT_RESENDABLE");
+            assert_eq!(reason(resend(&fixture, &id, force).await), "DELIVERY_NOT_RESENDABLE");
         }
     }
 
-    async fn one_of_many_parallel_resends_wins(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn one_of_many_parallel_resends_wins(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         for _ in 0..5 {
-            let id = stage.attempt(&stage.new_mail(), AttemptOutcome::Failed, "refused").await.id;
+            let id =
+                fixture.attempt(&fixture.new_mail(), AttemptOutcome::Failed, "refused").await.id;
             let resends = testkit::race(10, |_| {
-                let mut operator = stage.account("deliveries.resend").deliveries();
+                let mut operator = fixture.account("deliveries.resend").deliveries();
                 let request = ResendDeliveryRequest { id: id.clone(), force: true };
                 async move { reason(operator.resend_delivery(request).await) }
             });
             let answers = resends.await;
             assert_eq!(answers.iter().filter(|it| *it == "OK").count(), 1, "{answers:?}");
-            assert_eq!(stage.look_at(&id).await.delivery.unwrap().generation, 2);
-            assert_eq!(stage.delivery_changes(&id).await.len(), 2);
+            assert_eq!(fixture.look_at(&id).await.delivery.unwrap().generation, 2);
+            assert_eq!(fixture.delivery_changes(&id).await.len(), 2);
         }
     }
 
-    async fn an_address_on_the_suppression_list_gets_no_resend(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut operator = stage.account("operations.manage").suppressions();
+    async fn an_address_on_the_suppression_list_gets_no_resend(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut operator = fixture.account("operations.manage").suppressions();
         let email = "ada@example.com".to_owned();
         let create = CreateSuppressionRequest { email: email.clone(), note: String::new() };
         operator.create_suppression(create).await.unwrap();
-        let mail = stage.new_mail();
-        let suppressed = stage.claim(&mail).await.delivery.unwrap();
-        assert_eq!(reason(resend(&stage, &suppressed.id, true).await), "ADDRESS_SUPPRESSED");
+        let mail = fixture.new_mail();
+        let suppressed = fixture.claim(&mail).await.delivery.unwrap();
+        assert_eq!(reason(resend(&fixture, &suppressed.id, true).await), "ADDRESS_SUPPRESSED");
         operator.delete_suppression(DeleteSuppressionRequest { email }).await.unwrap();
-        resend(&stage, &suppressed.id, false).await.unwrap();
-        assert_ne!(stage.claim(&mail).await.claim_id, "");
+        resend(&fixture, &suppressed.id, false).await.unwrap();
+        assert_ne!(fixture.claim(&mail).await.claim_id, "");
 
         // A withdrawn mail can be resent. The worker then finds out whether it is still to be sent.
-        let mail = stage.new_mail();
-        let waiting = stage.attempt(&mail, AttemptOutcome::Delayed, "timeout").await;
+        let mail = fixture.new_mail();
+        let waiting = fixture.attempt(&mail, AttemptOutcome::Delayed, "timeout").await;
         let withdraw = WithdrawDeliveryRequest {
             event_id: mail.event_id,
             reason: WithdrawalReason::AccountClosed.into(),
         };
-        let mut mailer = stage.account("deliveries.write").deliveries();
+        let mut mailer = fixture.account("deliveries.write").deliveries();
         mailer.withdraw_delivery(withdraw).await.unwrap();
-        assert_eq!(resend(&stage, &waiting.id, false).await.unwrap().generation, 2);
+        assert_eq!(resend(&fixture, &waiting.id, false).await.unwrap().generation, 2);
     }
 
-    async fn a_delivery_can_be_resent_19_times(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mail = stage.new_mail();
-        let id = stage.attempt(&mail, AttemptOutcome::Sent, "").await.id;
+    async fn a_delivery_can_be_resent_19_times(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
+        let id = fixture.attempt(&mail, AttemptOutcome::Sent, "").await.id;
         for _ in 1..MOST_GENERATIONS {
-            resend(&stage, &id, true).await.unwrap();
-            stage.attempt(&mail, AttemptOutcome::Sent, "").await;
+            resend(&fixture, &id, true).await.unwrap();
+            fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
         }
-        assert_eq!(reason(resend(&stage, &id, true).await), "DELIVERY_RESENT_TOO_OFTEN");
+        assert_eq!(reason(resend(&fixture, &id, true).await), "DELIVERY_RESENT_TOO_OFTEN");
     }
 
-    async fn readers_cannot_resend_and_strangers_see_nothing(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let id = stage.attempt(&stage.new_mail(), AttemptOutcome::Failed, "refused").await.id;
+    async fn readers_cannot_resend_and_strangers_see_nothing(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let id = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Failed, "refused").await.id;
         let request = ResendDeliveryRequest { id, force: false };
-        let ada = stage.person();
+        let ada = fixture.person();
         let refused = ada.deliveries().resend_delivery(request.clone()).await;
         assert_eq!(reason(refused), "PERMISSION_MISSING");
-        let reader = stage.account("deliveries.read deliveries.write");
+        let reader = fixture.account("deliveries.read deliveries.write");
         let refused = reader.deliveries().resend_delivery(request.clone()).await;
         assert_eq!(reason(refused), "PERMISSION_MISSING");
 
-        let foreign = stage.organisation_of_others();
-        let foreign = ClaimDeliveryRequest { organisation_id: foreign, ..stage.new_mail() };
-        let id = stage.attempt(&foreign, AttemptOutcome::Failed, "refused").await.id;
+        let foreign = fixture.organisation_of_others();
+        let foreign = ClaimDeliveryRequest { organisation_id: foreign, ..fixture.new_mail() };
+        let id = fixture.attempt(&foreign, AttemptOutcome::Failed, "refused").await.id;
         let foreign = ResendDeliveryRequest { id, force: false };
-        let nothing = ResendDeliveryRequest { id: stage.organisation_of_others(), force: false };
+        let nothing = ResendDeliveryRequest { id: fixture.organisation_of_others(), force: false };
         for request in [foreign, nothing] {
             let refused = ada.deliveries().resend_delivery(request).await;
             assert_eq!(reason(refused), "DELIVERY_NOT_FOUND");
@@ -321,7 +328,7 @@ mod tests {
         let malformed = ResendDeliveryRequest { id: "7".to_owned(), force: false };
         assert_eq!(violations(ada.deliveries().resend_delivery(malformed).await), ["id"]);
 
-        stage.allow("deliveries.resend", stage.organisation);
+        fixture.allow("deliveries.resend", fixture.organisation);
         let delivery = ada.deliveries().resend_delivery(request).await.unwrap().into_inner();
         assert_eq!(delivery.delivery.unwrap().state(), DeliveryState::Queued);
     }

@@ -86,56 +86,57 @@ fn is_due_soon(row: &Model, now: Time) -> bool {
 #[cfg(test)]
 mod tests {
     use api::notification::v1::AttemptOutcome;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::{Stage, reason};
+    use crate::testing::{TestService, reason};
 
     testkit::on_both_databases!(
         only_mails_that_would_wait_long_get_an_extra_attempt,
         extra_attempts_use_no_retry_step_and_never_give_a_mail_up
     );
 
-    async fn only_mails_that_would_wait_long_get_an_extra_attempt(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn only_mails_that_would_wait_long_get_an_extra_attempt(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         let retry = async |caller: crate::testing::Caller| {
             caller.deliveries().retry_deliveries(RetryDeliveriesRequest::default()).await
         };
         let count =
-            async |scope| retry(stage.account(scope)).await.unwrap().get_ref().retried_count;
-        let delay = async |mail| stage.attempt(mail, AttemptOutcome::Delayed, "unreachable").await;
-        let (soon, late) = (stage.new_mail(), stage.new_mail());
-        stage.attempt(&stage.new_mail(), AttemptOutcome::Failed, "refused").await;
-        stage.claim(&stage.new_mail()).await;
+            async |scope| retry(fixture.account(scope)).await.unwrap().get_ref().retried_count;
+        let delay =
+            async |mail| fixture.attempt(mail, AttemptOutcome::Delayed, "unreachable").await;
+        let (soon, late) = (fixture.new_mail(), fixture.new_mail());
+        fixture.attempt(&fixture.new_mail(), AttemptOutcome::Failed, "refused").await;
+        fixture.claim(&fixture.new_mail()).await;
         // The next attempts follow after 5 s and after 5 min.
         for mail in [&soon, &late, &late] {
             delay(mail).await;
         }
         let id = delay(&late).await.id;
-        for stranger in [stage.person(), stage.account("deliveries.read deliveries.resend")] {
+        for stranger in [fixture.person(), fixture.account("deliveries.read deliveries.resend")] {
             assert_eq!(reason(retry(stranger).await), "PERMISSION_MISSING");
         }
         assert_eq!(count("deliveries.write").await, 1);
-        assert_eq!(stage.delivery_changes(&id).await, [("queued".into(), "retried".into())]);
+        assert_eq!(fixture.delivery_changes(&id).await, [("queued".into(), "retried".into())]);
         assert_eq!(count("deliveries.write").await, 0, "its event is on its way");
         assert_eq!(count("operations.manage").await, 1, "an operator does not wait for 5 s");
-        stage.pass(SOON + Duration::seconds(6));
+        fixture.pass(SOON + Duration::seconds(6));
         assert_eq!(count("deliveries.write").await, 2, "both messages may be lost");
-        let sent = stage.attempt(&late, AttemptOutcome::Sent, "").await;
+        let sent = fixture.attempt(&late, AttemptOutcome::Sent, "").await;
         assert_eq!((sent.id, sent.generation), (id, 1), "the same mail");
-        assert_eq!(stage.claim(&late).await.claim_id, "", "the planned attempt sends nothing");
+        assert_eq!(fixture.claim(&late).await.claim_id, "", "the planned attempt sends nothing");
     }
 
-    async fn extra_attempts_use_no_retry_step_and_never_give_a_mail_up(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mail = stage.new_mail();
-        let delay = async || stage.attempt(&mail, AttemptOutcome::Delayed, "unreachable").await;
+    async fn extra_attempts_use_no_retry_step_and_never_give_a_mail_up(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
+        let delay = async || fixture.attempt(&mail, AttemptOutcome::Delayed, "unreachable").await;
         let retry_and_fail = async || {
-            let mut mailer = stage.account("deliveries.write").deliveries();
+            let mut mailer = fixture.account("deliveries.write").deliveries();
             let retried = mailer.retry_deliveries(RetryDeliveriesRequest::default()).await;
             assert_eq!(retried.unwrap().get_ref().retried_count, 1);
             let id = delay().await.id.parse().unwrap();
-            let row = delivery::find(stage.notification.database.read(), id).await.unwrap();
+            let row = delivery::find(fixture.notification.database.read(), id).await.unwrap();
             row.map(|row| (row.state, row.delays)).unwrap()
         };
         for _ in 0..3 {
@@ -148,7 +149,7 @@ mod tests {
             delay().await;
         }
         // A planned attempt that failed now would be the last one.
-        stage.pass(Duration::hours(25));
+        fixture.pass(Duration::hours(25));
         assert_eq!(retry_and_fail().await, (State::Queued, 7));
     }
 }

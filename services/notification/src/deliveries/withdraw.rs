@@ -68,12 +68,12 @@ fn parse_reason(number: i32) -> Result<Reason, Malformed> {
 #[cfg(test)]
 mod tests {
     use api::notification::v1::{AttemptOutcome, DeliveryState};
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
     use crate::{
         domain::delivery::CLAIM_LIFETIME,
-        testing::{Stage, reason, violations},
+        testing::{TestService, reason, violations},
     };
 
     testkit::on_both_databases!(
@@ -87,45 +87,47 @@ mod tests {
         WithdrawDeliveryRequest { event_id: event_id.to_owned(), reason }
     }
 
-    async fn a_waiting_mail_is_suppressed_and_a_finished_one_stays(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut mailer = stage.account("deliveries.write").deliveries();
-        let (waits, over, nothing) = (stage.new_mail(), stage.new_mail(), stage.new_mail());
-        let waiting = stage.attempt(&waits, AttemptOutcome::Delayed, "timeout").await;
-        let sent = stage.attempt(&over, AttemptOutcome::Sent, "").await;
+    async fn a_waiting_mail_is_suppressed_and_a_finished_one_stays(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut mailer = fixture.account("deliveries.write").deliveries();
+        let (waits, over, nothing) = (fixture.new_mail(), fixture.new_mail(), fixture.new_mail());
+        let waiting = fixture.attempt(&waits, AttemptOutcome::Delayed, "timeout").await;
+        let sent = fixture.attempt(&over, AttemptOutcome::Sent, "").await;
         for mail in [&waits, &waits, &over, &nothing] {
             mailer.withdraw_delivery(request(&mail.event_id)).await.unwrap();
         }
         let changes = [("suppressed".to_owned(), "superseded".to_owned())];
-        assert_eq!(stage.delivery_changes(&waiting.id).await, changes);
-        assert_eq!(stage.claim(&waits).await.claim_id, "");
-        let sent = stage.look_at(&sent.id).await.delivery.unwrap();
+        assert_eq!(fixture.delivery_changes(&waiting.id).await, changes);
+        assert_eq!(fixture.claim(&waits).await.claim_id, "");
+        let sent = fixture.look_at(&sent.id).await.delivery.unwrap();
         assert_eq!(sent.state(), DeliveryState::Sent);
     }
 
-    async fn a_claimed_mail_can_be_withdrawn_later(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut mailer = stage.account("deliveries.write").deliveries();
-        let mail = stage.new_mail();
-        let id = stage.claim(&mail).await.delivery.unwrap().id;
+    async fn a_claimed_mail_can_be_withdrawn_later(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut mailer = fixture.account("deliveries.write").deliveries();
+        let mail = fixture.new_mail();
+        let id = fixture.claim(&mail).await.delivery.unwrap().id;
         let request = request(&mail.event_id);
         let refused = mailer.withdraw_delivery(request.clone()).await;
         assert_eq!(reason(refused), "DELIVERY_CLAIMED");
-        stage.pass(CLAIM_LIFETIME);
+        fixture.pass(CLAIM_LIFETIME);
         mailer.withdraw_delivery(request).await.unwrap();
-        let found = stage.look_at(&id).await;
+        let found = fixture.look_at(&id).await;
         assert_eq!(found.delivery.unwrap().state(), DeliveryState::Suppressed);
         assert_eq!(found.attempts[0].outcome(), AttemptOutcome::Lost);
     }
 
-    async fn wrong_input_and_strangers_are_refused(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let mut mailer = stage.account("deliveries.write").deliveries();
+    async fn wrong_input_and_strangers_are_refused(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut mailer = fixture.account("deliveries.write").deliveries();
         let answer = mailer.withdraw_delivery(WithdrawDeliveryRequest::default()).await;
         assert_eq!(violations(answer), ["event_id", "reason"]);
-        for stranger in [stage.account("deliveries.read deliveries.resend"), stage.person()] {
-            let answer =
-                stranger.deliveries().withdraw_delivery(request(&stage.new_mail().event_id)).await;
+        for stranger in [fixture.account("deliveries.read deliveries.resend"), fixture.person()] {
+            let answer = stranger
+                .deliveries()
+                .withdraw_delivery(request(&fixture.new_mail().event_id))
+                .await;
             assert_eq!(reason(answer), "SCOPE_MISSING");
         }
     }

@@ -2,11 +2,11 @@
 
 use api::notification::v1::*;
 use kernel::Uuid;
-use testkit::Bench;
+use testkit::TestInfra;
 
 use crate::{
     domain::template::Template as TemplateName,
-    testing::{Caller, Stage, reason, violations},
+    testing::{Caller, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -57,12 +57,12 @@ async fn rendered_sender(who: &Caller, path: &[Uuid]) -> Sender {
     who.templates().render_mail(request).await.unwrap().into_inner().sender.unwrap()
 }
 
-async fn the_nearest_sender_applies_with_all_its_fields(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (root, leaf) = (stage.id(), stage.organisation);
+async fn the_nearest_sender_applies_with_all_its_fields(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (root, leaf) = (fixture.id(), fixture.organisation);
     let path = [root, leaf];
-    stage.place(&path);
-    let operator = stage.account("templates.read templates.update deliveries.write");
+    fixture.place(&path);
+    let operator = fixture.account("templates.read templates.update deliveries.write");
     let usher = sender("Usher", "", "");
     assert_eq!(rendered_sender(&operator, &path).await, usher);
     assert_eq!(get(&operator, leaf).await.origin(), Origin::BuiltIn);
@@ -101,11 +101,11 @@ async fn the_nearest_sender_applies_with_all_its_fields(bench: Bench) {
     }
 }
 
-async fn a_sender_address_needs_a_configured_domain(bench: Bench) {
-    let mut stage = Stage::set(bench).await;
-    stage.restart_with_domains(&["abc.example", "xyz.example"]).await;
-    let operator = stage.account("templates.read templates.update deliveries.write");
-    let leaf = stage.organisation;
+async fn a_sender_address_needs_a_configured_domain(test_infra: TestInfra) {
+    let mut fixture = TestService::set(test_infra).await;
+    fixture.restart_with_domains(&["abc.example", "xyz.example"]).await;
+    let operator = fixture.account("templates.read templates.update deliveries.write");
+    let leaf = fixture.organisation;
     let wrong = sender("a\r\nBcc: eve@evil.example", "nobody", "people@evil.example");
     let request = UpdateSenderRequest { organisation_id: "7".to_owned(), ..update(leaf, wrong) };
     assert_eq!(
@@ -123,20 +123,20 @@ async fn a_sender_address_needs_a_configured_domain(bench: Bench) {
     assert_eq!(rendered_sender(&operator, &[leaf]).await, ours);
 
     // If the domain is no longer configured, the platform's address is used.
-    stage.restart_with_domains(&["xyz.example"]).await;
-    let operator = stage.account("deliveries.write");
+    fixture.restart_with_domains(&["xyz.example"]).await;
+    let operator = fixture.account("deliveries.write");
     let theirs = sender("ABC", "help@abc.example", "");
     assert_eq!(rendered_sender(&operator, &[leaf]).await, theirs);
 }
 
-async fn only_the_platform_can_give_an_organisation_a_sender_address(bench: Bench) {
-    let mut stage = Stage::set(bench).await;
-    stage.restart_with_domains(&["platform.example", "one.example"]).await;
-    let (one, two) = (stage.organisation, stage.id());
-    stage.place(&[two]);
-    stage.allow("templates.read", two);
-    stage.allow("templates.update", two);
-    let (operator, admin) = (stage.account("templates.update"), stage.person());
+async fn only_the_platform_can_give_an_organisation_a_sender_address(test_infra: TestInfra) {
+    let mut fixture = TestService::set(test_infra).await;
+    fixture.restart_with_domains(&["platform.example", "one.example"]).await;
+    let (one, two) = (fixture.organisation, fixture.id());
+    fixture.place(&[two]);
+    fixture.allow("templates.read", two);
+    fixture.allow("templates.update", two);
+    let (operator, admin) = (fixture.account("templates.update"), fixture.person());
     let says = async |who: &Caller, at: Uuid, name: &str, from: &str| {
         reason(who.senders().update_sender(update(at, sender(name, "help@x.example", from))).await)
     };
@@ -157,14 +157,14 @@ async fn only_the_platform_can_give_an_organisation_a_sender_address(bench: Benc
     assert_eq!(get(&admin, one).await.sender, Some(kept));
     assert_eq!(says(&admin, one, "One", "").await, "OK");
     assert_eq!(says(&admin, one, "One", lent).await, "PERMISSION_MISSING", "it was given back");
-    stage.allow("templates.update", Uuid::nil());
+    fixture.allow("templates.update", Uuid::nil());
     assert_eq!(says(&admin, one, "One", lent).await, "OK");
 }
 
-async fn one_of_two_parallel_changes_is_refused(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let operator = stage.account("templates.read templates.update");
-    let leaf = stage.organisation;
+async fn one_of_two_parallel_changes_is_refused(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let operator = fixture.account("templates.read templates.update");
+    let leaf = fixture.organisation;
     let change = async |name: &str, etag: &str| {
         let request =
             UpdateSenderRequest { etag: etag.to_owned(), ..update(leaf, sender(name, "", "")) };
@@ -184,11 +184,11 @@ async fn one_of_two_parallel_changes_is_refused(bench: Bench) {
     assert_eq!(get(&operator, leaf).await.etag, "v11");
 }
 
-async fn strangers_learn_nothing_and_readers_cannot_write(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (root, other) = (stage.id(), stage.id());
-    stage.place(&[root, other]);
-    let operator = stage.account("templates.update");
+async fn strangers_learn_nothing_and_readers_cannot_write(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (root, other) = (fixture.id(), fixture.id());
+    fixture.place(&[root, other]);
+    let operator = fixture.account("templates.update");
     let request = update(root, sender("ABC", "", ""));
     operator.senders().update_sender(request).await.unwrap();
     let calls = async |who: &Caller, at: Uuid| {
@@ -199,25 +199,25 @@ async fn strangers_learn_nothing_and_readers_cannot_write(bench: Bench) {
             reason(who.senders().delete_sender(delete(at)).await),
         ]
     };
-    let person = stage.person();
-    for place in [root, stage.id(), Uuid::nil()] {
+    let person = fixture.person();
+    for place in [root, fixture.id(), Uuid::nil()] {
         assert_eq!(calls(&person, place).await, ["ORGANISATION_NOT_FOUND"; 3]);
     }
-    stage.allow("templates.read", other);
+    fixture.allow("templates.read", other);
     let refused = ["OK", "PERMISSION_MISSING", "PERMISSION_MISSING"];
     assert_eq!(calls(&person, other).await, refused);
     let got = get(&person, other).await;
     assert_eq!((got.origin(), got.organisation_id.as_str()), (Origin::Organisation, ""));
-    stage.allow("templates.read", root);
+    fixture.allow("templates.read", root);
     assert_eq!(get(&person, other).await.organisation_id, root.to_string());
 }
 
-async fn only_successful_changes_are_published_with_their_author(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let here = stage.organisation;
-    let account = stage.account("templates.update");
+async fn only_successful_changes_are_published_with_their_author(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let here = fixture.organisation;
+    let account = fixture.account("templates.update");
     let words = || sender("ABC People", "", "");
-    stage.person().senders().update_sender(update(here, words())).await.unwrap();
+    fixture.person().senders().update_sender(update(here, words())).await.unwrap();
     account.senders().update_sender(update(here, words())).await.unwrap();
     let stale = UpdateSenderRequest { etag: "v1".to_owned(), ..update(here, words()) };
     assert_eq!(reason(account.senders().update_sender(stale).await), "ETAG_MISMATCH");
@@ -226,7 +226,7 @@ async fn only_successful_changes_are_published_with_their_author(bench: Bench) {
 
     let changes = async |key: &str| {
         let events: Vec<SenderChanged> =
-            stage.events(&format!("notification.sender.{key}.v1")).await;
+            fixture.events(&format!("notification.sender.{key}.v1")).await;
         let changes = events.into_iter().map(|it| {
             assert_eq!(it.organisation_id, here.to_string());
             assert!(kernel::parse_id(&it.actor_id).is_ok());

@@ -117,12 +117,12 @@ fn parse(caller: &Caller, request: RenderMailRequest) -> Result<(Choice, Variabl
 mod tests {
     use api::notification::v1::{Sender, UpdateSenderRequest};
     use html5gum::{Token, Tokenizer, emitters::default::DefaultEmitter};
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
     use crate::{
         domain::variable::{Kind, Variable},
-        testing::{Stage, reason, violations},
+        testing::{TestService, reason, violations},
     };
 
     testkit::on_both_databases!(
@@ -138,16 +138,16 @@ mod tests {
         each_mail_of_a_batch_is_the_same_as_alone,
     );
 
-    async fn each_mail_of_a_batch_is_the_same_as_alone(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let organisation_id = stage.organisation.to_string();
+    async fn each_mail_of_a_batch_is_the_same_as_alone(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let organisation_id = fixture.organisation.to_string();
         let sender = Some(Sender { display_name: "ABC".to_owned(), ..Default::default() });
         let update = UpdateSenderRequest {
             organisation_id: organisation_id.clone(),
             sender,
             ..Default::default()
         };
-        stage.person().senders().update_sender(update).await.unwrap();
+        fixture.person().senders().update_sender(update).await.unwrap();
         let first = request(Template::ALL[0], "en");
         let mut requests = vec![
             RenderMailRequest::default(),
@@ -157,7 +157,7 @@ mod tests {
             request(Template::ALL[0], "de"),
             request(Template::ALL[1], "en"),
         ];
-        let mut mailer = stage.account("deliveries.write").templates();
+        let mut mailer = fixture.account("deliveries.write").templates();
         let together =
             mailer.batch_render_mails(BatchRenderMailsRequest { requests: requests.clone() });
         let mut together = together.await.unwrap().into_inner().responses;
@@ -165,7 +165,7 @@ mod tests {
         for (index, request) in (0..).zip(&requests).skip(1) {
             assert_eq!(
                 together.remove(&index),
-                Some(render(&stage, request.clone()).await),
+                Some(render(&fixture, request.clone()).await),
                 "{index}"
             );
         }
@@ -202,13 +202,13 @@ mod tests {
         request
     }
 
-    async fn render(stage: &Stage, request: RenderMailRequest) -> RenderMailResponse {
-        let mut mailer = stage.account("deliveries.write").templates();
+    async fn render(fixture: &TestService, request: RenderMailRequest) -> RenderMailResponse {
+        let mut mailer = fixture.account("deliveries.write").templates();
         mailer.render_mail(request).await.unwrap().into_inner()
     }
 
-    async fn refused(stage: &Stage, request: RenderMailRequest) -> Vec<String> {
-        let mut mailer = stage.account("deliveries.write").templates();
+    async fn refused(fixture: &TestService, request: RenderMailRequest) -> Vec<String> {
+        let mut mailer = fixture.account("deliveries.write").templates();
         violations(mailer.render_mail(request).await)
     }
 
@@ -247,11 +247,11 @@ mod tests {
         page
     }
 
-    async fn a_mail_shows_every_variable_in_both_parts(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn a_mail_shows_every_variable_in_both_parts(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         for (template, request) in requests() {
             let locale = request.locale.clone();
-            let RenderMailResponse { subject, text, html, .. } = render(&stage, request).await;
+            let RenderMailResponse { subject, text, html, .. } = render(&fixture, request).await;
             assert!(!subject.is_empty());
             let page = read(&html);
             assert!(page.tags.contains(&format!("html lang={locale}")), "{html}");
@@ -296,18 +296,18 @@ mod tests {
         }
     }
 
-    async fn a_mail_reads_well_without_the_optional_variables(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn a_mail_reads_well_without_the_optional_variables(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         for (template, mut request) in requests() {
             for variable in template.variables().iter().filter(|variable| !variable.is_needed) {
                 request.variables.insert(variable.name.to_owned(), " ".to_owned());
             }
-            let empty = render(&stage, request.clone()).await;
+            let empty = render(&fixture, request.clone()).await;
             let is_needed = |name: &String| {
                 template.variables().iter().any(|it| it.is_needed && it.name == *name)
             };
             request.variables.retain(|name, _| is_needed(name));
-            assert_eq!(render(&stage, request).await, empty);
+            assert_eq!(render(&fixture, request).await, empty);
             let visible = read(&empty.html).text;
             for gap in ["  ", " ,", " .", ": \n", "\n\n\n", ">", "{", "}"] {
                 assert!(!empty.text.contains(gap), "{gap:?} is in {}", empty.text);
@@ -320,49 +320,50 @@ mod tests {
         request.variables.retain(|name, _| {
             ["organisation_name", "roles", "link", "expires_at"].contains(&name.as_str())
         });
-        let mail = render(&stage, request).await;
+        let mail = render(&fixture, request).await;
         assert_eq!(mail.subject, "You are invited to ABC Holdings");
         let begins = "You are invited to ABC Holdings\n\nHello,\n\nYou are invited to join ABC Holdings.\n\
              Your role: User, Teacher\n\nTo accept, open this link.";
         assert!(mail.text.starts_with(begins), "{}", mail.text);
     }
 
-    async fn a_quotation_keeps_its_lines_and_is_marked_in_both_parts(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn a_quotation_keeps_its_lines_and_is_marked_in_both_parts(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         for (template, request) in requests() {
             let quotation = template.variables().iter().find(|it| it.kind == Kind::Quotation);
             let Some(Variable { name, .. }) = quotation else { continue };
-            let mail = render(&stage, with(&request, name, "One\r\n& all\r\n\r\n<b>")).await;
+            let mail = render(&fixture, with(&request, name, "One\r\n& all\r\n\r\n<b>")).await;
             assert!(mail.text.contains("\n\n> One\n> & all\n>\n> <b>\n\n"), "{}", mail.text);
             let quoted =
                 ">One<br>\n&amp; all</p>\n<p style=\"margin:0 0 8px;\">&lt;b&gt;</p>\n</block";
             assert!(mail.html.contains(quoted), "{}", mail.html);
             // Empty lines cost no fuel.
             let long = format!("a{}b", "\n".repeat(1_998));
-            assert!(render(&stage, with(&request, name, &long)).await.text.contains("\n> b\n"));
+            assert!(render(&fixture, with(&request, name, &long)).await.text.contains("\n> b\n"));
         }
     }
 
-    async fn each_of_the_four_outcomes_has_its_own_subject(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn each_of_the_four_outcomes_has_its_own_subject(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         for template in [Template::AccessRequestDecided, Template::AccessRequestSettled] {
             for locale in ["en", "de"] {
                 let request = request(template, locale);
                 let mut subjects = Vec::new();
                 for outcome in ["approved", "rejected", "expired", "withdrawn"] {
-                    subjects.push(render(&stage, with(&request, "outcome", outcome)).await.subject);
+                    subjects
+                        .push(render(&fixture, with(&request, "outcome", outcome)).await.subject);
                 }
                 subjects.sort_unstable();
                 subjects.dedup();
                 assert_eq!(subjects.len(), 4, "{subjects:?}");
                 let wrong = with(&request, "outcome", "pending");
-                assert_eq!(refused(&stage, wrong).await, ["variables[outcome]"]);
+                assert_eq!(refused(&fixture, wrong).await, ["variables[outcome]"]);
             }
         }
     }
 
     /// The tags are the same with every value, so no tag comes from a value.
-    async fn t09_html_in_a_value_stays_text(bench: Bench) {
+    async fn t09_html_in_a_value_stays_text(test_infra: TestInfra) {
         const ATTACKS: [&str; 20] = [
             r#"</title></p><script>alert(1)</script><a href="https://evil.example">x</a>"#,
             r#"" onclick='y' style="x"#,
@@ -385,11 +386,11 @@ mod tests {
             "    x",
             "&#60;b&#62; &copy; \\",
         ];
-        let stage = Stage::set(bench).await;
+        let fixture = TestService::set(test_infra).await;
         // In the main suite, each variable gets the next three attacks.
         let mut attacks = ATTACKS.into_iter().cycle();
         for (template, request) in requests() {
-            let harmless = read(&render(&stage, request.clone()).await.html);
+            let harmless = read(&render(&fixture, request.clone()).await.html);
             for variable in template.variables() {
                 for attack in attacks.by_ref().take(testkit::size(3, ATTACKS.len())) {
                     let given = match variable.kind {
@@ -398,7 +399,7 @@ mod tests {
                         Kind::Link => format!("https://a.example/{}", attack.replace(' ', "")),
                         Kind::Moment | Kind::Outcome | Kind::Flag | Kind::Code => continue,
                     };
-                    let mail = render(&stage, with(&request, variable.name, &given)).await;
+                    let mail = render(&fixture, with(&request, variable.name, &given)).await;
                     let page = read(&mail.html);
                     assert_eq!(page.tags, harmless.tags, "{}: {}", variable.name, mail.html);
                     match variable.kind {
@@ -415,21 +416,21 @@ mod tests {
     }
 
     /// No text that a person writes can add a header, or look like the mail's own text.
-    async fn t09_a_value_stays_on_its_line(bench: Bench) {
+    async fn t09_a_value_stays_on_its_line(test_infra: TestInfra) {
         const ENDS: [&str; 7] = ["\r\n", "\n", "\r", "\0", "\u{85}", "\u{2028}", "\u{2029}"];
-        let stage = Stage::set(bench).await;
+        let fixture = TestService::set(test_infra).await;
         for (template, request) in requests() {
-            let harmless = render(&stage, request.clone()).await;
+            let harmless = render(&fixture, request.clone()).await;
             for variable in template.variables() {
                 let path = format!("variables[{}]", variable.name);
                 for end in ENDS {
                     let given = format!("https://a.example{end}Bcc: eve@evil.example");
                     let hostile = with(&request, variable.name, &given);
                     if variable.kind != Kind::Quotation {
-                        assert_eq!(refused(&stage, hostile).await, [path.as_str()], "{end:?}");
+                        assert_eq!(refused(&fixture, hostile).await, [path.as_str()], "{end:?}");
                         continue;
                     }
-                    let mail = render(&stage, hostile).await;
+                    let mail = render(&fixture, hostile).await;
                     assert_eq!(mail.subject, harmless.subject);
                     let mut lines = mail.text.split(['\n', '\r', '\u{85}', '\u{2028}', '\u{2029}']);
                     assert!(lines.all(|line| line.starts_with("> ") || !line.contains("eve@")));
@@ -438,29 +439,29 @@ mod tests {
         }
     }
 
-    async fn a_locale_falls_back_to_its_language_and_then_to_english(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn a_locale_falls_back_to_its_language_and_then_to_english(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         for (locale, greeting) in
             [("de-AT", "Guten Tag"), ("de", "Guten Tag"), ("fr-CA", "Hello"), ("", "Hello")]
         {
-            let mail = render(&stage, request(Template::InvitationNewUser, locale)).await;
+            let mail = render(&fixture, request(Template::InvitationNewUser, locale)).await;
             assert!(mail.text.contains(greeting), "{locale}: {}", mail.text);
         }
     }
 
-    async fn every_missing_or_wrong_variable_is_named_at_once(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn every_missing_or_wrong_variable_is_named_at_once(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         assert_eq!(
-            refused(&stage, RenderMailRequest::default()).await,
+            refused(&fixture, RenderMailRequest::default()).await,
             ["template", "organisation_id"],
         );
         for (template, request) in requests() {
             let nothing = RenderMailRequest { variables: [].into(), ..request.clone() };
             let needed = template.variables().iter().filter(|variable| variable.is_needed);
             let paths: Vec<_> = needed.map(|it| format!("variables[{}]", it.name)).collect();
-            assert_eq!(refused(&stage, nothing).await, paths);
+            assert_eq!(refused(&fixture, nothing).await, paths);
             let unknown = with(&request, "recipients_name", "Ada");
-            assert_eq!(refused(&stage, unknown).await, ["variables"]);
+            assert_eq!(refused(&fixture, unknown).await, ["variables"]);
         }
         let mut wrong = request(Template::InvitationNewUser, "en");
         for (name, text) in [
@@ -472,22 +473,23 @@ mod tests {
             wrong = with(&wrong, name, text);
         }
         assert_eq!(
-            refused(&stage, wrong).await,
+            refused(&fixture, wrong).await,
             ["variables[roles]", "variables[link]", "variables[expires_at]", "variables"],
         );
         let mut many = request(Template::InvitationNewUser, "en");
         many.variables.extend((0..25).map(|n| (format!("more_{n}"), String::new())));
-        assert_eq!(refused(&stage, many).await, ["variables"]);
+        assert_eq!(refused(&fixture, many).await, ["variables"]);
     }
 
-    async fn strangers_and_unknown_templates_are_refused(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn strangers_and_unknown_templates_are_refused(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         let known = request(Template::InvitationNewUser, "en");
         let unknown = RenderMailRequest { template: "lottery".to_owned(), ..known.clone() };
-        let mut mailer = stage.account("deliveries.write").templates();
+        let mut mailer = fixture.account("deliveries.write").templates();
         assert_eq!(reason(mailer.render_mail(unknown.clone()).await), "TEMPLATE_NOT_FOUND");
         for request in [known, unknown] {
-            let stranger = stage.account("deliveries.read").templates().render_mail(request).await;
+            let stranger =
+                fixture.account("deliveries.read").templates().render_mail(request).await;
             assert_eq!(reason(stranger), "SCOPE_MISSING");
         }
     }

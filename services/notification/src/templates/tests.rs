@@ -4,14 +4,14 @@ mod mails;
 
 use api::notification::v1::*;
 use kernel::Uuid;
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic_types::StatusExt as _;
 
 use super::update::MOST_OVERRIDES;
 use crate::{
     domain::template::{Locale, Template as TemplateName},
     entity::template::{NewVersion, OverrideKey, save},
-    testing::{Caller, Stage, reason, violations},
+    testing::{Caller, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -89,11 +89,11 @@ struct Tree {
 }
 
 impl Tree {
-    fn grow(stage: &Stage) -> Self {
-        let path = [stage.id(), stage.id(), stage.organisation];
-        stage.place(&path);
-        let operator = stage.account("templates.read templates.update deliveries.write");
-        Self { path, application: stage.id(), operator }
+    fn grow(fixture: &TestService) -> Self {
+        let path = [fixture.id(), fixture.id(), fixture.organisation];
+        fixture.place(&path);
+        let operator = fixture.account("templates.read templates.update deliveries.write");
+        Self { path, application: fixture.id(), operator }
     }
 
     async fn save(&self, at: OverridePlace, subject: &str) -> Template {
@@ -128,9 +128,9 @@ impl Tree {
 const BUILT_IN: &str = "Grace Hopper invites you to ABC Holdings";
 const BUILT_IN_GERMAN: &str = "Grace Hopper lädt Sie zu ABC Holdings ein";
 
-async fn the_latest_fifty_versions_can_be_read(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let tree = Tree::grow(&stage);
+async fn the_latest_fifty_versions_can_be_read(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let tree = Tree::grow(&fixture);
     let leaf = at(tree.path[2]);
     for number in 1..=2 {
         let saved = tree.save(leaf, &format!("version {number}")).await;
@@ -187,9 +187,9 @@ async fn the_latest_fifty_versions_can_be_read(bench: Bench) {
     assert_eq!(reason(again), "TEMPLATE_NOT_FOUND");
 }
 
-async fn one_of_two_parallel_saves_is_refused(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let tree = Tree::grow(&stage);
+async fn one_of_two_parallel_saves_is_refused(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let tree = Tree::grow(&fixture);
     let leaf = at(tree.path[2]);
     let none_yet = UpdateTemplateRequest { etag: "v1".to_owned(), ..leaf.update(&source("x")) };
     let answer = tree.operator.templates().update_template(none_yet).await;
@@ -214,9 +214,9 @@ async fn one_of_two_parallel_saves_is_refused(bench: Bench) {
     assert_eq!(reason(answer), "ETAG_MISMATCH");
 }
 
-async fn a_wrong_override_is_refused_with_the_lines_of_its_violations(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let tree = Tree::grow(&stage);
+async fn a_wrong_override_is_refused_with_the_lines_of_its_violations(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let tree = Tree::grow(&fixture);
     let leaf = at(tree.path[2]);
     let wrong = "Subject: {{ nobody }}\r\n\r\n<b>\r\n\r\n[x](javascript:y)\r\n";
     let update = tree.operator.templates().update_template(leaf.update(wrong)).await;
@@ -250,9 +250,9 @@ async fn a_wrong_override_is_refused_with_the_lines_of_its_violations(bench: Ben
     assert_eq!(violations(answer), ["application_id", "template", "language"]);
 }
 
-async fn a_preview_shows_an_unsaved_text_or_the_template_that_applies(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let tree = Tree::grow(&stage);
+async fn a_preview_shows_an_unsaved_text_or_the_template_that_applies(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let tree = Tree::grow(&fixture);
     let preview = async |template: &str, language: &str, source: &str| {
         let request = PreviewTemplateRequest {
             organisation_id: tree.path[2].to_string(),
@@ -276,9 +276,9 @@ async fn a_preview_shows_an_unsaved_text_or_the_template_that_applies(bench: Ben
     }
 }
 
-async fn a_list_shows_the_origin_only_to_callers_who_may_see_it(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let tree = Tree::grow(&stage);
+async fn a_list_shows_the_origin_only_to_callers_who_may_see_it(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let tree = Tree::grow(&fixture);
     let [root, _, leaf] = tree.path;
     tree.save(OverridePlace { language: "fr", ..at(root) }, "of the root").await;
     tree.save(at(root), "of the root").await;
@@ -292,7 +292,7 @@ async fn a_list_shows_the_origin_only_to_callers_who_may_see_it(bench: Bench) {
         };
         who.templates().list_templates(request).await.unwrap().into_inner().templates
     };
-    let person = stage.person();
+    let person = fixture.person();
     let templates = list(&person, None).await;
     let names: Vec<_> = templates.iter().map(|it| it.template.as_str()).collect();
     assert_eq!(names, TemplateName::ALL.map(TemplateName::key));
@@ -310,7 +310,7 @@ async fn a_list_shows_the_origin_only_to_callers_who_may_see_it(bench: Bench) {
     let got = person.templates().get_template(at(leaf).get()).await.unwrap().into_inner();
     assert_eq!(got.template.unwrap().organisation_id, "");
 
-    stage.allow("templates.read", root);
+    fixture.allow("templates.read", root);
     let first = list(&person, None).await.remove(0);
     assert_eq!((first.organisation_id, first.etag), (root.to_string(), String::new()));
     let first = list(&person, Some(tree.application)).await.remove(0);
@@ -355,32 +355,32 @@ async fn every_call(who: &Caller, at: OverridePlace) -> Vec<String> {
     ]
 }
 
-async fn strangers_learn_nothing_and_readers_cannot_write(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let tree = Tree::grow(&stage);
+async fn strangers_learn_nothing_and_readers_cannot_write(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let tree = Tree::grow(&fixture);
     let [root, middle, _] = tree.path;
     tree.save(at(root), "of the root").await;
-    stage.allow("templates.read", middle);
+    fixture.allow("templates.read", middle);
     let hidden = vec!["ORGANISATION_NOT_FOUND".to_owned(); 6];
-    for stranger in [stage.person(), stage.account("deliveries.write deliveries.read")] {
-        for place in [root, stage.id(), Uuid::nil()] {
+    for stranger in [fixture.person(), fixture.account("deliveries.write deliveries.read")] {
+        for place in [root, fixture.id(), Uuid::nil()] {
             assert_eq!(every_call(&stranger, at(place)).await, hidden);
         }
     }
     let refused = ["OK", "OK", "OK", "OK", "PERMISSION_MISSING", "PERMISSION_MISSING"];
-    let reader = stage.person();
+    let reader = fixture.person();
     assert_eq!(every_call(&reader, at(middle)).await, refused);
-    assert_eq!(every_call(&stage.account("templates.read"), at(middle)).await, refused);
-    assert_eq!(every_call(&stage.account("templates.update"), at(root)).await[5], "OK");
-    let asked = stage.asked();
+    assert_eq!(every_call(&fixture.account("templates.read"), at(middle)).await, refused);
+    assert_eq!(every_call(&fixture.account("templates.update"), at(root)).await[5], "OK");
+    let asked = fixture.asked();
     assert!(asked.contains(&format!("Bearer {}", reader.token)), "in their own name");
 }
 
-async fn an_organisation_has_a_limit_of_overrides(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let tree = Tree::grow(&stage);
+async fn an_organisation_has_a_limit_of_overrides(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let tree = Tree::grow(&fixture);
     let leaf = tree.path[2];
-    let database = &stage.notification.database;
+    let database = &fixture.notification.database;
     let tx = database.begin().await.unwrap();
     for number in 0..MOST_OVERRIDES {
         let key = OverrideKey {
@@ -389,7 +389,7 @@ async fn an_organisation_has_a_limit_of_overrides(bench: Bench) {
             template: TemplateName::InvitationReminder,
             language: Locale::parse(&format!("aa-{number}")).unwrap().language(),
         };
-        let (id, by) = (stage.id(), stage.id());
+        let (id, by) = (fixture.id(), fixture.id());
         let saved = NewVersion { id, source: None, by, now: kernel::Time::UNIX_EPOCH };
         save(&tx, &key, None, saved).await.unwrap();
     }
@@ -406,11 +406,11 @@ async fn an_organisation_has_a_limit_of_overrides(bench: Bench) {
     tree.operator.templates().update_template(known).await.unwrap();
 }
 
-async fn only_successful_changes_are_published_with_their_author(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let tree = Tree::grow(&stage);
-    let here = OverridePlace { application: Some(tree.application), ..at(stage.organisation) };
-    let person = stage.person();
+async fn only_successful_changes_are_published_with_their_author(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let tree = Tree::grow(&fixture);
+    let here = OverridePlace { application: Some(tree.application), ..at(fixture.organisation) };
+    let person = fixture.person();
     let mut templates = person.templates();
     templates.update_template(here.update(&source("first"))).await.unwrap();
     let stale = UpdateTemplateRequest { etag: "v9".to_owned(), ..here.update(&source("second")) };
@@ -419,7 +419,7 @@ async fn only_successful_changes_are_published_with_their_author(bench: Bench) {
     tree.delete(here).await;
 
     let changed = |version, by_service_account| TemplateChanged {
-        organisation_id: stage.organisation.to_string(),
+        organisation_id: fixture.organisation.to_string(),
         application_id: tree.application.to_string(),
         template: NEW_USER.to_owned(),
         language: "en".to_owned(),
@@ -429,7 +429,7 @@ async fn only_successful_changes_are_published_with_their_author(bench: Bench) {
     };
     for (key, expected) in [("updated", changed(1, false)), ("deleted", changed(2, true))] {
         let mut events: Vec<TemplateChanged> =
-            stage.events(&format!("notification.template.{key}.v1")).await;
+            fixture.events(&format!("notification.template.{key}.v1")).await;
         for event in &mut events {
             let actor = std::mem::take(&mut event.actor_id);
             assert!(kernel::parse_id(&actor).is_ok(), "{actor}");

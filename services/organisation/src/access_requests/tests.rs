@@ -22,7 +22,7 @@ use tonic::Status;
 use super::leaving;
 use crate::{
     entity::{access_request, membership, membership_role},
-    testing::{Account, Stage},
+    testing::{Account, TestService},
 };
 
 fn id(text: &str) -> Uuid {
@@ -30,11 +30,11 @@ fn id(text: &str) -> Uuid {
 }
 
 /// Creates a root organisation with one owner. The platform owner who created it is no longer a member.
-async fn root_of(stage: &Stage, name: &str) -> (Account, String) {
-    let (owner, root) = stage.root(name).await;
-    let maker = stage.person("owner@example.com");
+async fn root_of(fixture: &TestService, name: &str) -> (Account, String) {
+    let (owner, root) = fixture.root(name).await;
+    let maker = fixture.person("owner@example.com");
     let membership = membership::Entity::delete_by_id((maker.id, id(&root)));
-    membership.exec(stage.service.database.write()).await.unwrap();
+    membership.exec(fixture.service.database.write()).await.unwrap();
     (owner, root)
 }
 
@@ -75,18 +75,18 @@ async fn withdraw(who: &Account, request: &str) -> Result<AccessRequest, Status>
 }
 
 /// Returns the current database row of a request.
-async fn row(stage: &Stage, request: &str) -> access_request::Model {
+async fn row(fixture: &TestService, request: &str) -> access_request::Model {
     let row = access_request::Entity::find_by_id(id(request));
-    row.one(stage.service.database.read()).await.unwrap().unwrap()
+    row.one(fixture.service.database.read()).await.unwrap().unwrap()
 }
 
 /// Returns all mails so far: their kind and their recipient. The recipient is an address if they are one of
 /// `people`, otherwise an id.
-async fn mails(stage: &Stage, people: &[&Account]) -> Vec<(AccessRequestMail, String)> {
+async fn mails(fixture: &TestService, people: &[&Account]) -> Vec<(AccessRequestMail, String)> {
     let rows = db::outbox::Entity::find()
         .filter(db::outbox::Column::RoutingKey.eq("organisation.access_request.mail.v1"))
         .order_by_asc(db::outbox::Column::Id)
-        .all(stage.service.database.read())
+        .all(fixture.service.database.read())
         .await
         .unwrap();
     let mails = rows.into_iter().map(|row| {
@@ -98,14 +98,14 @@ async fn mails(stage: &Stage, people: &[&Account]) -> Vec<(AccessRequestMail, St
 }
 
 /// Returns the roles that a user holds at exactly this organisation.
-async fn roles(stage: &Stage, who: &Account, organisation: &str) -> Vec<String> {
-    let database = stage.service.database.read();
+async fn roles(fixture: &TestService, who: &Account, organisation: &str) -> Vec<String> {
+    let database = fixture.service.database.read();
     membership::roles(database, who.id, id(organisation)).await.unwrap().keys()
 }
 
 /// Removes a user's roles but keeps their membership.
-async fn demote(stage: &Stage, who: &Account, organisation: &str) {
-    let tx = stage.service.database.begin().await.unwrap();
+async fn demote(fixture: &TestService, who: &Account, organisation: &str) {
+    let tx = fixture.service.database.begin().await.unwrap();
     membership_role::Entity::delete_many()
         .filter(membership_role::Column::SubjectId.eq(who.id))
         .filter(membership_role::Column::OrganisationId.eq(id(organisation)))
@@ -116,8 +116,8 @@ async fn demote(stage: &Stage, who: &Account, organisation: &str) {
 }
 
 /// Removes a membership and withdraws the member's requests.
-async fn leave(stage: &Stage, who: &Account, organisation: &str) {
-    let change = stage.service.begin_as_usher("members.remove").await.unwrap();
+async fn leave(fixture: &TestService, who: &Account, organisation: &str) {
+    let change = fixture.service.begin_as_usher("members.remove").await.unwrap();
     membership::Entity::delete_by_id((who.id, id(organisation)))
         .exec(change.connection())
         .await
@@ -127,10 +127,10 @@ async fn leave(stage: &Stage, who: &Account, organisation: &str) {
 }
 
 /// Changes a request into one for an accepted invitation by this inviter.
-async fn for_invitation(stage: &Stage, request: &str, inviter: &Account) {
-    let database = stage.service.database.write();
-    let asked = row(stage, request).await;
-    let invitation = stage.service.clock.new_id();
+async fn for_invitation(fixture: &TestService, request: &str, inviter: &Account) {
+    let database = fixture.service.database.write();
+    let asked = row(fixture, request).await;
+    let invitation = fixture.service.clock.new_id();
     let request = CreateInvitationRequest {
         invitation: Some(Invitation {
             organisation_id: asked.organisation_id.to_string(),

@@ -5,7 +5,7 @@ use bus::Queue;
 use kernel::{Sealed, Uuid};
 use ring::hmac;
 use sea_orm::{DbErr, EntityTrait as _};
-use service::{Message, Refusal, RootSlots, WebhookAnswer, WebhookFailure};
+use service::{HandlerError, HttpError, Message, RootSlots, WebhookResponse};
 
 use super::callback_url::CallbackUrl;
 use crate::{
@@ -24,11 +24,11 @@ pub(crate) struct Endpoint {
 
 impl Endpoint {
     /// Returns a URL of an application. Refuses it if the application has removed its host since it was stored.
-    pub(crate) fn of(application: &application::Model, url: &str) -> Result<Self, Refusal> {
+    pub(crate) fn of(application: &application::Model, url: &str) -> Result<Self, HandlerError> {
         let url = parse(url)?;
         if !application.takes_callbacks_at(&url.host()) {
             let why = "the application has not registered the callback's host";
-            return Err(Refusal::Reject(why.to_owned()));
+            return Err(HandlerError::Reject(why.to_owned()));
         }
         Ok(Self {
             url,
@@ -38,7 +38,7 @@ impl Endpoint {
     }
 
     /// Returns the access URL that an application had when it was removed.
-    pub(crate) fn of_removed(removed: &removed_application::Model) -> Result<Self, Refusal> {
+    pub(crate) fn of_removed(removed: &removed_application::Model) -> Result<Self, HandlerError> {
         Ok(Self {
             url: parse(&removed.access_url)?,
             seed: Sealed { id: removed.id, generation: removed.secret_generation },
@@ -47,8 +47,8 @@ impl Endpoint {
     }
 }
 
-fn parse(url: &str) -> Result<CallbackUrl, Refusal> {
-    CallbackUrl::parse(url).map_err(|error| Refusal::Reject(error.to_string()))
+fn parse(url: &str) -> Result<CallbackUrl, HandlerError> {
+    CallbackUrl::parse(url).map_err(|error| HandlerError::Reject(error.to_string()))
 }
 
 /// Sends the callback for a message of a queue.
@@ -68,7 +68,7 @@ pub(crate) async fn send(
     message: &Message,
     endpoint: &Endpoint,
     body: String,
-) -> Result<(), Refusal> {
+) -> Result<(), HandlerError> {
     let owner = organisation::Entity::find_by_id(endpoint.organisation);
     let owner = owner.one(service.database.read()).await.map_err(retry)?;
     let _slot = slots.take(owner.map_or(endpoint.organisation, |it| it.root_id))?;
@@ -86,20 +86,22 @@ pub(crate) async fn send(
         Ok(answer) if answer.status.is_success() => {
             mark_handled(service, slots.queue(), message.id).await.map_err(retry)
         }
-        Ok(answer) if answer.status == http::StatusCode::GONE => Err(Refusal::Reject(
+        Ok(answer) if answer.status == http::StatusCode::GONE => Err(HandlerError::Reject(
             "the application answered 410: it does not want this callback".to_owned(),
         )),
-        Ok(WebhookAnswer { status, retry_after }) => {
-            Err(Refusal::retry(message, retry_after, format!("the application answered {status}")))
-        }
-        Err(WebhookFailure::Forbidden(why)) => Err(Refusal::Reject(why.to_owned())),
-        Err(WebhookFailure::Unreachable(why)) => Err(Refusal::Retry(why)),
+        Ok(WebhookResponse { status, retry_after }) => Err(HandlerError::retry(
+            message,
+            retry_after,
+            format!("the application answered {status}"),
+        )),
+        Err(HttpError::Forbidden(why)) => Err(HandlerError::Reject(why.to_owned())),
+        Err(HttpError::Unreachable(why)) => Err(HandlerError::Retry(why)),
     }
 }
 
 /// Lets a message be handled again after an error of the database.
-pub(crate) fn retry(error: DbErr) -> Refusal {
-    Refusal::Retry(error.to_string())
+pub(crate) fn retry(error: DbErr) -> HandlerError {
+    HandlerError::Retry(error.to_string())
 }
 
 pub(crate) fn sign(key: &[u8], signed: &str) -> String {

@@ -108,20 +108,20 @@ mod tests {
     use api::organisation::v1::{
         ArchiveOrganisationRequest, ClientSignIn, CreateApplicationRequest,
     };
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
     use crate::{
         applications::tests::new,
-        testing::{Account, Stage, reason},
+        testing::{Account, TestService, reason},
     };
 
     testkit::on_both_databases!(an_open_application_is_lost_while_its_organisation_is_archived);
 
-    async fn an_open_application_is_lost_while_its_organisation_is_archived(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let school = stage.organisation(&owner, "School", &root).await;
+    async fn an_open_application_is_lost_while_its_organisation_is_archived(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let school = fixture.organisation(&owner, "School", &root).await;
         let request = CreateApplicationRequest { open: true, ..new(&school) };
         let created = owner.applications().create_application(request).await.unwrap();
         let sign_in = ClientSignIn {
@@ -134,7 +134,7 @@ mod tests {
             let request = FindLostAccessRequest { sign_ins: vec![sign_in.clone(); count] };
             caller.applications().find_lost_access(request).await.map(|it| it.into_inner().ids)
         };
-        let identity = stage.account("identity", SCOPE);
+        let identity = fixture.account("identity", SCOPE);
         assert_eq!(find(&identity, MAX_SIGN_INS).await.unwrap(), [""; 0]);
         assert_eq!(reason(find(&identity, MAX_SIGN_INS + 1).await), "InvalidArgument");
         assert_eq!(reason(find(&owner, 1).await), "SCOPE_MISSING");

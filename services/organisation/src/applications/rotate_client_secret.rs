@@ -79,13 +79,13 @@ mod tests {
     use api::organisation::v1::{
         CreateApplicationRequest, CreateApplicationResponse, GetApplicationRequest,
     };
-    use testkit::Bench;
+    use testkit::TestInfra;
     use tonic::Status;
 
     use super::*;
     use crate::{
         applications::tests::{is_authenticated, new},
-        testing::{Account, Stage, reason, violations},
+        testing::{Account, TestService, reason, violations},
     };
 
     testkit::on_both_databases!(
@@ -114,69 +114,69 @@ mod tests {
         Ok(by.applications().rotate_client_secret(request).await?.into_inner())
     }
 
-    async fn the_earlier_secret_is_valid_until_its_time_ends(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
+    async fn the_earlier_secret_is_valid_until_its_time_ends(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
         let (id, first) = create(&owner, &root).await;
         let day = Duration::days(1);
         let rotated = rotate(&owner, &id, day).await.unwrap();
         let second = rotated.client_secret;
         assert_ne!(first, second);
         let ends_at = rotated.application.unwrap().earlier_client_secret_expires_at;
-        assert_eq!(ends_at, Some(api::timestamp(stage.now() + day)));
+        assert_eq!(ends_at, Some(api::timestamp(fixture.now() + day)));
         for secret in [&first, &second] {
-            assert!(is_authenticated(&stage, &id, secret).await);
+            assert!(is_authenticated(&fixture, &id, secret).await);
         }
-        stage.pass(day);
-        assert!(!is_authenticated(&stage, &id, &first).await);
-        assert!(is_authenticated(&stage, &id, &second).await);
+        fixture.pass(day);
+        assert!(!is_authenticated(&fixture, &id, &first).await);
+        assert!(is_authenticated(&fixture, &id, &second).await);
         // The owner's first token has expired.
         let request = GetApplicationRequest { id };
-        let owner = stage.person(&owner.email);
+        let owner = fixture.person(&owner.email);
         let read = owner.applications().get_application(request).await.unwrap().into_inner();
         assert_eq!(read.application.unwrap().earlier_client_secret_expires_at, None);
     }
 
-    async fn without_an_overlap_the_earlier_secret_ends_at_once(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
+    async fn without_an_overlap_the_earlier_secret_ends_at_once(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
         let (id, first) = create(&owner, &root).await;
         let second = rotate(&owner, &id, Duration::days(30)).await.unwrap().client_secret;
         let third = rotate(&owner, &id, Duration::zero()).await.unwrap().client_secret;
         for (secret, expected) in [(&first, false), (&second, false), (&third, true)] {
-            assert_eq!(is_authenticated(&stage, &id, secret).await, expected);
+            assert_eq!(is_authenticated(&fixture, &id, secret).await, expected);
         }
         for wrong in [Duration::seconds(-1), Duration::days(30) + Duration::seconds(1)] {
             assert_eq!(violations(rotate(&owner, &id, wrong).await), ["overlap"]);
         }
     }
 
-    async fn a_repeated_rotation_returns_no_secret(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
+    async fn a_repeated_rotation_returns_no_secret(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
         let (id, _) = create(&owner, &root).await;
-        let request_id = stage.service.clock.new_id().to_string();
+        let request_id = fixture.service.clock.new_id().to_string();
         let request = RotateClientSecretRequest { id: id.clone(), overlap: None, request_id };
         let first = owner.applications().rotate_client_secret(request.clone()).await;
         let first = first.unwrap().into_inner();
         let again = owner.applications().rotate_client_secret(request).await.unwrap().into_inner();
         assert_eq!((again.client_secret.as_str(), again.application), ("", first.application));
-        assert!(is_authenticated(&stage, &id, &first.client_secret).await);
-        assert_eq!(stage.history("applications.rotate_client_secret", &id).await, 1);
+        assert!(is_authenticated(&fixture, &id, &first.client_secret).await);
+        assert_eq!(fixture.history("applications.rotate_client_secret", &id).await, 1);
     }
 
-    async fn a_public_application_has_no_client_secret(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
+    async fn a_public_application_has_no_client_secret(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
         let request = CreateApplicationRequest { public: true, ..new(&root) };
         let created = owner.applications().create_application(request).await.unwrap().into_inner();
         let CreateApplicationResponse { application, client_secret, .. } = created;
         assert_eq!(client_secret, "");
         let id = application.unwrap().id;
         assert_eq!(reason(rotate(&owner, &id, Duration::zero()).await), "APPLICATION_PUBLIC");
-        let user = stage.member("ada@example.com", &root, &["user"]).await;
+        let user = fixture.member("ada@example.com", &root, &["user"]).await;
         assert_eq!(reason(rotate(&user, &id, Duration::zero()).await), "PERMISSION_MISSING");
-        assert!(is_authenticated(&stage, &id, "").await);
-        assert!(!is_authenticated(&stage, &id, "a secret").await);
+        assert!(is_authenticated(&fixture, &id, "").await);
+        assert!(!is_authenticated(&fixture, &id, "a secret").await);
     }
 }

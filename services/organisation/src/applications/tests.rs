@@ -13,7 +13,7 @@ use tonic::Status;
 
 use crate::{
     entity::role,
-    testing::{Account, Stage},
+    testing::{Account, TestService},
 };
 
 fn id(text: &str) -> Uuid {
@@ -35,11 +35,11 @@ pub(crate) async fn create(by: &Account, organisation: &str) -> Application {
 }
 
 /// Adds a role to an application.
-pub(crate) async fn add_role(stage: &Stage, application: &str, key: &str, invitable: bool) {
-    let database = stage.service.database.write();
+pub(crate) async fn add_role(fixture: &TestService, application: &str, key: &str, invitable: bool) {
+    let database = fixture.service.database.write();
     let default = role::of_application(id(application)).one(database).await.unwrap().unwrap();
     let row = role::Model {
-        id: stage.service.clock.new_id(),
+        id: fixture.service.clock.new_id(),
         key: key.to_owned(),
         folded_key: key.to_lowercase(),
         invitable,
@@ -65,21 +65,25 @@ pub(crate) fn grant(
 
 /// Calls `GetClient` as the identity service.
 pub(crate) async fn get_client(
-    stage: &Stage,
+    fixture: &TestService,
     request: GetClientRequest,
 ) -> Result<GetClientResponse, Status> {
-    let identity = stage.account("identity", "clients.read");
+    let identity = fixture.account("identity", "clients.read");
     Ok(identity.applications().get_client(request).await?.into_inner())
 }
 
 /// Returns true if an application has this client secret.
-pub(crate) async fn is_authenticated(stage: &Stage, application: &str, secret: &str) -> bool {
+pub(crate) async fn is_authenticated(
+    fixture: &TestService,
+    application: &str,
+    secret: &str,
+) -> bool {
     let request = GetClientRequest {
         client_id: application.to_owned(),
         client_secret: secret.to_owned(),
         ..Default::default()
     };
-    get_client(stage, request).await.unwrap().authenticated
+    get_client(fixture, request).await.unwrap().authenticated
 }
 
 fn renaming(application: &str, name: &str) -> UpdateApplicationRequest {

@@ -16,15 +16,15 @@ use super::{
 };
 use crate::{
     entity::audit_record::{ActorKind, Entity, Model},
-    testing::{Account, Stage},
+    testing::{Account, TestService},
 };
 
 /// Returns a record that waits for its place in the chain.
-fn record(stage: &Stage, organisation: Option<Uuid>) -> Model {
+fn record(fixture: &TestService, organisation: Option<Uuid>) -> Model {
     Model {
-        id: stage.service.clock.new_id(),
+        id: fixture.service.clock.new_id(),
         sequence: None,
-        at: stage.now(),
+        at: fixture.now(),
         actor_id: Some(Uuid::from_u128(7)),
         actor_kind: ActorKind::Person,
         on_behalf_of: None,
@@ -41,21 +41,21 @@ fn record(stage: &Stage, organisation: Option<Uuid>) -> Model {
     }
 }
 
-async fn write(stage: &Stage, count: usize) {
-    let rows = (0..count).map(|_| record(stage, None).into_active_model()).collect::<Vec<_>>();
+async fn write(fixture: &TestService, count: usize) {
+    let rows = (0..count).map(|_| record(fixture, None).into_active_model()).collect::<Vec<_>>();
     for rows in rows.chunks(1_000) {
         let insert = Entity::insert_many(rows.to_vec());
-        insert.exec_without_returning(stage.service.database.write()).await.unwrap();
+        insert.exec_without_returning(fixture.service.database.write()).await.unwrap();
     }
 }
 
-async fn seal_all(stage: &Stage) {
-    while seal(&stage.service).await.unwrap() {}
+async fn seal_all(fixture: &TestService) {
+    while seal(&fixture.service).await.unwrap() {}
 }
 
 /// Gives all records their places, and verifies the chain as this account exports it.
-async fn verified(stage: &Stage, who: &Account) -> Result<Head, Broken> {
-    seal_all(stage).await;
+async fn verified(fixture: &TestService, who: &Account) -> Result<Head, Broken> {
+    seal_all(fixture).await;
     let mut verifier = Verifier::default();
     for record in export(who, AuditFilter::default()).await.unwrap() {
         verifier.next(&record)?;

@@ -4,7 +4,7 @@ use kernel::{Uuid, parse_id};
 use prost::Message as _;
 use sea_orm::EntityTrait as _;
 use serde_json::json;
-use service::{Consumer, Message, Refusal, RootSlots};
+use service::{Consumer, HandlerError, Message, RootSlots};
 
 use crate::{
     Organisations,
@@ -36,10 +36,10 @@ async fn handle(
     service: &Organisations,
     slots: &RootSlots,
     message: Message,
-) -> Result<(), Refusal> {
-    let event =
-        AccessChanged::decode(message.payload.as_slice()).map_err(|_| Refusal::unreadable())?;
-    let id = parse_id(&event.application_id).map_err(|_| Refusal::unreadable())?;
+) -> Result<(), HandlerError> {
+    let event = AccessChanged::decode(message.payload.as_slice())
+        .map_err(|_| HandlerError::unreadable())?;
+    let id = parse_id(&event.application_id).map_err(|_| HandlerError::unreadable())?;
     let is_handled = db::inbox::is_handled(&service.database, QUEUE.name, message.id);
     let outcome = match is_handled.await.map_err(retry)? {
         true => Ok(()),
@@ -58,10 +58,10 @@ async fn deliver(
     message: &Message,
     id: Uuid,
     event: &AccessChanged,
-) -> Result<(), Refusal> {
+) -> Result<(), HandlerError> {
     let Some(endpoint) = find_endpoint(service, id).await? else {
         if event.is_removed {
-            return Err(Refusal::Reject(
+            return Err(HandlerError::Reject(
                 "the removed application's URL is no longer kept".to_owned(),
             ));
         }
@@ -80,7 +80,10 @@ async fn deliver(
     callback::send(service, slots, message, &endpoint, body.to_string()).await
 }
 
-async fn find_endpoint(service: &Organisations, id: Uuid) -> Result<Option<Endpoint>, Refusal> {
+async fn find_endpoint(
+    service: &Organisations,
+    id: Uuid,
+) -> Result<Option<Endpoint>, HandlerError> {
     let database = service.database.read();
     match application::Entity::find_by_id(id).one(database).await.map_err(retry)? {
         Some(found) if found.access_url.is_empty() => Ok(None),
@@ -93,11 +96,15 @@ async fn find_endpoint(service: &Organisations, id: Uuid) -> Result<Option<Endpo
 }
 
 /// Returns true if the callback is delivered, or becomes a dead letter now.
-fn is_final(service: &Organisations, message: &Message, outcome: &Result<(), Refusal>) -> bool {
+fn is_final(
+    service: &Organisations,
+    message: &Message,
+    outcome: &Result<(), HandlerError>,
+) -> bool {
     match outcome {
-        Ok(()) | Err(Refusal::Reject(_)) => true,
-        Err(Refusal::Later(..)) => false,
-        Err(Refusal::Retry(_) | Refusal::Counted(..)) => {
+        Ok(()) | Err(HandlerError::Reject(_)) => true,
+        Err(HandlerError::Defer(..)) => false,
+        Err(HandlerError::Retry(_) | HandlerError::RetryAttempt(..)) => {
             service.retry_steps.after(message.attempt).is_none()
         }
     }

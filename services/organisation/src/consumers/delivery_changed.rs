@@ -5,7 +5,7 @@ use bus::Queue;
 use kernel::{Uuid, parse_id};
 use prost::Message as _;
 use sea_orm::DbErr;
-use service::{Consumer, Message, Refusal, batch::Batched};
+use service::{Consumer, HandlerError, Message, batch::Batched};
 
 use crate::{
     Organisations,
@@ -35,20 +35,20 @@ pub(crate) fn consumer(service: Organisations) -> Consumer {
     })
 }
 
-async fn handle(service: &Organisations, message: Message) -> Result<(), Refusal> {
+async fn handle(service: &Organisations, message: Message) -> Result<(), HandlerError> {
     let event = DeliveryChanged::decode(message.payload.as_slice());
-    let event = event.map_err(|_| Refusal::unreadable())?;
+    let event = event.map_err(|_| HandlerError::unreadable())?;
     // An early retry changes nothing: the mail has waited before, and still does.
     if event.invitation_id.is_empty() || event.reason == "retried" {
         return Ok(());
     }
-    let invitation = parse_id(&event.invitation_id).map_err(|_| Refusal::unreadable())?;
-    let update = parse(event).ok_or_else(Refusal::unreadable)?;
+    let invitation = parse_id(&event.invitation_id).map_err(|_| HandlerError::unreadable())?;
+    let update = parse(event).ok_or_else(HandlerError::unreadable)?;
     let applied = service
         .delivery_events
         .run(DeliveryEvent { id: message.id, invitation, update }, service)
         .await;
-    applied.map_err(|error| Refusal::Retry(error.to_string()))
+    applied.map_err(|error| HandlerError::Retry(error.to_string()))
 }
 
 /// Returns the delivery update of an event, or `None` if the event is malformed.
@@ -80,11 +80,11 @@ impl Batched for DeliveryEvent {
     type Context = Organisations;
     type Answer = Result<(), DbErr>;
 
-    async fn alone(self, service: &Organisations) -> Self::Answer {
+    async fn run_one(self, service: &Organisations) -> Self::Answer {
         apply(service, vec![self]).await
     }
 
-    async fn together(
+    async fn run_batch(
         mut events: Vec<Self>,
         service: &Organisations,
     ) -> anyhow::Result<Vec<Option<Self::Answer>>> {
@@ -122,10 +122,10 @@ mod tests {
         },
     };
     use kernel::Duration;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::{Account, Stage, violations};
+    use crate::testing::{Account, TestService, violations};
 
     testkit::on_both_databases!(
         an_invitation_shows_the_delivery_state_of_its_mail,
@@ -142,25 +142,25 @@ mod tests {
         pending_invitations_without_a_mail_are_counted,
     );
 
-    /// A stage with an invitation.
+    /// A fixture with an invitation.
     struct Scene {
-        stage: Stage,
+        fixture: TestService,
         owner: Account,
         root: String,
         invitation: String,
     }
 
     impl Scene {
-        async fn set(bench: Bench) -> Self {
-            let stage = Stage::set(bench).await;
-            let (owner, root) = stage.root("ABC").await;
-            let invitation = stage.invite(&owner, &root, "ada@example.com").await;
-            Self { stage, owner, root, invitation }
+        async fn set(test_infra: TestInfra) -> Self {
+            let fixture = TestService::set(test_infra).await;
+            let (owner, root) = fixture.root("ABC").await;
+            let invitation = fixture.invite(&owner, &root, "ada@example.com").await;
+            Self { fixture, owner, root, invitation }
         }
 
         /// Builds an event about the mail, with a time in seconds after noon.
         fn change(&self, state: EventState, second: i64, version: i32) -> DeliveryChanged {
-            let noon = self.stage.now();
+            let noon = self.fixture.now();
             DeliveryChanged {
                 delivery_id: self.invitation.clone(),
                 invitation_id: self.invitation.clone(),
@@ -173,17 +173,17 @@ mod tests {
             }
         }
 
-        async fn deliver(&self, change: &DeliveryChanged) -> Result<(), Refusal> {
-            self.deliver_as(self.stage.service.clock.new_id(), change.encode_to_vec()).await
+        async fn deliver(&self, change: &DeliveryChanged) -> Result<(), HandlerError> {
+            self.deliver_as(self.fixture.service.clock.new_id(), change.encode_to_vec()).await
         }
 
-        async fn deliver_as(&self, id: Uuid, payload: Vec<u8>) -> Result<(), Refusal> {
+        async fn deliver_as(&self, id: Uuid, payload: Vec<u8>) -> Result<(), HandlerError> {
             let message = Message {
                 id,
                 routing_key: "notification.delivery.sent.v1".to_owned(),
                 source: "usher/notification".to_owned(),
                 subject: Uuid::nil(),
-                time: self.stage.now(),
+                time: self.fixture.now(),
                 payload,
                 traceparent: None,
                 must_arrive: true,
@@ -191,7 +191,7 @@ mod tests {
                 queue: None,
                 redelivered: false,
             };
-            handle(&self.stage.service, message).await
+            handle(&self.fixture.service, message).await
         }
 
         async fn get_invitation(&self) -> Invitation {
@@ -212,8 +212,8 @@ mod tests {
         }
     }
 
-    async fn an_invitation_shows_the_delivery_state_of_its_mail(bench: Bench) {
-        let scene = Scene::set(bench).await;
+    async fn an_invitation_shows_the_delivery_state_of_its_mail(test_infra: TestInfra) {
+        let scene = Scene::set(test_infra).await;
         assert_eq!(scene.state().await, InvitationDeliveryState::Queued);
         for (version, (state, shown)) in [
             (EventState::Sent, InvitationDeliveryState::Sent),
@@ -235,13 +235,13 @@ mod tests {
         }
     }
 
-    async fn pending_invitations_without_a_mail_are_counted(bench: Bench) {
-        let scene = Scene::set(bench).await;
+    async fn pending_invitations_without_a_mail_are_counted(test_infra: TestInfra) {
+        let scene = Scene::set(test_infra).await;
         let unsent =
-            async || invitation::unsent(scene.stage.service.database.read()).await.unwrap();
-        let since = Some(scene.stage.now());
+            async || invitation::unsent(scene.fixture.service.database.read()).await.unwrap();
+        let since = Some(scene.fixture.now());
         assert_eq!(unsent().await, (1, since));
-        let other = scene.stage.invite(&scene.owner, &scene.root, "eve@example.com").await;
+        let other = scene.fixture.invite(&scene.owner, &scene.root, "eve@example.com").await;
         assert_eq!(unsent().await, (2, since));
         scene.deliver(&scene.change(EventState::Sent, 1, 1)).await.unwrap();
         assert_eq!(unsent().await, (1, since));
@@ -254,10 +254,10 @@ mod tests {
         assert_eq!(unsent().await, (1, later));
     }
 
-    async fn each_event_of_a_batch_changes_its_own_invitation_once(bench: Bench) {
-        let scene = Scene::set(bench).await;
-        let service = &scene.stage.service;
-        let eve = scene.stage.invite(&scene.owner, &scene.root, "eve@example.com").await;
+    async fn each_event_of_a_batch_changes_its_own_invitation_once(test_infra: TestInfra) {
+        let scene = Scene::set(test_infra).await;
+        let service = &scene.fixture.service;
+        let eve = scene.fixture.invite(&scene.owner, &scene.root, "eve@example.com").await;
         let event = |id, invitation: &str, state, second| DeliveryEvent {
             id: Uuid::from_u128(id),
             invitation: invitation.parse().unwrap(),
@@ -272,7 +272,7 @@ mod tests {
             event(2, &eve, EventState::Failed, 1),
             event(3, &scene.invitation, EventState::Bounced, 2),
         ];
-        let answers = DeliveryEvent::together(events, service).await.unwrap();
+        let answers = DeliveryEvent::run_batch(events, service).await.unwrap();
         assert_eq!(answers, [Some(Ok(())), Some(Ok(())), None]);
         assert_eq!(
             states().await,
@@ -284,16 +284,16 @@ mod tests {
             event(2, &eve, EventState::Sent, 5),
             event(3, &scene.invitation, EventState::Bounced, 2),
         ];
-        DeliveryEvent::together(events, service).await.unwrap();
+        DeliveryEvent::run_batch(events, service).await.unwrap();
         assert_eq!(
             states().await,
             [InvitationDeliveryState::Bounced, InvitationDeliveryState::Failed]
         );
     }
 
-    async fn the_newest_event_counts_in_any_order(bench: Bench) {
-        let scene = Scene::set(bench).await;
-        let noon = scene.stage.now();
+    async fn the_newest_event_counts_in_any_order(test_infra: TestInfra) {
+        let scene = Scene::set(test_infra).await;
+        let noon = scene.fixture.now();
         // The mail is sent, bounces and is sent again. Meanwhile a reminder is sent.
         let story = [
             scene.change(EventState::Sent, 1, 2),
@@ -316,11 +316,11 @@ mod tests {
                 assert_eq!(scene.state().await, DeliveryState::to_proto(expected), "{order:?}");
             }
         }
-        assert_eq!(scene.stage.now(), noon);
+        assert_eq!(scene.fixture.now(), noon);
     }
 
-    async fn the_version_decides_between_events_of_the_same_time(bench: Bench) {
-        let scene = Scene::set(bench).await;
+    async fn the_version_decides_between_events_of_the_same_time(test_infra: TestInfra) {
+        let scene = Scene::set(test_infra).await;
         scene.deliver(&scene.change(EventState::Bounced, 1, 3)).await.unwrap();
         scene.deliver(&scene.change(EventState::Sent, 1, 2)).await.unwrap();
         assert_eq!(scene.state().await, InvitationDeliveryState::Bounced);
@@ -328,23 +328,23 @@ mod tests {
         assert_eq!(scene.state().await, InvitationDeliveryState::Queued);
         // The same event arrives twice.
         let (id, change) =
-            (scene.stage.service.clock.new_id(), scene.change(EventState::Failed, 1, 5));
+            (scene.fixture.service.clock.new_id(), scene.change(EventState::Failed, 1, 5));
         for _ in 0..2 {
             scene.deliver_as(id, change.encode_to_vec()).await.unwrap();
         }
         assert_eq!(scene.state().await, InvitationDeliveryState::Failed);
     }
 
-    async fn an_early_retry_changes_no_invitation(bench: Bench) {
-        let scene = Scene::set(bench).await;
+    async fn an_early_retry_changes_no_invitation(test_infra: TestInfra) {
+        let scene = Scene::set(test_infra).await;
         scene.deliver(&scene.change(EventState::Sent, 1, 1)).await.unwrap();
         let reminder = scene.change(EventState::Queued, 2, 2);
         scene.deliver(&DeliveryChanged { reason: "retried".to_owned(), ..reminder }).await.unwrap();
         assert_eq!(scene.state().await, InvitationDeliveryState::Sent);
     }
 
-    async fn only_the_current_issue_counts(bench: Bench) {
-        let scene = Scene::set(bench).await;
+    async fn only_the_current_issue_counts(test_infra: TestInfra) {
+        let scene = Scene::set(test_infra).await;
         scene.deliver(&scene.change(EventState::Failed, 1, 1)).await.unwrap();
         assert_eq!(scene.reissue().await.delivery_state(), InvitationDeliveryState::Queued);
         assert_eq!(scene.get_invitation().await.delivery_reason, "");
@@ -360,17 +360,17 @@ mod tests {
         assert_eq!(scene.state().await, InvitationDeliveryState::Sent);
     }
 
-    async fn a_delivery_event_does_not_change_the_etag(bench: Bench) {
-        let scene = Scene::set(bench).await;
+    async fn a_delivery_event_does_not_change_the_etag(test_infra: TestInfra) {
+        let scene = Scene::set(test_infra).await;
         let before = scene.get_invitation().await;
-        scene.stage.pass(Duration::seconds(5));
+        scene.fixture.pass(Duration::seconds(5));
         scene.deliver(&scene.change(EventState::Sent, 1, 1)).await.unwrap();
         let after = scene.get_invitation().await;
         assert_eq!((after.etag, after.updated_at), (before.etag, before.updated_at));
     }
 
-    async fn an_undecodable_event_counts_for_the_current_issue(bench: Bench) {
-        let scene = Scene::set(bench).await;
+    async fn an_undecodable_event_counts_for_the_current_issue(test_infra: TestInfra) {
+        let scene = Scene::set(test_infra).await;
         let unread = DeliveryChanged {
             delivery_id: String::new(),
             issue: 0,
@@ -390,9 +390,9 @@ mod tests {
         assert_eq!(scene.state().await, InvitationDeliveryState::Sent);
     }
 
-    async fn invitations_can_be_filtered_by_delivery_state(bench: Bench) {
-        let scene = Scene::set(bench).await;
-        let waiting = scene.stage.invite(&scene.owner, &scene.root, "eve@example.com").await;
+    async fn invitations_can_be_filtered_by_delivery_state(test_infra: TestInfra) {
+        let scene = Scene::set(test_infra).await;
+        let waiting = scene.fixture.invite(&scene.owner, &scene.root, "eve@example.com").await;
         scene.deliver(&scene.change(EventState::Bounced, 1, 1)).await.unwrap();
         let listed = async |state: i32| {
             let request = ListInvitationsRequest {
@@ -419,8 +419,8 @@ mod tests {
         assert_eq!(violations(listed(99).await), ["delivery_states"]);
     }
 
-    async fn events_about_other_mails_are_ignored(bench: Bench) {
-        let scene = Scene::set(bench).await;
+    async fn events_about_other_mails_are_ignored(test_infra: TestInfra) {
+        let scene = Scene::set(test_infra).await;
         let request = DeliveryChanged {
             invitation_id: String::new(),
             access_request_id: scene.invitation.clone(),
@@ -435,8 +435,8 @@ mod tests {
         assert_eq!(scene.state().await, InvitationDeliveryState::Queued);
     }
 
-    async fn a_malformed_event_is_rejected(bench: Bench) {
-        let scene = Scene::set(bench).await;
+    async fn a_malformed_event_is_rejected(test_infra: TestInfra) {
+        let scene = Scene::set(test_infra).await;
         let change = scene.change(EventState::Sent, 1, 1);
         for broken in [
             DeliveryChanged { invitation_id: "7".to_owned(), ..change.clone() },
@@ -446,9 +446,9 @@ mod tests {
             DeliveryChanged { reason: "x".repeat(65), ..change },
         ] {
             let refusal = scene.deliver(&broken).await.unwrap_err();
-            assert!(matches!(refusal, Refusal::Reject(_)), "{broken:?}");
+            assert!(matches!(refusal, HandlerError::Reject(_)), "{broken:?}");
         }
         let refusal = scene.deliver_as(Uuid::nil(), b"\xff\xff".to_vec()).await.unwrap_err();
-        assert!(matches!(refusal, Refusal::Reject(_)));
+        assert!(matches!(refusal, HandlerError::Reject(_)));
     }
 }

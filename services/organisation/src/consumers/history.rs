@@ -6,7 +6,7 @@ use bus::Queue;
 use kernel::{Malformed, Uuid, parse_id};
 use prost::Message as _;
 use sea_orm::DbErr;
-use service::{Consumer, Message, Refusal, batch::Batched};
+use service::{Consumer, HandlerError, Message, batch::Batched};
 
 use crate::{
     Organisations,
@@ -50,10 +50,10 @@ pub(crate) fn consumer(service: Organisations) -> Consumer {
     })
 }
 
-async fn handle(service: &Organisations, message: Message) -> Result<(), Refusal> {
-    let event = decode(&message).ok_or_else(Refusal::unreadable)?;
+async fn handle(service: &Organisations, message: Message) -> Result<(), HandlerError> {
+    let event = decode(&message).ok_or_else(HandlerError::unreadable)?;
     let recorded = service.remote_events.run(event, service).await;
-    recorded.map_err(|error| Refusal::Retry(error.to_string()))
+    recorded.map_err(|error| HandlerError::Retry(error.to_string()))
 }
 
 /// An event about a change at another service. Events that wait together share a transaction.
@@ -69,11 +69,11 @@ impl Batched for RemoteEvent {
     type Context = Organisations;
     type Answer = Result<(), DbErr>;
 
-    async fn alone(self, service: &Organisations) -> Self::Answer {
+    async fn run_one(self, service: &Organisations) -> Self::Answer {
         record(service, vec![self]).await
     }
 
-    async fn together(
+    async fn run_batch(
         events: Vec<Self>,
         service: &Organisations,
     ) -> anyhow::Result<Vec<Option<Self::Answer>>> {
@@ -224,10 +224,10 @@ fn is_word(text: &str) -> bool {
 mod tests {
     use api::organisation::v1::{AuditFilter, AuditRecord, ListAuditRecordsRequest};
     use kernel::Duration;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::{Account, Stage};
+    use crate::testing::{Account, TestService};
 
     testkit::on_both_databases!(
         the_audit_history_shows_once_who_changed_a_mail_template,
@@ -238,13 +238,13 @@ mod tests {
         each_event_of_a_batch_is_recorded_once,
     );
 
-    fn message(stage: &Stage, key: &str, payload: Vec<u8>) -> Message {
+    fn message(fixture: &TestService, key: &str, payload: Vec<u8>) -> Message {
         Message {
-            id: stage.service.clock.new_id(),
+            id: fixture.service.clock.new_id(),
             routing_key: key.to_owned(),
             source: "usher/notification".to_owned(),
             subject: Uuid::nil(),
-            time: stage.now() - Duration::minutes(1),
+            time: fixture.now() - Duration::minutes(1),
             payload,
             traceparent: None,
             must_arrive: true,
@@ -264,9 +264,9 @@ mod tests {
         who.audit().list_audit_records(request).await.unwrap().into_inner().records
     }
 
-    async fn the_audit_history_shows_who_changed_a_service_account(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC").await;
+    async fn the_audit_history_shows_who_changed_a_service_account(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
         let account = Uuid::from_u128(9).to_string();
         let event = ServiceAccountChanged {
             service_account_id: account.clone(),
@@ -274,14 +274,14 @@ mod tests {
             actor_id: owner.id.to_string(),
             organisation_id: root.clone(),
         };
-        let message = message(&stage, SERVICE_ACCOUNT_CHANGED, event.encode_to_vec());
-        handle(&stage.service, message).await.unwrap();
+        let message = message(&fixture, SERVICE_ACCOUNT_CHANGED, event.encode_to_vec());
+        handle(&fixture.service, message).await.unwrap();
         let found = history(&owner, &root, "service_accounts.rotate_secret").await.remove(0);
         assert_eq!((found.target_id, found.actor_id), (account, owner.id.to_string()));
     }
 
-    async fn a_late_event_does_not_bring_the_domains_of_a_directory_back(bench: Bench) {
-        let stage = Stage::set(bench).await;
+    async fn a_late_event_does_not_bring_the_domains_of_a_directory_back(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
         let id = Uuid::from_u128(9).to_string();
         for (version, domains, stored) in
             [(1, "a.example", "a.example"), (3, "", ""), (2, "b.example", "")]
@@ -294,29 +294,29 @@ mod tests {
                 actor_id: id.clone(),
                 fields: Vec::new(),
             };
-            handle(&stage.service, message(&stage, DIRECTORY_CHANGED, event.encode_to_vec()))
+            handle(&fixture.service, message(&fixture, DIRECTORY_CHANGED, event.encode_to_vec()))
                 .await
                 .unwrap();
             assert_eq!(
-                directory::domains(stage.service.database.read()).await.unwrap().join(" "),
+                directory::domains(fixture.service.database.read()).await.unwrap().join(" "),
                 stored
             );
         }
         for action in ["directories.create", "directories.update", "directories.delete"] {
-            assert_eq!(stage.history(action, &id).await, 1, "{action}");
+            assert_eq!(fixture.history(action, &id).await, 1, "{action}");
         }
     }
 
-    async fn each_event_of_a_batch_is_recorded_once(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC").await;
+    async fn each_event_of_a_batch_is_recorded_once(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
         let event = |id, action| RemoteEvent {
             directory: None,
             id: Uuid::from_u128(id),
             action: RemoteAction {
                 actor: (owner.id, ActorKind::Person),
                 action,
-                at: stage.now(),
+                at: fixture.now(),
                 organisation: root.parse().unwrap(),
                 target: ("sender", None),
                 details: Vec::new(),
@@ -329,32 +329,32 @@ mod tests {
             event(1, updated),
             event(3, updated),
         ];
-        let answers = RemoteEvent::together(events, &stage.service).await.unwrap();
+        let answers = RemoteEvent::run_batch(events, &fixture.service).await.unwrap();
         assert_eq!(answers, [Some(Ok(())), None, Some(Ok(())), Some(Ok(()))]);
         assert_eq!(history(&owner, &root, updated).await.len(), 2);
         assert_eq!(history(&owner, &root, ACCOUNT_DELETED).await, []);
     }
 
-    async fn a_deleted_service_account_leaves_all_organisations(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC").await;
-        let portal = stage.account("portal", "");
-        stage.grant(&portal, root.parse().unwrap(), &["admin"]).await;
-        assert!(stage.allows(&portal, &root, "members.read").await);
+    async fn a_deleted_service_account_leaves_all_organisations(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let portal = fixture.account("portal", "");
+        fixture.grant(&portal, root.parse().unwrap(), &["admin"]).await;
+        assert!(fixture.allows(&portal, &root, "members.read").await);
         let event = ServiceAccountChanged {
             service_account_id: portal.id.to_string(),
             change: ServiceAccountChange::Deleted.into(),
             actor_id: owner.id.to_string(),
             organisation_id: String::new(),
         };
-        let message = message(&stage, SERVICE_ACCOUNT_CHANGED, event.encode_to_vec());
-        handle(&stage.service, message).await.unwrap();
-        assert!(!stage.allows(&portal, &root, "members.read").await);
+        let message = message(&fixture, SERVICE_ACCOUNT_CHANGED, event.encode_to_vec());
+        handle(&fixture.service, message).await.unwrap();
+        assert!(!fixture.allows(&portal, &root, "members.read").await);
     }
 
-    async fn the_audit_history_shows_once_who_changed_a_mail_template(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC").await;
+    async fn the_audit_history_shows_once_who_changed_a_mail_template(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
         let (actor, application) = (Uuid::from_u128(7), Uuid::from_u128(8));
         let template = TemplateChanged {
             organisation_id: root.clone(),
@@ -379,9 +379,9 @@ mod tests {
         ] {
             let payload =
                 if kind == "sender" { sender.encode_to_vec() } else { template.encode_to_vec() };
-            let message = message(&stage, key, payload);
+            let message = message(&fixture, key, payload);
             for _ in 0..2 {
-                handle(&stage.service, message.clone()).await.unwrap();
+                handle(&fixture.service, message.clone()).await.unwrap();
             }
             let found = history(&owner, &root, action).await;
             assert_eq!(found.len(), 1, "{key}");
@@ -407,9 +407,9 @@ mod tests {
         }
     }
 
-    async fn a_malformed_event_is_rejected(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (_owner, root) = stage.root("ABC").await;
+    async fn a_malformed_event_is_rejected(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (_owner, root) = fixture.root("ABC").await;
         let fine = TemplateChanged {
             organisation_id: root,
             template: "invitation-new-user".to_owned(),
@@ -417,7 +417,7 @@ mod tests {
             actor_id: Uuid::from_u128(7).to_string(),
             ..Default::default()
         };
-        handle(&stage.service, message(&stage, TEMPLATE_UPDATED, fine.encode_to_vec()))
+        handle(&fixture.service, message(&fixture, TEMPLATE_UPDATED, fine.encode_to_vec()))
             .await
             .unwrap();
         let broken = [
@@ -429,9 +429,9 @@ mod tests {
         ];
         let broken = broken.iter().map(|event| event.encode_to_vec());
         for payload in broken.chain([b"\xff\xff".to_vec()]) {
-            let message = message(&stage, TEMPLATE_UPDATED, payload);
-            let refusal = handle(&stage.service, message).await.unwrap_err();
-            assert!(matches!(refusal, Refusal::Reject(_)));
+            let message = message(&fixture, TEMPLATE_UPDATED, payload);
+            let refusal = handle(&fixture.service, message).await.unwrap_err();
+            assert!(matches!(refusal, HandlerError::Reject(_)));
         }
     }
 }

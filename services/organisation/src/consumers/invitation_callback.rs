@@ -3,7 +3,7 @@ use bus::Queue;
 use kernel::{Uuid, parse_id};
 use prost::Message as _;
 use sea_orm::EntityTrait as _;
-use service::{Consumer, Message, Refusal, RootSlots};
+use service::{Consumer, HandlerError, Message, RootSlots};
 
 use crate::{
     Organisations,
@@ -31,10 +31,10 @@ async fn handle(
     service: &Organisations,
     slots: &RootSlots,
     message: Message,
-) -> Result<(), Refusal> {
+) -> Result<(), HandlerError> {
     let event = InvitationSettled::decode(message.payload.as_slice());
-    let event = event.map_err(|_| Refusal::unreadable())?;
-    let id = parse_id(&event.invitation_id).map_err(|_| Refusal::unreadable())?;
+    let event = event.map_err(|_| HandlerError::unreadable())?;
+    let id = parse_id(&event.invitation_id).map_err(|_| HandlerError::unreadable())?;
     if db::inbox::is_handled(&service.database, QUEUE.name, message.id).await.map_err(retry)? {
         return Ok(());
     }
@@ -58,8 +58,8 @@ async fn handle(
 async fn find_invitation(
     service: &Organisations,
     id: Uuid,
-) -> Result<(invitation::Model, application::Model), Refusal> {
-    let gone = |what: &str| Refusal::Reject(format!("the {what} no longer exists"));
+) -> Result<(invitation::Model, application::Model), HandlerError> {
+    let gone = |what: &str| HandlerError::Reject(format!("the {what} no longer exists"));
     let database = service.database.read();
     let invitation = invitation::Entity::find_by_id(id).one(database).await.map_err(retry)?;
     let invitation = invitation.ok_or_else(|| gone("invitation"))?;

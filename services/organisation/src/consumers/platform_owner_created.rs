@@ -4,7 +4,7 @@ use api::identity::v1::{
 use bus::Queue;
 use kernel::{Uuid, parse_id};
 use prost::Message as _;
-use service::{Consumer, Message, Refusal};
+use service::{Consumer, HandlerError, Message};
 
 use crate::{
     Organisations,
@@ -27,13 +27,13 @@ pub(crate) fn consumer(service: Organisations) -> Consumer {
     })
 }
 
-async fn handle(service: &Organisations, message: Message) -> Result<(), Refusal> {
+async fn handle(service: &Organisations, message: Message) -> Result<(), HandlerError> {
     let event = PlatformOwnerCreated::decode(message.payload.as_slice());
-    let event = event.map_err(|_| Refusal::unreadable())?;
-    let id = parse_id(&event.user_id).map_err(|_| Refusal::unreadable())?;
+    let event = event.map_err(|_| HandlerError::unreadable())?;
+    let id = parse_id(&event.user_id).map_err(|_| HandlerError::unreadable())?;
     let (email, display_name) = fetch_person(service, id).await?;
 
-    let retry = |error: db::DbErr| Refusal::Retry(error.to_string());
+    let retry = |error: db::DbErr| HandlerError::Retry(error.to_string());
     let now = service.clock.now();
     let tx = service.database.begin().await.map_err(retry)?;
     if db::inbox::claim(&tx, QUEUE.name, message.id, now).await.map_err(retry)? {
@@ -53,8 +53,9 @@ async fn handle(service: &Organisations, message: Message) -> Result<(), Refusal
 }
 
 /// Returns the user's address and name from the identity service. Events do not contain them.
-async fn fetch_person(service: &Organisations, id: Uuid) -> Result<(String, String), Refusal> {
-    let retry = |status: tonic::Status| Refusal::Retry(format!("identity: {:?}", status.code()));
+async fn fetch_person(service: &Organisations, id: Uuid) -> Result<(String, String), HandlerError> {
+    let retry =
+        |status: tonic::Status| HandlerError::Retry(format!("identity: {:?}", status.code()));
     let auth = service.peers.own().await.map_err(retry)?;
     let mut client = UserServiceClient::new(service.peers.identity(auth));
     let answer = client.get_user(GetUserRequest { id: id.to_string() }).await.map_err(retry)?;

@@ -6,7 +6,7 @@ use bus::Queue;
 use db::DbErr;
 use kernel::{Uuid, parse_id};
 use prost::Message as _;
-use service::{Consumer, Message, Refusal};
+use service::{Consumer, HandlerError, Message};
 
 use crate::{
     Organisations,
@@ -39,14 +39,14 @@ pub(crate) fn consumer(service: Organisations) -> Consumer {
     })
 }
 
-async fn handle(service: &Organisations, message: Message) -> Result<(), Refusal> {
+async fn handle(service: &Organisations, message: Message) -> Result<(), HandlerError> {
     let event = UserChanged::decode(message.payload.as_slice());
-    let event = event.map_err(|_| Refusal::unreadable())?;
-    let (id, action) = decode(&event, &message).ok_or_else(Refusal::unreadable)?;
+    let event = event.map_err(|_| HandlerError::unreadable())?;
+    let (id, action) = decode(&event, &message).ok_or_else(HandlerError::unreadable)?;
     let user = read(service, id).await?;
     let replaced_by = parse_id(&event.replaced_by_id).ok();
     let followed = follow(service, message.id, id, replaced_by, &user, action).await;
-    followed.map_err(|error| Refusal::Retry(error.to_string()))
+    followed.map_err(|error| HandlerError::Retry(error.to_string()))
 }
 
 /// Returns the user, and the record for the history.
@@ -89,12 +89,13 @@ fn decode(event: &UserChanged, message: &Message) -> Option<(Uuid, RemoteAction)
     Some((user, record))
 }
 
-async fn read(service: &Organisations, id: Uuid) -> Result<User, Refusal> {
-    let retry = |status: tonic::Status| Refusal::Retry(format!("GetUser: {:?}", status.code()));
+async fn read(service: &Organisations, id: Uuid) -> Result<User, HandlerError> {
+    let retry =
+        |status: tonic::Status| HandlerError::Retry(format!("GetUser: {:?}", status.code()));
     let auth = service.peers.own().await.map_err(retry)?;
     let mut client = UserServiceClient::new(service.peers.identity(auth));
     let answer = client.get_user(GetUserRequest { id: id.to_string() }).await.map_err(retry)?;
-    answer.into_inner().user.ok_or_else(|| Refusal::Retry("GetUser: no user".to_owned()))
+    answer.into_inner().user.ok_or_else(|| HandlerError::Retry("GetUser: no user".to_owned()))
 }
 
 /// Applies the current state of the account, once for each event. A state that is older than the copy is
@@ -140,12 +141,12 @@ mod tests {
     };
     use kernel::Duration;
     use sea_orm::EntityTrait as _;
-    use testkit::{Bench, HttpSink, eventually};
+    use testkit::{HttpSink, TestInfra, eventually};
 
     use super::*;
     use crate::{
         entity::invitation_word,
-        testing::{Account, Stage, reason},
+        testing::{Account, TestService, reason},
     };
 
     testkit::on_both_databases!(
@@ -157,13 +158,13 @@ mod tests {
     );
 
     /// The identity service reports a change of an account.
-    async fn report(stage: &Stage, event: UserChanged) {
+    async fn report(fixture: &TestService, event: UserChanged) {
         let message = Message {
-            id: stage.service.clock.new_id(),
+            id: fixture.service.clock.new_id(),
             routing_key: QUEUE.bindings[0].to_owned(),
             source: "usher/identity".to_owned(),
             subject: event.user_id.parse().unwrap(),
-            time: stage.now(),
+            time: fixture.now(),
             payload: event.encode_to_vec(),
             traceparent: None,
             attempt: 1,
@@ -172,22 +173,27 @@ mod tests {
             redelivered: false,
         };
         for _ in 0..2 {
-            handle(&stage.service, message.clone()).await.unwrap();
+            handle(&fixture.service, message.clone()).await.unwrap();
         }
     }
 
-    async fn set_status(stage: &Stage, who: &Account, status: UserStatus, change: UserChange) {
-        stage.set_account_status(who, status);
+    async fn set_status(
+        fixture: &TestService,
+        who: &Account,
+        status: UserStatus,
+        change: UserChange,
+    ) {
+        fixture.set_account_status(who, status);
         let user_id = who.id.to_string();
-        report(stage, UserChanged { user_id, change: change.into(), ..Default::default() }).await;
+        report(fixture, UserChanged { user_id, change: change.into(), ..Default::default() }).await;
     }
 
-    async fn a_suspended_account_has_no_rights_anywhere(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC").await;
-        let ada = stage.member("ada@example.com", &root, &["admin"]).await;
-        set_status(&stage, &ada, UserStatus::Suspended, UserChange::Suspended).await;
-        assert!(!stage.allows(&ada, &root, "members.read").await);
+    async fn a_suspended_account_has_no_rights_anywhere(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let ada = fixture.member("ada@example.com", &root, &["admin"]).await;
+        set_status(&fixture, &ada, UserStatus::Suspended, UserChange::Suspended).await;
+        assert!(!fixture.allows(&ada, &root, "members.read").await);
         let request = GetMembershipRequest {
             organisation_id: root.clone(),
             user_id: ada.id.to_string(),
@@ -196,24 +202,24 @@ mod tests {
         let shown = owner.memberships().get_membership(request).await.unwrap().into_inner();
         assert_eq!(shown.membership.unwrap().state(), MembershipState::Suspended);
         // A membership that begins now gives no rights either.
-        let school = stage.organisation(&owner, "School", &root).await;
-        stage.grant(&ada, school.parse().unwrap(), &["admin"]).await;
-        assert!(!stage.allows(&ada, &school, "members.read").await);
-        assert_eq!(stage.history("users.suspend", &ada.id.to_string()).await, 1);
+        let school = fixture.organisation(&owner, "School", &root).await;
+        fixture.grant(&ada, school.parse().unwrap(), &["admin"]).await;
+        assert!(!fixture.allows(&ada, &school, "members.read").await);
+        assert_eq!(fixture.history("users.suspend", &ada.id.to_string()).await, 1);
 
-        stage.pass(Duration::seconds(1));
-        set_status(&stage, &ada, UserStatus::Active, UserChange::Resumed).await;
+        fixture.pass(Duration::seconds(1));
+        set_status(&fixture, &ada, UserStatus::Active, UserChange::Resumed).await;
         for organisation in [&root, &school] {
-            assert!(stage.allows(&ada, organisation, "members.read").await);
+            assert!(fixture.allows(&ada, organisation, "members.read").await);
         }
     }
 
-    async fn a_suspension_calls_the_applications_of_the_person(mut bench: Bench) {
+    async fn a_suspension_calls_the_applications_of_the_person(mut test_infra: TestInfra) {
         let (sink, access_url) = HttpSink::start(&[]).await;
-        std::sync::Arc::make_mut(&mut bench.infra.settings).callback_private_networks = true;
-        let stage = Stage::set(bench).await;
-        let (owner, organisation_id) = stage.root("ABC").await;
-        let ada = stage.member("ada@example.com", &organisation_id, &["user"]).await;
+        std::sync::Arc::make_mut(&mut test_infra.infra.settings).callback_private_networks = true;
+        let fixture = TestService::set(test_infra).await;
+        let (owner, organisation_id) = fixture.root("ABC").await;
+        let ada = fixture.member("ada@example.com", &organisation_id, &["user"]).await;
         let request = CreateApplicationRequest {
             organisation_id: organisation_id.clone(),
             display_name: "TIS".to_owned(),
@@ -230,71 +236,71 @@ mod tests {
             ..Default::default()
         };
         owner.applications().grant_application_access(request).await.unwrap();
-        set_status(&stage, &ada, UserStatus::Suspended, UserChange::Suspended).await;
+        set_status(&fixture, &ada, UserStatus::Suspended, UserChange::Suspended).await;
         let second = eventually("the second call", async || sink.got().into_iter().nth(1)).await;
         assert!(second.body.contains(&ada.id.to_string()));
     }
 
-    async fn an_older_event_changes_nothing(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (_, root) = stage.root("ABC").await;
-        let ada = stage.member("ada@example.com", &root, &["admin"]).await;
-        let database = stage.service.database.write();
-        let now = stage.now();
+    async fn an_older_event_changes_nothing(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (_, root) = fixture.root("ABC").await;
+        let ada = fixture.member("ada@example.com", &root, &["admin"]).await;
+        let database = fixture.service.database.write();
+        let now = fixture.now();
         let hour = Duration::hours(1);
         person::suspend(database, ada.id, true, now + hour).await.unwrap();
         person::suspend(database, ada.id, false, now).await.unwrap();
-        assert!(!stage.allows(&ada, &root, "members.read").await);
+        assert!(!fixture.allows(&ada, &root, "members.read").await);
         // A token says nothing about the suspension, however new it is.
         let later = now + hour * 3;
         person::remember(database, ada.id, "ada@example.com", "Ada L", later).await.unwrap();
         person::suspend(database, ada.id, false, now + hour * 2).await.unwrap();
-        assert!(stage.allows(&ada, &root, "members.read").await);
+        assert!(fixture.allows(&ada, &root, "members.read").await);
     }
 
-    async fn a_removed_account_leaves_no_name_and_no_membership(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC").await;
-        let expired = stage.invite(&owner, &root, "ada@example.com").await;
-        stage.pass(Duration::hours(49));
-        let owner = stage.person(&owner.email);
-        let ada = stage.person("ada@example.com");
-        let id = stage.invite(&owner, &root, "ada@example.com").await;
+    async fn a_removed_account_leaves_no_name_and_no_membership(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let expired = fixture.invite(&owner, &root, "ada@example.com").await;
+        fixture.pass(Duration::hours(49));
+        let owner = fixture.person(&owner.email);
+        let ada = fixture.person("ada@example.com");
+        let id = fixture.invite(&owner, &root, "ada@example.com").await;
         let request = AcceptInvitationRequest { id: id.clone(), ..Default::default() };
         ada.invitations().accept_invitation(request).await.unwrap();
-        stage.forget_account(&ada);
-        set_status(&stage, &ada, UserStatus::Disposed, UserChange::Erased).await;
-        assert!(!stage.allows(&ada, &root, "members.read").await);
-        let known = person::of(stage.service.database.read(), &[ada.id]).await.unwrap();
+        fixture.forget_account(&ada);
+        set_status(&fixture, &ada, UserStatus::Disposed, UserChange::Erased).await;
+        assert!(!fixture.allows(&ada, &root, "members.read").await);
+        let known = person::of(fixture.service.database.read(), &[ada.id]).await.unwrap();
         assert_eq!((&*known[&ada.id].email, &*known[&ada.id].display_name), ("", ""));
         let request = GetInvitationRequest { id };
         let left = owner.invitations().get_invitation(request).await.unwrap().into_inner();
         assert_eq!(left.invitation.unwrap().email, "");
-        let words = invitation_word::Entity::find().all(stage.service.database.read()).await;
+        let words = invitation_word::Entity::find().all(fixture.service.database.read()).await;
         assert_eq!(words.unwrap(), []);
         let request = ReissueInvitationRequest { id: expired, ..Default::default() };
         let refused = owner.invitations().reissue_invitation(request).await;
         assert_eq!(reason(refused), "INVITATION_REVOKED", "nobody knows the address any more");
     }
 
-    async fn invitations_go_to_the_user_who_has_taken_the_address(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC").await;
-        let id = stage.invite(&owner, &root, "new@example.com").await;
-        let ada = stage.person("ada@example.com");
+    async fn invitations_go_to_the_user_who_has_taken_the_address(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let id = fixture.invite(&owner, &root, "new@example.com").await;
+        let ada = fixture.person("ada@example.com");
         let accept = async || {
             let request = AcceptInvitationRequest { id: id.clone(), ..Default::default() };
             ada.invitations().accept_invitation(request).await
         };
         assert_eq!(reason(accept().await), "INVITATION_NOT_FOUND");
-        let invited = stage.person("new@example.com");
+        let invited = fixture.person("new@example.com");
         let event = UserChanged {
             user_id: invited.id.to_string(),
             change: UserChange::Disposed.into(),
             replaced_by_id: ada.id.to_string(),
             ..Default::default()
         };
-        report(&stage, event).await;
+        report(&fixture, event).await;
         accept().await.unwrap();
     }
 }

@@ -10,7 +10,7 @@ pub(crate) fn remind_at(now: Time, expires_at: Time, before: Duration) -> Option
 }
 
 /// Checks how long a link works: one hour to 90 days.
-pub(crate) fn parse_life(life: Duration) -> Result<Duration, Malformed> {
+pub(crate) fn parse_lifetime(life: Duration) -> Result<Duration, Malformed> {
     let fits = Duration::hours(1) <= life && life <= Duration::days(90);
     if fits { Ok(life) } else { Err(Malformed("one hour to 90 days")) }
 }

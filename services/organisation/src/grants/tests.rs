@@ -21,13 +21,13 @@ use std::{
 use api::organisation::v1::{CreateRoleRequest, Membership, SignInFactor, UpdateMembershipRequest};
 use kernel::{Duration, Uuid};
 use prost_types::FieldMask;
-use testkit::{Bench, size};
+use testkit::{TestInfra, size};
 
 use self::{snapshot::Snapshot, steps::Kind};
 use crate::{
     applications::tests::{add_role, create, grant},
     organisations::tests::sign_in::set_factor,
-    testing::{Account, Dice, Stage},
+    testing::{Account, Dice, TestService},
 };
 
 /// The number of steps for each seed.
@@ -68,7 +68,7 @@ async fn t06_t10_random_calls_grant_too_much_to_nobody_and_harm_no_stranger() {
 
 /// Two roots with two schools each, and their people.
 struct World {
-    stage: Stage,
+    fixture: TestService,
     dice: Dice,
     organisations: BTreeMap<Uuid, String>,
     /// The people and the service accounts, with their names.
@@ -80,7 +80,7 @@ struct World {
 impl World {
     async fn create(seed: u64) -> Self {
         let mut world = Self {
-            stage: Stage::of_depth(Bench::postgres().await, 3).await,
+            fixture: TestService::of_depth(TestInfra::postgres().await, 3).await,
             dice: Dice(seed),
             organisations: BTreeMap::new(),
             accounts: BTreeMap::new(),
@@ -93,7 +93,7 @@ impl World {
     }
 
     async fn create_root(&mut self, name: &str) {
-        let (owner, root) = self.stage.root(name).await;
+        let (owner, root) = self.fixture.root(name).await;
         self.join(&format!("{name}-owner"), &owner, name, &root);
         let request = CreateRoleRequest {
             organisation_id: root.clone(),
@@ -104,17 +104,17 @@ impl World {
         };
         owner.roles().create_role(request).await.unwrap();
         let application = create(&owner, &root).await.id;
-        add_role(&self.stage, &application, "chief", false).await;
+        add_role(&self.fixture, &application, "chief", false).await;
         for (letter, colleague) in [("a", "approver"), ("b", "program")] {
             let place = format!("{name}-{letter}");
-            let school = self.stage.organisation(&owner, &place, &root).await;
+            let school = self.fixture.organisation(&owner, &place, &root).await;
             for role in ["admin", colleague, "user"] {
                 let name = format!("{place}-{role}");
                 let (who, role) = match role {
-                    "program" => (self.stage.account(&name, ""), "admin"),
-                    _ => (self.stage.person(&format!("{name}@example.com")), role),
+                    "program" => (self.fixture.account(&name, ""), "admin"),
+                    _ => (self.fixture.person(&format!("{name}@example.com")), role),
                 };
-                self.stage.grant(&who, school.parse().unwrap(), &[role]).await;
+                self.fixture.grant(&who, school.parse().unwrap(), &[role]).await;
                 self.join(&name, &who, &place, &school);
                 if role == "user" {
                     self.make_chief(&owner, &application, &school, &who).await;
@@ -133,7 +133,7 @@ impl World {
         let membership = Membership {
             organisation_id: school.to_owned(),
             user_id: who.id.to_string(),
-            expires_at: Some(api::timestamp(self.stage.now() + Duration::days(5))),
+            expires_at: Some(api::timestamp(self.fixture.now() + Duration::days(5))),
             ..Default::default()
         };
         let request = UpdateMembershipRequest {
@@ -153,7 +153,7 @@ impl World {
 
     /// Returns an account with a new token.
     fn account(&self, id: Uuid) -> Account {
-        self.stage.renew(&self.accounts[&id].1)
+        self.fixture.renew(&self.accounts[&id].1)
     }
 
     fn is_person(&self, id: Uuid) -> bool {

@@ -1,7 +1,7 @@
 use std::sync::Arc;
 
 use sea_orm::{DbErr, QuerySelect as _, entity::prelude::*};
-use service::Chore;
+use service::PeriodicJob;
 
 use crate::{
     Organisations,
@@ -12,7 +12,7 @@ use crate::{
 const BATCH: u64 = 5;
 
 /// Returns the hourly work that deletes imports after their time, with the names and addresses in their rows.
-pub(crate) fn chore(service: Organisations) -> Chore {
+pub(crate) fn job(service: Organisations) -> PeriodicJob {
     Arc::new(move || {
         let service = service.clone();
         Box::pin(async move { expire(&service).await })

@@ -7,7 +7,7 @@ use api::organisation::v1::{
 };
 use kernel::Duration;
 use sea_orm::{EntityTrait as _, PaginatorTrait as _};
-use testkit::{Bench, eventually};
+use testkit::{TestInfra, eventually};
 use tonic::Status;
 use tonic_types::StatusExt as _;
 
@@ -15,7 +15,7 @@ use super::run::{Batch, call_of_inviter, claim, run};
 use crate::{
     entity::{invitation, invitation_import, invitation_import_row, person},
     invitations::settlement,
-    testing::{Account, Stage, reason, violations},
+    testing::{Account, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -73,8 +73,8 @@ fn people(count: usize) -> String {
     format!("email\n{rows}")
 }
 
-async fn invitations(stage: &Stage) -> u64 {
-    invitation::Entity::find().count(stage.service.database.read()).await.unwrap()
+async fn invitations(fixture: &TestService) -> u64 {
+    invitation::Entity::find().count(fixture.service.database.read()).await.unwrap()
 }
 
 async fn rows(who: &Account, id: &str, states: &[RowState]) -> Vec<InvitationImportRow> {
@@ -85,11 +85,11 @@ async fn rows(who: &Account, id: &str, states: &[RowState]) -> Vec<InvitationImp
     answer.unwrap().into_inner().rows
 }
 
-async fn a_file_is_checked_first_and_then_its_people_are_invited(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let received = stage.listen();
-    stage.invite(&owner, &root, "exists@example.com").await;
+async fn a_file_is_checked_first_and_then_its_people_are_invited(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let received = fixture.listen();
+    fixture.invite(&owner, &root, "exists@example.com").await;
     // As Excel saves it in Germany: semicolons, and Windows-1252.
     let file = b"E-Mail;Vorname;Rolle;Alter\r\n\
         ada@example.com;Zo\xeb;;36\r\n\
@@ -103,7 +103,7 @@ async fn a_file_is_checked_first_and_then_its_people_are_invited(bench: Bench) {
     let import = wait(&owner, &import.id, State::Ready).await;
     let counts = (import.invitable_rows, import.existing_rows, import.refused_rows);
     assert_eq!((counts, import.ignored_columns), ((2, 1, 4), vec!["Alter".to_owned()]));
-    assert_eq!(invitations(&stage).await, 1, "nobody is invited yet");
+    assert_eq!(invitations(&fixture).await, 1, "nobody is invited yet");
     let refused = rows(&owner, &import.id, &[RowState::Refused, RowState::Differing]).await;
     let refused: Vec<_> =
         refused.iter().map(|row| (row.line, &*row.reason, &*row.column, &*row.email)).collect();
@@ -124,17 +124,17 @@ async fn a_file_is_checked_first_and_then_its_people_are_invited(bench: Bench) {
     assert_eq!((import.invited_rows, import.invitable_rows), (2, 0));
     let invited = rows(&owner, &import.id, &[RowState::Invited]).await;
     assert_eq!((invited.len(), &*invited[0].display_name), (2, "Zoë"));
-    stage.wait_for_relay().await;
+    fixture.wait_for_relay().await;
     for row in invited {
         let events = received.events("organisation.invitation.created.v1", &row.invitation_id);
         assert_eq!(events.len(), 1);
-        assert_eq!(stage.history("invitations.import", &row.invitation_id).await, 1);
+        assert_eq!(fixture.history("invitations.import", &row.invitation_id).await, 1);
     }
     assert_eq!(reason(start(&owner, &import.id).await), "INVITATION_IMPORT_NOT_READY");
 }
 
-async fn stored(stage: &Stage) -> invitation_import::Model {
-    let import = invitation_import::Entity::find().one(stage.service.database.read()).await;
+async fn stored(fixture: &TestService) -> invitation_import::Model {
+    let import = invitation_import::Entity::find().one(fixture.service.database.read()).await;
     import.unwrap().unwrap()
 }
 
@@ -142,93 +142,97 @@ async fn stored(stage: &Stage) -> invitation_import::Model {
 ///
 /// The service is stopped, because its timers could be faster than the test.
 async fn first_batch(
-    stage: &mut Stage,
+    fixture: &mut TestService,
     inviter: &Account,
     organisation: &str,
     count: usize,
 ) -> (invitation_import::Model, Batch) {
     let import = upload(inviter, organisation, people(count)).await.unwrap();
     wait(inviter, &import.id, State::Ready).await;
-    stage.halt().await;
-    let call = call_of_inviter(&stage.service, &stored(stage).await).await.unwrap().unwrap();
+    fixture.halt().await;
+    let call = call_of_inviter(&fixture.service, &stored(fixture).await).await.unwrap().unwrap();
     let request = StartInvitationImportRequest { id: import.id, ..Default::default() };
-    super::start::start(&stage.service, &call, request).await.unwrap();
-    let claimed = claim(&stage.service).await.unwrap().unwrap();
-    let batch = Batch::prepare(&stage.service, &claimed, call).await.unwrap();
+    super::start::start(&fixture.service, &call, request).await.unwrap();
+    let claimed = claim(&fixture.service).await.unwrap().unwrap();
+    let batch = Batch::prepare(&fixture.service, &claimed, call).await.unwrap();
     (claimed, batch)
 }
 
-async fn a_batch_that_was_interrupted_is_repeated_and_invites_everybody_once(bench: Bench) {
-    let mut stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let (claimed, late) = first_batch(&mut stage, &owner, &root, 150).await;
-    assert!(claim(&stage.service).await.unwrap().is_none(), "the batch has been claimed");
+async fn a_batch_that_was_interrupted_is_repeated_and_invites_everybody_once(
+    test_infra: TestInfra,
+) {
+    let mut fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let (claimed, late) = first_batch(&mut fixture, &owner, &root, 150).await;
+    assert!(claim(&fixture.service).await.unwrap().is_none(), "the batch has been claimed");
 
-    stage.restart_after(Duration::seconds(60)).await;
-    let owner = stage.person(&owner.email);
+    fixture.restart_after(Duration::seconds(60)).await;
+    let owner = fixture.person(&owner.email);
     let import = wait(&owner, &claimed.id.to_string(), State::Finished).await;
-    assert_eq!((import.invited_rows, invitations(&stage).await), (150, 150));
+    assert_eq!((import.invited_rows, invitations(&fixture).await), (150, 150));
     // The first instance was only slow.
-    late.store(&stage.service, &claimed).await.unwrap();
+    late.store(&fixture.service, &claimed).await.unwrap();
     assert_eq!(get(&owner, &import.id).await.unwrap(), import);
 }
 
-async fn a_batch_is_dropped_if_another_person_has_started_the_import_again(bench: Bench) {
-    let mut stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
-    let (claimed, late) = first_batch(&mut stage, &admin, &root, 3).await;
+async fn a_batch_is_dropped_if_another_person_has_started_the_import_again(test_infra: TestInfra) {
+    let mut fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
+    let (claimed, late) = first_batch(&mut fixture, &admin, &root, 3).await;
     let by_owner = invitation_import::Model { inviter_id: owner.id, ..claimed.clone() };
-    let call = call_of_inviter(&stage.service, &by_owner).await.unwrap().unwrap();
+    let call = call_of_inviter(&fixture.service, &by_owner).await.unwrap().unwrap();
     let id = claimed.id.to_string();
     let request = StopInvitationImportRequest { id: id.clone(), ..Default::default() };
-    super::stop::stop(&stage.service, &call, request).await.unwrap();
+    super::stop::stop(&fixture.service, &call, request).await.unwrap();
     let request = StartInvitationImportRequest { id, ..Default::default() };
-    super::start::start(&stage.service, &call, request).await.unwrap();
-    late.store(&stage.service, &claimed).await.unwrap();
-    assert_eq!((stored(&stage).await.inviter_id, invitations(&stage).await), (owner.id, 0));
+    super::start::start(&fixture.service, &call, request).await.unwrap();
+    late.store(&fixture.service, &claimed).await.unwrap();
+    assert_eq!((stored(&fixture).await.inviter_id, invitations(&fixture).await), (owner.id, 0));
 }
 
-async fn a_batch_is_dropped_if_its_inviter_has_lost_the_right(bench: Bench) {
-    let mut stage = Stage::set(bench).await;
-    let (_, root) = stage.root("ABC").await;
-    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
-    let (claimed, batch) = first_batch(&mut stage, &admin, &root, 3).await;
-    let database = stage.service.database.write();
-    person::suspend(database, admin.id, true, stage.now()).await.unwrap();
-    batch.store(&stage.service, &claimed).await.unwrap();
-    let import = stored(&stage).await;
+async fn a_batch_is_dropped_if_its_inviter_has_lost_the_right(test_infra: TestInfra) {
+    let mut fixture = TestService::set(test_infra).await;
+    let (_, root) = fixture.root("ABC").await;
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
+    let (claimed, batch) = first_batch(&mut fixture, &admin, &root, 3).await;
+    let database = fixture.service.database.write();
+    person::suspend(database, admin.id, true, fixture.now()).await.unwrap();
+    batch.store(&fixture.service, &claimed).await.unwrap();
+    let import = stored(&fixture).await;
     assert_eq!(import.state, invitation_import::State::Stopped);
     assert_eq!((&*import.stop_reason, import.invitable_rows), ("PERMISSION_MISSING", 3));
-    assert_eq!(invitations(&stage).await, 0);
+    assert_eq!(invitations(&fixture).await, 0);
 }
 
-async fn many_instances_invite_everybody_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let _another = stage.start_another().await;
+async fn many_instances_invite_everybody_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let _another = fixture.start_another().await;
     let import = upload(&owner, &root, people(450)).await.unwrap();
     wait(&owner, &import.id, State::Ready).await;
     start(&owner, &import.id).await.unwrap();
     let runs = testkit::race(20, |_| {
-        let service = stage.service.clone();
+        let service = fixture.service.clone();
         async move { run(&service).await.map(|_| ()) }
     });
     assert!(runs.await.into_iter().all(|run| run.is_ok()));
     let import = wait(&owner, &import.id, State::Finished).await;
     assert_eq!((import.invited_rows, import.existing_rows), (450, 0));
-    assert_eq!(invitations(&stage).await, 450);
+    assert_eq!(invitations(&fixture).await, 450);
 }
 
-async fn limited(mut bench: Bench) -> Stage {
-    Arc::make_mut(&mut bench.infra.settings).invitations_per_inviter_hour = 120;
-    Stage::set(bench).await
+async fn limited(mut test_infra: TestInfra) -> TestService {
+    Arc::make_mut(&mut test_infra.infra.settings).invitations_per_inviter_hour = 120;
+    TestService::set(test_infra).await
 }
 
-async fn an_import_waits_at_a_limit_and_stops_when_its_inviter_loses_the_right(bench: Bench) {
-    let stage = limited(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
+async fn an_import_waits_at_a_limit_and_stops_when_its_inviter_loses_the_right(
+    test_infra: TestInfra,
+) {
+    let fixture = limited(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
     let import = upload(&admin, &root, people(150)).await.unwrap();
     wait(&admin, &import.id, State::Ready).await;
     start(&admin, &import.id).await.unwrap();
@@ -244,18 +248,18 @@ async fn an_import_waits_at_a_limit_and_stops_when_its_inviter_loses_the_right(b
         ..Default::default()
     };
     owner.memberships().remove_membership(request).await.unwrap();
-    stage.pass(Duration::hours(1));
-    let owner = stage.person(&owner.email);
+    fixture.pass(Duration::hours(1));
+    let owner = fixture.person(&owner.email);
     let import = wait(&owner, &import.id, State::Stopped).await;
     assert_eq!((&*import.stop_reason, import.invited_rows), ("PERMISSION_MISSING", 120));
-    assert_eq!(invitations(&stage).await, 120);
-    assert_eq!(stage.history("invitation_imports.stop", &import.id).await, 1);
+    assert_eq!(invitations(&fixture).await, 120);
+    assert_eq!(fixture.history("invitation_imports.stop", &import.id).await, 1);
 }
 
-async fn a_stopped_import_goes_on_in_the_name_of_another_person(bench: Bench) {
-    let stage = limited(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
+async fn a_stopped_import_goes_on_in_the_name_of_another_person(test_infra: TestInfra) {
+    let fixture = limited(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
     let import = upload(&admin, &root, people(150)).await.unwrap();
     wait(&admin, &import.id, State::Ready).await;
     start(&admin, &import.id).await.unwrap();
@@ -273,9 +277,9 @@ async fn a_stopped_import_goes_on_in_the_name_of_another_person(bench: Bench) {
     assert_eq!((import.invited_rows, import.inviter_id), (150, owner.id.to_string()));
 }
 
-async fn files_that_cannot_be_imported_are_refused_with_the_problem(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
+async fn files_that_cannot_be_imported_are_refused_with_the_problem(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
     for (file, problem) in [
         (String::new(), "empty"),
         ("email\n".to_owned(), "empty"),
@@ -292,9 +296,9 @@ async fn files_that_cannot_be_imported_are_refused_with_the_problem(bench: Bench
     assert_eq!(import.unchecked_rows, 10_000);
 }
 
-async fn the_values_for_empty_fields_have_the_limits_of_an_invitation(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
+async fn the_values_for_empty_fields_have_the_limits_of_an_invitation(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
     let defaults = Invitation {
         roles: vec!["user".to_owned(), "r".repeat(65)],
         personal_message: "x".repeat(1_001),
@@ -310,15 +314,15 @@ async fn the_values_for_empty_fields_have_the_limits_of_an_invitation(bench: Ben
     assert_eq!(violations(refused), ["defaults.roles[1]", "defaults.personal_message"]);
 }
 
-async fn an_erased_person_is_forgotten_in_all_files(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
+async fn an_erased_person_is_forgotten_in_all_files(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
     let file = "email,name\nAda@example.com,Ada\neve@example.com,Eve\n";
     let first = upload(&owner, &root, file).await.unwrap();
     wait(&owner, &first.id, State::Ready).await;
     start(&owner, &first.id).await.unwrap();
     wait(&owner, &first.id, State::Finished).await;
-    let ada = stage.person("ada@example.com");
+    let ada = fixture.person("ada@example.com");
     let invited = rows(&owner, &first.id, &[RowState::Invited]).await;
     let id = invited[0].invitation_id.clone();
     let request = AcceptInvitationRequest { id, ..Default::default() };
@@ -327,7 +331,7 @@ async fn an_erased_person_is_forgotten_in_all_files(bench: Bench) {
     let second = upload(&owner, &root, file).await.unwrap();
     wait(&owner, &second.id, State::Finished).await;
 
-    let tx = stage.service.database.begin().await.unwrap();
+    let tx = fixture.service.database.begin().await.unwrap();
     settlement::forget_invitee(&tx, ada.id).await.unwrap();
     tx.commit().await.unwrap();
     for import in [first, second] {
@@ -337,10 +341,10 @@ async fn an_erased_person_is_forgotten_in_all_files(bench: Bench) {
     }
 }
 
-async fn only_inviters_see_an_import_and_it_is_deleted_after_thirty_days(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let approver = stage.member("approver@example.com", &root, &["approver"]).await;
+async fn only_inviters_see_an_import_and_it_is_deleted_after_thirty_days(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let approver = fixture.member("approver@example.com", &root, &["approver"]).await;
     assert_eq!(reason(upload(&approver, &root, people(1)).await), "PERMISSION_MISSING");
     let import = upload(&owner, &root, people(3)).await.unwrap();
     assert_eq!(reason(get(&approver, &import.id).await), "INVITATION_IMPORT_NOT_FOUND");
@@ -348,17 +352,17 @@ async fn only_inviters_see_an_import_and_it_is_deleted_after_thirty_days(bench: 
     let request = DeleteInvitationImportRequest { id: kept.id.clone(), ..Default::default() };
     owner.invitation_imports().delete_invitation_import(request).await.unwrap();
 
-    stage.pass(Duration::days(30) - Duration::minutes(1));
-    super::expire::expire(&stage.service).await.unwrap();
-    let owner = stage.person(&owner.email);
+    fixture.pass(Duration::days(30) - Duration::minutes(1));
+    super::expire::expire(&fixture.service).await.unwrap();
+    let owner = fixture.person(&owner.email);
     assert_eq!(get(&owner, &import.id).await.unwrap().id, import.id);
     let request =
         ListInvitationImportsRequest { organisation_id: root.clone(), ..Default::default() };
     let listed = owner.invitation_imports().list_invitation_imports(request).await.unwrap();
     assert_eq!(listed.into_inner().invitation_imports.len(), 1);
-    stage.pass(Duration::minutes(1));
-    super::expire::expire(&stage.service).await.unwrap();
+    fixture.pass(Duration::minutes(1));
+    super::expire::expire(&fixture.service).await.unwrap();
     assert_eq!(reason(get(&owner, &import.id).await), "INVITATION_IMPORT_NOT_FOUND");
-    let left = invitation_import_row::Entity::find().count(stage.service.database.read()).await;
+    let left = invitation_import_row::Entity::find().count(fixture.service.database.read()).await;
     assert_eq!(left.unwrap(), 0);
 }

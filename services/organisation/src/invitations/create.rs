@@ -7,7 +7,7 @@ use api::{
 };
 use futures::future::join_all;
 use prost::Message as _;
-use service::batch::{Batched, in_half_the_time};
+use service::batch::{Batched, with_half_deadline};
 use tokio::sync::OnceCell;
 
 use super::{
@@ -89,7 +89,7 @@ impl Batched for Creation {
     type Context = Organisations;
     type Answer = Outcome;
 
-    async fn alone(self, service: &Organisations) -> Outcome {
+    async fn run_one(self, service: &Organisations) -> Outcome {
         let draft = self.read(service, &mut Destinations::default()).await?;
         service.require_within_limits(&self.call, self.count(service, &draft).await).await?;
         let account = draft.create_account(service).await?;
@@ -100,13 +100,13 @@ impl Batched for Creation {
         change.commit(CreateInvitationResponse { invitation: Some(invitation) }).await
     }
 
-    async fn together(
+    async fn run_batch(
         creations: Vec<Self>,
         service: &Organisations,
     ) -> anyhow::Result<Vec<Option<Outcome>>> {
         let mut outcomes: Vec<_> = creations.iter().map(|_| None).collect();
         let mut drafts = Vec::new();
-        for (index, draft) in in_half_the_time(read_all(service, &creations)).await? {
+        for (index, draft) in with_half_deadline(read_all(service, &creations)).await? {
             match draft {
                 Ok(draft) => drafts.push((index, draft)),
                 Err(error) => outcomes[index] = Some(Err(error)),
@@ -122,7 +122,7 @@ impl Batched for Creation {
         }
         let (indices, drafts): (Vec<_>, Vec<_>) = drafts.into_iter().unzip();
         let calls: Vec<_> = indices.iter().map(|index| &*creations[*index].call).collect();
-        let accounts = in_half_the_time(Draft::create_accounts(service, drafts.iter())).await?;
+        let accounts = with_half_deadline(Draft::create_accounts(service, drafts.iter())).await?;
         let stored = store_all(service, &calls, drafts, accounts.map_err(for_log)?).await;
         for (index, outcome) in indices.into_iter().zip(stored.map_err(for_log)?) {
             outcomes[index] = outcome;
@@ -180,7 +180,7 @@ async fn store_all(
         answers.extend(key.zip(outcome.as_ref().ok()).map(|(key, it)| (key, it.encode_to_vec())));
         outcomes.push((outcome.is_ok() || key.is_none()).then_some(outcome));
     }
-    db::request::insert_answered(&change, answers, change.now).await?;
+    db::idempotency::insert_answered(&change, answers, change.now).await?;
     // A commit without an answer may have succeeded, so its calls do not run again.
     if let Err(error) = change.commit_as_usher().await {
         return Ok(outcomes.iter().map(|_| Some(Err(error.clone().into()))).collect());

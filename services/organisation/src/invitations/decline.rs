@@ -55,11 +55,11 @@ pub(crate) async fn decline(
 mod tests {
     use api::organisation::v1::InvitationState;
     use kernel::Duration;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use crate::{
         invitations::tests::{EventCounter, accept, decline, invite, revoke},
-        testing::{Stage, reason},
+        testing::{TestService, reason},
     };
 
     testkit::on_both_databases!(
@@ -67,35 +67,35 @@ mod tests {
         only_the_invitee_can_decline_and_only_a_pending_invitation,
     );
 
-    async fn declining_twice_has_the_effect_of_once(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
+    async fn declining_twice_has_the_effect_of_once(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
         let id = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap().id;
-        let ada = stage.person("ada@example.com");
-        let events = EventCounter::listen(&stage);
+        let ada = fixture.person("ada@example.com");
+        let events = EventCounter::listen(&fixture);
         for _ in 0..2 {
             let declined = decline(&ada, &id).await.unwrap();
             assert_eq!(declined.state(), InvitationState::Declined);
             assert!(declined.deleted_at.is_some());
         }
-        assert_eq!(events.count(&stage, "organisation.invitation.settled.v1").await, 1);
+        assert_eq!(events.count(&fixture, "organisation.invitation.settled.v1").await, 1);
         assert_eq!(reason(accept(&ada, &id).await), "INVITATION_DECLINED");
         assert_eq!(reason(revoke(&owner, &id).await), "INVITATION_DECLINED");
         // The address is free for another invitation.
         invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
     }
 
-    async fn only_the_invitee_can_decline_and_only_a_pending_invitation(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
+    async fn only_the_invitee_can_decline_and_only_a_pending_invitation(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
         let id = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap().id;
-        let (ada, eve) = (stage.person("ada@example.com"), stage.person("eve@example.com"));
+        let (ada, eve) = (fixture.person("ada@example.com"), fixture.person("eve@example.com"));
         assert_eq!(reason(decline(&owner, &id).await), "INVITEE_REQUIRED");
         assert_eq!(reason(decline(&eve, &id).await), "INVITATION_NOT_FOUND");
         let unknown = "00000000-0000-7000-8000-000000000000";
         assert_eq!(reason(decline(&eve, unknown).await), "INVITATION_NOT_FOUND");
-        stage.pass(Duration::hours(48));
-        let ada = stage.person(&ada.email);
+        fixture.pass(Duration::hours(48));
+        let ada = fixture.person(&ada.email);
         assert_eq!(reason(decline(&ada, &id).await), "INVITATION_EXPIRED");
     }
 }

@@ -42,38 +42,38 @@ pub(crate) async fn decline_link(
 mod tests {
     use api::organisation::v1::{GetInvitationMailRequest, InvitationState};
     use kernel::Duration;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
     use crate::{
         invitations::tests::{get, invite, reissue},
-        testing::{Stage, reason},
+        testing::{TestService, reason},
     };
 
     testkit::on_both_databases!(the_holder_of_a_link_can_decline_without_an_account);
 
     /// Returns the token at the end of the link in the newest mail.
-    async fn token(stage: &Stage, id: &str, issue: i32) -> String {
-        let mailer = stage.account("mailer", "invitations.mail");
+    async fn token(fixture: &TestService, id: &str, issue: i32) -> String {
+        let mailer = fixture.account("mailer", "invitations.mail");
         let request =
             GetInvitationMailRequest { invitation_id: id.to_owned(), issue, ..Default::default() };
         let mail = mailer.invitations().get_invitation_mail(request).await.unwrap().into_inner();
         mail.link.rsplit('/').next().unwrap().to_owned()
     }
 
-    async fn the_holder_of_a_link_can_decline_without_an_account(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
+    async fn the_holder_of_a_link_can_decline_without_an_account(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
         let id = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap().id;
         let late = invite(&owner, &root, "eve@example.com", &["user"]).await.unwrap().id;
-        let (link, late) = (token(&stage, &id, 1).await, token(&stage, &late, 1).await);
+        let (link, late) = (token(&fixture, &id, 1).await, token(&fixture, &late, 1).await);
         let decline = async |link_token: &str| {
             let request = DeclineInvitationLinkRequest { link_token: link_token.to_owned() };
-            stage.anybody().decline_invitation_link(request).await
+            fixture.anybody().decline_invitation_link(request).await
         };
         assert_eq!(reason(decline("nonsense").await), "LINK_INVALID");
         let again = invite(&owner, &root, "joe@example.com", &["user"]).await.unwrap().id;
-        let replaced = token(&stage, &again, 1).await;
+        let replaced = token(&fixture, &again, 1).await;
         reissue(&owner, &again).await.unwrap();
         assert_eq!(reason(decline(&replaced).await), "LINK_INVALID");
         assert_eq!(get(&owner, &again).await.state(), InvitationState::Pending);
@@ -81,8 +81,8 @@ mod tests {
             decline(&link).await.unwrap();
             assert_eq!(get(&owner, &id).await.state(), InvitationState::Declined);
         }
-        assert_eq!(stage.history("invitations.decline", &id).await, 1);
-        stage.pass(Duration::hours(48));
+        assert_eq!(fixture.history("invitations.decline", &id).await, 1);
+        fixture.pass(Duration::hours(48));
         assert_eq!(reason(decline(&late).await), "INVITATION_EXPIRED");
     }
 }

@@ -18,7 +18,7 @@ use crate::{
     Organisations,
     call::Call,
     domain::{
-        invitation::parse_life,
+        invitation::parse_lifetime,
         invitation_policy::InvitationPolicy,
         permission::Permission,
         rights::{Giver, Rights},
@@ -393,5 +393,5 @@ fn parse_invitation(
 fn read_link_life(life: prost_types::Duration) -> Result<Duration, Malformed> {
     let nanos = u32::try_from(life.nanos).ok();
     let life = nanos.and_then(|nanos| Duration::new(life.seconds, nanos / 1_000 * 1_000));
-    parse_life(life.unwrap_or_default())
+    parse_lifetime(life.unwrap_or_default())
 }

@@ -38,10 +38,10 @@ mod tests {
     use api::organisation::v1::{GetInvitationRequest, InvitationSettled, InvitationState};
     use kernel::Duration;
     use prost::Message as _;
-    use testkit::{Bench, eventually};
+    use testkit::{TestInfra, eventually};
 
     use super::*;
-    use crate::testing::{Account, ReceivedEvents, Stage};
+    use crate::testing::{Account, ReceivedEvents, TestService};
 
     testkit::on_both_databases!(
         many_instances_expire_each_invitation_once,
@@ -61,66 +61,68 @@ mod tests {
         events.iter().map(|it| InvitationSettled::decode(&**it).unwrap().state).collect()
     }
 
-    async fn many_instances_expire_each_invitation_once(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC").await;
-        let (received, _another) = (stage.listen(), stage.start_another().await);
+    async fn many_instances_expire_each_invitation_once(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let (received, _another) = (fixture.listen(), fixture.start_another().await);
         let mut ids = Vec::new();
         for number in 0..5 {
-            ids.push(stage.invite(&owner, &root, &format!("{number}@example.com")).await);
+            ids.push(fixture.invite(&owner, &root, &format!("{number}@example.com")).await);
         }
-        stage.pass(Duration::hours(48));
-        let owner = stage.person(&owner.email);
+        fixture.pass(Duration::hours(48));
+        let owner = fixture.person(&owner.email);
         // This does not depend on the state in the database.
         assert_eq!(state(&owner, &ids[0]).await, InvitationState::Expired);
         let runs = testkit::race(50, |_| {
-            let service = stage.service.clone();
+            let service = fixture.service.clone();
             async move { expire(&service).await.map(|_| ()) }
         });
         assert!(runs.await.into_iter().all(|run| run.is_ok()));
         for id in &ids {
             eventually("the audit record exists", async || {
-                (stage.history("invitations.expire", id).await > 0).then_some(())
+                (fixture.history("invitations.expire", id).await > 0).then_some(())
             })
             .await;
         }
-        stage.wait_for_relay().await;
+        fixture.wait_for_relay().await;
         for id in &ids {
-            assert_eq!(stage.history("invitations.expire", id).await, 1);
+            assert_eq!(fixture.history("invitations.expire", id).await, 1);
             assert_eq!(settled_states(&received, id), ["expired"]);
             assert_eq!(state(&owner, id).await, InvitationState::Expired);
         }
     }
 
-    async fn an_invitation_that_expires_during_a_restart_is_marked_afterwards(bench: Bench) {
-        let mut stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC").await;
-        let received = stage.listen();
-        let id = stage.invite(&owner, &root, "ada@example.com").await;
-        stage.restart_after(Duration::hours(48)).await;
+    async fn an_invitation_that_expires_during_a_restart_is_marked_afterwards(
+        test_infra: TestInfra,
+    ) {
+        let mut fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let received = fixture.listen();
+        let id = fixture.invite(&owner, &root, "ada@example.com").await;
+        fixture.restart_after(Duration::hours(48)).await;
         eventually("the event arrives", async || {
             (settled_states(&received, &id) == ["expired"]).then_some(())
         })
         .await;
-        assert_eq!(stage.history("invitations.expire", &id).await, 1);
+        assert_eq!(fixture.history("invitations.expire", &id).await, 1);
     }
 
-    async fn an_address_can_be_invited_again_at_the_moment_of_expiry(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (mut owner, root) = stage.root("ABC").await;
-        let received = stage.listen();
+    async fn an_address_can_be_invited_again_at_the_moment_of_expiry(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (mut owner, root) = fixture.root("ABC").await;
+        let received = fixture.listen();
         for _ in 0..5 {
-            let id = stage.invite(&owner, &root, "ada@example.com").await;
-            stage.pass(Duration::hours(48));
-            owner = stage.person(&owner.email);
+            let id = fixture.invite(&owner, &root, "ada@example.com").await;
+            fixture.pass(Duration::hours(48));
+            owner = fixture.person(&owner.email);
             // Either the timer or the next invitation marks it as expired.
-            let again = stage.invite(&owner, &root, "ada@example.com").await;
+            let again = fixture.invite(&owner, &root, "ada@example.com").await;
             assert_ne!(id, again);
-            stage.wait_for_relay().await;
+            fixture.wait_for_relay().await;
             assert_eq!(settled_states(&received, &id), ["expired"]);
-            assert_eq!(stage.history("invitations.expire", &id).await, 1);
-            stage.pass(Duration::hours(48));
-            owner = stage.person(&owner.email);
+            assert_eq!(fixture.history("invitations.expire", &id).await, 1);
+            fixture.pass(Duration::hours(48));
+            owner = fixture.person(&owner.email);
         }
     }
 }

@@ -69,12 +69,12 @@ impl Names {
 #[cfg(test)]
 mod tests {
     use api::organisation::v1::ListInvitationsRequest;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
     use crate::{
         invitations::tests::{application, invite, invite_with, reissue, revoke, update},
-        testing::{Account, Stage},
+        testing::{Account, TestService},
     };
 
     testkit::on_both_databases!(
@@ -82,25 +82,25 @@ mod tests {
         an_invitation_says_who_may_reissue_and_change_it,
     );
 
-    async fn an_invitation_names_its_inviter_and_its_application(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let shop = application(&stage, &root, "Shop", false).await;
+    async fn an_invitation_names_its_inviter_and_its_application(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let shop = application(&fixture, &root, "Shop", false).await;
         let created = invite_with(&owner, &root, "ada@example.com", |request| {
             request.application_id = shop;
         });
         let request = GetInvitationRequest { id: created.await.unwrap().id };
         let read = owner.invitations().get_invitation(request).await.unwrap().into_inner();
         let read = read.invitation.unwrap();
-        let inviter = person::of(stage.service.database.read(), &[owner.id]).await.unwrap();
+        let inviter = person::of(fixture.service.database.read(), &[owner.id]).await.unwrap();
         assert_eq!(read.inviter_display_name, inviter[&owner.id].display_name);
         assert_eq!(read.application_display_name, "Shop");
     }
 
-    async fn an_invitation_says_who_may_reissue_and_change_it(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let admin = stage.member("admin@example.com", &root, &["admin"]).await;
+    async fn an_invitation_says_who_may_reissue_and_change_it(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
         let as_user = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap().id;
         let as_owner = invite(&owner, &root, "grace@example.com", &["owner"]).await.unwrap().id;
         // The answer, the list and the calls themselves must agree.
@@ -123,8 +123,8 @@ mod tests {
         assert_eq!(allowed(&owner, &as_owner).await, [true, true]);
         revoke(&owner, &as_owner).await.unwrap();
         assert_eq!(allowed(&owner, &as_owner).await, [false, false]);
-        stage.pass(stage.service.link_life);
-        let admin = stage.person(&admin.email);
+        fixture.pass(fixture.service.link_life);
+        let admin = fixture.person(&admin.email);
         assert_eq!(allowed(&admin, &as_user).await, [false, true], "it has expired");
     }
 }

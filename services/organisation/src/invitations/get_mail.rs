@@ -113,12 +113,12 @@ async fn find_all(
 #[cfg(test)]
 mod tests {
     use kernel::Duration;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
     use crate::{
         invitations::tests::{application, invite_with},
-        testing::Stage,
+        testing::TestService,
     };
 
     testkit::on_both_databases!(
@@ -126,22 +126,22 @@ mod tests {
         each_mail_of_a_batch_is_the_same_as_alone
     );
 
-    async fn each_mail_of_a_batch_is_the_same_as_alone(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let child = stage.organisation(&owner, "Child", &root).await;
-        let admin = stage.member("grace@example.com", &child, &["admin"]).await;
-        let shop = application(&stage, &root, "Shop", false).await;
+    async fn each_mail_of_a_batch_is_the_same_as_alone(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let child = fixture.organisation(&owner, "Child", &root).await;
+        let admin = fixture.member("grace@example.com", &child, &["admin"]).await;
+        let shop = application(&fixture, &root, "Shop", false).await;
         let ada =
             invite_with(&owner, &root, "ada@example.com", |it| it.application_id = shop).await;
-        let eve = stage.invite(&admin, &child, "eve@example.com").await;
+        let eve = fixture.invite(&admin, &child, "eve@example.com").await;
         let mails = [("no id", 1), (&eve, 1), (&root, 1), (&ada.unwrap().id, 1), (&eve, 2)];
         let requests = mails.map(|(id, issue)| GetInvitationMailRequest {
             invitation_id: id.to_owned(),
             issue,
             expired: false,
         });
-        let mut mailer = stage.account("mailer", "invitations.mail").invitations();
+        let mut mailer = fixture.account("mailer", "invitations.mail").invitations();
         let request = BatchGetInvitationMailsRequest { requests: requests.to_vec() };
         let mut together =
             mailer.batch_get_invitation_mails(request).await.unwrap().into_inner().responses;
@@ -152,13 +152,13 @@ mod tests {
         }
     }
 
-    async fn the_mail_about_an_expired_invitation_has_no_link(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let child = stage.organisation(&owner, "Child", &root).await;
-        let id = stage.invite(&owner, &child, "ada@example.com").await;
+    async fn the_mail_about_an_expired_invitation_has_no_link(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let child = fixture.organisation(&owner, "Child", &root).await;
+        let id = fixture.invite(&owner, &child, "ada@example.com").await;
         let ask = async |issue, expired| {
-            let mailer = stage.account("mailer", "invitations.mail");
+            let mailer = fixture.account("mailer", "invitations.mail");
             let request = GetInvitationMailRequest { invitation_id: id.clone(), issue, expired };
             mailer.invitations().get_invitation_mail(request).await.unwrap().into_inner()
         };
@@ -167,7 +167,7 @@ mod tests {
         assert_eq!(invites.organisation_path, [root, child]);
         assert!(ask(1, true).await.superseded, "it waits");
 
-        stage.pass(Duration::hours(48));
+        fixture.pass(Duration::hours(48));
         assert!(ask(1, false).await.superseded);
         assert!(ask(2, true).await.superseded, "another issue");
         let tells = ask(1, true).await;

@@ -72,11 +72,11 @@ mod tests {
     };
     use kernel::{Duration, Sealed};
     use prost_types::FieldMask;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use crate::{
         invitations::tests::{accept, application, decline, invite, invite_with, reissue, revoke},
-        testing::{Account, Stage, reason},
+        testing::{Account, TestService, reason},
     };
 
     testkit::on_both_databases!(
@@ -86,9 +86,9 @@ mod tests {
         an_old_link_tells_nothing_about_the_offer,
     );
 
-    fn link(stage: &Stage, invitation: &Invitation) -> String {
+    fn link(fixture: &TestService, invitation: &Invitation) -> String {
         let id = invitation.id.parse().unwrap();
-        stage.service.link_key.seal(Sealed { id, generation: invitation.issue })
+        fixture.service.link_key.seal(Sealed { id, generation: invitation.issue })
     }
 
     async fn inspect(
@@ -99,16 +99,16 @@ mod tests {
         Ok(who.invitations().inspect_invitation_link(request).await?.into_inner())
     }
 
-    async fn a_link_shows_the_inviter_organisation_and_application(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let shop = application(&stage, &root, "Shop", false).await;
+    async fn a_link_shows_the_inviter_organisation_and_application(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let shop = application(&fixture, &root, "Shop", false).await;
         let invitation = invite_with(&owner, &root, "ada@example.com", |request| {
             request.application_id = shop.clone();
             request.personal_message = "Welcome!".to_owned();
         });
         let invitation = invitation.await.unwrap();
-        let inspected = inspect(&owner, link(&stage, &invitation)).await.unwrap();
+        let inspected = inspect(&owner, link(&fixture, &invitation)).await.unwrap();
         assert_eq!(inspected.organisation_display_name, "ABC Holdings");
         assert_eq!(inspected.application_display_name, "Shop");
         assert_eq!(inspected.redirect_url, "https://shop.example.com/start");
@@ -116,10 +116,10 @@ mod tests {
         assert_eq!(inspected.invitation.unwrap().personal_message, "Welcome!");
     }
 
-    async fn a_link_says_whether_an_approval_is_needed(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let child = stage.organisation(&owner, "Child", &root).await;
+    async fn a_link_says_whether_an_approval_is_needed(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let child = fixture.organisation(&owner, "Child", &root).await;
         let invitation = invite(&owner, &child, "ada@example.com", &["user"]).await.unwrap();
         for approval_required in [false, true] {
             let rules = InvitationPolicy { approval_required, ..Default::default() };
@@ -133,16 +133,16 @@ mod tests {
                 ..Default::default()
             };
             owner.organisations().update_organisation(request).await.unwrap();
-            let inspected = inspect(&owner, link(&stage, &invitation)).await.unwrap();
+            let inspected = inspect(&owner, link(&fixture, &invitation)).await.unwrap();
             assert_eq!(inspected.invitation.unwrap().approval_required, approval_required);
         }
     }
 
     /// A form that was sent twice needs the rest.
-    async fn an_old_link_tells_nothing_about_the_offer(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let shop = application(&stage, &root, "Shop", false).await;
+    async fn an_old_link_tells_nothing_about_the_offer(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let shop = application(&fixture, &root, "Shop", false).await;
         let states = [
             InvitationState::Accepted,
             InvitationState::Declined,
@@ -150,7 +150,7 @@ mod tests {
             InvitationState::Expired,
         ];
         for state in states {
-            let ada = stage.person(&format!("{}@example.com", i32::from(state)));
+            let ada = fixture.person(&format!("{}@example.com", i32::from(state)));
             let offered = invite_with(&owner, &root, &ada.email, |request| {
                 request.application_id = shop.clone();
                 request.personal_message = "Welcome!".to_owned();
@@ -162,7 +162,7 @@ mod tests {
                 InvitationState::Accepted => drop(accept(&ada, &offered.id).await.unwrap()),
                 InvitationState::Declined => drop(decline(&ada, &offered.id).await.unwrap()),
                 InvitationState::Revoked => drop(revoke(&owner, &offered.id).await.unwrap()),
-                _ => stage.pass(Duration::hours(48)),
+                _ => fixture.pass(Duration::hours(48)),
             }
             let mut expected = InspectInvitationLinkResponse {
                 invitation: Some(Invitation {
@@ -180,16 +180,16 @@ mod tests {
                 expected.inviter_display_name = "abc-holdings-owner".to_owned();
                 expected.appearance = Some(Default::default());
             }
-            assert_eq!(inspect(&owner, link(&stage, &offered)).await.unwrap(), expected);
+            assert_eq!(inspect(&owner, link(&fixture, &offered)).await.unwrap(), expected);
         }
     }
 
-    async fn only_the_latest_link_is_valid(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
+    async fn only_the_latest_link_is_valid(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
         let first = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
         let second = reissue(&owner, &first.id).await.unwrap();
-        assert_eq!(reason(inspect(&owner, link(&stage, &first)).await), "LINK_INVALID");
-        inspect(&owner, link(&stage, &second)).await.unwrap();
+        assert_eq!(reason(inspect(&owner, link(&fixture, &first)).await), "LINK_INVALID");
+        inspect(&owner, link(&fixture, &second)).await.unwrap();
     }
 }

@@ -152,12 +152,12 @@ mod tests {
         CreateInvitationRequest, Invitation, ReissueInvitationRequest, RevokeInvitationRequest,
     };
     use cache::{Cache, CacheUrl};
-    use testkit::Bench;
+    use testkit::TestInfra;
     use tonic::{Code, Status};
     use tonic_types::StatusExt as _;
 
     use super::*;
-    use crate::testing::{Account, Stage, reason};
+    use crate::testing::{Account, TestService, reason};
 
     testkit::on_both_databases!(
         a_limit_of_ten_lets_ten_of_a_hundred_simultaneous_calls_through,
@@ -168,9 +168,9 @@ mod tests {
         people_are_invited_within_the_limits_while_the_cache_is_down,
     );
 
-    async fn stage(mut bench: Bench, set: impl FnOnce(&mut Settings)) -> Stage {
-        set(Arc::make_mut(&mut bench.infra.settings));
-        Stage::set(bench).await
+    async fn fixture(mut test_infra: TestInfra, set: impl FnOnce(&mut Settings)) -> TestService {
+        set(Arc::make_mut(&mut test_infra.infra.settings));
+        TestService::set(test_infra).await
     }
 
     async fn invite(by: &Account, organisation: &str, email: &str) -> Result<Invitation, Status> {
@@ -194,9 +194,12 @@ mod tests {
         status.get_details_error_info().unwrap().metadata["limit"].clone()
     }
 
-    async fn a_limit_of_ten_lets_ten_of_a_hundred_simultaneous_calls_through(bench: Bench) {
-        let stage = stage(bench, |settings| settings.invitations_per_inviter_hour = 10).await;
-        let (owner, root) = stage.root("ABC").await;
+    async fn a_limit_of_ten_lets_ten_of_a_hundred_simultaneous_calls_through(
+        test_infra: TestInfra,
+    ) {
+        let fixture =
+            fixture(test_infra, |settings| settings.invitations_per_inviter_hour = 10).await;
+        let (owner, root) = fixture.root("ABC").await;
         let answers = testkit::race(100, |number| {
             let (owner, root) = (owner.clone(), root.clone());
             async move { invite(&owner, &root, &format!("{number}@example.com")).await }
@@ -208,14 +211,14 @@ mod tests {
             assert_eq!(limit(&answer.unwrap_err()), "inviter");
         }
         // Other inviters are not affected.
-        let other = stage.member("admin@example.com", &root, &["admin"]).await;
+        let other = fixture.member("admin@example.com", &root, &["admin"]).await;
         invite(&other, &root, "ada@example.com").await.unwrap();
     }
 
-    async fn the_mails_of_all_organisations_to_one_address_are_limited(bench: Bench) {
-        let stage = stage(bench, |settings| settings.mails_per_recipient_day = 3).await;
-        let (owner, root) = stage.root("ABC").await;
-        let (other, elsewhere) = stage.root("XYZ").await;
+    async fn the_mails_of_all_organisations_to_one_address_are_limited(test_infra: TestInfra) {
+        let fixture = fixture(test_infra, |settings| settings.mails_per_recipient_day = 3).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let (other, elsewhere) = fixture.root("XYZ").await;
         let id = invite(&owner, &root, "ada@example.com").await.unwrap().id;
         let reissue = || async {
             let request = ReissueInvitationRequest { id: id.clone(), ..Default::default() };
@@ -231,20 +234,22 @@ mod tests {
         invite(&owner, &root, "eve@example.com").await.unwrap();
     }
 
-    async fn the_invitations_of_an_organisation_are_limited(bench: Bench) {
-        let stage = stage(bench, |settings| settings.invitations_per_organisation_day = 2).await;
-        let (owner, root) = stage.root("ABC").await;
-        let admin = stage.member("admin@example.com", &root, &["admin"]).await;
+    async fn the_invitations_of_an_organisation_are_limited(test_infra: TestInfra) {
+        let fixture =
+            fixture(test_infra, |settings| settings.invitations_per_organisation_day = 2).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
         invite(&owner, &root, "ada@example.com").await.unwrap();
         invite(&admin, &root, "eve@example.com").await.unwrap();
         let refused = invite(&admin, &root, "joe@example.com").await.unwrap_err();
         assert_eq!(limit(&refused), "organisation");
     }
 
-    async fn refused_callers_do_not_use_up_a_limit(bench: Bench) {
-        let stage = stage(bench, |settings| settings.invitations_per_organisation_day = 1).await;
-        let (owner, root) = stage.root("ABC").await;
-        let member = stage.member("member@example.com", &root, &["user"]).await;
+    async fn refused_callers_do_not_use_up_a_limit(test_infra: TestInfra) {
+        let fixture =
+            fixture(test_infra, |settings| settings.invitations_per_organisation_day = 1).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let member = fixture.member("member@example.com", &root, &["user"]).await;
         for _ in 0..3 {
             let refused = invite(&member, &root, "ada@example.com").await;
             assert_eq!(reason(refused), "PERMISSION_MISSING");
@@ -252,16 +257,16 @@ mod tests {
         invite(&owner, &root, "ada@example.com").await.unwrap();
     }
 
-    async fn a_repeated_request_gets_the_first_answer_even_above_the_limit(bench: Bench) {
-        let stage = stage(bench, |settings| settings.mails_per_recipient_day = 1).await;
-        let (owner, root) = stage.root("ABC").await;
+    async fn a_repeated_request_gets_the_first_answer_even_above_the_limit(test_infra: TestInfra) {
+        let fixture = fixture(test_infra, |settings| settings.mails_per_recipient_day = 1).await;
+        let (owner, root) = fixture.root("ABC").await;
         let request = CreateInvitationRequest {
             invitation: Some(Invitation {
                 organisation_id: root.clone(),
                 email: "ada@example.com".to_owned(),
                 ..Default::default()
             }),
-            request_id: stage.bench.infra.clock.new_id().to_string(),
+            request_id: fixture.test_infra.infra.clock.new_id().to_string(),
             ..Default::default()
         };
         let create = async |request: &CreateInvitationRequest| {
@@ -270,18 +275,21 @@ mod tests {
         let first = create(&request).await.unwrap().into_inner();
         assert_eq!(create(&request).await.unwrap().into_inner(), first);
         let other = CreateInvitationRequest {
-            request_id: stage.bench.infra.clock.new_id().to_string(),
+            request_id: fixture.test_infra.infra.clock.new_id().to_string(),
             ..request
         };
         assert_eq!(limit(&create(&other).await.unwrap_err()), "recipient");
     }
 
-    async fn people_are_invited_within_the_limits_while_the_cache_is_down(mut bench: Bench) {
+    async fn people_are_invited_within_the_limits_while_the_cache_is_down(
+        mut test_infra: TestInfra,
+    ) {
         // No server listens at this port.
-        bench.infra.cache =
+        test_infra.infra.cache =
             Cache::open(&CacheUrl::Redis("redis://127.0.0.1:1".into()), None).unwrap();
-        let stage = stage(bench, |settings| settings.invitations_per_inviter_hour = 1).await;
-        let (owner, root) = stage.root("ABC").await;
+        let fixture =
+            fixture(test_infra, |settings| settings.invitations_per_inviter_hour = 1).await;
+        let (owner, root) = fixture.root("ABC").await;
         invite(&owner, &root, "ada@example.com").await.unwrap();
         assert_eq!(limit(&invite(&owner, &root, "eve@example.com").await.unwrap_err()), "inviter");
     }

@@ -94,11 +94,11 @@ fn build_own(
 #[cfg(test)]
 mod tests {
     use api::organisation::v1::{InvitationState, ListOwnInvitationsRequest};
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use crate::{
         invitations::tests::{accept, invite},
-        testing::{Account, Stage},
+        testing::{Account, TestService},
     };
 
     testkit::on_both_databases!(a_user_sees_only_their_own_invitations, pages_are_in_order,);
@@ -112,14 +112,14 @@ mod tests {
         answer.invitations.into_iter().map(names).collect()
     }
 
-    async fn a_user_sees_only_their_own_invitations(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, abc) = stage.root("ABC Holdings").await;
-        let (other, xyz) = stage.root("XYZ").await;
+    async fn a_user_sees_only_their_own_invitations(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, abc) = fixture.root("ABC Holdings").await;
+        let (other, xyz) = fixture.root("XYZ").await;
         let first = invite(&owner, &abc, "ada@example.com", &["user"]).await.unwrap().id;
         invite(&other, &xyz, "ada@example.com", &["user"]).await.unwrap();
         invite(&other, &xyz, "bob@example.com", &["user"]).await.unwrap();
-        let ada = stage.person("ada@example.com");
+        let ada = fixture.person("ada@example.com");
         let named = |organisation: &str, inviter: &Account| {
             let name = inviter.email.split('@').next().unwrap().to_owned();
             (organisation.to_owned(), name)
@@ -132,14 +132,14 @@ mod tests {
         assert_eq!(own(&owner, InvitationState::Unspecified).await, []);
     }
 
-    async fn pages_are_in_order(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let platform = stage.platform_owner().await;
+    async fn pages_are_in_order(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let platform = fixture.platform_owner().await;
         for number in 0..3 {
-            let root = stage.organisation(&platform, &format!("Root {number}"), "").await;
+            let root = fixture.organisation(&platform, &format!("Root {number}"), "").await;
             invite(&platform, &root, "ada@example.com", &["user"]).await.unwrap();
         }
-        let ada = stage.person("ada@example.com");
+        let ada = fixture.person("ada@example.com");
         let mut request = ListOwnInvitationsRequest { page_size: 2, ..Default::default() };
         let mut listed = Vec::new();
         loop {

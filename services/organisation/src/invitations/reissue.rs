@@ -121,11 +121,11 @@ async fn authorise_and_count(
 mod tests {
     use api::organisation::v1::{CreateRoleRequest, InvitationState};
     use kernel::Duration;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use crate::{
         invitations::tests::{accept, get, invite, policy, reissue},
-        testing::{Stage, reason},
+        testing::{TestService, reason},
     };
 
     testkit::on_both_databases!(
@@ -138,30 +138,30 @@ mod tests {
         a_person_stays_the_invitee_with_another_address,
     );
 
-    async fn a_person_stays_the_invitee_with_another_address(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let ada = stage.person("ada@example.com");
+    async fn a_person_stays_the_invitee_with_another_address(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let ada = fixture.person("ada@example.com");
         let offered = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
-        stage.change_address(&ada, "ada@new.example");
+        fixture.change_address(&ada, "ada@new.example");
         reissue(&owner, &offered.id).await.unwrap();
         accept(&ada, &offered.id).await.unwrap();
         assert_eq!(reason(reissue(&owner, &offered.id).await), "INVITATION_ACCEPTED");
     }
 
-    async fn a_removed_account_is_created_anew(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
+    async fn a_removed_account_is_created_anew(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
         let offered = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
-        stage.remove_account("ada@example.com");
+        fixture.remove_account("ada@example.com");
         let again = reissue(&owner, &offered.id).await.unwrap();
         assert_ne!(again.invitee_id, offered.invitee_id);
-        accept(&stage.person("ada@example.com"), &offered.id).await.unwrap();
+        accept(&fixture.person("ada@example.com"), &offered.id).await.unwrap();
     }
 
-    async fn whoever_may_reissue_makes_a_link_that_works(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
+    async fn whoever_may_reissue_makes_a_link_that_works(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
         let role = CreateRoleRequest {
             organisation_id: root.clone(),
             key: "helpdesk".to_owned(),
@@ -171,25 +171,25 @@ mod tests {
             ..Default::default()
         };
         owner.roles().create_role(role).await.unwrap();
-        let helper = stage.member("help@example.com", &root, &["user", "helpdesk"]).await;
+        let helper = fixture.member("help@example.com", &root, &["user", "helpdesk"]).await;
         let id = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap().id;
         assert!(reissue(&helper, &id).await.unwrap().acceptable);
-        accept(&stage.person("ada@example.com"), &id).await.unwrap();
+        accept(&fixture.person("ada@example.com"), &id).await.unwrap();
     }
 
-    async fn no_link_is_mailed_that_nobody_can_use(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
+    async fn no_link_is_mailed_that_nobody_can_use(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
         let id = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap().id;
-        policy(&stage, &root, |row| row.allowed_domains = "abc.example".to_owned()).await;
+        policy(&fixture, &root, |row| row.allowed_domains = "abc.example".to_owned()).await;
         assert_eq!(reason(reissue(&owner, &id).await), "DOMAIN_NOT_ALLOWED");
-        assert_eq!(stage.history("invitations.reissue", &id).await, 0);
+        assert_eq!(fixture.history("invitations.reissue", &id).await, 0);
     }
 
-    async fn t06_nobody_reissues_an_invitation_that_they_could_not_offer(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let admin = stage.member("admin@example.com", &root, &["admin"]).await;
+    async fn t06_nobody_reissues_an_invitation_that_they_could_not_offer(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
         let heir = invite(&owner, &root, "heir@example.com", &["owner"]).await.unwrap();
         assert_eq!(reason(reissue(&admin, &heir.id).await), "GRANT_CEILING_EXCEEDED");
         let after = get(&owner, &heir.id).await;
@@ -197,27 +197,27 @@ mod tests {
         assert_eq!(reissue(&owner, &heir.id).await.unwrap().issue, 2);
     }
 
-    async fn a_caller_who_can_only_read_cannot_reissue(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let approver = stage.member("approver@example.com", &root, &["approver"]).await;
+    async fn a_caller_who_can_only_read_cannot_reissue(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let approver = fixture.member("approver@example.com", &root, &["approver"]).await;
         let offered = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
         assert_eq!(get(&approver, &offered.id).await, offered);
         assert_eq!(reason(reissue(&approver, &offered.id).await), "PERMISSION_MISSING");
     }
 
-    async fn an_expired_invitation_is_pending_again_after_a_reissue(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let admin = stage.member("admin@example.com", &root, &["admin"]).await;
+    async fn an_expired_invitation_is_pending_again_after_a_reissue(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
         let offered = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
-        stage.pass(Duration::days(2));
-        let admin = stage.person(&admin.email);
+        fixture.pass(Duration::days(2));
+        let admin = fixture.person(&admin.email);
         assert_eq!(get(&admin, &offered.id).await.state(), InvitationState::Expired);
         let again = reissue(&admin, &offered.id).await.unwrap();
         assert_eq!((again.state(), again.issue), (InvitationState::Pending, 2));
         // The caller of a reissue becomes the inviter.
         assert_eq!(again.inviter_id, admin.id.to_string());
-        assert!(again.expires_at.unwrap().seconds > stage.now().timestamp());
+        assert!(again.expires_at.unwrap().seconds > fixture.now().timestamp());
     }
 }

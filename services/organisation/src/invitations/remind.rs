@@ -61,10 +61,10 @@ mod tests {
     use api::organisation::v1::ReissueInvitationRequest;
     use kernel::Duration;
     use prost::Message as _;
-    use testkit::{Bench, eventually};
+    use testkit::{TestInfra, eventually};
 
     use super::*;
-    use crate::testing::{ReceivedEvents, Stage};
+    use crate::testing::{ReceivedEvents, TestService};
 
     testkit::on_both_databases!(
         many_instances_send_one_reminder_for_each_issue,
@@ -78,56 +78,56 @@ mod tests {
         events.iter().map(|it| InvitationReminded::decode(&**it).unwrap().issue).collect()
     }
 
-    async fn many_instances_send_one_reminder_for_each_issue(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC").await;
-        let received = stage.listen();
-        let _another = stage.start_another().await;
-        let id = stage.invite(&owner, &root, "ada@example.com").await;
-        stage.pass(Duration::hours(24) - Duration::seconds(1));
-        remind(&stage.service).await.unwrap();
-        assert_eq!(stage.history("invitations.remind", &id).await, 0);
-        stage.pass(Duration::seconds(1));
+    async fn many_instances_send_one_reminder_for_each_issue(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let received = fixture.listen();
+        let _another = fixture.start_another().await;
+        let id = fixture.invite(&owner, &root, "ada@example.com").await;
+        fixture.pass(Duration::hours(24) - Duration::seconds(1));
+        remind(&fixture.service).await.unwrap();
+        assert_eq!(fixture.history("invitations.remind", &id).await, 0);
+        fixture.pass(Duration::seconds(1));
         let runs = testkit::race(50, |_| {
-            let service = stage.service.clone();
+            let service = fixture.service.clone();
             async move { remind(&service).await.map(|_| ()) }
         });
         assert!(runs.await.into_iter().all(|run| run.is_ok()));
         eventually("a reminder", async || (!reminded(&received, &id).is_empty()).then_some(()))
             .await;
 
-        let owner = stage.person(&owner.email);
+        let owner = fixture.person(&owner.email);
         let request = ReissueInvitationRequest { id: id.clone(), ..Default::default() };
         owner.invitations().reissue_invitation(request).await.unwrap();
-        stage.pass(Duration::hours(24));
+        fixture.pass(Duration::hours(24));
         eventually("another", async || (reminded(&received, &id).len() > 1).then_some(())).await;
-        stage.wait_for_relay().await;
+        fixture.wait_for_relay().await;
         assert_eq!(reminded(&received, &id), [1, 2]);
-        assert_eq!(stage.history("invitations.remind", &id).await, 2);
+        assert_eq!(fixture.history("invitations.remind", &id).await, 2);
     }
 
-    async fn a_reminder_due_during_a_restart_is_sent_afterwards(bench: Bench) {
-        let mut stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC").await;
-        let received = stage.listen();
-        let id = stage.invite(&owner, &root, "ada@example.com").await;
-        stage.restart_after(Duration::hours(30)).await;
+    async fn a_reminder_due_during_a_restart_is_sent_afterwards(test_infra: TestInfra) {
+        let mut fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let received = fixture.listen();
+        let id = fixture.invite(&owner, &root, "ada@example.com").await;
+        fixture.restart_after(Duration::hours(30)).await;
         eventually("a reminder", async || (reminded(&received, &id) == [1]).then_some(())).await;
     }
 
-    async fn an_invitee_who_has_answered_gets_no_reminder(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC").await;
-        let received = stage.listen();
-        let id = stage.invite(&owner, &root, "ada@example.com").await;
-        let waits = stage.invite(&owner, &root, "eve@example.com").await;
-        let ada = stage.person("ada@example.com");
+    async fn an_invitee_who_has_answered_gets_no_reminder(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let received = fixture.listen();
+        let id = fixture.invite(&owner, &root, "ada@example.com").await;
+        let waits = fixture.invite(&owner, &root, "eve@example.com").await;
+        let ada = fixture.person("ada@example.com");
         let request =
             api::organisation::v1::AcceptInvitationRequest { id: id.clone(), ..Default::default() };
         ada.invitations().accept_invitation(request).await.unwrap();
-        stage.pass(Duration::hours(24));
+        fixture.pass(Duration::hours(24));
         eventually("a reminder", async || (reminded(&received, &waits) == [1]).then_some(())).await;
-        stage.wait_for_relay().await;
+        fixture.wait_for_relay().await;
         assert!(reminded(&received, &id).is_empty());
     }
 }

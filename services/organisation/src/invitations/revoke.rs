@@ -47,19 +47,19 @@ pub(crate) async fn revoke(
 
 #[cfg(test)]
 mod tests {
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use crate::{
         invitations::tests::{get, invite, revoke},
-        testing::{Stage, reason},
+        testing::{TestService, reason},
     };
 
     testkit::on_both_databases!(a_caller_who_can_only_read_cannot_revoke);
 
-    async fn a_caller_who_can_only_read_cannot_revoke(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let approver = stage.member("approver@example.com", &root, &["approver"]).await;
+    async fn a_caller_who_can_only_read_cannot_revoke(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let approver = fixture.member("approver@example.com", &root, &["approver"]).await;
         let offered = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
         assert_eq!(reason(revoke(&approver, &offered.id).await), "PERMISSION_MISSING");
         assert_eq!(get(&owner, &offered.id).await, offered);

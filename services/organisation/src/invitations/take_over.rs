@@ -137,12 +137,12 @@ async fn save(change: &Change<'_>, taken: &[Model], before: &[Model]) -> Result<
 #[cfg(test)]
 mod tests {
     use api::organisation::v1::ListInvitationsRequest;
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
     use crate::{
         invitations::tests::{accept, get, invite},
-        testing::{Account, Stage, reason},
+        testing::{Account, TestService, reason},
     };
 
     testkit::on_both_databases!(one_call_takes_over_the_invitations_of_former_members);
@@ -159,12 +159,12 @@ mod tests {
         Ok(by.invitations().take_over_invitations(request).await?.into_inner())
     }
 
-    async fn one_call_takes_over_the_invitations_of_former_members(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC").await;
-        let child = stage.organisation(&owner, "Child", &root).await;
-        let second = stage.member("second@example.com", &root, &["owner"]).await;
-        let admin = stage.member("admin@example.com", &root, &["admin"]).await;
+    async fn one_call_takes_over_the_invitations_of_former_members(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC").await;
+        let child = fixture.organisation(&owner, "Child", &root).await;
+        let second = fixture.member("second@example.com", &root, &["owner"]).await;
+        let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
         let offered = invite(&second, &child, "ada@example.com", &["admin"]).await.unwrap();
         let above = invite(&second, &root, "eve@example.com", &["owner"]).await.unwrap();
         let fine = invite(&owner, &root, "joe@example.com", &["user"]).await.unwrap();
@@ -186,10 +186,10 @@ mod tests {
         let listed = admin.invitations().list_invitations(request).await.unwrap().into_inner();
         let listed: Vec<_> = listed.invitations.iter().map(|it| it.id.as_str()).collect();
         assert_eq!(listed, [&*offered.id, &*above.id]);
-        let ada = stage.person("ada@example.com");
+        let ada = fixture.person("ada@example.com");
         assert_eq!(reason(accept(&ada, &offered.id).await), "INVITER_LOST_RIGHT");
 
-        let member = stage.member("member@example.com", &root, &["user"]).await;
+        let member = fixture.member("member@example.com", &root, &["user"]).await;
         assert_eq!(reason(take_over(&member, &root).await), "PERMISSION_MISSING");
         // An admin cannot offer the role owner.
         let taken = take_over(&admin, &root).await.unwrap();

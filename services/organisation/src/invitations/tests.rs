@@ -23,7 +23,7 @@ use crate::{
         organisation::{self, ExistingAccount},
         role,
     },
-    testing::{Account, Stage, application_row},
+    testing::{Account, TestService, application_row},
 };
 
 pub(crate) async fn invite(
@@ -124,15 +124,15 @@ pub(crate) async fn update(
 /// Inserts an application into the database, without the usual checks. It has the redirect URL
 /// `https://KEY.example.com/start` and the callback host `KEY.example.com`.
 pub(crate) async fn application(
-    stage: &Stage,
+    fixture: &TestService,
     organisation: &str,
     name: &str,
     assign_on_invite: bool,
 ) -> String {
-    let (id, now) = (stage.service.clock.new_id(), stage.now());
+    let (id, now) = (fixture.service.clock.new_id(), fixture.now());
     let host = format!("{}.example.com", name.to_lowercase());
     let role = role::Model {
-        id: stage.service.clock.new_id(),
+        id: fixture.service.clock.new_id(),
         owner_id: id,
         is_application_role: true,
         key: "customer".to_owned(),
@@ -153,7 +153,7 @@ pub(crate) async fn application(
         assign_on_invite,
         ..application_row(id, organisation.parse().unwrap(), role.id, now)
     };
-    let database = stage.service.database.write();
+    let database = fixture.service.database.write();
     let role = role::Entity::insert(role.into_active_model());
     role.exec_without_returning(database).await.unwrap();
     let application = application::Entity::insert(application.into_active_model());
@@ -163,11 +163,11 @@ pub(crate) async fn application(
 
 /// Changes an organisation in the database, without the usual checks.
 pub(crate) async fn policy(
-    stage: &Stage,
+    fixture: &TestService,
     organisation: &str,
     set: impl FnOnce(&mut organisation::Model),
 ) {
-    let database = stage.service.database.write();
+    let database = fixture.service.database.write();
     let id: kernel::Uuid = organisation.parse().unwrap();
     let found = organisation::Entity::find_by_id(id).one(database).await.unwrap();
     let mut row = found.unwrap();
@@ -182,23 +182,23 @@ pub(crate) fn refuse_accounts(row: &mut organisation::Model) {
 
 /// Returns a membership and the keys of its roles, if there is one.
 pub(crate) async fn membership_of(
-    stage: &Stage,
+    fixture: &TestService,
     who: &Account,
     organisation: &str,
 ) -> Option<(membership::Model, Vec<String>)> {
-    let (database, id) = (stage.service.database.read(), organisation.parse().unwrap());
+    let (database, id) = (fixture.service.database.read(), organisation.parse().unwrap());
     let found = membership::Entity::find_by_id((who.id, id)).one(database).await.unwrap()?;
     Some((found, membership::roles(database, who.id, id).await.unwrap().keys()))
 }
 
 /// Removes all roles but `user` in the database, without the usual checks.
-pub(crate) async fn demote(stage: &Stage, who: &Account, organisation: &str) {
+pub(crate) async fn demote(fixture: &TestService, who: &Account, organisation: &str) {
     let id: kernel::Uuid = organisation.parse().unwrap();
     membership_role::Entity::delete_many()
         .filter(membership_role::Column::SubjectId.eq(who.id))
         .filter(membership_role::Column::OrganisationId.eq(id))
         .filter(membership_role::Column::RoleId.ne(BuiltIn::User.id()))
-        .exec(stage.service.database.write())
+        .exec(fixture.service.database.write())
         .await
         .unwrap();
 }
@@ -210,7 +210,7 @@ pub(super) struct EventCounter {
 }
 
 impl EventCounter {
-    pub(super) fn listen(stage: &Stage) -> Self {
+    pub(super) fn listen(fixture: &TestService) -> Self {
         let queue = Queue {
             name: "test.counted-events",
             // This includes events that must arrive: without a consumer they would be published again and
@@ -234,13 +234,13 @@ impl EventCounter {
             Box::pin(async { Ok(()) })
         });
         let stop = CancellationToken::new();
-        tokio::spawn(stage.bench.infra.bus.consume(queue, handler, stop.clone()));
+        tokio::spawn(fixture.test_infra.infra.bus.consume(queue, handler, stop.clone()));
         Self { messages, stop }
     }
 
     /// Returns the number of events with this routing key, after all of them have left the outbox.
-    pub(super) async fn count(&self, stage: &Stage, key: &str) -> usize {
-        let database = stage.service.database.read();
+    pub(super) async fn count(&self, fixture: &TestService, key: &str) -> usize {
+        let database = fixture.service.database.read();
         testkit::eventually("the events have left", || async {
             let waiting = outbox::Entity::find().filter(outbox::Column::RoutingKey.eq(key));
             waiting.one(database).await.unwrap().is_none().then_some(())

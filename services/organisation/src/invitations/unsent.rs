@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use service::{Chore, Gauge};
+use service::{Gauge, PeriodicJob};
 
 use crate::{Organisations, entity::invitation};
 
 /// Returns the measurement of `usher_invitations_waiting` and `usher_invitations_oldest_seconds`.
-pub(crate) fn measurement(service: Organisations) -> Chore {
+pub(crate) fn measurement(service: Organisations) -> PeriodicJob {
     let waiting =
         Gauge::new("usher_invitations_waiting", "Pending invitations whose mail has not gone out");
     let oldest = Gauge::new(

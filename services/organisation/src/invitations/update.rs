@@ -9,7 +9,7 @@ use super::{
 use crate::{
     Organisations,
     call::Call,
-    domain::invitation::parse_life,
+    domain::invitation::parse_lifetime,
     error::Error,
     invitations::{self, acceptance},
     memberships::span::read_moment,
@@ -81,7 +81,7 @@ fn read_expiry(
     }
     let expected = Malformed("a moment one hour to 90 days ahead");
     let moment = read_moment(fields, "invitation.expires_at", wanted.expires_at, now)?;
-    let moment = moment.filter(|moment| parse_life(*moment - now).is_ok()).ok_or(expected);
+    let moment = moment.filter(|moment| parse_lifetime(*moment - now).is_ok()).ok_or(expected);
     fields.read("invitation.expires_at", moment)
 }
 

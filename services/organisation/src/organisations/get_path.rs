@@ -26,19 +26,19 @@ pub(crate) async fn get_path(
 
 #[cfg(test)]
 mod tests {
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
-    use crate::testing::{Stage, reason};
+    use crate::testing::{TestService, reason};
 
     testkit::on_both_databases!(only_services_read_a_path_which_begins_at_the_root);
 
-    async fn only_services_read_a_path_which_begins_at_the_root(bench: Bench) {
-        let stage = Stage::of_depth(bench, 3).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let child = stage.organisation(&owner, "Child", &root).await;
-        let grandchild = stage.organisation(&owner, "Grandchild", &child).await;
-        let service = stage.account("notification", "permissions.check");
+    async fn only_services_read_a_path_which_begins_at_the_root(test_infra: TestInfra) {
+        let fixture = TestService::of_depth(test_infra, 3).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let child = fixture.organisation(&owner, "Child", &root).await;
+        let grandchild = fixture.organisation(&owner, "Grandchild", &child).await;
+        let service = fixture.account("notification", "permissions.check");
         let ask = |id: &str| GetOrganisationPathRequest { id: id.to_owned() };
         let path = service.organisations().get_organisation_path(ask(&grandchild)).await.unwrap();
         assert_eq!(path.into_inner().ids, [root.clone(), child, grandchild]);
@@ -49,7 +49,7 @@ mod tests {
             let answer = service.organisations().get_organisation_path(ask(nowhere)).await;
             assert_eq!(reason(answer), "ORGANISATION_NOT_FOUND");
         }
-        for stranger in [&owner, &stage.account("another", "users.read")] {
+        for stranger in [&owner, &fixture.account("another", "users.read")] {
             let answer = stranger.organisations().get_organisation_path(ask(&root)).await;
             assert_eq!(reason(answer), "SCOPE_MISSING");
         }

@@ -6,7 +6,7 @@ use crate::{
     Organisations,
     call::Call,
     domain::{
-        invitation::parse_life, invitation_policy::REQUIRABLE_FIELDS, permission::Permission,
+        invitation::parse_lifetime, invitation_policy::REQUIRABLE_FIELDS, permission::Permission,
         role::RoleKey,
     },
     entity::{organisation::ExistingAccount, role},
@@ -69,7 +69,7 @@ impl PolicyChange {
         if named("life_hours") {
             let life = match life_hours {
                 0 => Ok(0),
-                hours => parse_life(Duration::hours(hours.into())).map(|_| hours),
+                hours => parse_lifetime(Duration::hours(hours.into())).map(|_| hours),
             };
             change.life_hours = fields.read(format!("{path}.life_hours"), life);
         }

@@ -13,7 +13,7 @@ pub(crate) mod sign_in;
 
 use api::organisation::v1::*;
 
-use crate::testing::{Account, Stage};
+use crate::testing::{Account, TestService};
 
 async fn list(who: &Account, request: ListOrganisationsRequest) -> Vec<Organisation> {
     let answer = who.organisations().list_organisations(request).await;
@@ -100,11 +100,11 @@ async fn create_role(who: &Account, root: &str, key: &str, permissions: &[&str])
     who.roles().create_role(request).await.unwrap().into_inner().role.unwrap()
 }
 
-/// Starts a stage for eight tiers, with the platform owner and the roots North and South.
-pub(crate) async fn deep(bench: testkit::Bench) -> (Stage, Account, String, String) {
-    let stage = Stage::of_depth(bench, 8).await;
-    let platform = stage.platform_owner().await;
-    let north = stage.organisation(&platform, "North", "").await;
-    let south = stage.organisation(&platform, "South", "").await;
-    (stage, platform, north, south)
+/// Starts a fixture for eight tiers, with the platform owner and the roots North and South.
+pub(crate) async fn deep(test_infra: testkit::TestInfra) -> (TestService, Account, String, String) {
+    let fixture = TestService::of_depth(test_infra, 8).await;
+    let platform = fixture.platform_owner().await;
+    let north = fixture.organisation(&platform, "North", "").await;
+    let south = fixture.organisation(&platform, "South", "").await;
+    (fixture, platform, north, south)
 }

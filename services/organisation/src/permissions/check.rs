@@ -1,7 +1,7 @@
 use api::organisation::v1::{CheckPermissionRequest, CheckPermissionResponse};
 use db::DbErr;
 use kernel::Uuid;
-use service::batch::{Batched, in_half_the_time};
+use service::batch::{Batched, with_half_deadline};
 
 use super::parse_question;
 use crate::{Organisations, call::Call, domain::rights::Rights, entity::membership, error::Error};
@@ -34,19 +34,19 @@ impl Batched for Holder {
     type Context = Organisations;
     type Answer = Result<Rights, DbErr>;
 
-    async fn alone(self, service: &Organisations) -> Self::Answer {
+    async fn run_one(self, service: &Organisations) -> Self::Answer {
         let Self { subject, organisation } = self;
         membership::rights(service.database.read(), subject, organisation, service.clock.now())
             .await
     }
 
-    async fn together(
+    async fn run_batch(
         holders: Vec<Self>,
         service: &Organisations,
     ) -> anyhow::Result<Vec<Option<Self::Answer>>> {
         let pairs: Vec<_> = holders.iter().map(|it| (it.subject, it.organisation)).collect();
         let query = membership::rights_of_all(service.database.read(), &pairs, service.clock.now());
-        let rights = in_half_the_time(query).await??;
+        let rights = with_half_deadline(query).await??;
         Ok(pairs
             .iter()
             .map(|pair| Some(Ok(rights.get(pair).cloned().unwrap_or_default())))
@@ -56,37 +56,37 @@ impl Batched for Holder {
 
 #[cfg(test)]
 mod tests {
-    use testkit::Bench;
+    use testkit::TestInfra;
 
     use super::*;
-    use crate::{domain::permission::Permission, testing::Stage};
+    use crate::{domain::permission::Permission, testing::TestService};
 
     testkit::on_both_databases!(
         rights_are_inherited_downward_only,
         each_check_of_a_batch_gets_its_own_answer
     );
 
-    async fn each_check_of_a_batch_gets_its_own_answer(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let child = stage.organisation(&owner, "Child", &root).await;
-        let ada = stage.member("ada@example.com", &child, &["admin"]).await;
+    async fn each_check_of_a_batch_gets_its_own_answer(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let child = fixture.organisation(&owner, "Child", &root).await;
+        let ada = fixture.member("ada@example.com", &child, &["admin"]).await;
         let checks = [(&ada, &root), (&owner, &child), (&ada, &child), (&ada, &root)];
         let holders =
             checks.map(|(who, at)| Holder { subject: who.id, organisation: at.parse().unwrap() });
-        let answers = Holder::together(holders.to_vec(), &stage.service).await.unwrap();
+        let answers = Holder::run_batch(holders.to_vec(), &fixture.service).await.unwrap();
         let rights: Vec<_> = answers.into_iter().map(|it| it.unwrap().unwrap()).collect();
         let allowed: Vec<_> =
             rights.iter().map(|it| it.allow(Permission::InvitationsCreate)).collect();
         assert_eq!(allowed, [false, true, true, false]);
     }
 
-    async fn rights_are_inherited_downward_only(bench: Bench) {
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("ABC Holdings").await;
-        let child = stage.organisation(&owner, "Child 1", &root).await;
-        let sibling = stage.organisation(&owner, "Child 2", &root).await;
-        let ada = stage.member("ada@example.com", &child, &["admin"]).await;
+    async fn rights_are_inherited_downward_only(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let child = fixture.organisation(&owner, "Child 1", &root).await;
+        let sibling = fixture.organisation(&owner, "Child 2", &root).await;
+        let ada = fixture.member("ada@example.com", &child, &["admin"]).await;
         for (who, organisation, allowed) in [
             (&owner, &root, true),
             (&owner, &child, true),
@@ -94,7 +94,7 @@ mod tests {
             (&ada, &root, false),
             (&ada, &sibling, false),
         ] {
-            let answer = stage.allows(who, organisation, "members.read").await;
+            let answer = fixture.allows(who, organisation, "members.read").await;
             assert_eq!(answer, allowed, "{organisation}");
         }
     }

@@ -3,7 +3,7 @@ use std::collections::{HashMap, HashSet};
 use api::organisation::v1::*;
 use kernel::{Duration, Time, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::Expr};
-use testkit::Bench;
+use testkit::TestInfra;
 
 use crate::{
     domain::{
@@ -11,7 +11,7 @@ use crate::{
         rights::{HeldRole, Rights},
     },
     entity::{ancestor, membership, membership_role, organisation, person, role},
-    testing::{Account, Dice, Stage, reason, violations},
+    testing::{Account, Dice, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -42,12 +42,12 @@ async fn batch(
     Ok(by.permissions().batch_check_permissions(request).await?.into_inner().allowed)
 }
 
-async fn answers_to_a_batch_are_in_the_order_of_its_checks(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    let ada = stage.member("ada@example.com", &child, &["approver"]).await;
-    let checker = stage.account("checker", "permissions.check");
+async fn answers_to_a_batch_are_in_the_order_of_its_checks(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    let ada = fixture.member("ada@example.com", &child, &["approver"]).await;
+    let checker = fixture.account("checker", "permissions.check");
     let ada_id = ada.id.to_string();
     let owner_id = owner.id.to_string();
     let nowhere = Uuid::from_u128(7).to_string();
@@ -69,9 +69,9 @@ async fn answers_to_a_batch_are_in_the_order_of_its_checks(bench: Bench) {
     assert_eq!(reason(batch(&ada, other).await), "SCOPE_MISSING");
 }
 
-async fn a_batch_names_every_wrong_field(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let ada = stage.person("ada@example.com");
+async fn a_batch_names_every_wrong_field(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let ada = fixture.person("ada@example.com");
     let root = Uuid::from_u128(7).to_string();
     let fine = check("", &root, "members.read");
     let wrong =
@@ -103,39 +103,39 @@ async fn permitted(by: &Account, of: &str, permission: &str, size: i32) -> Vec<S
     }
 }
 
-async fn archive(stage: &Stage, ids: &[&String], by: Option<&String>) {
+async fn archive(fixture: &TestService, ids: &[&String], by: Option<&String>) {
     let ids: Vec<Uuid> = ids.iter().map(|id| id.parse().unwrap()).collect();
     let by: Option<Uuid> = by.map(|by| by.parse().unwrap());
     organisation::Entity::update_many()
         .col_expr(organisation::Column::ArchivedBy, Expr::value(by))
         .filter(organisation::Column::Id.is_in(ids))
-        .exec(stage.service.database.write())
+        .exec(fixture.service.database.write())
         .await
         .unwrap();
 }
 
-async fn the_list_contains_exactly_the_organisations_where_checks_succeed(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, first) = stage.root("First").await;
-    let (_, second) = stage.root("Second").await;
-    let a = stage.organisation(&owner, "A", &first).await;
-    let b = stage.organisation(&owner, "B", &first).await;
-    let platform = stage.platform_owner().await;
-    let c = stage.organisation(&platform, "C", &second).await;
+async fn the_list_contains_exactly_the_organisations_where_checks_succeed(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, first) = fixture.root("First").await;
+    let (_, second) = fixture.root("Second").await;
+    let a = fixture.organisation(&owner, "A", &first).await;
+    let b = fixture.organisation(&owner, "B", &first).await;
+    let platform = fixture.platform_owner().await;
+    let c = fixture.organisation(&platform, "C", &second).await;
     // Ada has the same role at two tiers, and other roles elsewhere.
-    let ada = stage.member("ada@example.com", &first, &["approver"]).await;
-    stage.grant(&ada, a.parse().unwrap(), &["admin", "approver"]).await;
-    stage.grant(&ada, c.parse().unwrap(), &["user"]).await;
-    archive(&stage, &[&a, &b], Some(&a)).await;
+    let ada = fixture.member("ada@example.com", &first, &["approver"]).await;
+    fixture.grant(&ada, a.parse().unwrap(), &["admin", "approver"]).await;
+    fixture.grant(&ada, c.parse().unwrap(), &["user"]).await;
+    archive(&fixture, &[&a, &b], Some(&a)).await;
     let every = [&first, &second, &a, &b, &c];
     let of_ada = ada.id.to_string();
     let of_owner = platform.id.to_string();
-    let checker = stage.account("checker", "permissions.check");
+    let checker = fixture.account("checker", "permissions.check");
     for (who, of) in [(&ada, &of_ada), (&platform, &of_owner)] {
         for (_, permission, _) in CATALOGUE {
             let mut expected = Vec::new();
             for id in every {
-                if stage.allows(who, id, permission).await {
+                if fixture.allows(who, id, permission).await {
                     expected.push(id.clone());
                 }
             }
@@ -176,25 +176,30 @@ fn grounds(organisation: &str, distance: i32, role: &str) -> Option<Grounds> {
     Some(Grounds { organisation_id, distance, role })
 }
 
-async fn set(stage: &Stage, who: &Account, organisation: &str, change: membership::ActiveModel) {
+async fn set(
+    fixture: &TestService,
+    who: &Account,
+    organisation: &str,
+    change: membership::ActiveModel,
+) {
     let subject = who.id;
     let organisation = organisation.parse::<Uuid>().unwrap();
     membership::Entity::update_many()
         .set(change)
         .filter(membership::Column::SubjectId.eq(subject))
         .filter(membership::Column::OrganisationId.eq(organisation))
-        .exec(stage.service.database.write())
+        .exec(fixture.service.database.write())
         .await
         .unwrap();
 }
 
-async fn an_explanation_names_the_deciding_or_the_closest_role(bench: Bench) {
+async fn an_explanation_names_the_deciding_or_the_closest_role(test_infra: TestInfra) {
     use sea_orm::ActiveValue::Set;
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    let ada = stage.member("ada@example.com", &child, &["admin", "user"]).await;
-    stage.grant(&ada, root.parse().unwrap(), &["approver"]).await;
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    let ada = fixture.member("ada@example.com", &child, &["admin", "user"]).await;
+    fixture.grant(&ada, root.parse().unwrap(), &["approver"]).await;
     let of_ada = async |at: &str, what| explain(&ada, &ada, at, what).await;
     let update = "organisations.update";
     // The nearest role with the permission decides.
@@ -203,7 +208,7 @@ async fn an_explanation_names_the_deciding_or_the_closest_role(bench: Bench) {
     let above = grounds(&root, 1, "approver");
     assert_eq!(of_ada(&child, "owners.manage").await, (false, Missing::Permission, here.clone()));
     assert_eq!(of_ada(&root, update).await, (false, Missing::Below, grounds(&child, -1, "admin")));
-    let now = stage.now();
+    let now = fixture.now();
     let past = now - Duration::hours(1);
     let ahead = now + Duration::hours(1);
     for (state, valid_from, expires_at, missing) in [
@@ -217,28 +222,28 @@ async fn an_explanation_names_the_deciding_or_the_closest_role(bench: Bench) {
             expires_at: Set(expires_at),
             ..Default::default()
         };
-        set(&stage, &ada, &child, change).await;
+        set(&fixture, &ada, &child, change).await;
         assert_eq!(of_ada(&child, update).await, (false, missing, here.clone()));
         let decided = of_ada(&child, "requests.decide").await;
         assert_eq!(decided, (true, Missing::Unspecified, above.clone()));
     }
-    archive(&stage, &[&child], Some(&child)).await;
+    archive(&fixture, &[&child], Some(&child)).await;
     // The active roles do not include the permission to restore an archived organisation.
     let sees = of_ada(&child, "applications.grant").await;
     assert_eq!(sees, (false, Missing::Expired, here));
-    let eve = stage.member("eve@example.com", &root, &["approver"]).await;
+    let eve = fixture.member("eve@example.com", &root, &["approver"]).await;
     let answer = explain(&eve, &eve, &child, "requests.decide").await;
     assert_eq!(answer, (false, Missing::Archived, above));
     let nowhere = Uuid::from_u128(7).to_string();
     assert_eq!(of_ada(&nowhere, update).await, (false, Missing::Membership, None));
 }
 
-async fn an_explanation_hides_roles_above_where_the_caller_reads_no_members(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    let admin = stage.member("admin@example.com", &child, &["admin"]).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn an_explanation_hides_roles_above_where_the_caller_reads_no_members(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    let admin = fixture.member("admin@example.com", &child, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let read = "organisations.read";
     // The admin learns that Ada has the permission, but not which role above gives it.
     let hidden = Some(Grounds::default());
@@ -250,7 +255,7 @@ async fn an_explanation_hides_roles_above_where_the_caller_reads_no_members(benc
         explain(&owner, &ada, &child, read).await,
         (true, Missing::Unspecified, visible.clone())
     );
-    let checker = stage.account("checker", "permissions.check");
+    let checker = fixture.account("checker", "permissions.check");
     assert_eq!(explain(&checker, &ada, &child, read).await, (true, Missing::Unspecified, visible));
     // Without `members.read`, a caller can ask only about themselves.
     let request = ExplainPermissionRequest {
@@ -260,19 +265,19 @@ async fn an_explanation_hides_roles_above_where_the_caller_reads_no_members(benc
     };
     let answer = ada.permissions().explain_permission(request.clone()).await;
     assert_eq!(reason(answer), "PERMISSION_MISSING");
-    let stranger = stage.person("eve@example.com");
+    let stranger = fixture.person("eve@example.com");
     let answer = stranger.permissions().explain_permission(request).await;
     assert_eq!(reason(answer), "ORGANISATION_NOT_FOUND");
 }
 
-async fn the_permissions_of_a_subject_are_those_that_checks_allow(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    let admin = stage.member("admin@example.com", &child, &["admin"]).await;
-    let ada = stage.member("ada@example.com", &root, &["approver"]).await;
-    stage.grant(&ada, child.parse().unwrap(), &["user"]).await;
-    let checker = stage.account("checker", "permissions.check");
+async fn the_permissions_of_a_subject_are_those_that_checks_allow(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    let admin = fixture.member("admin@example.com", &child, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["approver"]).await;
+    fixture.grant(&ada, child.parse().unwrap(), &["user"]).await;
+    let checker = fixture.account("checker", "permissions.check");
     let all = async |by: &Account, of: &str, at: &str| {
         let request = ListSubjectPermissionsRequest {
             subject_id: of.to_owned(),
@@ -283,13 +288,13 @@ async fn the_permissions_of_a_subject_are_those_that_checks_allow(bench: Bench) 
     };
     let ada_id = ada.id.to_string();
     for is_archived in [false, true] {
-        archive(&stage, &[&child], is_archived.then_some(&child)).await;
+        archive(&fixture, &[&child], is_archived.then_some(&child)).await;
         for (who, at) in [(&ada, &child), (&ada, &root), (&admin, &child), (&admin, &root)] {
             let listed = all(who, "", at).await.unwrap();
             assert_eq!(all(&checker, &who.id.to_string(), at).await.unwrap(), listed);
             let mut listed = listed.iter();
             for (_, permission, _) in CATALOGUE {
-                if stage.allows(who, at, permission).await {
+                if fixture.allows(who, at, permission).await {
                     let found = listed.next().unwrap();
                     assert_eq!(found.permission, *permission);
                     let (_, _, grounds) = explain(who, who, at, permission).await;
@@ -299,7 +304,7 @@ async fn the_permissions_of_a_subject_are_those_that_checks_allow(bench: Bench) 
             assert_eq!(listed.next(), None);
         }
     }
-    archive(&stage, &[&child], None).await;
+    archive(&fixture, &[&child], None).await;
     // The admin of the child sees which permissions Ada has there, but not her role at the root.
     for found in all(&admin, &ada_id, &child).await.unwrap() {
         let is_visible = found.permission == "organisations.read";
@@ -307,34 +312,34 @@ async fn the_permissions_of_a_subject_are_those_that_checks_allow(bench: Bench) 
             if is_visible { grounds(&child, 0, "user") } else { Some(Grounds::default()) };
         assert_eq!(found.grounds, expected, "{}", found.permission);
     }
-    let user = stage.member("user@example.com", &root, &["user"]).await;
+    let user = fixture.member("user@example.com", &root, &["user"]).await;
     assert_eq!(reason(all(&user, &ada_id, &root).await), "PERMISSION_MISSING");
-    let stranger = stage.person("eve@example.com");
+    let stranger = fixture.person("eve@example.com");
     assert_eq!(reason(all(&stranger, &ada_id, &child).await), "ORGANISATION_NOT_FOUND");
     assert_eq!(violations(all(&ada, "me", "").await), ["subject_id", "organisation_id"]);
 
     // The memberships of a suspended account are active, but give no rights.
-    person::suspend(stage.service.database.write(), ada.id, true, stage.now()).await.unwrap();
-    assert!(!stage.allows(&ada, &root, "members.read").await);
+    person::suspend(fixture.service.database.write(), ada.id, true, fixture.now()).await.unwrap();
+    assert!(!fixture.allows(&ada, &root, "members.read").await);
     assert_eq!(all(&owner, &ada_id, &root).await.unwrap(), []);
     let suspended = (false, Missing::Suspended, grounds(&root, 0, "approver"));
     assert_eq!(explain(&owner, &ada, &root, "members.read").await, suspended);
 }
 
-async fn a_removed_permission_is_gone_at_the_next_check(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
+async fn a_removed_permission_is_gone_at_the_next_check(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
     for _ in 0..20 {
-        let ada = stage.member("ada@example.com", &root, &["admin"]).await;
-        assert!(stage.allows(&ada, &child, "members.read").await);
+        let ada = fixture.member("ada@example.com", &root, &["admin"]).await;
+        assert!(fixture.allows(&ada, &child, "members.read").await);
         let request = RemoveMembershipRequest {
             organisation_id: root.clone(),
             user_id: ada.id.to_string(),
             request_id: String::new(),
         };
         owner.memberships().remove_membership(request).await.unwrap();
-        assert!(!stage.allows(&ada, &child, "members.read").await);
+        assert!(!fixture.allows(&ada, &child, "members.read").await);
         assert_eq!(permitted(&ada, "", "members.read", 10).await, [""; 0]);
     }
 }
@@ -349,8 +354,8 @@ struct Tables {
 }
 
 impl Tables {
-    async fn read(stage: &Stage) -> Self {
-        let database = stage.service.database.read();
+    async fn read(fixture: &TestService) -> Self {
+        let database = fixture.service.database.read();
         let catalogue = role::Entity::find().all(database).await.unwrap();
         let organisations = organisation::Entity::find().all(database).await.unwrap();
         let archived = organisations.into_iter().filter(|it| it.archived_by.is_some());
@@ -392,32 +397,32 @@ impl Tables {
 }
 
 /// There is no cache. If there is ever one, it must pass this test.
-async fn t13_checks_match_the_tables_after_every_change(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, first) = stage.root("First").await;
-    let (_, second) = stage.root("Second").await;
+async fn t13_checks_match_the_tables_after_every_change(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, first) = fixture.root("First").await;
+    let (_, second) = fixture.root("Second").await;
     let mut organisations = vec![first.clone(), second.clone()];
     for name in ["A", "B"] {
-        organisations.push(stage.organisation(&owner, name, &first).await);
+        organisations.push(fixture.organisation(&owner, name, &first).await);
     }
     let people: Vec<_> = (0..3).map(|n| format!("{n}@example.com")).collect();
     let mut dice = Dice(42);
     for step in 0..150 {
         let email = dice.pick(&people).clone();
         let at = dice.pick(&organisations).clone();
-        let who = stage.person(&email);
-        disturb(&stage, &mut dice, &who, &at, &organisations).await;
-        let tables = Tables::read(&stage).await;
+        let who = fixture.person(&email);
+        disturb(&fixture, &mut dice, &who, &at, &organisations).await;
+        let tables = Tables::read(&fixture).await;
         // The clock may have moved on, so the person needs a new token.
-        let who = stage.person(&email);
-        let now = stage.now();
+        let who = fixture.person(&email);
+        let now = fixture.now();
         let mut checks = Vec::new();
         for _ in 0..10 {
             let (at, (_, permission, _)) = (dice.pick(&organisations), dice.pick(CATALOGUE));
             checks.push(check("", at, permission));
         }
         let batched = batch(&who, checks.clone()).await.unwrap();
-        let alone = stage.allows(&who, &checks[0].organisation_id, &checks[0].permission).await;
+        let alone = fixture.allows(&who, &checks[0].organisation_id, &checks[0].permission).await;
         assert_eq!(alone, batched[0], "step {step}: {:?}", checks[0]);
         for (check, batched) in checks.into_iter().zip(batched) {
             let permission = Permission::parse(&check.permission).unwrap();
@@ -430,7 +435,7 @@ async fn t13_checks_match_the_tables_after_every_change(bench: Bench) {
 
 /// Makes a random change: to a membership or to the clock, or it archives or restores an organisation.
 async fn disturb(
-    stage: &Stage,
+    fixture: &TestService,
     dice: &mut Dice,
     who: &Account,
     at: &str,
@@ -438,17 +443,19 @@ async fn disturb(
 ) {
     use sea_orm::ActiveValue::Set;
     let id: Uuid = at.parse().unwrap();
-    let within = |hours: usize| stage.now() + Duration::hours(i64::try_from(hours).unwrap());
-    let database = stage.service.database.write();
+    let within = |hours: usize| fixture.now() + Duration::hours(i64::try_from(hours).unwrap());
+    let database = fixture.service.database.write();
     match dice.roll(8) {
-        0..=2 => stage.grant(who, id, &[*dice.pick(&["owner", "admin", "approver", "user"])]).await,
+        0..=2 => {
+            fixture.grant(who, id, &[*dice.pick(&["owner", "admin", "approver", "user"])]).await
+        }
         3 => {
             membership::Entity::delete_by_id((who.id, id)).exec(database).await.unwrap();
         }
         4 => {
             let states = [membership::State::Active, membership::State::Suspended];
             let state = Set(*dice.pick(&states));
-            set(stage, who, at, membership::ActiveModel { state, ..Default::default() }).await;
+            set(fixture, who, at, membership::ActiveModel { state, ..Default::default() }).await;
         }
         5 => {
             let from = within(dice.roll(3));
@@ -458,26 +465,26 @@ async fn disturb(
                 expires_at: Set(Some(until)),
                 ..Default::default()
             };
-            set(stage, who, at, change).await;
+            set(fixture, who, at, change).await;
         }
         6 => {
             let archived = dice.pick(organisations).clone();
             let by = (dice.roll(2) == 0).then_some(&archived);
-            archive(stage, &[&archived], by).await;
+            archive(fixture, &[&archived], by).await;
         }
-        _ => stage.pass(Duration::minutes(30)),
+        _ => fixture.pass(Duration::minutes(30)),
     }
 }
 
-async fn t10_both_checks_tell_an_application_only_of_its_organisation(bench: Bench) {
-    let stage = Stage::of_depth(bench, 3).await;
-    let (owner, root) = stage.root("Trust").await;
-    let school = stage.organisation(&owner, "School", &root).await;
-    let class = stage.organisation(&owner, "Class", &school).await;
-    let application = stage.application_for(&owner, &school);
+async fn t10_both_checks_tell_an_application_only_of_its_organisation(test_infra: TestInfra) {
+    let fixture = TestService::of_depth(test_infra, 3).await;
+    let (owner, root) = fixture.root("Trust").await;
+    let school = fixture.organisation(&owner, "School", &root).await;
+    let class = fixture.organisation(&owner, "Class", &school).await;
+    let application = fixture.application_for(&owner, &school);
     let mut checks = Vec::new();
     for at in [&root, &school, &class] {
-        assert_eq!(stage.allows(&application, at, "members.read").await, *at == school);
+        assert_eq!(fixture.allows(&application, at, "members.read").await, *at == school);
         checks.push(CheckPermissionRequest {
             subject_id: String::new(),
             organisation_id: at.clone(),

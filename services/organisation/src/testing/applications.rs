@@ -1,7 +1,7 @@
 use kernel::{Time, Uuid};
 use service::Claims;
 
-use super::{Account, Stage};
+use super::{Account, TestService};
 use crate::entity::application::{IdTokenAlgorithm, Model};
 
 /// Returns the row of an application without a name, URLs and client secret.
@@ -45,14 +45,14 @@ pub(crate) fn application_row(
     }
 }
 
-/// The application of [`Stage::application_for`].
+/// The application of [`TestService::application_for`].
 pub(crate) const ACTING: Uuid = Uuid::from_u128(7);
 
-impl Stage {
+impl TestService {
     /// Returns an application that acts for a person in one organisation.
     pub(crate) fn application_for(&self, who: &Account, organisation: &str) -> Account {
         let (email, at) = (who.email.clone(), organisation.parse().unwrap());
         let claims = Claims::application((ACTING, at), who.id, email, String::new(), ACTING);
-        self.who(who.id, &who.email, self.bench.sign(claims))
+        self.who(who.id, &who.email, self.test_infra.sign(claims))
     }
 }

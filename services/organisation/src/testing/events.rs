@@ -8,9 +8,9 @@ use std::{
 use bus::{Handler, Queue};
 use tokio_util::sync::CancellationToken;
 
-use super::Stage;
+use super::TestService;
 
-impl Stage {
+impl TestService {
     /// Collects events about invitations and memberships from now on.
     pub(crate) fn listen(&self) -> ReceivedEvents {
         const KEYS: &[&str] = &[
@@ -30,7 +30,7 @@ impl Stage {
             Box::pin(async { Ok(()) })
         });
         let queue = Queue { name: "listener", bindings: KEYS, concurrency: 8 };
-        tokio::spawn(self.bench.infra.bus.consume(queue, handler, CancellationToken::new()));
+        tokio::spawn(self.test_infra.infra.bus.consume(queue, handler, CancellationToken::new()));
         received
     }
 }

@@ -2,10 +2,10 @@ use std::collections::{BTreeSet, HashMap};
 
 use sea_orm::EntityTrait as _;
 
-use super::Stage;
+use super::TestService;
 use crate::entity::{ancestor, organisation};
 
-impl Stage {
+impl TestService {
     /// Panics if the tree is inconsistent: the closure table, the depths and the archive marks must match the
     /// parents.
     pub(crate) async fn check_tree(&self) {

@@ -25,7 +25,7 @@ impl Life {
         let questions: Vec<_> = questions
             .flat_map(|(place, turn)| [(place, Permission::OrganisationsRead), (place, turn)])
             .collect();
-        let mut client = self.stage.account("checker", "permissions.check").permissions();
+        let mut client = self.fixture.account("checker", "permissions.check").permissions();
         for questions in questions.chunks(100) {
             let checks = questions.iter().map(|((person, node), it)| CheckPermissionRequest {
                 subject_id: self.who(*person).id.to_string(),

@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 use kernel::Duration;
 use prost_types::Timestamp;
 use sea_orm::{ColumnTrait as _, EntityTrait as _, PaginatorTrait as _, QueryFilter as _};
-use testkit::{Bench, eventually};
+use testkit::{TestInfra, eventually};
 use tonic::Status;
 
 use super::{
@@ -15,12 +15,12 @@ use crate::{
     entity::{invitation, membership},
     invitations::expire::expire,
     memberships::begin_and_end::begin_and_end,
-    testing::{Account, Stage, reason},
+    testing::{Account, TestService, reason},
 };
 
 /// A tree of organisations in the service, and the same tree in the model.
 pub(super) struct Life {
-    pub stage: Stage,
+    pub fixture: TestService,
     pub model: Model,
     people: Vec<Account>,
     /// The steps so far, which a failure prints.
@@ -33,11 +33,11 @@ pub(super) type Disagreement = String;
 impl Life {
     /// Begins a life with two roots, of which one has a child and a grandchild, and with people who have
     /// roles.
-    pub(super) async fn begin(bench: Bench) -> Self {
-        let stage = Stage::of_depth(bench, u32::try_from(MAX_DEPTH).unwrap()).await;
-        stage.platform_owner().await;
-        let people = with_tokens(&stage);
-        let mut life = Self { stage, model: Model::default(), people, story: Vec::new() };
+    pub(super) async fn begin(test_infra: TestInfra) -> Self {
+        let fixture = TestService::of_depth(test_infra, u32::try_from(MAX_DEPTH).unwrap()).await;
+        fixture.platform_owner().await;
+        let people = with_tokens(&fixture);
+        let mut life = Self { fixture, model: Model::default(), people, story: Vec::new() };
         life.set_out().await.unwrap();
         life
     }
@@ -58,7 +58,7 @@ impl Life {
             // The first members cannot be added by a call, because they do not belong to the root yet.
             let (at, held) = (self.id(node).parse().unwrap(), keys(&roles));
             let held: Vec<_> = held.iter().map(String::as_str).collect();
-            self.stage.grant(self.who(person), at, &held).await;
+            self.fixture.grant(self.who(person), at, &held).await;
             let new = Membership { roles, suspended: false, from: None, until: None };
             self.model.memberships.insert((person, node), new);
         }
@@ -107,8 +107,8 @@ impl Life {
 
     pub(super) async fn pass(&mut self, hours: Hours) {
         self.story.push(format!("{hours} hours pass"));
-        self.stage.pass(Duration::hours(hours));
-        self.people = with_tokens(&self.stage);
+        self.fixture.pass(Duration::hours(hours));
+        self.people = with_tokens(&self.fixture);
         self.model.pass(hours);
         self.do_what_is_due().await;
     }
@@ -116,7 +116,7 @@ impl Life {
     /// Does the work of the timers at once. The service's own timers may have begun with it, so this waits
     /// until nothing is due.
     async fn do_what_is_due(&self) {
-        let (service, now) = (&self.stage.service, self.stage.now());
+        let (service, now) = (&self.fixture.service, self.fixture.now());
         while begin_and_end(service).await.unwrap() {}
         while expire(service).await.unwrap() {}
         let database = service.database.read();
@@ -139,7 +139,7 @@ impl Life {
 
     pub(super) fn time(&self, at: Option<Hours>) -> Option<Timestamp> {
         let after = |at| Duration::hours(at - self.model.now);
-        at.map(|at| api::timestamp(self.stage.now() + after(at)))
+        at.map(|at| api::timestamp(self.fixture.now() + after(at)))
     }
 }
 
@@ -153,8 +153,8 @@ impl Drop for Life {
 }
 
 /// Returns all people with new access tokens.
-fn with_tokens(stage: &Stage) -> Vec<Account> {
-    (0..PEOPLE).map(|person| stage.person(&email(person))).collect()
+fn with_tokens(fixture: &TestService) -> Vec<Account> {
+    (0..PEOPLE).map(|person| fixture.person(&email(person))).collect()
 }
 
 pub(super) fn email(person: usize) -> String {

@@ -325,7 +325,7 @@ mod tests {
         dead_letter_service_server::{DeadLetterService, DeadLetterServiceServer},
     };
     use service::Module;
-    use testkit::Bench;
+    use testkit::TestInfra;
     use tonic::{Request, Response, Status, service::Routes};
 
     use super::{super::credentials::Credentials, *};
@@ -369,11 +369,11 @@ mod tests {
     ) -> (String, Result<(), String>, usize) {
         let letters = letters.enumerate().map(|(n, answer)| (format!("{n:03}"), answer));
         let double = Double(Arc::new(Mutex::new(letters.collect())));
-        let bench = Bench::sqlite().await;
+        let test_infra = TestInfra::sqlite().await;
         let routes = Routes::new(DeadLetterServiceServer::new(double.clone()));
         let module = Module { grpc: Some(routes), ..Module::new("notification") };
-        let served = bench.serve(module).await;
-        let token = Credentials::Token(bench.service_token("").into());
+        let served = test_infra.serve(module).await;
+        let token = Credentials::Token(test_infra.service_token("").into());
         let mut session = Session::new([&served.url; 3], token, &Default::default()).unwrap();
         let all = Selection { ids: Vec::new(), all: true, queue: None };
         let mut out = Vec::new();

@@ -171,7 +171,7 @@ mod tests {
         outbox_service_server::{OutboxService, OutboxServiceServer},
     };
     use service::Module;
-    use testkit::{Bench, Served};
+    use testkit::{Served, TestInfra};
     use tonic::{Request, Response, service::Routes};
 
     use super::{super::credentials::Credentials, *};
@@ -198,18 +198,18 @@ mod tests {
         }
     }
 
-    async fn served(bench: &Bench, name: &'static str) -> Served {
+    async fn served(test_infra: &TestInfra, name: &'static str) -> Served {
         let routes = Routes::new(OutboxServiceServer::new(Double(name)));
-        bench.serve(Module { grpc: Some(routes), ..Module::new(name) }).await
+        test_infra.serve(Module { grpc: Some(routes), ..Module::new(name) }).await
     }
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn an_unavailable_service_is_named_and_the_others_are_shown() {
-        let bench = Bench::sqlite().await;
+        let test_infra = TestInfra::sqlite().await;
         let (identity, notification) =
-            (served(&bench, "identity").await, served(&bench, "notification").await);
+            (served(&test_infra, "identity").await, served(&test_infra, "notification").await);
         let asked = async |output| {
-            let token = Credentials::Token(bench.service_token("").into());
+            let token = Credentials::Token(test_infra.service_token("").into());
             let places = [identity.url.as_str(), "http://127.0.0.1:1", &notification.url];
             let (mut session, mut out) =
                 (Session::new(places, token, &Default::default()).unwrap(), Vec::new());
@@ -240,9 +240,9 @@ organisation did not answer: the service cannot be reached: ";
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn an_unavailable_service_stops_no_retry_at_the_others() {
-        let bench = Bench::sqlite().await;
-        let notification = served(&bench, "notification").await;
-        let token = Credentials::Token(bench.service_token("").into());
+        let test_infra = TestInfra::sqlite().await;
+        let notification = served(&test_infra, "notification").await;
+        let token = Credentials::Token(test_infra.service_token("").into());
         let places = ["http://127.0.0.1:1", "http://127.0.0.1:1", &notification.url];
         let (mut session, mut out) =
             (Session::new(places, token, &Default::default()).unwrap(), Vec::new());

@@ -200,7 +200,7 @@ mod tests {
         session_service_server::{SessionService, SessionServiceServer},
     };
     use service::Module;
-    use testkit::{Bench, race};
+    use testkit::{TestInfra, race};
     use tonic::{Request, Response, Status, service::Routes};
 
     use super::*;
@@ -234,12 +234,12 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 6)]
     async fn several_commands_refresh_the_session_once() {
-        let (bench, double) = (Bench::sqlite().await, Double::default());
+        let (test_infra, double) = (TestInfra::sqlite().await, Double::default());
         let routes = Routes::new(SessionServiceServer::new(double.clone()));
         let public = &["/usher.identity.v1.SessionService/RefreshSession"];
         let module = Module { grpc: Some(routes), public, ..Module::new("identity") };
-        let served = bench.serve(module).await;
-        let folder = bench.folder().to_str().unwrap().to_owned();
+        let served = test_infra.serve(module).await;
+        let folder = test_infra.folder().to_str().unwrap().to_owned();
         let file =
             move || SessionFile::locate(|_| Some(folder.clone()), &Default::default()).unwrap();
         file().store(&served.url, tokens(0, 30)).unwrap();
@@ -284,14 +284,14 @@ mod tests {
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
     async fn a_session_that_needs_a_factor_can_be_ended() {
-        let bench = Bench::sqlite().await;
+        let test_infra = TestInfra::sqlite().await;
         let grpc = Some(Routes::new(SessionServiceServer::new(Strict)));
         let public = &[
             "/usher.identity.v1.SessionService/RefreshSession",
             "/usher.identity.v1.SessionService/RevokeRefreshToken",
         ];
-        let served = bench.serve(Module { grpc, public, ..Module::new("identity") }).await;
-        let folder = bench.folder().to_str().unwrap().to_owned();
+        let served = test_infra.serve(Module { grpc, public, ..Module::new("identity") }).await;
+        let folder = test_infra.folder().to_str().unwrap().to_owned();
         let file = SessionFile::locate(|_| Some(folder.clone()), &Default::default()).unwrap();
         file.store(&served.url, tokens(7, 30)).unwrap();
         assert!(file.end().await.unwrap());

@@ -1,11 +1,12 @@
 use api::identity::v1::DirectoryFinding;
-use service::{Infra, Role};
+use service::{Infra, ProcessKind};
 
 use super::{finding::Finding, tables};
 
 /// Tests each directory. Only the identity service talks to them.
 pub(super) async fn check(infra: &Infra) -> Vec<Finding> {
-    let is_identity = matches!(infra.settings.role, Role::Identity | Role::AllInOne);
+    let is_identity =
+        matches!(infra.settings.process_kind, ProcessKind::Identity | ProcessKind::AllInOne);
     // Tables in another format have their own finding.
     if !is_identity || !tables::are_current(&infra.settings, &identity::TABLES).await {
         return Vec::new();

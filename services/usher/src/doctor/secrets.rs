@@ -3,7 +3,7 @@
 use std::{env, net::IpAddr};
 
 use secrecy::{ExposeSecret as _, SecretString};
-use service::{RawSettings, Role, SETTINGS, Settings};
+use service::{ProcessKind, RawSettings, SETTINGS, Settings};
 use url::Url;
 
 use super::finding::Finding;
@@ -38,7 +38,7 @@ pub(super) fn check(raw: &RawSettings, settings: &Settings) -> Vec<Finding> {
 /// `has_own_key` is false if the secret key comes from a file of settings, which other services may read, too.
 fn faults(raw: &RawSettings, settings: &Settings, has_own_key: bool) -> Vec<String> {
     let keys = keys(settings);
-    let passwords = passwords(raw, settings.role);
+    let passwords = passwords(raw, settings.process_kind);
     let is_example = |secret: &str| EXAMPLES.contains(&secret) || secret.contains("change-me");
     let mut faults = Vec::new();
     for (name, secret) in keys.iter().chain(&passwords) {
@@ -85,10 +85,10 @@ fn keys(settings: &Settings) -> Vec<Named> {
 }
 
 /// Returns the passwords of the servers. Those on this machine do not count, because their defaults are usual.
-fn passwords(raw: &RawSettings, role: Role) -> Vec<Named> {
+fn passwords(raw: &RawSettings, process_kind: ProcessKind) -> Vec<Named> {
     let urls = SETTINGS.iter().filter(|setting| {
         setting.name.ends_with("_url")
-            && (role == Role::AllInOne || setting.read_by.contains(&role))
+            && (process_kind == ProcessKind::AllInOne || setting.read_by.contains(&process_kind))
     });
     let password = |setting: &service::Setting| {
         let is_local = |host: &str| {
@@ -108,7 +108,7 @@ mod tests {
 
     const SECRET: &str = "0123456789abcdef0123456789abcdef";
 
-    fn faults_of(role: Role, pairs: &[(&str, &str)]) -> Vec<String> {
+    fn faults_of(process_kind: ProcessKind, pairs: &[(&str, &str)]) -> Vec<String> {
         let mut raw = RawSettings::default();
         for (name, value) in pairs {
             raw.set(name, value);
@@ -117,7 +117,7 @@ mod tests {
         for url in ["database_url", "bus_url", "cache_url"] {
             raw.set_default(url, if url == "database_url" { "sqlite:x" } else { "memory:" });
         }
-        let settings = Settings::parse(&raw, role).unwrap();
+        let settings = Settings::parse(&raw, process_kind).unwrap();
         faults(&raw, &settings, false)
     }
 
@@ -127,7 +127,7 @@ mod tests {
         let good = accounts(&format!("{SECRET}-1"));
         let identity = |pairs: &[(&str, &str)]| {
             let basis = [("secret_key", SECRET), ("service_secrets", &good)];
-            faults_of(Role::Identity, &[&basis, pairs].concat())
+            faults_of(ProcessKind::Identity, &[&basis, pairs].concat())
         };
         assert_eq!(identity(&[]), [""; 0]);
         for (name, value, fault) in [

@@ -5,7 +5,7 @@ use std::{iter, net::SocketAddr, time::Duration};
 use bus::{Bus, BusUrl};
 use cache::CacheUrl;
 use kernel::EmailAddress;
-use service::{Auth, Infra, MAIL_QUEUES, Mail, MailError, Peer, Peers, Role};
+use service::{Auth, Infra, MAIL_QUEUES, Mail, MailError, Peer, Peers, ProcessKind};
 use tokio::time::timeout;
 use tonic_health::pb::{
     HealthCheckRequest, health_check_response::ServingStatus, health_client::HealthClient,
@@ -15,12 +15,12 @@ use super::finding::Finding;
 use crate::all_in_one::connectable;
 
 /// The time limit for one answer. No check waits for more than two.
-const PATIENCE: Duration = Duration::from_secs(6);
+const ANSWER_TIMEOUT: Duration = Duration::from_secs(6);
 
 /// Waits for an answer. An error says that none came in time.
 pub(super) async fn within<T>(answer: impl Future<Output = T>) -> Result<T, String> {
-    let late = |_| format!("no answer within {} s", PATIENCE.as_secs());
-    timeout(PATIENCE, answer).await.map_err(late)
+    let late = |_| format!("no answer within {} s", ANSWER_TIMEOUT.as_secs());
+    timeout(ANSWER_TIMEOUT, answer).await.map_err(late)
 }
 
 /// Reports whether a server has accepted the login. `setting` has its address. An error says whether the server
@@ -54,7 +54,8 @@ pub(super) async fn broker(infra: &Infra) -> Vec<Finding> {
     let refusal = |error: bus::Unreachable| (error.is_refused(), error.to_string());
     let finding = login("broker", "bus_url", outcome.map(|it| it.map_err(refusal)));
     // The process that consumes these queues says itself whether it is ready.
-    let is_mailer = matches!(infra.settings.role, Role::Mailer | Role::AllInOne);
+    let is_mailer =
+        matches!(infra.settings.process_kind, ProcessKind::Mailer | ProcessKind::AllInOne);
     let queues = if finding.ok && !is_mailer { Some(queues(&infra.bus).await) } else { None };
     iter::once(finding).chain(queues).collect()
 }
@@ -149,7 +150,7 @@ fn refusal(error: MailError) -> (bool, String) {
 
 /// Tests the realm and the application of the Keycloak service.
 pub(super) async fn keycloak(infra: &Infra) -> Option<Finding> {
-    if infra.settings.role != Role::Keycloak {
+    if infra.settings.process_kind != ProcessKind::Keycloak {
         return None;
     }
     let outcome = within(keycloak::check(infra)).await;
@@ -164,19 +165,19 @@ pub(super) async fn keycloak(infra: &Infra) -> Option<Finding> {
 }
 
 /// The services that a service calls.
-fn called_by(role: Role) -> &'static [&'static str] {
-    match role {
-        Role::Identity => &["organisation"],
-        Role::Organisation => &["identity", "notification"],
-        Role::Notification | Role::Keycloak => &["identity", "organisation"],
-        Role::Mailer | Role::Gateway => &["identity", "organisation", "notification"],
+fn called_by(process_kind: ProcessKind) -> &'static [&'static str] {
+    match process_kind {
+        ProcessKind::Identity => &["organisation"],
+        ProcessKind::Organisation => &["identity", "notification"],
+        ProcessKind::Notification | ProcessKind::Keycloak => &["identity", "organisation"],
+        ProcessKind::Mailer | ProcessKind::Gateway => &["identity", "organisation", "notification"],
         // Its services call each other in the same process.
-        Role::AllInOne | Role::Migrate => &[],
+        ProcessKind::AllInOne | ProcessKind::Migrate => &[],
     }
 }
 
-pub(super) async fn services(role: Role, peers: &Peers) -> Vec<Finding> {
-    let is_called = |name| called_by(role).contains(&name);
+pub(super) async fn services(process_kind: ProcessKind, peers: &Peers) -> Vec<Finding> {
+    let is_called = |name| called_by(process_kind).contains(&name);
     let identity = async {
         if !is_called("identity") {
             return None;
@@ -252,15 +253,22 @@ mod tests {
     #[test]
     fn the_chart_lets_each_service_reach_those_that_it_calls() {
         let template = include_str!("../../../../deploy/chart/templates/services.yaml");
-        let roles =
-            [Role::Identity, Role::Organisation, Role::Notification, Role::Mailer, Role::Gateway];
+        let process_kinds = [
+            ProcessKind::Identity,
+            ProcessKind::Organisation,
+            ProcessKind::Notification,
+            ProcessKind::Mailer,
+            ProcessKind::Gateway,
+        ];
         for called in ["identity", "organisation", "notification"] {
             let (_, part) = template.split_once(&format!("\"{called}\" (dict")).unwrap();
             let (_, list) = part.split_once("\"callers\" (list").unwrap();
             let (list, _) = list.split_once(')').unwrap();
             let allowed: Vec<_> = list.split('"').skip(1).step_by(2).collect();
-            let callers = roles.into_iter().filter(|role| called_by(*role).contains(&called));
-            let callers: Vec<_> = callers.map(Role::name).collect();
+            let callers = process_kinds
+                .into_iter()
+                .filter(|process_kind| called_by(*process_kind).contains(&called));
+            let callers: Vec<_> = callers.map(ProcessKind::name).collect();
             assert_eq!(callers, allowed, "{called}");
         }
     }

@@ -4,16 +4,16 @@ use db::{
 };
 use kernel::{Clock, Duration, Time};
 use sea_orm::{ConnectionTrait as _, Statement};
-use service::{Role, Settings};
+use service::{ProcessKind, Settings};
 
 use super::{finding::Finding, replication, servers::within};
 use crate::migrate::TABLES;
 
 /// Checks that the database accepts the login, and that the tables have the format of this version.
 pub(super) async fn check(settings: &Settings) -> Vec<Finding> {
-    let is_up = settings.role == Role::AllInOne;
+    let is_up = settings.process_kind == ProcessKind::AllInOne;
     let mut findings = Vec::new();
-    for tables in TABLES.iter().filter(|it| is_up || it.service == settings.role.name()) {
+    for tables in TABLES.iter().filter(|it| is_up || it.service == settings.process_kind.name()) {
         let check = format!("{} tables", tables.service);
         let plan = match within(plan(&settings.database_url, tables)).await {
             Ok(Ok(plan)) => plan,

@@ -16,7 +16,7 @@ use super::metrics::Metrics;
 /// The default management ports of the five services. `usher up` has the first.
 const PORTS: RangeInclusive<u16> = 9464..=9468;
 /// The time limit for looking up a name, and for reading a page.
-const PATIENCE: Duration = Duration::from_secs(3);
+const FETCH_TIMEOUT: Duration = Duration::from_secs(3);
 /// Pages of Usher have less than a tenth of this.
 const MAX_PAGE_BYTES: usize = 32 << 20;
 
@@ -44,7 +44,7 @@ impl Target {
 
     /// Returns no address for an unknown name: Kubernetes forgets the name of a service without pods.
     async fn addresses(&self) -> Vec<SocketAddr> {
-        let hosts = timeout(PATIENCE, lookup_host((&*self.host, 0))).await;
+        let hosts = timeout(FETCH_TIMEOUT, lookup_host((&*self.host, 0))).await;
         let ips = hosts.into_iter().flatten().flatten().map(|host| host.ip());
         ips.flat_map(|ip| self.ports.clone().map(move |port| (ip, port).into())).collect()
     }
@@ -54,7 +54,7 @@ impl Target {
 ///
 /// Errors: none answers.
 pub(super) async fn metrics(targets: &[Target]) -> anyhow::Result<Metrics> {
-    let client = reqwest::Client::builder().no_proxy().timeout(PATIENCE).build()?;
+    let client = reqwest::Client::builder().no_proxy().timeout(FETCH_TIMEOUT).build()?;
     let mut groups = Vec::new();
     for target in targets {
         groups.push(target.addresses().await);

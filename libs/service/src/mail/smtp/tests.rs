@@ -16,7 +16,7 @@ use tokio_rustls::{
 };
 
 use super::*;
-use crate::{RawSettings, Role, mail::dkim};
+use crate::{ProcessKind, RawSettings, mail::dkim};
 
 const MESSAGE_ID: &str = "<00000000-0000-0000-0000-000000000007.secret@platform.example>";
 
@@ -46,7 +46,7 @@ fn open_with(url: &str, settings: &[(&str, &str)]) -> Smtp {
         ("smtp_url", url),
     ];
     usual.iter().chain(settings).for_each(|(name, value)| raw.set(name, *value));
-    let settings = Settings::parse(&raw, Role::Mailer).unwrap();
+    let settings = Settings::parse(&raw, ProcessKind::Mailer).unwrap();
     Smtp::open(&SmtpUrl::parse(url).unwrap(), &settings, &Clock::System).unwrap()
 }
 

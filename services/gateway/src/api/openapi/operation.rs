@@ -106,7 +106,7 @@ impl Operation {
     }
 
     /// Declares that the operation supports the header `Idempotency-Key`.
-    pub fn repeatable(mut self) -> Self {
+    pub fn idempotent(mut self) -> Self {
         self.is_repeatable = true;
         self
     }

@@ -18,9 +18,9 @@ testkit::on_both_databases!(
 /// A directory on this machine needs a public URL on this machine.
 const LOCAL: &str = "http://localhost:8080";
 
-async fn local_stage(mut bench: Bench) -> Stage {
-    Arc::make_mut(&mut bench.infra.settings).public_url = LOCAL.to_owned();
-    Stage::set(bench).await
+async fn local_stage(mut test_infra: TestInfra) -> TestService {
+    Arc::make_mut(&mut test_infra.infra.settings).public_url = LOCAL.to_owned();
+    TestService::set(test_infra).await
 }
 
 fn with_mfa() -> Value {
@@ -29,7 +29,7 @@ fn with_mfa() -> Value {
     claims
 }
 
-impl Stage {
+impl TestService {
     /// Answers the step of a challenge with a passkey. Without a challenge, it begins a sign-in. Returns the challenge.
     async fn use_passkey(&self, token: &str, answer: impl FnOnce(&Value) -> String) -> String {
         let request = PreparePasskeyRequest { challenge_token: token.to_owned(), device: None };
@@ -49,85 +49,85 @@ impl Stage {
     }
 }
 
-async fn t24_a_sign_in_at_a_directory_ends_at_the_gate(bench: Bench) {
-    let stage = local_stage(bench).await;
-    let (issuer, _) = stage.with_directory(true).await;
-    stage.want_factor(SignInFactor::Code);
-    let answer = stage.sign_in_at(&issuer, staff()).await;
+async fn t24_a_sign_in_at_a_directory_ends_at_the_gate(test_infra: TestInfra) {
+    let fixture = local_stage(test_infra).await;
+    let (issuer, _) = fixture.with_directory(true).await;
+    fixture.want_factor(SignInFactor::Code);
+    let answer = fixture.sign_in_at(&issuer, staff()).await;
     assert_eq!(answer.tokens, None);
-    assert_eq!(stage.enter_code(&answer.challenge_token).await, STAFF.0);
-    let tokens = stage.complete(&answer.challenge_token).await.unwrap().tokens.unwrap();
-    stage.pass(Duration::hours(6));
-    stage.refresh(&tokens).await.unwrap();
-    stage.pass(Duration::hours(6));
-    assert_eq!(reason(stage.refresh(&tokens).await), "REFRESH_TOKEN_INVALID");
+    assert_eq!(fixture.enter_code(&answer.challenge_token).await, STAFF.0);
+    let tokens = fixture.complete(&answer.challenge_token).await.unwrap().tokens.unwrap();
+    fixture.pass(Duration::hours(6));
+    fixture.refresh(&tokens).await.unwrap();
+    fixture.pass(Duration::hours(6));
+    assert_eq!(reason(fixture.refresh(&tokens).await), "REFRESH_TOKEN_INVALID");
 }
 
-async fn a_factor_of_the_directory_counts_only_if_the_owner_trusts_it(bench: Bench) {
-    let stage = local_stage(bench).await;
-    let (issuer, stored) = stage.with_directory(false).await;
-    let owner = stage.owner().await;
-    stage.want_factor(SignInFactor::Strong);
-    assert_eq!(stage.sign_in_at(&issuer, with_mfa()).await.tokens, None);
+async fn a_factor_of_the_directory_counts_only_if_the_owner_trusts_it(test_infra: TestInfra) {
+    let fixture = local_stage(test_infra).await;
+    let (issuer, stored) = fixture.with_directory(false).await;
+    let owner = fixture.owner().await;
+    fixture.want_factor(SignInFactor::Strong);
+    assert_eq!(fixture.sign_in_at(&issuer, with_mfa()).await.tokens, None);
     let update_mask = Some(prost_types::FieldMask { paths: vec!["trusts_mfa".to_owned()] });
     let request = UpdateDirectoryRequest {
         directory: Some(Directory { trusts_mfa: true, ..stored }),
         update_mask,
     };
     owner.directories().update_directory(request).await.unwrap();
-    assert_eq!(stage.sign_in_at(&issuer, staff()).await.tokens, None);
-    let tokens = stage.sign_in_at(&issuer, with_mfa()).await.tokens.unwrap();
-    stage.pass(Duration::minutes(6));
-    stage.refresh(&tokens).await.unwrap();
+    assert_eq!(fixture.sign_in_at(&issuer, staff()).await.tokens, None);
+    let tokens = fixture.sign_in_at(&issuer, with_mfa()).await.tokens.unwrap();
+    fixture.pass(Duration::minutes(6));
+    fixture.refresh(&tokens).await.unwrap();
 
     // A later confirmation does not make the person set up a factor here.
-    let token = stage.begin(&tokens, FactorGoal::ChangePhone).await;
-    stage.enter_code(&token).await;
-    stage.answer(&token, Answer::Phone(PHONE.to_owned())).await.unwrap();
-    stage.complete(&token).await.unwrap();
+    let token = fixture.begin(&tokens, FactorGoal::ChangePhone).await;
+    fixture.enter_code(&token).await;
+    fixture.answer(&token, Answer::Phone(PHONE.to_owned())).await.unwrap();
+    fixture.complete(&token).await.unwrap();
     assert_eq!(
-        stage.step(&stage.begin(&tokens, FactorGoal::ChangePhone).await).await,
+        fixture.step(&fixture.begin(&tokens, FactorGoal::ChangePhone).await).await,
         FactorStep::Phone
     );
-    stage.refresh(&tokens).await.unwrap();
+    fixture.refresh(&tokens).await.unwrap();
 }
 
-async fn t24_an_account_is_joined_only_after_its_second_factor(bench: Bench) {
-    let stage = local_stage(bench).await;
-    let (issuer, _) = stage.with_directory(true).await;
-    let earlier = stage.sign_in(STAFF).await.unwrap().tokens.unwrap();
-    let browser = stage.add_passkey(&earlier).await;
-    let token = stage.sign_in_at(&issuer, with_mfa()).await.challenge_token;
-    assert_eq!(stage.step(&token).await, FactorStep::Strong);
-    stage.refresh(&earlier).await.unwrap();
-    challenge_of(stage.sign_in(STAFF).await);
+async fn t24_an_account_is_joined_only_after_its_second_factor(test_infra: TestInfra) {
+    let fixture = local_stage(test_infra).await;
+    let (issuer, _) = fixture.with_directory(true).await;
+    let earlier = fixture.sign_in(STAFF).await.unwrap().tokens.unwrap();
+    let browser = fixture.add_passkey(&earlier).await;
+    let token = fixture.sign_in_at(&issuer, with_mfa()).await.challenge_token;
+    assert_eq!(fixture.step(&token).await, FactorStep::Strong);
+    fixture.refresh(&earlier).await.unwrap();
+    challenge_of(fixture.sign_in(STAFF).await);
 
-    stage.use_passkey(&token, |options| browser.get(options)).await;
-    assert_eq!(stage.complete(&token).await.unwrap().user.unwrap().has_password, Some(false));
-    assert_eq!(reason(stage.refresh(&earlier).await), "REFRESH_TOKEN_INVALID");
-    assert!(stage.sign_in_at(&issuer, with_mfa()).await.tokens.is_some());
+    fixture.use_passkey(&token, |options| browser.get(options)).await;
+    assert_eq!(fixture.complete(&token).await.unwrap().user.unwrap().has_password, Some(false));
+    assert_eq!(reason(fixture.refresh(&earlier).await), "REFRESH_TOKEN_INVALID");
+    assert!(fixture.sign_in_at(&issuer, with_mfa()).await.tokens.is_some());
 }
 
-async fn a_passkey_alone_does_not_let_a_leaver_in(bench: Bench) {
-    let stage = local_stage(bench).await;
-    let (issuer, _) = stage.with_directory(false).await;
+async fn a_passkey_alone_does_not_let_a_leaver_in(test_infra: TestInfra) {
+    let fixture = local_stage(test_infra).await;
+    let (issuer, _) = fixture.with_directory(false).await;
     let browser =
-        stage.add_passkey(&stage.sign_in_at(&issuer, staff()).await.tokens.unwrap()).await;
-    let token = stage.use_passkey("", |options| browser.get(options)).await;
-    assert_eq!(reason(stage.complete(&token).await), "DIRECTORY_REQUIRED");
+        fixture.add_passkey(&fixture.sign_in_at(&issuer, staff()).await.tokens.unwrap()).await;
+    let token = fixture.use_passkey("", |options| browser.get(options)).await;
+    assert_eq!(reason(fixture.complete(&token).await), "DIRECTORY_REQUIRED");
 }
 
-async fn a_person_without_a_password_is_asked_for_a_code_instead(bench: Bench) {
-    let stage = local_stage(bench).await;
-    let (issuer, _) = stage.with_directory(false).await;
-    let tokens = stage.sign_in_at(&issuer, staff()).await.tokens.unwrap();
+async fn a_person_without_a_password_is_asked_for_a_code_instead(test_infra: TestInfra) {
+    let fixture = local_stage(test_infra).await;
+    let (issuer, _) = fixture.with_directory(false).await;
+    let tokens = fixture.sign_in_at(&issuer, staff()).await.tokens.unwrap();
     assert_eq!(
-        stage.step(&stage.begin(&tokens, FactorGoal::ChangePhone).await).await,
+        fixture.step(&fixture.begin(&tokens, FactorGoal::ChangePhone).await).await,
         FactorStep::Phone
     );
-    stage.pass(Duration::minutes(6));
+    fixture.pass(Duration::minutes(6));
     assert_eq!(
-        stage.step(&stage.begin(&tokens, FactorGoal::ChangePhone).await).await,
+        fixture.step(&fixture.begin(&tokens, FactorGoal::ChangePhone).await).await,
         FactorStep::Code
     );
 }

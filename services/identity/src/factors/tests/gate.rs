@@ -23,14 +23,14 @@ testkit::on_both_databases!(
 const NEW: &str = "an old grey mare";
 
 /// Asks for a new password, and returns the token of the mailed link.
-async fn password_link(stage: &Stage) -> String {
+async fn password_link(fixture: &TestService) -> String {
     let request = RequestPasswordResetRequest { email: OWNER.0.to_owned(), ..Default::default() };
-    stage.challenges().request_password_reset(request).await.unwrap();
-    stage.link(Purpose::Password, AccountMail::PasswordReset).await
+    fixture.challenges().request_password_reset(request).await.unwrap();
+    fixture.link(Purpose::Password, AccountMail::PasswordReset).await
 }
 
 async fn reset(
-    stage: &Stage,
+    fixture: &TestService,
     link: &str,
     challenge: &str,
 ) -> Result<ResetPasswordResponse, Status> {
@@ -40,10 +40,14 @@ async fn reset(
         device: None,
         challenge_token: challenge.to_owned(),
     };
-    Ok(stage.challenges().reset_password(request).await?.into_inner())
+    Ok(fixture.challenges().reset_password(request).await?.into_inner())
 }
 
-async fn sign_in_remembered(stage: &Stage, password: &str, remembered_token: &str) -> String {
+async fn sign_in_remembered(
+    fixture: &TestService,
+    password: &str,
+    remembered_token: &str,
+) -> String {
     let device = Device {
         is_browser: true,
         remembered_token: remembered_token.to_owned(),
@@ -54,232 +58,238 @@ async fn sign_in_remembered(stage: &Stage, password: &str, remembered_token: &st
         password: password.to_owned(),
         device: Some(device),
     };
-    reason(stage.sessions().create_session(request).await)
+    reason(fixture.sessions().create_session(request).await)
 }
 
-async fn a_challenge_gives_one_session_and_only_when_it_is_done(bench: Bench) {
-    let stage = stage(bench).await;
-    stage.want_factor(SignInFactor::Code);
-    let token = stage.challenge().await;
-    assert_eq!(reason(stage.complete(&token).await), "CHALLENGE_STEP_WRONG");
-    assert_eq!(stage.enter_code(&token).await, OWNER.0);
+async fn a_challenge_gives_one_session_and_only_when_it_is_done(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    fixture.want_factor(SignInFactor::Code);
+    let token = fixture.challenge().await;
+    assert_eq!(reason(fixture.complete(&token).await), "CHALLENGE_STEP_WRONG");
+    assert_eq!(fixture.enter_code(&token).await, OWNER.0);
 
     let request = CompleteFactorChallengeRequest { challenge_token: token, ..Default::default() };
     let answers = testkit::race(20, |_| {
-        let mut factors = stage.factors();
+        let mut factors = fixture.factors();
         let request = request.clone();
         async move { factors.complete_factor_challenge(request).await }
     });
     let sessions = Vec::from_iter(answers.await.into_iter().flatten());
     assert_eq!(sessions.len(), 1);
-    stage.refresh(sessions[0].get_ref().tokens.as_ref().unwrap()).await.unwrap();
+    fixture.refresh(sessions[0].get_ref().tokens.as_ref().unwrap()).await.unwrap();
 }
 
-async fn nobody_signs_in_while_the_rules_are_unknown(bench: Bench) {
-    let stage = stage(bench).await;
-    let tokens = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
-    let link = password_link(&stage).await;
-    stage.organisations().policy_failure = Some(Code::Unavailable);
-    assert_eq!(reason(stage.sign_in(OWNER).await), "Unavailable");
-    assert_eq!(reason(stage.refresh(&tokens).await), "Unavailable");
-    assert_eq!(reason(reset(&stage, &link, "").await), "Unavailable");
+async fn nobody_signs_in_while_the_rules_are_unknown(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    let tokens = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
+    let link = password_link(&fixture).await;
+    fixture.organisations().policy_failure = Some(Code::Unavailable);
+    assert_eq!(reason(fixture.sign_in(OWNER).await), "Unavailable");
+    assert_eq!(reason(fixture.refresh(&tokens).await), "Unavailable");
+    assert_eq!(reason(reset(&fixture, &link, "").await), "Unavailable");
 
     // An earlier release has no rules.
-    stage.organisations().policy_failure = Some(Code::Unimplemented);
-    assert_eq!(reason(stage.sign_in(OWNER).await), "OK");
+    fixture.organisations().policy_failure = Some(Code::Unimplemented);
+    assert_eq!(reason(fixture.sign_in(OWNER).await), "OK");
 }
 
-async fn a_stricter_rule_stops_a_refresh_until_the_factor_is_proved(bench: Bench) {
-    let stage = stage(bench).await;
+async fn a_stricter_rule_stops_a_refresh_until_the_factor_is_proved(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
     let request = CreateSessionRequest {
         email: OWNER.0.to_owned(),
         password: OWNER.1.to_owned(),
         device: None,
     };
     let program =
-        stage.sessions().create_session(request).await.unwrap().into_inner().tokens.unwrap();
-    let browser = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
-    stage.want_factor(SignInFactor::Code);
+        fixture.sessions().create_session(request).await.unwrap().into_inner().tokens.unwrap();
+    let browser = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
+    fixture.want_factor(SignInFactor::Code);
     for tokens in [program, browser] {
-        let token = challenge_of(stage.refresh(&tokens).await);
+        let token = challenge_of(fixture.refresh(&tokens).await);
         assert_eq!(
-            challenge_of(stage.refresh(&tokens).await),
+            challenge_of(fixture.refresh(&tokens).await),
             token,
             "a repetition stores nothing"
         );
-        stage.enter_code(&token).await;
-        assert_eq!(stage.complete(&token).await.unwrap().tokens, None);
-        stage.refresh(&tokens).await.unwrap();
+        fixture.enter_code(&token).await;
+        assert_eq!(fixture.complete(&token).await.unwrap().tokens, None);
+        fixture.refresh(&tokens).await.unwrap();
     }
 }
 
-async fn t24_a_new_password_waits_for_the_strong_factor(bench: Bench) {
-    let stage = stage(bench).await;
-    let WithApp { app, tokens, .. } = stage.with_app().await;
-    let link = password_link(&stage).await;
-    let token = challenge_of(reset(&stage, &link, "").await);
-    assert_eq!(challenge_of(reset(&stage, &link, &token).await), token);
-    assert_eq!(reason(stage.sign_in((OWNER.0, NEW)).await), "CREDENTIALS_INVALID");
-    stage.refresh(&tokens).await.unwrap();
+async fn t24_a_new_password_waits_for_the_strong_factor(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    let WithApp { app, tokens, .. } = fixture.with_app().await;
+    let link = password_link(&fixture).await;
+    let token = challenge_of(reset(&fixture, &link, "").await);
+    assert_eq!(challenge_of(reset(&fixture, &link, &token).await), token);
+    assert_eq!(reason(fixture.sign_in((OWNER.0, NEW)).await), "CREDENTIALS_INVALID");
+    fixture.refresh(&tokens).await.unwrap();
 
-    stage.answer(&token, stage.shown_by(&app)).await.unwrap();
+    fixture.answer(&token, fixture.shown_by(&app)).await.unwrap();
     assert_eq!(
-        reason(stage.complete(&token).await),
+        reason(fixture.complete(&token).await),
         "CHALLENGE_INVALID",
         "it has proved no password"
     );
-    let after = reset(&stage, &link, &token).await.unwrap().tokens.unwrap();
-    stage.refresh(&after).await.unwrap();
+    let after = reset(&fixture, &link, &token).await.unwrap().tokens.unwrap();
+    fixture.refresh(&after).await.unwrap();
 }
 
-async fn t24_a_new_password_waits_for_the_set_up_and_for_the_phone(bench: Bench) {
-    let stage = stage(bench).await;
-    stage.want_factor(SignInFactor::Strong);
-    let link = password_link(&stage).await;
-    assert_eq!(stage.step(&challenge_of(reset(&stage, &link, "").await)).await, FactorStep::SetUp);
-
-    stage.with_phone().await;
-    let token = challenge_of(reset(&stage, &link, "").await);
-    assert_eq!(stage.enter_code(&token).await, PHONE);
-    reset(&stage, &link, &token).await.unwrap();
-}
-
-async fn a_link_takes_no_challenge_of_a_sign_in(bench: Bench) {
-    let stage = stage(bench).await;
-    stage.want_factor(SignInFactor::Code);
-    let token = stage.challenge().await;
-    stage.enter_code(&token).await;
-    let link = password_link(&stage).await;
-    assert_eq!(reason(reset(&stage, &link, &token).await), "CHALLENGE_INVALID");
-    // The link itself has proved the mailbox.
-    stage.refresh(&reset(&stage, &link, "").await.unwrap().tokens.unwrap()).await.unwrap();
+async fn t24_a_new_password_waits_for_the_set_up_and_for_the_phone(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    fixture.want_factor(SignInFactor::Strong);
+    let link = password_link(&fixture).await;
     assert_eq!(
-        reason(stage.complete(&token).await),
+        fixture.step(&challenge_of(reset(&fixture, &link, "").await)).await,
+        FactorStep::SetUp
+    );
+
+    fixture.with_phone().await;
+    let token = challenge_of(reset(&fixture, &link, "").await);
+    assert_eq!(fixture.enter_code(&token).await, PHONE);
+    reset(&fixture, &link, &token).await.unwrap();
+}
+
+async fn a_link_takes_no_challenge_of_a_sign_in(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    fixture.want_factor(SignInFactor::Code);
+    let token = fixture.challenge().await;
+    fixture.enter_code(&token).await;
+    let link = password_link(&fixture).await;
+    assert_eq!(reason(reset(&fixture, &link, &token).await), "CHALLENGE_INVALID");
+    // The link itself has proved the mailbox.
+    fixture.refresh(&reset(&fixture, &link, "").await.unwrap().tokens.unwrap()).await.unwrap();
+    assert_eq!(
+        reason(fixture.complete(&token).await),
         "CHALLENGE_INVALID",
         "the password has changed"
     );
 }
 
-async fn a_program_gets_no_more_than_the_browser_that_approves_it(bench: Bench) {
-    let stage = stage(bench).await;
-    let browser = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
+async fn a_program_gets_no_more_than_the_browser_that_approves_it(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    let browser = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
     let approved = async || {
-        let login = stage
+        let login = fixture
             .device_logins()
             .start_device_login(StartDeviceLoginRequest::default())
             .await
             .unwrap()
             .into_inner();
         let request = ApproveDeviceLoginRequest { user_code: login.user_code };
-        stage.own(&browser).device_logins().approve_device_login(request).await.unwrap();
+        fixture.own(&browser).device_logins().approve_device_login(request).await.unwrap();
         let request = FinishDeviceLoginRequest { device_code: login.device_code };
-        stage.device_logins().finish_device_login(request).await.unwrap().into_inner().tokens
+        fixture.device_logins().finish_device_login(request).await.unwrap().into_inner().tokens
     };
-    stage.want_factor(SignInFactor::Code);
+    fixture.want_factor(SignInFactor::Code);
     assert_eq!(approved().await, None);
 
-    let token = challenge_of(stage.refresh(&browser).await);
-    stage.enter_code(&token).await;
-    stage.complete(&token).await.unwrap();
-    let program = stage.refresh(&approved().await.unwrap()).await.unwrap();
+    let token = challenge_of(fixture.refresh(&browser).await);
+    fixture.enter_code(&token).await;
+    fixture.complete(&token).await.unwrap();
+    let program = fixture.refresh(&approved().await.unwrap()).await.unwrap();
     // The program has proved nothing itself.
     assert_eq!(
-        stage.step(&stage.begin(&program, FactorGoal::AddFactor).await).await,
+        fixture.step(&fixture.begin(&program, FactorGoal::AddFactor).await).await,
         FactorStep::Password
     );
 }
 
-async fn t35_a_remembered_browser_answers_no_stronger_demand(bench: Bench) {
-    let stage = stage(bench).await;
-    stage.want_factor(SignInFactor::Code);
-    let token = stage.challenge().await;
-    stage.enter_code(&token).await;
-    let remembered = stage.complete(&token).await.unwrap().remembered_token;
-    assert_eq!(sign_in_remembered(&stage, OWNER.1, &remembered).await, "OK");
+async fn t35_a_remembered_browser_answers_no_stronger_demand(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    fixture.want_factor(SignInFactor::Code);
+    let token = fixture.challenge().await;
+    fixture.enter_code(&token).await;
+    let remembered = fixture.complete(&token).await.unwrap().remembered_token;
+    assert_eq!(sign_in_remembered(&fixture, OWNER.1, &remembered).await, "OK");
 
-    stage.want_factor(SignInFactor::Strong);
-    assert_eq!(sign_in_remembered(&stage, OWNER.1, &remembered).await, "SECOND_FACTOR_REQUIRED");
-    stage.want_factor(SignInFactor::Code);
-    stage.pass(Duration::days(30) - Duration::minutes(1));
-    assert_eq!(sign_in_remembered(&stage, OWNER.1, &remembered).await, "OK");
-    stage.pass(Duration::minutes(1));
-    assert_eq!(sign_in_remembered(&stage, OWNER.1, &remembered).await, "SECOND_FACTOR_REQUIRED");
+    fixture.want_factor(SignInFactor::Strong);
+    assert_eq!(sign_in_remembered(&fixture, OWNER.1, &remembered).await, "SECOND_FACTOR_REQUIRED");
+    fixture.want_factor(SignInFactor::Code);
+    fixture.pass(Duration::days(30) - Duration::minutes(1));
+    assert_eq!(sign_in_remembered(&fixture, OWNER.1, &remembered).await, "OK");
+    fixture.pass(Duration::minutes(1));
+    assert_eq!(sign_in_remembered(&fixture, OWNER.1, &remembered).await, "SECOND_FACTOR_REQUIRED");
 }
 
-async fn a_browser_is_forgotten_when_factors_or_password_change(bench: Bench) {
-    let stage = stage(bench).await;
-    let WithApp { recovery_codes, tokens, .. } = stage.with_app().await;
+async fn a_browser_is_forgotten_when_factors_or_password_change(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    let WithApp { recovery_codes, tokens, .. } = fixture.with_app().await;
     let remember = async |recovery_code: &str| {
-        let token = stage.challenge().await;
-        stage.answer(&token, code(recovery_code)).await.unwrap();
-        let remembered = stage.complete(&token).await.unwrap().remembered_token;
-        assert_eq!(sign_in_remembered(&stage, OWNER.1, &remembered).await, "OK");
+        let token = fixture.challenge().await;
+        fixture.answer(&token, code(recovery_code)).await.unwrap();
+        let remembered = fixture.complete(&token).await.unwrap().remembered_token;
+        assert_eq!(sign_in_remembered(&fixture, OWNER.1, &remembered).await, "OK");
         remembered
     };
     let remembered = remember(&recovery_codes[0]).await;
     let renewed =
-        stage.own(&tokens).factors().renew_recovery_codes(RenewRecoveryCodesRequest {}).await;
-    assert_eq!(sign_in_remembered(&stage, OWNER.1, &remembered).await, "SECOND_FACTOR_REQUIRED");
+        fixture.own(&tokens).factors().renew_recovery_codes(RenewRecoveryCodesRequest {}).await;
+    assert_eq!(sign_in_remembered(&fixture, OWNER.1, &remembered).await, "SECOND_FACTOR_REQUIRED");
 
     let remembered = remember(&renewed.unwrap().into_inner().recovery_codes[0]).await;
     let request = ChangePasswordRequest {
         current_password: OWNER.1.to_owned(),
         new_password: NEW.to_owned(),
     };
-    stage.own(&tokens).users().change_password(request).await.unwrap();
-    assert_eq!(sign_in_remembered(&stage, NEW, &remembered).await, "SECOND_FACTOR_REQUIRED");
+    fixture.own(&tokens).users().change_password(request).await.unwrap();
+    assert_eq!(sign_in_remembered(&fixture, NEW, &remembered).await, "SECOND_FACTOR_REQUIRED");
 }
 
-async fn without_a_gateway_for_text_messages_codes_go_by_mail(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    stage.want(SignInFactor::Code, PhoneNumberPolicy::Required);
-    let token = stage.challenge().await;
-    assert_eq!(stage.enter_code(&token).await, OWNER.0);
-    assert_eq!(reason(stage.answer(&token, Answer::Phone(String::new())).await), "InvalidArgument");
-    stage.answer(&token, Answer::Phone(PHONE.to_owned())).await.unwrap();
-    let user = stage.complete(&token).await.unwrap().user.unwrap();
+async fn without_a_gateway_for_text_messages_codes_go_by_mail(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    fixture.want(SignInFactor::Code, PhoneNumberPolicy::Required);
+    let token = fixture.challenge().await;
+    assert_eq!(fixture.enter_code(&token).await, OWNER.0);
+    assert_eq!(
+        reason(fixture.answer(&token, Answer::Phone(String::new())).await),
+        "InvalidArgument"
+    );
+    fixture.answer(&token, Answer::Phone(PHONE.to_owned())).await.unwrap();
+    let user = fixture.complete(&token).await.unwrap().user.unwrap();
     assert_eq!((&*user.phone, user.phone_confirmed), (PHONE, false));
-    assert_eq!(stage.enter_code(&stage.challenge().await).await, OWNER.0);
+    assert_eq!(fixture.enter_code(&fixture.challenge().await).await, OWNER.0);
 }
 
-async fn a_program_that_repeats_a_refused_refresh_fills_no_table(bench: Bench) {
-    let stage = stage(bench).await;
-    let tokens = stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
-    stage.want_factor(SignInFactor::Strong);
-    let answered = challenge_of(stage.refresh(&tokens).await);
-    stage.enter_code(&answered).await;
+async fn a_program_that_repeats_a_refused_refresh_fills_no_table(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    let tokens = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
+    fixture.want_factor(SignInFactor::Strong);
+    let answered = challenge_of(fixture.refresh(&tokens).await);
+    fixture.enter_code(&answered).await;
     for _ in 0..25 {
-        challenge_of(stage.refresh(&tokens).await);
+        challenge_of(fixture.refresh(&tokens).await);
     }
     let rows =
         challenge::Entity::find().filter(challenge::Column::Purpose.eq(Purpose::SecondFactor));
-    assert_eq!(rows.all(stage.database.read()).await.unwrap().len(), 21);
-    assert_eq!(stage.step(&answered).await, FactorStep::SetUp);
+    assert_eq!(rows.all(fixture.database.read()).await.unwrap().len(), 21);
+    assert_eq!(fixture.step(&answered).await, FactorStep::SetUp);
 }
 
-async fn at_most_20_browsers_are_remembered(bench: Bench) {
-    let stage = stage(bench).await;
-    let WithApp { tokens, .. } = stage.with_app().await;
+async fn at_most_20_browsers_are_remembered(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    let WithApp { tokens, .. } = fixture.with_app().await;
     for _ in 0..21 {
-        stage.complete(&stage.begin(&tokens, FactorGoal::Strengthen).await).await.unwrap();
+        fixture.complete(&fixture.begin(&tokens, FactorGoal::Strengthen).await).await.unwrap();
     }
-    assert_eq!(stage.list(&tokens).await.remembered_browsers, 20);
+    assert_eq!(fixture.list(&tokens).await.remembered_browsers, 20);
 }
 
-async fn t35_a_remembered_browser_changes_no_password_and_erases_no_account(bench: Bench) {
-    let stage = stage(bench).await;
-    stage.want_factor(SignInFactor::Code);
-    let token = stage.challenge().await;
-    stage.enter_code(&token).await;
-    let remembered_token = stage.complete(&token).await.unwrap().remembered_token;
+async fn t35_a_remembered_browser_changes_no_password_and_erases_no_account(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    fixture.want_factor(SignInFactor::Code);
+    let token = fixture.challenge().await;
+    fixture.enter_code(&token).await;
+    let remembered_token = fixture.complete(&token).await.unwrap().remembered_token;
     let request = CreateSessionRequest {
         email: OWNER.0.to_owned(),
         password: OWNER.1.to_owned(),
         device: Some(Device { is_browser: true, remembered_token, ..Default::default() }),
     };
     let tokens =
-        stage.sessions().create_session(request).await.unwrap().into_inner().tokens.unwrap();
-    let mut users = stage.own(&tokens).users();
+        fixture.sessions().create_session(request).await.unwrap().into_inner().tokens.unwrap();
+    let mut users = fixture.own(&tokens).users();
     let erase = EraseUserRequest { id: String::new(), password: OWNER.1.to_owned() };
     let change = ChangePasswordRequest {
         current_password: OWNER.1.to_owned(),
@@ -288,29 +298,29 @@ async fn t35_a_remembered_browser_changes_no_password_and_erases_no_account(benc
     challenge_of(users.erase_user(erase.clone()).await);
     let token = challenge_of(users.change_password(change.clone()).await);
 
-    stage.enter_code(&token).await;
-    stage.complete(&token).await.unwrap();
+    fixture.enter_code(&token).await;
+    fixture.complete(&token).await.unwrap();
     // The next check refuses this account.
     assert_eq!(reason(users.erase_user(erase).await), "PLATFORM_OWNER");
     users.change_password(change).await.unwrap();
 }
 
-async fn a_step_names_the_organisation_that_demands_it(bench: Bench) {
-    let stage = stage(bench).await;
-    stage.want(SignInFactor::Code, PhoneNumberPolicy::Required);
-    let token = stage.challenge().await;
-    assert_eq!(stage.read(&token).await.unwrap().demanded_by, "School A");
-    stage.enter_code(&token).await;
-    assert_eq!(stage.read(&token).await.unwrap().demanded_by, "School B");
-    stage.organisations().policy_failure = Some(Code::Unavailable);
-    assert_eq!(stage.read(&token).await.unwrap().demanded_by, "");
+async fn a_step_names_the_organisation_that_demands_it(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    fixture.want(SignInFactor::Code, PhoneNumberPolicy::Required);
+    let token = fixture.challenge().await;
+    assert_eq!(fixture.read(&token).await.unwrap().demanded_by, "School A");
+    fixture.enter_code(&token).await;
+    assert_eq!(fixture.read(&token).await.unwrap().demanded_by, "School B");
+    fixture.organisations().policy_failure = Some(Code::Unavailable);
+    assert_eq!(fixture.read(&token).await.unwrap().demanded_by, "");
 }
 
-async fn a_new_password_keeps_the_time_of_the_first(bench: Bench) {
-    let stage = stage(bench).await;
-    let first = stage.sign_in(OWNER).await.unwrap().user.unwrap().password_since;
+async fn a_new_password_keeps_the_time_of_the_first(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    let first = fixture.sign_in(OWNER).await.unwrap().user.unwrap().password_since;
     assert!(first.is_some());
-    stage.pass(Duration::hours(1));
-    reset(&stage, &password_link(&stage).await, "").await.unwrap();
-    assert_eq!(stage.sign_in((OWNER.0, NEW)).await.unwrap().user.unwrap().password_since, first);
+    fixture.pass(Duration::hours(1));
+    reset(&fixture, &password_link(&fixture).await, "").await.unwrap();
+    assert_eq!(fixture.sign_in((OWNER.0, NEW)).await.unwrap().user.unwrap().password_since, first);
 }

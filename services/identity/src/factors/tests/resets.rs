@@ -14,39 +14,42 @@ async fn request(by: &Caller, user: &str) -> Result<FactorReset, Status> {
     Ok(by.factors().request_factor_reset(request).await?.into_inner().reset.unwrap())
 }
 
-async fn owner_id(stage: &Stage) -> String {
-    stage.read(&stage.challenge().await).await.unwrap().user_id
+async fn owner_id(fixture: &TestService) -> String {
+    fixture.read(&fixture.challenge().await).await.unwrap().user_id
 }
 
-async fn lost_factors_go_a_day_after_two_administrators_agree(bench: Bench) {
-    let stage = stage(bench).await;
-    let WithApp { tokens, .. } = stage.with_app().await;
-    let id = owner_id(&stage).await;
-    assert_eq!(reason(request(&stage.person(), &id).await), "PERMISSION_MISSING");
-    let first = stage.manager();
+async fn lost_factors_go_a_day_after_two_administrators_agree(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    let WithApp { tokens, .. } = fixture.with_app().await;
+    let id = owner_id(&fixture).await;
+    assert_eq!(reason(request(&fixture.person(), &id).await), "PERMISSION_MISSING");
+    let first = fixture.manager();
     request(&first, &id).await.unwrap();
     assert_eq!(request(&first, &id).await.unwrap().due_at, None);
-    let due_at = request(&stage.manager(), &id).await.unwrap().due_at;
-    assert_eq!(due_at, Some(api::timestamp(stage.bench.infra.clock.now() + Duration::hours(24))));
+    let due_at = request(&fixture.manager(), &id).await.unwrap().due_at;
+    assert_eq!(
+        due_at,
+        Some(api::timestamp(fixture.test_infra.infra.clock.now() + Duration::hours(24)))
+    );
 
-    stage.pass(Duration::hours(23));
-    stage.challenge().await;
-    stage.pass(Duration::hours(1));
+    fixture.pass(Duration::hours(23));
+    fixture.challenge().await;
+    fixture.pass(Duration::hours(1));
     eventually("the reset", async || {
-        (stage.notices().await == ["added", "all_removed"]).then_some(())
+        (fixture.notices().await == ["added", "all_removed"]).then_some(())
     })
     .await;
-    assert_eq!(reason(stage.refresh(&tokens).await), "REFRESH_TOKEN_INVALID");
-    let listed = stage.list(&stage.sign_in(OWNER).await.unwrap().tokens.unwrap()).await;
+    assert_eq!(reason(fixture.refresh(&tokens).await), "REFRESH_TOKEN_INVALID");
+    let listed = fixture.list(&fixture.sign_in(OWNER).await.unwrap().tokens.unwrap()).await;
     assert_eq!((listed.factors.len(), listed.recovery_codes, listed.reset), (0, 0, None));
 }
 
-async fn the_mailed_link_stops_a_reset_whatever_administrators_do(bench: Bench) {
-    let stage = stage(bench).await;
-    stage.with_app().await;
-    let id = owner_id(&stage).await;
-    request(&stage.manager(), &id).await.unwrap();
-    request(&stage.manager(), &id).await.unwrap();
+async fn the_mailed_link_stops_a_reset_whatever_administrators_do(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    fixture.with_app().await;
+    let id = owner_id(&fixture).await;
+    request(&fixture.manager(), &id).await.unwrap();
+    request(&fixture.manager(), &id).await.unwrap();
     // This ends the other links of the person.
     let update = UpdateUserRequest {
         user: Some(User { id: id.clone(), must_change_password: true, ..Default::default() }),
@@ -55,39 +58,39 @@ async fn the_mailed_link_stops_a_reset_whatever_administrators_do(bench: Bench) 
         }),
         password: String::new(),
     };
-    stage.manager().users().update_user(update).await.unwrap();
+    fixture.manager().users().update_user(update).await.unwrap();
 
-    let link_token = stage.link(Purpose::KeepFactors, AccountMail::FactorReset).await;
+    let link_token = fixture.link(Purpose::KeepFactors, AccountMail::FactorReset).await;
     let anonymous = CancelFactorResetRequest { user_id: id.clone(), link_token: String::new() };
-    assert_eq!(reason(stage.factors().cancel_factor_reset(anonymous).await), "LINK_INVALID");
-    stage
+    assert_eq!(reason(fixture.factors().cancel_factor_reset(anonymous).await), "LINK_INVALID");
+    fixture
         .factors()
         .cancel_factor_reset(CancelFactorResetRequest { link_token, user_id: String::new() })
         .await
         .unwrap();
-    let listed = stage.manager().factors().list_factors(ListFactorsRequest { user_id: id }).await;
+    let listed = fixture.manager().factors().list_factors(ListFactorsRequest { user_id: id }).await;
     assert_eq!(listed.unwrap().into_inner().reset, None);
 }
 
-async fn a_request_waits_a_week_and_a_program_is_no_administrator(bench: Bench) {
-    let stage = stage(bench).await;
-    stage.with_phone().await;
-    let id = owner_id(&stage).await;
-    request(&stage.manager(), &id).await.unwrap();
-    let program = stage.new_id();
-    stage.organisations().managers.insert(program);
-    assert_eq!(reason(request(&stage.account_of(program, ""), &id).await), "TOKEN_INVALID");
-    stage.pass(Duration::days(7));
-    assert_eq!(request(&stage.manager(), &id).await.unwrap().due_at, None);
+async fn a_request_waits_a_week_and_a_program_is_no_administrator(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    fixture.with_phone().await;
+    let id = owner_id(&fixture).await;
+    request(&fixture.manager(), &id).await.unwrap();
+    let program = fixture.new_id();
+    fixture.organisations().managers.insert(program);
+    assert_eq!(reason(request(&fixture.account_of(program, ""), &id).await), "TOKEN_INVALID");
+    fixture.pass(Duration::days(7));
+    assert_eq!(request(&fixture.manager(), &id).await.unwrap().due_at, None);
 }
 
-async fn an_operator_removes_all_factors_at_once(bench: Bench) {
-    let stage = stage(bench).await;
-    let WithApp { tokens, .. } = stage.with_app().await;
-    crate::reset_factors_at_once(&stage.bench.infra, OWNER.0).await.unwrap();
-    assert_eq!(reason(stage.refresh(&tokens).await), "REFRESH_TOKEN_INVALID");
-    assert_eq!(stage.notices().await, ["added", "all_removed"]);
-    stage.sign_in(OWNER).await.unwrap();
-    let again = crate::reset_factors_at_once(&stage.bench.infra, OWNER.0).await;
+async fn an_operator_removes_all_factors_at_once(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    let WithApp { tokens, .. } = fixture.with_app().await;
+    crate::reset_factors_at_once(&fixture.test_infra.infra, OWNER.0).await.unwrap();
+    assert_eq!(reason(fixture.refresh(&tokens).await), "REFRESH_TOKEN_INVALID");
+    assert_eq!(fixture.notices().await, ["added", "all_removed"]);
+    fixture.sign_in(OWNER).await.unwrap();
+    let again = crate::reset_factors_at_once(&fixture.test_infra.infra, OWNER.0).await;
     assert_eq!(again.unwrap_err().to_string(), "this person has no second factor");
 }

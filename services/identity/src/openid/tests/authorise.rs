@@ -28,8 +28,8 @@ async fn error(scene: &Scene, request: AuthoriseRequest) -> String {
     }
 }
 
-async fn an_application_learns_its_mistakes(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn an_application_learns_its_mistakes(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let public = |it: &mut FakeClient| it.application.public = true;
     let long = "n".repeat(501);
     for (change, expected) in [
@@ -69,9 +69,9 @@ async fn an_application_learns_its_mistakes(bench: Bench) {
 }
 
 /// Nothing is remembered while a person signs in, so the browser brings the request back.
-async fn t21_a_request_that_the_browser_brings_back_is_checked_again(bench: Bench) {
-    let scene = Scene::set(bench).await;
-    let now = scene.stage.bench.infra.clock.now();
+async fn t21_a_request_that_the_browser_brings_back_is_checked_again(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let now = scene.fixture.test_infra.infra.clock.now();
     let back = || AuthoriseRequest {
         signed_in_since: Some(api::timestamp(now)),
         confirmed: true,
@@ -101,25 +101,25 @@ async fn t21_a_request_that_the_browser_brings_back_is_checked_again(bench: Benc
     assert_eq!(scene.issue(more).await.unwrap().scope, "openid");
 }
 
-async fn t22_nobody_is_sent_to_an_unregistered_url(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn t22_nobody_is_sent_to_an_unregistered_url(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     // Other mistakes do not matter, because the application is not told.
     let wrong = AuthoriseRequest { response_type: String::new(), ..request() };
     for url in ["", "https://portal.example/back/more", "https://portal.example/"] {
         let request = AuthoriseRequest { redirect_uri: url.to_owned(), ..wrong.clone() };
-        let refused = scene.stage.open_id().authorise(request).await;
+        let refused = scene.fixture.open_id().authorise(request).await;
         assert_eq!(reason(refused), "REDIRECT_NOT_REGISTERED", "{url}");
     }
     for id in ["", "portal", "00000000-0000-0000-0000-000000000001"] {
         let request = AuthoriseRequest { client_id: id.to_owned(), ..wrong.clone() };
-        let refused = scene.stage.open_id().authorise(request).await;
+        let refused = scene.fixture.open_id().authorise(request).await;
         assert_eq!(reason(refused), "APPLICATION_NOT_FOUND", "{id}");
     }
 }
 
-async fn a_person_signs_in_again_if_the_application_wants_that(bench: Bench) {
-    let mut scene = Scene::set(bench).await;
-    let nobody = scene.stage.open_id().authorise(request()).await.unwrap().into_inner();
+async fn a_person_signs_in_again_if_the_application_wants_that(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
+    let nobody = scene.fixture.open_id().authorise(request()).await.unwrap().into_inner();
     assert_eq!(nobody.application_display_name, "Portal");
     assert_eq!(nobody.next, Some(Next::SignIn(SignInNeeded { again: false })));
 
@@ -129,11 +129,12 @@ async fn a_person_signs_in_again_if_the_application_wants_that(bench: Bench) {
     };
     let login = AuthoriseRequest { prompt: "login".to_owned(), ..request() };
     let again = Next::SignIn(SignInNeeded { again: true });
-    scene.stage.pass(Duration::minutes(20));
+    scene.fixture.pass(Duration::minutes(20));
     scene.code(aged(10_000)).await;
     for request in [aged(600), aged(0), login] {
         assert_eq!(scene.next(request.clone()).await, again, "{request:?}");
-        let since = |ago: Duration| Some(api::timestamp(scene.stage.bench.infra.clock.now() - ago));
+        let since =
+            |ago: Duration| Some(api::timestamp(scene.fixture.test_infra.infra.clock.now() - ago));
         let returned =
             AuthoriseRequest { signed_in_since: since(Duration::zero()), ..request.clone() };
         assert_eq!(scene.next(returned.clone()).await, again, "the session is as old as before");
@@ -141,19 +142,19 @@ async fn a_person_signs_in_again_if_the_application_wants_that(bench: Bench) {
         assert_eq!(scene.next(forged).await, again, "anybody can write this into an address");
 
         let before = scene.browser.clone();
-        scene.browser = scene.stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
+        scene.browser = scene.fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
         let tokens = scene.issue(exchange(&scene.code(returned).await)).await.unwrap();
-        let now = scene.stage.bench.infra.clock.now().timestamp();
+        let now = scene.fixture.test_infra.infra.clock.now().timestamp();
         assert_eq!(scene.verify(&tokens.id_token).await["auth_time"], now);
         scene.browser = before;
     }
 }
 
-async fn without_a_page_the_application_gets_an_error(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn without_a_page_the_application_gets_an_error(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let silent = AuthoriseRequest { prompt: "none".to_owned(), ..request() };
     scene.code(silent.clone()).await;
-    let nobody = scene.stage.open_id().authorise(silent.clone()).await.unwrap().into_inner();
+    let nobody = scene.fixture.open_id().authorise(silent.clone()).await.unwrap().into_inner();
     let Some(Next::Error(refusal)) = nobody.next else { panic!("no error") };
     assert_eq!(refusal.error, "login_required");
 
@@ -166,8 +167,8 @@ async fn without_a_page_the_application_gets_an_error(bench: Bench) {
     assert_eq!(error(&scene, silent).await, "access_denied");
 }
 
-async fn an_application_can_expect_one_person(bench: Bench) {
-    let mut scene = Scene::set(bench).await;
+async fn an_application_can_expect_one_person(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
     let id_token_hint = scene.sign_in("openid").await.id_token;
     let expecting = AuthoriseRequest { id_token_hint, ..request() };
     let silent = AuthoriseRequest { prompt: "none".to_owned(), ..expecting.clone() };
@@ -177,7 +178,7 @@ async fn an_application_can_expect_one_person(bench: Bench) {
     scene.browser = scene.sign_in_stranger().await;
     assert_eq!(error(&scene, silent.clone()).await, "login_required");
     assert_eq!(scene.next(expecting.clone()).await, Next::SignIn(SignInNeeded { again: true }));
-    let signed_in_since = Some(api::timestamp(scene.stage.bench.infra.clock.now()));
+    let signed_in_since = Some(api::timestamp(scene.fixture.test_infra.infra.clock.now()));
     let returned = AuthoriseRequest { signed_in_since, ..expecting };
     assert_eq!(error(&scene, returned).await, "login_required", "the wrong person has signed in");
 
@@ -188,8 +189,8 @@ async fn an_application_can_expect_one_person(bench: Bench) {
     assert_eq!(error(&scene, silent).await, "login_required");
 }
 
-async fn only_people_with_access_are_signed_in(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn only_people_with_access_are_signed_in(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let agreed = |confirmed| AuthoriseRequest {
         prompt: "consent".to_owned(),
         scope: "openid offline_access".to_owned(),
@@ -229,8 +230,8 @@ async fn only_people_with_access_are_signed_in(bench: Bench) {
 }
 
 /// A site could open one silent request after the other, each with another person.
-async fn no_site_can_find_out_who_visits_it(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn no_site_can_find_out_who_visits_it(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let token = decode(scene.browser.access_token.split('.').nth(1).unwrap());
     let this = token["sub"].as_str().unwrap();
     let naming = |person: &str| AuthoriseRequest {
@@ -248,10 +249,10 @@ async fn no_site_can_find_out_who_visits_it(bench: Bench) {
     }
 }
 
-async fn a_person_has_agreed_to_whole_scopes(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn a_person_has_agreed_to_whole_scopes(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     scene.sign_in("openid phone email").await;
-    let database = scene.stage.database.read();
+    let database = scene.fixture.database.read();
     let known = client_session::Entity::find().one(database).await.unwrap().unwrap();
     for (scope, expected) in
         [(None, true), (Some("phone"), true), (Some("email"), true), (Some("mail"), false)]
@@ -262,8 +263,8 @@ async fn a_person_has_agreed_to_whole_scopes(bench: Bench) {
     }
 }
 
-async fn a_person_signs_in_on_behalf_of_one_organisation(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn a_person_signs_in_on_behalf_of_one_organisation(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let organisation_of = async |request: AuthoriseRequest| {
         let tokens = scene.issue(exchange(&scene.code(request).await)).await.unwrap();
         scene.verify(&tokens.id_token).await["organisation_id"].clone()

@@ -7,7 +7,7 @@ use sea_orm::{
     ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, QueryFilter as _, sea_query::Expr,
 };
 use serde_json::json;
-use service::{Message, Webhooks};
+use service::{HttpClient, Message};
 use testkit::{HttpSink, eventually};
 
 use super::*;
@@ -29,9 +29,9 @@ testkit::on_both_databases!(
 );
 
 /// Signs a person in to Usher. The portal has a server, which gives these answers first.
-async fn set(mut bench: Bench, answers: &[&str]) -> (Scene, HttpSink) {
-    Arc::make_mut(&mut bench.infra.settings).callback_private_networks = true;
-    let scene = Scene::set(bench).await;
+async fn set(mut test_infra: TestInfra, answers: &[&str]) -> (Scene, HttpSink) {
+    Arc::make_mut(&mut test_infra.infra.settings).callback_private_networks = true;
+    let scene = Scene::set(test_infra).await;
     let (portal, url) = HttpSink::start(answers).await;
     scene.change(|it| it.application.backchannel_logout_url = url);
     (scene, portal)
@@ -40,7 +40,7 @@ async fn set(mut bench: Bench, answers: &[&str]) -> (Scene, HttpSink) {
 /// Adds a server to the other application.
 async fn open_shop(scene: &Scene) -> HttpSink {
     let (shop, url) = HttpSink::start(&[]).await;
-    let mut state = scene.stage.organisations();
+    let mut state = scene.fixture.organisations();
     state.clients.get_mut(SHOP).unwrap().application.backchannel_logout_url = url;
     shop
 }
@@ -63,9 +63,9 @@ async fn claims(scene: &Scene, application: &HttpSink, count: usize) -> Vec<Valu
     claims
 }
 
-async fn an_application_learns_every_end_of_a_session(bench: Bench) {
-    let (mut scene, portal) = set(bench, &[]).await;
-    let database = scene.stage.database.clone();
+async fn an_application_learns_every_end_of_a_session(test_infra: TestInfra) {
+    let (mut scene, portal) = set(test_infra, &[]).await;
+    let database = scene.fixture.database.clone();
     let plain = user::Entity::update_many()
         .col_expr(user::Column::IsPlatformOwner, Expr::value(false))
         .exec(database.write());
@@ -75,17 +75,17 @@ async fn an_application_learns_every_end_of_a_session(bench: Bench) {
     let (mut password, mut ended) = (OWNER.1, Vec::new());
     for ending in ["sign-out", "elsewhere", "manager", "suspended", "expired", "password", "erased"]
     {
-        scene.browser = scene.stage.sign_in((OWNER.0, password)).await.unwrap().tokens.unwrap();
+        scene.browser = scene.fixture.sign_in((OWNER.0, password)).await.unwrap().tokens.unwrap();
         // The second sign-in to the same application changes nothing.
         scene.sign_in("openid").await;
         let id_token = scene.sign_in("openid").await.id_token;
         ended.push(scene.verify(&id_token).await["sid"].clone());
-        let manager = scene.stage.manager();
+        let manager = scene.fixture.manager();
         match ending {
             "sign-out" => sign_out(&scene).await,
             "elsewhere" => {
-                let here = scene.stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
-                let mut here = scene.stage.caller(&here.access_token).sessions();
+                let here = scene.fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
+                let mut here = scene.fixture.caller(&here.access_token).sessions();
                 here.revoke_other_sessions(RevokeOtherSessionsRequest {}).await.unwrap();
             }
             "manager" => {
@@ -99,17 +99,17 @@ async fn an_application_learns_every_end_of_a_session(bench: Bench) {
                 manager.users().resume_user(request).await.unwrap();
             }
             "expired" => {
-                scene.stage.pass(Duration::hours(13));
+                scene.fixture.pass(Duration::hours(13));
                 let now = scene.identity.clock.now();
                 scene.identity.end_expired_sessions(now).await.unwrap();
             }
             "password" => {
-                let here = scene.stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
+                let here = scene.fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
                 let request = ChangePasswordRequest {
                     current_password: password.to_owned(),
                     new_password: new_password.to_owned(),
                 };
-                let mut here = scene.stage.caller(&here.access_token).users();
+                let mut here = scene.fixture.caller(&here.access_token).users();
                 here.change_password(request).await.unwrap();
                 password = new_password;
             }
@@ -124,13 +124,13 @@ async fn an_application_learns_every_end_of_a_session(bench: Bench) {
     }
 }
 
-async fn a_logout_token_is_signed_and_is_no_id_token(bench: Bench) {
-    let (scene, portal) = set(bench, &[]).await;
+async fn a_logout_token_is_signed_and_is_no_id_token(test_infra: TestInfra) {
+    let (scene, portal) = set(test_infra, &[]).await;
     let shop = open_shop(&scene).await;
     let signed_in = scene.verify(&scene.sign_in("openid").await.id_token).await;
     sign_out(&scene).await;
     let claims = claims(&scene, &portal, 1).await.remove(0);
-    let now = scene.stage.bench.infra.clock.now().timestamp();
+    let now = scene.fixture.test_infra.infra.clock.now().timestamp();
     assert_ne!(claims["jti"], Value::Null);
     let expected = json!({
         "iss": signed_in["iss"],
@@ -149,12 +149,12 @@ async fn a_logout_token_is_signed_and_is_no_id_token(bench: Bench) {
     assert_eq!(request.header("content-type"), "application/x-www-form-urlencoded");
     let token = request.body.strip_prefix("logout_token=").unwrap();
     let hint = CheckLogoutRequest { id_token_hint: token.to_owned(), ..Default::default() };
-    let refused = scene.stage.open_id().check_logout(hint).await;
+    let refused = scene.fixture.open_id().check_logout(hint).await;
     assert_eq!(violations(refused), ["id_token_hint"]);
 }
 
-async fn an_application_that_fails_is_told_again_and_holds_up_no_other(bench: Bench) {
-    let (mut scene, portal) = set(bench, &["503 Service Unavailable"]).await;
+async fn an_application_that_fails_is_told_again_and_holds_up_no_other(test_infra: TestInfra) {
+    let (mut scene, portal) = set(test_infra, &["503 Service Unavailable"]).await;
     let shop = open_shop(&scene).await;
     scene.sign_in("openid").await;
     let wanted = AuthoriseRequest { client_id: SHOP.to_owned(), ..request() };
@@ -167,7 +167,7 @@ async fn an_application_that_fails_is_told_again_and_holds_up_no_other(bench: Be
     sign_out(&scene).await;
     claims(&scene, &shop, 1).await;
 
-    scene.browser = scene.stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
+    scene.browser = scene.fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
     let confirmed = async || {
         let request = ListSessionsRequest { show_ended: true, ..Default::default() };
         let mut sessions = scene.person().await.sessions();
@@ -185,10 +185,10 @@ async fn an_application_that_fails_is_told_again_and_holds_up_no_other(bench: Be
         let refused = outbox::Entity::find()
             .filter(outbox::Column::RoutingKey.eq("identity.session.logout.v1"))
             .filter(outbox::Column::Attempts.gt(0));
-        refused.one(scene.stage.database.read()).await.unwrap()
+        refused.one(scene.fixture.database.read()).await.unwrap()
     })
     .await;
-    scene.stage.pass(Duration::seconds(5));
+    scene.fixture.pass(Duration::seconds(5));
     let told = claims(&scene, &portal, 2).await;
     assert_eq!(told[0]["sid"], told[1]["sid"]);
     assert_ne!(told[0]["jti"], told[1]["jti"]);
@@ -199,38 +199,38 @@ async fn an_application_that_fails_is_told_again_and_holds_up_no_other(bench: Be
 /// The successor of a session is ending when it takes over the applications.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_successor_that_has_just_ended_takes_over_no_application() {
-    let (scene, portal) = set(Bench::postgres().await, &[]).await;
+    let (scene, portal) = set(TestInfra::postgres().await, &[]).await;
     let sid = scene.verify(&scene.sign_in("openid").await.id_token).await["sid"].clone();
-    let successor = scene.stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
+    let successor = scene.fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
     let successor_refresh_token = successor.refresh_token;
     let ending = scene.identity.refresh_key.open(&successor_refresh_token).unwrap().id;
     let person = scene.person().await;
-    let tx = scene.stage.database.begin().await.unwrap();
+    let tx = scene.fixture.database.begin().await.unwrap();
     scene.identity.end_session(&tx, ending).await.unwrap();
     let replacing = tokio::spawn(async move {
         let request = RevokeCurrentSessionRequest { successor_refresh_token };
         person.sessions().revoke_current_session(request).await
     });
-    testkit::until_waiting(&scene.stage.database, 1).await;
+    testkit::until_waiting(&scene.fixture.database, 1).await;
     tx.commit().await.unwrap();
     replacing.await.unwrap().unwrap();
     assert_eq!(claims(&scene, &portal, 1).await[0]["sid"], sid);
 }
 
 /// After a crash between the answer and the removal from the outbox, the event comes again.
-async fn a_repeated_event_causes_one_logout_token(bench: Bench) {
-    let (scene, portal) = set(bench, &[]).await;
+async fn a_repeated_event_causes_one_logout_token(test_infra: TestInfra) {
+    let (scene, portal) = set(test_infra, &[]).await;
     let event = ApplicationLogoutDue {
-        session_id: scene.stage.new_id().to_string(),
-        user_id: scene.stage.new_id().to_string(),
+        session_id: scene.fixture.new_id().to_string(),
+        user_id: scene.fixture.new_id().to_string(),
         application_id: PORTAL.to_owned(),
     };
     let message = message(&scene, "identity.session.logout.v1", event.encode_to_vec());
-    let webhooks = Webhooks::new(&scene.stage.bench.infra.settings);
+    let webhooks = HttpClient::new(&scene.fixture.test_infra.infra.settings);
     let slots = service::RootSlots::new(QUEUE);
     let taken = Vec::from_iter(std::iter::from_fn(|| slots.take(PORTAL.parse().unwrap()).ok()));
     let deferred = handle(&scene.identity, &webhooks, &slots, message.clone()).await;
-    assert!(matches!(deferred, Err(service::Refusal::Later(..))), "its root has no free slot");
+    assert!(matches!(deferred, Err(service::HandlerError::Defer(..))), "its root has no free slot");
     drop(taken);
     for _ in 0..2 {
         handle(&scene.identity, &webhooks, &slots, message.clone()).await.unwrap();
@@ -240,11 +240,11 @@ async fn a_repeated_event_causes_one_logout_token(bench: Bench) {
 
 fn message(scene: &Scene, routing_key: &str, payload: Vec<u8>) -> Message {
     Message {
-        id: scene.stage.new_id(),
+        id: scene.fixture.new_id(),
         routing_key: routing_key.to_owned(),
         source: "usher".to_owned(),
-        subject: scene.stage.new_id(),
-        time: scene.stage.bench.infra.clock.now(),
+        subject: scene.fixture.new_id(),
+        time: scene.fixture.test_infra.infra.clock.now(),
         payload,
         traceparent: None,
         attempt: 1,
@@ -254,11 +254,11 @@ fn message(scene: &Scene, routing_key: &str, payload: Vec<u8>) -> Message {
     }
 }
 
-async fn a_loss_of_access_is_found_on_a_later_page_and_told_once(bench: Bench) {
-    let (scene, portal) = set(bench, &[]).await;
+async fn a_loss_of_access_is_found_on_a_later_page_and_told_once(test_infra: TestInfra) {
+    let (scene, portal) = set(test_infra, &[]).await;
     let shop = open_shop(&scene).await;
     let tokens = scene.sign_in("openid").await;
-    let database = &scene.stage.database;
+    let database = &scene.fixture.database;
     let row = client_session::Entity::find().one(database.read()).await.unwrap().unwrap();
     let application_id = SHOP.parse().unwrap();
     let earlier = (1..=500).map(|id| {

@@ -20,10 +20,10 @@ fn logout(id_token_hint: &str, client_id: &str, url: &str) -> CheckLogoutRequest
     }
 }
 
-async fn an_id_token_lets_an_application_sign_its_person_out(bench: Bench) {
-    let mut scene = Scene::set(bench).await;
+async fn an_id_token_lets_an_application_sign_its_person_out(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
     let token = scene.sign_in("openid").await.id_token;
-    scene.stage.pass(Duration::hours(1));
+    scene.fixture.pass(Duration::hours(1));
     let cases = [
         (logout(&token, "", BYE), false, BYE),
         (logout(&token, PORTAL, ""), false, ""),
@@ -38,22 +38,22 @@ async fn an_id_token_lets_an_application_sign_its_person_out(bench: Bench) {
         assert_eq!(answer.redirect_url, url, "{request:?}");
     }
     let request = logout(&token, "", BYE);
-    let nobody = scene.stage.open_id().check_logout(request.clone()).await.unwrap().into_inner();
+    let nobody = scene.fixture.open_id().check_logout(request.clone()).await.unwrap().into_inner();
     assert!(!nobody.confirmation_needed, "the session has ended already");
-    scene.browser = scene.stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
+    scene.browser = scene.fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
     let other = scene.person().await.open_id().check_logout(request).await.unwrap().into_inner();
     assert!(other.confirmation_needed, "this is another session");
 }
 
-async fn a_forged_id_token_or_an_unregistered_url_leads_nowhere(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn a_forged_id_token_or_an_unregistered_url_leads_nowhere(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let token = scene.sign_in("openid").await.id_token;
     let (signed, signature) = token.rsplit_once('.').unwrap();
     let (header, claims) = signed.split_once('.').unwrap();
     let none = URL_SAFE_NO_PAD.encode(decode(header).to_string().replace("RS256", "none"));
     let other = URL_SAFE_NO_PAD.encode(decode(claims).to_string().replace(PORTAL, SHOP));
     let check =
-        async |request: CheckLogoutRequest| scene.stage.open_id().check_logout(request).await;
+        async |request: CheckLogoutRequest| scene.fixture.open_id().check_logout(request).await;
     for forged in [
         format!("{none}.{claims}."),
         format!("{none}.{claims}.{signature}"),
@@ -74,12 +74,12 @@ async fn a_forged_id_token_or_an_unregistered_url_leads_nowhere(bench: Bench) {
 }
 
 /// Everybody can send ID tokens, and decrypting the keys takes longer than verifying a signature.
-async fn an_id_token_is_verified_without_the_private_keys(bench: Bench) {
+async fn an_id_token_is_verified_without_the_private_keys(test_infra: TestInfra) {
     use crate::entity::id_token_key::{Column, Entity};
     use sea_orm::{EntityTrait as _, sea_query::Expr};
-    let scene = Scene::set(bench).await;
+    let scene = Scene::set(test_infra).await;
     let token = scene.sign_in("openid").await.id_token;
     let damaged = Entity::update_many().col_expr(Column::PrivateKey, Expr::value(vec![0_u8]));
-    damaged.exec(scene.stage.database.write()).await.unwrap();
-    scene.stage.open_id().check_logout(logout(&token, "", BYE)).await.unwrap();
+    damaged.exec(scene.fixture.database.write()).await.unwrap();
+    scene.fixture.open_id().check_logout(logout(&token, "", BYE)).await.unwrap();
 }

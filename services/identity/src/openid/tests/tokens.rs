@@ -45,7 +45,7 @@ async fn introspect(scene: &Scene, client: &str, token: &str) -> IntrospectToken
         client_secret: format!("the secret of {client}"),
         token: token.to_owned(),
     };
-    scene.stage.open_id().introspect_token(request).await.unwrap().into_inner()
+    scene.fixture.open_id().introspect_token(request).await.unwrap().into_inner()
 }
 
 async fn revoke(scene: &Scene, client: &str, token: &str) {
@@ -54,17 +54,17 @@ async fn revoke(scene: &Scene, client: &str, token: &str) {
         client_secret: format!("the secret of {client}"),
         token: token.to_owned(),
     };
-    scene.stage.open_id().revoke_token(request).await.unwrap();
+    scene.fixture.open_id().revoke_token(request).await.unwrap();
 }
 
-async fn an_application_learns_what_the_person_allows(bench: Bench) {
-    let scene = Scene::set(bench).await;
-    let person = user::Entity::find().one(scene.stage.database.read()).await.unwrap().unwrap();
+async fn an_application_learns_what_the_person_allows(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let person = user::Entity::find().one(scene.fixture.database.read()).await.unwrap().unwrap();
     let sub = person.id.to_string();
     let wanted = AuthoriseRequest { nonce: "a nonce".to_owned(), ..request() };
     let first = scene.issue(exchange(&scene.code(wanted).await)).await.unwrap();
     let claims = scene.verify(&first.id_token).await;
-    let now = scene.stage.bench.infra.clock.now().timestamp();
+    let now = scene.fixture.test_infra.infra.clock.now().timestamp();
     assert_eq!((&claims["sub"], &claims["aud"]), (&sub.as_str().into(), &PORTAL.into()));
     assert_eq!(claims["iss"], scene.identity.public_url);
     assert_eq!((&claims["iat"], &claims["exp"]), (&now.into(), &(now + 600).into()));
@@ -73,7 +73,7 @@ async fn an_application_learns_what_the_person_allows(bench: Bench) {
 
     // A later ID token is about the same sign-in.
     scene.change(|it| it.application.id_token_algorithm = "ES256".to_owned());
-    scene.stage.pass(Duration::minutes(9));
+    scene.fixture.pass(Duration::minutes(9));
     let second = scene.issue(refresh(&first.refresh_token)).await.unwrap();
     let later = scene.verify(&second.id_token).await;
     for name in ["iss", "sub", "aud", "auth_time", "sid"] {
@@ -83,7 +83,7 @@ async fn an_application_learns_what_the_person_allows(bench: Bench) {
 
     let only_sub = GetUserInfoResponse { sub: sub.clone(), ..Default::default() };
     assert_eq!(scene.user_info(&first.access_token).await.unwrap(), only_sub);
-    scene.stage.pass(Duration::minutes(1));
+    scene.fixture.pass(Duration::minutes(1));
     assert_eq!(reason(scene.user_info(&first.access_token).await), "TOKEN_INVALID");
     scene.user_info(&second.access_token).await.unwrap();
 
@@ -98,8 +98,8 @@ async fn an_application_learns_what_the_person_allows(bench: Bench) {
     assert_eq!(school.permissions, ["people.read"]);
 }
 
-async fn an_application_can_ask_for_single_claims(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn an_application_can_ask_for_single_claims(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let asking = |claims: &str| AuthoriseRequest { claims: claims.to_owned(), ..request() };
     let named = r#"{"userinfo": {"name": {"essential": true}, "gender": null}}"#;
     let tokens = scene.issue(exchange(&scene.code(asking(named)).await)).await.unwrap();
@@ -119,9 +119,9 @@ async fn an_application_can_ask_for_single_claims(bench: Bench) {
     scene.code(asking(&this)).await;
 }
 
-async fn an_access_token_with_the_scope_api_opens_one_organisation(bench: Bench) {
-    let scene = Scene::set(bench).await;
-    let gateway = scene.stage.account("sessions.forward");
+async fn an_access_token_with_the_scope_api_opens_one_organisation(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let gateway = scene.fixture.account("sessions.forward");
     let swap = async |caller: &Caller, token: &str| {
         let request = ExchangeAccessTokenRequest { access_token: token.to_owned() };
         let answer = caller.open_id().exchange_access_token(request).await;
@@ -142,11 +142,11 @@ async fn an_access_token_with_the_scope_api_opens_one_organisation(bench: Bench)
     let claims = decode(exchanged.split('.').nth(1).unwrap());
     assert_eq!(claims["organisation"], access(1).organisation_id);
     assert_eq!(claims["kind"], "application");
-    let stranger = scene.stage.account("users.read");
+    let stranger = scene.fixture.account("users.read");
     assert_eq!(reason(swap(&stranger, &tokens.access_token).await), "SCOPE_MISSING");
     assert_eq!(reason(swap(&gateway, &tokens.refresh_token).await), "TOKEN_INVALID");
     // It is no token of the person.
-    let application = scene.stage.caller(&exchanged);
+    let application = scene.fixture.caller(&exchanged);
     let refused = application.users().get_current_user(GetCurrentUserRequest {}).await;
     assert_eq!(reason(refused), "APPLICATION_REFUSED");
 
@@ -173,15 +173,15 @@ async fn an_access_token_with_the_scope_api_opens_one_organisation(bench: Bench)
     assert_eq!(reason(next), "GRANT_INVALID");
 }
 
-async fn t16_a_suspended_or_erased_person_gets_no_more_tokens(bench: Bench) {
-    let mut scene = Scene::set(bench).await;
-    let database = scene.stage.database.clone();
+async fn t16_a_suspended_or_erased_person_gets_no_more_tokens(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
+    let database = scene.fixture.database.clone();
     let plain = user::Entity::update_many()
         .col_expr(user::Column::IsPlatformOwner, Expr::value(false))
         .exec(database.write());
     plain.await.unwrap();
     let id = user::Entity::find().one(database.read()).await.unwrap().unwrap().id.to_string();
-    let mut managed = scene.stage.manager().users();
+    let mut managed = scene.fixture.manager().users();
     let invalid = ["TOKEN_INVALID", "GRANT_INVALID"];
 
     let tokens = [scene.sign_in("openid").await, scene.sign_in(OFFLINE).await];
@@ -197,16 +197,16 @@ async fn t16_a_suspended_or_erased_person_gets_no_more_tokens(bench: Bench) {
         managed.resume_user(ResumeUserRequest { id: id.clone() }).await.unwrap();
     }
 
-    scene.browser = scene.stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
+    scene.browser = scene.fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
     let tokens = scene.sign_in(OFFLINE).await;
     managed.erase_user(EraseUserRequest { id, password: String::new() }).await.unwrap();
     assert_eq!(scene.use_both(&tokens).await, invalid);
 }
 
-async fn a_new_password_ends_what_applications_got_elsewhere(bench: Bench) {
-    let mut scene = Scene::set(bench).await;
+async fn a_new_password_ends_what_applications_got_elsewhere(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
     let elsewhere = scene.sign_in(OFFLINE).await;
-    scene.browser = scene.stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
+    scene.browser = scene.fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
     let here = scene.sign_in(OFFLINE).await;
     let request = ChangePasswordRequest {
         current_password: OWNER.1.to_owned(),
@@ -217,8 +217,8 @@ async fn a_new_password_ends_what_applications_got_elsewhere(bench: Bench) {
     assert_eq!(scene.use_both(&here).await, ["OK", "OK"]);
 }
 
-async fn tokens_end_with_the_session_unless_offline_access_was_granted(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn tokens_end_with_the_session_unless_offline_access_was_granted(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let online = scene.sign_in("openid").await;
     let offline = scene.sign_in(OFFLINE).await;
     let code = scene.code(AuthoriseRequest { scope: OFFLINE.to_owned(), ..request() }).await;
@@ -230,10 +230,10 @@ async fn tokens_end_with_the_session_unless_offline_access_was_granted(bench: Be
 
     let mut offline = offline;
     for _ in 0..3 {
-        scene.stage.pass(Duration::days(89));
+        scene.fixture.pass(Duration::days(89));
         offline = scene.issue(refresh(&offline.refresh_token)).await.unwrap();
     }
-    scene.stage.pass(Duration::days(90));
+    scene.fixture.pass(Duration::days(90));
     assert_eq!(reason(scene.issue(refresh(&offline.refresh_token)).await), "GRANT_INVALID");
 }
 
@@ -244,16 +244,16 @@ async fn replace_session(scene: &mut Scene, successor: SessionTokens) {
     scene.person().await.sessions().revoke_current_session(request).await.unwrap();
     let refresh_token = std::mem::replace(&mut scene.browser, successor).refresh_token;
     let request = RefreshSessionRequest { refresh_token };
-    let earlier = scene.stage.sessions().refresh_session(request).await;
+    let earlier = scene.fixture.sessions().refresh_session(request).await;
     assert_eq!(reason(earlier), "REFRESH_TOKEN_INVALID");
 }
 
-async fn a_new_sign_in_of_the_same_person_ends_no_tokens(bench: Bench) {
-    let mut scene = Scene::set(bench).await;
+async fn a_new_sign_in_of_the_same_person_ends_no_tokens(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
     let mut tokens = scene.sign_in("openid").await;
     let sid = scene.verify(&tokens.id_token).await["sid"].clone();
     for _ in 0..2 {
-        let successor = scene.stage.sign_in(OWNER).await.unwrap().tokens.unwrap();
+        let successor = scene.fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
         replace_session(&mut scene, successor).await;
         tokens = scene.issue(refresh(&tokens.refresh_token)).await.unwrap();
         // The application knows the person by the session in which they came first.
@@ -268,9 +268,9 @@ async fn a_new_sign_in_of_the_same_person_ends_no_tokens(bench: Bench) {
     assert_eq!(scene.use_both(&tokens).await, ["TOKEN_INVALID", "GRANT_INVALID"]);
 }
 
-async fn t17_of_fifty_exchanges_of_one_code_one_succeeds(bench: Bench) {
-    let scene = Scene::set(bench).await;
-    let open_id = scene.stage.open_id();
+async fn t17_of_fifty_exchanges_of_one_code_one_succeeds(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let open_id = scene.fixture.open_id();
     let request = exchange(&scene.code(request()).await);
     let outcomes = race(50, |_| {
         let mut open_id = open_id.clone();
@@ -282,8 +282,8 @@ async fn t17_of_fifty_exchanges_of_one_code_one_succeeds(bench: Bench) {
     assert_eq!((of("OK"), of("GRANT_INVALID")), (1, 49), "{outcomes:?}");
 }
 
-async fn t19_a_code_needs_its_verifier(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn t19_a_code_needs_its_verifier(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let code = scene.code(request()).await;
     let challenge = challenge();
     for verifier in ["", "wrong", &VERIFIER[1..], &challenge] {
@@ -309,24 +309,24 @@ async fn t19_a_code_needs_its_verifier(bench: Bench) {
     scene.issue(bare).await.unwrap();
 
     let late = scene.code(request()).await;
-    scene.stage.pass(Duration::minutes(1));
+    scene.fixture.pass(Duration::minutes(1));
     assert_eq!(reason(scene.issue(exchange(&late)).await), "GRANT_INVALID");
 }
 
-async fn t26_a_code_that_is_used_twice_ends_the_tokens_of_the_first_use(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn t26_a_code_that_is_used_twice_ends_the_tokens_of_the_first_use(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     for pause in [0, 3_600] {
         let code = scene.code(request()).await;
         let tokens = scene.issue(exchange(&code)).await.unwrap();
-        scene.stage.pass(Duration::seconds(pause));
+        scene.fixture.pass(Duration::seconds(pause));
         let current = scene.issue(refresh(&tokens.refresh_token)).await.unwrap();
         assert_eq!(reason(scene.issue(exchange(&code)).await), "GRANT_INVALID");
         assert_eq!(scene.use_both(&current).await, ["TOKEN_INVALID", "GRANT_INVALID"]);
     }
 }
 
-async fn t28_a_token_is_worth_nothing_to_another_application(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn t28_a_token_is_worth_nothing_to_another_application(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let tokens = scene.sign_in("openid").await;
     let code = scene.code(request()).await;
     let of_shop = |request: IssueTokensRequest| IssueTokensRequest {
@@ -345,7 +345,7 @@ async fn t28_a_token_is_worth_nothing_to_another_application(bench: Bench) {
         revoke(&scene, SHOP, token).await;
     }
     // The tokens of applications are none of Usher's own.
-    let mut users = scene.stage.caller(&tokens.access_token).users();
+    let mut users = scene.fixture.caller(&tokens.access_token).users();
     assert_eq!(reason(users.get_current_user(GetCurrentUserRequest {}).await), "TOKEN_INVALID");
     let own = scene.browser.access_token.as_str();
     assert_eq!(reason(scene.user_info(own).await), "TOKEN_INVALID");
@@ -364,21 +364,21 @@ async fn t28_a_token_is_worth_nothing_to_another_application(bench: Bench) {
     assert_eq!(violations(scene.issue(unknown).await), ["grant_type"]);
 }
 
-async fn an_application_that_is_used_keeps_the_person_signed_in(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn an_application_that_is_used_keeps_the_person_signed_in(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let mut tokens = scene.sign_in("openid").await;
     for _ in 0..3 {
         // Without use, the session ends after 12 hours.
-        scene.stage.pass(Duration::hours(8));
+        scene.fixture.pass(Duration::hours(8));
         tokens = scene.issue(refresh(&tokens.refresh_token)).await.unwrap();
     }
     scene.code(request()).await;
 }
 
-async fn ten_parallel_refreshes_get_one_successor(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn ten_parallel_refreshes_get_one_successor(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let tokens = scene.sign_in("openid").await;
-    let open_id = scene.stage.open_id();
+    let open_id = scene.fixture.open_id();
     let successors = race(10, |_| {
         let mut open_id = open_id.clone();
         let request = refresh(&tokens.refresh_token);
@@ -390,14 +390,14 @@ async fn ten_parallel_refreshes_get_one_successor(bench: Bench) {
     scene.issue(refresh(&successors[0])).await.unwrap();
 }
 
-async fn an_old_refresh_token_ends_the_sign_in(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn an_old_refresh_token_ends_the_sign_in(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let first = scene.sign_in("openid").await;
     let second = scene.issue(refresh(&first.refresh_token)).await.unwrap();
-    scene.stage.pass(Duration::seconds(59));
+    scene.fixture.pass(Duration::seconds(59));
     let repeated = scene.issue(refresh(&first.refresh_token)).await.unwrap();
     assert_eq!(repeated.refresh_token, second.refresh_token);
-    scene.stage.pass(Duration::seconds(1));
+    scene.fixture.pass(Duration::seconds(1));
     assert_eq!(reason(scene.issue(refresh(&first.refresh_token)).await), "GRANT_INVALID");
     assert_eq!(scene.use_both(&second).await, ["TOKEN_INVALID", "GRANT_INVALID"]);
 
@@ -409,18 +409,18 @@ async fn an_old_refresh_token_ends_the_sign_in(bench: Bench) {
     assert_eq!(scene.use_both(&third).await, ["TOKEN_INVALID", "GRANT_INVALID"]);
 }
 
-async fn a_person_who_has_lost_access_gets_no_more_tokens(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn a_person_who_has_lost_access_gets_no_more_tokens(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let tokens = scene.sign_in(OFFLINE).await;
     let access =
-        std::mem::take(&mut scene.stage.organisations().clients.get_mut(PORTAL).unwrap().access);
+        std::mem::take(&mut scene.fixture.organisations().clients.get_mut(PORTAL).unwrap().access);
     assert_eq!(reason(scene.issue(refresh(&tokens.refresh_token)).await), "GRANT_INVALID");
     scene.change(|it| it.access = access);
     assert_eq!(scene.use_both(&tokens).await, ["TOKEN_INVALID", "GRANT_INVALID"]);
 }
 
-async fn a_revoked_token_takes_all_others_with_it(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn a_revoked_token_takes_all_others_with_it(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     for number in 0..2 {
         let tokens = scene.sign_in(OFFLINE).await;
         let other = scene.sign_in("openid").await;
@@ -432,18 +432,18 @@ async fn a_revoked_token_takes_all_others_with_it(bench: Bench) {
     }
 }
 
-async fn tokens_take_two_statements_and_one_call(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn tokens_take_two_statements_and_one_call(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let statements = Arc::new(AtomicUsize::new(0));
     let counted = statements.clone();
-    let database = scene.stage.database.clone().observed(move |_| {
+    let database = scene.fixture.database.clone().observed(move |_| {
         counted.fetch_add(1, Ordering::Relaxed);
     });
-    let identity = Identity::open(&scene.stage.bench.infra, database).unwrap();
+    let identity = Identity::open(&scene.fixture.test_infra.infra, database).unwrap();
     crate::openid::keys::signing(&identity, Algorithm::Rs256).await.unwrap();
     let code = scene.code(request()).await;
     let costs = || {
-        let calls = std::mem::take(&mut scene.stage.organisations().client_lookups);
+        let calls = std::mem::take(&mut scene.fixture.organisations().client_lookups);
         (statements.swap(0, Ordering::Relaxed), calls)
     };
     costs();
@@ -456,16 +456,16 @@ async fn tokens_take_two_statements_and_one_call(bench: Bench) {
     assert_eq!(costs(), (1, 0), "an access token");
 }
 
-async fn what_is_over_is_deleted(bench: Bench) {
-    let scene = Scene::set(bench).await;
-    let database = &scene.stage.database;
+async fn what_is_over_is_deleted(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let database = &scene.fixture.database;
     let over = scene.sign_in("openid").await;
     let current = scene.sign_in("openid").await;
     revoke(&scene, PORTAL, &over.refresh_token).await;
     let found = client_session::Entity::find().one(database.read()).await.unwrap().unwrap();
-    let deleted = scene.stage.new_id();
+    let deleted = scene.fixture.new_id();
     let expired = (0..2_500).map(|number| {
-        let id = scene.stage.new_id();
+        let id = scene.fixture.new_id();
         let expires_at = found.created_at - Duration::seconds(1);
         // Of the open session, only a code that nobody has used.
         let (session_id, generation) =
@@ -478,40 +478,40 @@ async fn what_is_over_is_deleted(bench: Bench) {
         let insert = client_session::Entity::insert_many(batch.to_vec());
         insert.exec_without_returning(database.write()).await.unwrap();
     }
-    client_session::prune(database, scene.stage.bench.infra.clock.now()).await.unwrap();
+    client_session::prune(database, scene.fixture.test_infra.infra.clock.now()).await.unwrap();
     let left = client_session::Entity::find().all(database.read()).await.unwrap();
     assert_eq!(left.len(), 2, "an open session knows the applications that it has reached");
     assert_eq!(scene.use_both(&current).await, ["OK", "OK"]);
 }
 
-async fn t12_no_token_is_active_after_a_stricter_policy_or_without_access(bench: Bench) {
+async fn t12_no_token_is_active_after_a_stricter_policy_or_without_access(test_infra: TestInfra) {
     use api::organisation::v1::SignInFactor;
-    let scene = Scene::set(bench).await;
+    let scene = Scene::set(test_infra).await;
     let opaque = scene.sign_in("openid").await;
     scene.change(|it| it.application.jwt_access_tokens = true);
     let jwt = scene.sign_in("openid").await.access_token;
     let all_are = async |is_active: bool| {
         for token in [&opaque.access_token, &opaque.refresh_token, &jwt] {
-            let lookups = scene.stage.organisations().client_lookups;
+            let lookups = scene.fixture.organisations().client_lookups;
             assert_eq!(introspect(&scene, PORTAL, token).await.active, is_active, "{token}");
-            assert_eq!(scene.stage.organisations().client_lookups, lookups + 1);
+            assert_eq!(scene.fixture.organisations().client_lookups, lookups + 1);
         }
     };
-    scene.stage.organisations().sign_in_policy.set_sign_in_factor(SignInFactor::Code);
+    scene.fixture.organisations().sign_in_policy.set_sign_in_factor(SignInFactor::Code);
     all_are(false).await;
-    scene.stage.organisations().sign_in_policy.set_sign_in_factor(SignInFactor::None);
+    scene.fixture.organisations().sign_in_policy.set_sign_in_factor(SignInFactor::None);
     all_are(true).await;
     scene.change(|it| it.access.clear());
     all_are(false).await;
 }
 
-async fn userinfo_names_no_organisation_whose_policy_the_sign_in_lacks(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn userinfo_names_no_organisation_whose_policy_the_sign_in_lacks(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let sign_in_factor = api::organisation::v1::SignInFactor::Code.into();
     scene.change(|it| it.access.push(ClientAccess { sign_in_factor, ..access(2) }));
     let tokens = scene.sign_in("openid organisations").await;
     let known = scene.user_info(&tokens.access_token).await.unwrap().organisations;
     assert_eq!(Vec::from_iter(known.iter().map(|it| &*it.display_name)), ["School 1"]);
-    scene.stage.organisations().sign_in_policy.sign_in_factor = sign_in_factor;
+    scene.fixture.organisations().sign_in_policy.sign_in_factor = sign_in_factor;
     assert_eq!(scene.user_info(&tokens.access_token).await.unwrap().organisations, []);
 }

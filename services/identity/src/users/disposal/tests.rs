@@ -1,10 +1,10 @@
 use api::identity::v1::*;
 use prost_types::Timestamp;
 use sea_orm::QueryFilter as _;
-use testkit::{Bench, race};
+use testkit::{TestInfra, race};
 
 use super::*;
-use crate::testing::{Stage, reason};
+use crate::testing::{TestService, reason};
 
 testkit::on_both_databases!(
     an_unused_account_is_removed_after_its_mail,
@@ -14,121 +14,123 @@ testkit::on_both_databases!(
     many_instances_send_one_mail,
 );
 
-async fn invite(stage: &Stage, email: &str) -> String {
+async fn invite(fixture: &TestService, email: &str) -> String {
     let request = CreateInvitedUserRequest { email: email.to_owned(), ..Default::default() };
-    let mut users = stage.account("users.invite").users();
+    let mut users = fixture.account("users.invite").users();
     users.create_invited_user(request).await.unwrap().into_inner().user.unwrap().id
 }
 
 /// The organisation service says from now on that nothing uses this account.
-fn is_unused(stage: &Stage, id: &str, informed_at: Option<Timestamp>) {
+fn is_unused(fixture: &TestService, id: &str, informed_at: Option<Timestamp>) {
     let unused = UnusedUser {
         user_id: id.to_owned(),
         organisation_id: Uuid::from_u128(8).to_string(),
         organisation_display_name: "ABC".to_owned(),
         informed_at,
     };
-    stage.organisations().unused.insert(id.to_owned(), unused);
+    fixture.organisations().unused.insert(id.to_owned(), unused);
 }
 
-async fn run(stage: &Stage, dry_run: bool) -> (Vec<String>, Vec<String>) {
+async fn run(fixture: &TestService, dry_run: bool) -> (Vec<String>, Vec<String>) {
     let request = DisposeUnusedUsersRequest { dry_run };
-    let answer = stage.manager().users().dispose_unused_users(request).await.unwrap();
+    let answer = fixture.manager().users().dispose_unused_users(request).await.unwrap();
     let DisposeUnusedUsersResponse { disposed, mailed } = answer.into_inner();
     let emails = |users: Vec<User>| users.into_iter().map(|user| user.email).collect();
     (emails(disposed), emails(mailed))
 }
 
-async fn status(stage: &Stage, id: &str) -> UserStatus {
+async fn status(fixture: &TestService, id: &str) -> UserStatus {
     let request = GetUserRequest { id: id.to_owned() };
-    let answer = stage.account("users.read").users().get_user(request).await.unwrap();
+    let answer = fixture.account("users.read").users().get_user(request).await.unwrap();
     answer.into_inner().user.unwrap().status()
 }
 
-async fn mail(stage: &Stage, id: &str) -> GetAccountMailResponse {
+async fn mail(fixture: &TestService, id: &str) -> GetAccountMailResponse {
     let mail = AccountMail::RegistrationExpired.into();
     let request = GetAccountMailRequest { mail, subject_id: id.to_owned() };
-    let mut mailer = stage.account("accounts.mail").users();
+    let mut mailer = fixture.account("accounts.mail").users();
     mailer.get_account_mail(request).await.unwrap().into_inner()
 }
 
 /// The mail to a user was sent, or will never be.
-async fn settle(stage: &Stage, id: &str) {
-    let identity = Identity::open(&stage.bench.infra, stage.database.clone()).unwrap();
+async fn settle(fixture: &TestService, id: &str) {
+    let identity = Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
     crate::consumers::settle(&identity, id.parse().unwrap()).await.unwrap();
 }
 
-async fn an_unused_account_is_removed_after_its_mail(bench: Bench) {
-    let stage = Stage::without_chores(bench).await;
-    let (ada, eve) = (invite(&stage, "ada@example.com").await, invite(&stage, "eve@x.org").await);
-    is_unused(&stage, &ada, None);
-    assert_eq!(run(&stage, false).await, (vec![], vec![]), "the invitation may be on its way");
-    stage.pass(Duration::hours(2));
-    assert_eq!(run(&stage, false).await, (vec![], vec!["ada@example.com".to_owned()]));
-    assert_eq!(run(&stage, false).await, (vec![], vec![]));
-    let contents = mail(&stage, &ada).await;
+async fn an_unused_account_is_removed_after_its_mail(test_infra: TestInfra) {
+    let fixture = TestService::without_chores(test_infra).await;
+    let (ada, eve) =
+        (invite(&fixture, "ada@example.com").await, invite(&fixture, "eve@x.org").await);
+    is_unused(&fixture, &ada, None);
+    assert_eq!(run(&fixture, false).await, (vec![], vec![]), "the invitation may be on its way");
+    fixture.pass(Duration::hours(2));
+    assert_eq!(run(&fixture, false).await, (vec![], vec!["ada@example.com".to_owned()]));
+    assert_eq!(run(&fixture, false).await, (vec![], vec![]));
+    let contents = mail(&fixture, &ada).await;
     assert_eq!(
         (&*contents.template, &*contents.recipient_email),
         ("registration-expired", "ada@example.com",)
     );
     assert_eq!(contents.variables["organisation_name"], "ABC");
     for user in [&ada, &eve] {
-        settle(&stage, user).await;
+        settle(&fixture, user).await;
     }
-    assert_eq!(status(&stage, &ada).await, UserStatus::Disposed);
-    assert_eq!(status(&stage, &eve).await, UserStatus::Invited);
+    assert_eq!(status(&fixture, &ada).await, UserStatus::Disposed);
+    assert_eq!(status(&fixture, &eve).await, UserStatus::Invited);
     // A later invitation makes the account anew.
-    assert_ne!(invite(&stage, "ada@example.com").await, ada);
+    assert_ne!(invite(&fixture, "ada@example.com").await, ada);
 }
 
-async fn a_person_who_knows_gets_no_second_mail(bench: Bench) {
-    let stage = Stage::without_chores(bench).await;
-    let ada = invite(&stage, "ada@example.com").await;
-    stage.pass(Duration::hours(48));
-    is_unused(&stage, &ada, Some(api::timestamp(stage.bench.infra.clock.now())));
-    assert_eq!(run(&stage, false).await, (vec![], vec![]), "the mail may be on its way");
-    stage.pass(Duration::hours(25));
-    assert_eq!(run(&stage, false).await, (vec!["ada@example.com".to_owned()], vec![]));
+async fn a_person_who_knows_gets_no_second_mail(test_infra: TestInfra) {
+    let fixture = TestService::without_chores(test_infra).await;
+    let ada = invite(&fixture, "ada@example.com").await;
+    fixture.pass(Duration::hours(48));
+    is_unused(&fixture, &ada, Some(api::timestamp(fixture.test_infra.infra.clock.now())));
+    assert_eq!(run(&fixture, false).await, (vec![], vec![]), "the mail may be on its way");
+    fixture.pass(Duration::hours(25));
+    assert_eq!(run(&fixture, false).await, (vec!["ada@example.com".to_owned()], vec![]));
 }
 
-async fn a_new_invitation_wins(bench: Bench) {
-    let stage = Stage::without_chores(bench).await;
-    let ada = invite(&stage, "ada@example.com").await;
-    is_unused(&stage, &ada, None);
-    stage.pass(Duration::hours(2));
-    run(&stage, false).await;
+async fn a_new_invitation_wins(test_infra: TestInfra) {
+    let fixture = TestService::without_chores(test_infra).await;
+    let ada = invite(&fixture, "ada@example.com").await;
+    is_unused(&fixture, &ada, None);
+    fixture.pass(Duration::hours(2));
+    run(&fixture, false).await;
     let found = Entity::find().filter(Column::Email.eq("ada@example.com"));
-    let before = found.one(stage.database.read()).await.unwrap().unwrap();
-    assert_eq!(invite(&stage, "ada@example.com").await, ada);
-    settle(&stage, &ada).await;
-    assert!(mail(&stage, &ada).await.superseded);
-    let identity = Identity::open(&stage.bench.infra, stage.database.clone()).unwrap();
+    let before = found.one(fixture.database.read()).await.unwrap().unwrap();
+    assert_eq!(invite(&fixture, "ada@example.com").await, ada);
+    settle(&fixture, &ada).await;
+    assert!(mail(&fixture, &ada).await.superseded);
+    let identity = Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
     assert!(!remove(&identity, &before).await.unwrap(), "this instance has read the old state");
-    assert_eq!(status(&stage, &ada).await, UserStatus::Invited);
+    assert_eq!(status(&fixture, &ada).await, UserStatus::Invited);
 }
 
-async fn a_dry_run_changes_nothing(bench: Bench) {
-    let stage = Stage::without_chores(bench).await;
-    let (ada, eve) = (invite(&stage, "ada@example.com").await, invite(&stage, "eve@x.org").await);
-    is_unused(&stage, &ada, None);
-    is_unused(&stage, &eve, Some(api::timestamp(stage.bench.infra.clock.now())));
-    stage.pass(Duration::days(2));
+async fn a_dry_run_changes_nothing(test_infra: TestInfra) {
+    let fixture = TestService::without_chores(test_infra).await;
+    let (ada, eve) =
+        (invite(&fixture, "ada@example.com").await, invite(&fixture, "eve@x.org").await);
+    is_unused(&fixture, &ada, None);
+    is_unused(&fixture, &eve, Some(api::timestamp(fixture.test_infra.infra.clock.now())));
+    fixture.pass(Duration::days(2));
     let expected = (vec!["eve@x.org".to_owned()], vec!["ada@example.com".to_owned()]);
     for _ in 0..2 {
-        assert_eq!(run(&stage, true).await, expected);
+        assert_eq!(run(&fixture, true).await, expected);
     }
-    assert_eq!(status(&stage, &eve).await, UserStatus::Invited);
+    assert_eq!(status(&fixture, &eve).await, UserStatus::Invited);
     let request = DisposeUnusedUsersRequest { dry_run: true };
-    let answer = stage.person().users().dispose_unused_users(request).await;
+    let answer = fixture.person().users().dispose_unused_users(request).await;
     assert_eq!(reason(answer), "PERMISSION_MISSING");
 }
 
-async fn many_instances_send_one_mail(bench: Bench) {
-    let stage = Stage::without_chores(bench).await;
-    let ada = invite(&stage, "ada@example.com").await;
-    is_unused(&stage, &ada, None);
-    stage.pass(Duration::hours(2));
-    let identity = Identity::open(&stage.bench.infra, stage.database.clone()).unwrap();
+async fn many_instances_send_one_mail(test_infra: TestInfra) {
+    let fixture = TestService::without_chores(test_infra).await;
+    let ada = invite(&fixture, "ada@example.com").await;
+    is_unused(&fixture, &ada, None);
+    fixture.pass(Duration::hours(2));
+    let identity = Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
     let runs = race(20, |_| {
         let identity = identity.clone();
         async move { super::run(&identity, false).await.unwrap().mailed.len() }

@@ -5,13 +5,13 @@ use api::notification::v1::{
     RecordAttemptRequest,
 };
 use kernel::Duration;
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic_types::StatusExt as _;
 
 use super::*;
 use crate::{
     domain::delivery::CLAIM_LIFETIME,
-    testing::{Stage, reason, violations},
+    testing::{TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -33,26 +33,26 @@ testkit::on_both_databases!(
     batches_in_any_order_claim_each_mail_once,
 );
 
-async fn each_mail_of_a_batch_is_claimed_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let [new, held, sent, delayed] = [(); 4].map(|()| stage.new_mail());
-    stage.claim(&held).await;
-    stage.attempt(&sent, AttemptOutcome::Sent, "").await;
-    stage.attempt(&delayed, AttemptOutcome::Delayed, "unreachable").await;
+async fn each_mail_of_a_batch_is_claimed_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let [new, held, sent, delayed] = [(); 4].map(|()| fixture.new_mail());
+    fixture.claim(&held).await;
+    fixture.attempt(&sent, AttemptOutcome::Sent, "").await;
+    fixture.attempt(&delayed, AttemptOutcome::Delayed, "unreachable").await;
     let email = "eve@example.com".to_owned();
     let suppressed = ClaimDeliveryRequest { recipient: email.clone(), ..new.clone() };
     let request = api::notification::v1::CreateSuppressionRequest { email, note: String::new() };
-    stage.account("operations.manage").suppressions().create_suppression(request).await.unwrap();
+    fixture.account("operations.manage").suppressions().create_suppression(request).await.unwrap();
 
     let malformed = ClaimDeliveryRequest::default();
     let requests =
         vec![malformed, new.clone(), held, sent, delayed.clone(), suppressed, new, delayed];
-    let mut mailer = stage.account("deliveries.write").deliveries();
+    let mut mailer = fixture.account("deliveries.write").deliveries();
     let answer = mailer.batch_claim_deliveries(BatchClaimDeliveriesRequest { requests }).await;
     let responses = BTreeMap::from_iter(answer.unwrap().into_inner().responses);
     let mut found = Vec::new();
     for (index, claim) in responses {
-        let stored = stage.look_at(&claim.delivery.unwrap().id).await;
+        let stored = fixture.look_at(&claim.delivery.unwrap().id).await;
         let state = stored.delivery.unwrap().state();
         found.push((index, !claim.claim_id.is_empty(), state, stored.attempts.len()));
     }
@@ -64,14 +64,14 @@ async fn each_mail_of_a_batch_is_claimed_once(bench: Bench) {
     ];
     assert_eq!(found, expected);
 
-    let request = BatchClaimDeliveriesRequest { requests: vec![stage.new_mail(); 101] };
+    let request = BatchClaimDeliveriesRequest { requests: vec![fixture.new_mail(); 101] };
     assert_eq!(violations(mailer.batch_claim_deliveries(request).await), ["requests"]);
 }
 
-async fn batches_in_any_order_claim_each_mail_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let mailer = stage.account("deliveries.write").deliveries();
-    let mails: Vec<_> = (0..20).map(|_| stage.new_mail()).collect();
+async fn batches_in_any_order_claim_each_mail_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mailer = fixture.account("deliveries.write").deliveries();
+    let mails: Vec<_> = (0..20).map(|_| fixture.new_mail()).collect();
     // The deliveries are new in the first round, and their claims have lapsed in the second.
     for _ in 0..2 {
         let claimed = testkit::race(4, |index| {
@@ -92,18 +92,18 @@ async fn batches_in_any_order_claim_each_mail_once(bench: Bench) {
             claimed += usize::from(mailer.clone().claim_delivery(mail.clone()).await.is_ok());
         }
         assert_eq!(claimed, mails.len());
-        stage.pass(CLAIM_LIFETIME);
+        fixture.pass(CLAIM_LIFETIME);
     }
 }
 
-async fn the_attempt_of_a_crashed_worker_is_recorded_as_lost(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let mail = stage.new_mail();
-    let id = stage.claim(&mail).await.delivery.unwrap().id;
-    stage.pass(CLAIM_LIFETIME);
-    stage.attempt(&mail, AttemptOutcome::Delayed, "unreachable").await;
-    stage.claim(&mail).await;
-    let attempts = stage.look_at(&id).await.attempts;
+async fn the_attempt_of_a_crashed_worker_is_recorded_as_lost(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mail = fixture.new_mail();
+    let id = fixture.claim(&mail).await.delivery.unwrap().id;
+    fixture.pass(CLAIM_LIFETIME);
+    fixture.attempt(&mail, AttemptOutcome::Delayed, "unreachable").await;
+    fixture.claim(&mail).await;
+    let attempts = fixture.look_at(&id).await.attempts;
     let recorded: Vec<_> =
         attempts.iter().map(|it| (it.number, it.outcome(), it.reason.as_str())).collect();
     let expected = [
@@ -117,96 +117,96 @@ async fn the_attempt_of_a_crashed_worker_is_recorded_as_lost(bench: Bench) {
     assert_eq!(attempts[2].ended_at, None);
 }
 
-async fn a_mail_that_crashes_every_worker_fails_and_is_published_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let mail = stage.new_mail();
+async fn a_mail_that_crashes_every_worker_fails_and_is_published_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mail = fixture.new_mail();
     let mut claims = 0;
     let given_up = loop {
-        let claim = stage.claim(&mail).await;
+        let claim = fixture.claim(&mail).await;
         if claim.claim_id.is_empty() {
             break claim.delivery.unwrap();
         }
         claims += 1;
         assert!(claims <= MOST_CRASHES, "it goes on for ever");
-        stage.pass(CLAIM_LIFETIME);
+        fixture.pass(CLAIM_LIFETIME);
     };
     assert_eq!(claims, MOST_CRASHES);
     assert_eq!((given_up.state(), given_up.reason.as_str()), (DeliveryState::Failed, "crash_loop"));
-    assert_eq!(stage.claim(&mail).await.claim_id, "");
+    assert_eq!(fixture.claim(&mail).await.claim_id, "");
     let changes = [("failed".to_owned(), "crash_loop".to_owned())];
-    assert_eq!(stage.delivery_changes(&given_up.id).await, changes);
-    let attempts = stage.look_at(&given_up.id).await.attempts;
+    assert_eq!(fixture.delivery_changes(&given_up.id).await, changes);
+    let attempts = fixture.look_at(&given_up.id).await.attempts;
     assert!(attempts.iter().all(|it| it.outcome() == AttemptOutcome::Lost));
 }
 
-async fn a_record_resets_the_count_of_crashes(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let mail = stage.new_mail();
+async fn a_record_resets_the_count_of_crashes(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mail = fixture.new_mail();
     for _ in 0..2 {
         for _ in 1..MOST_CRASHES {
-            assert_ne!(stage.claim(&mail).await.claim_id, "");
-            stage.pass(CLAIM_LIFETIME);
+            assert_ne!(fixture.claim(&mail).await.claim_id, "");
+            fixture.pass(CLAIM_LIFETIME);
         }
-        let delivery = stage.attempt(&mail, AttemptOutcome::Delayed, "timeout").await;
+        let delivery = fixture.attempt(&mail, AttemptOutcome::Delayed, "timeout").await;
         assert_eq!(delivery.state(), DeliveryState::Queued);
     }
 }
 
-async fn a_failed_delivery_starts_again_only_after_a_replay(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let mail = stage.new_mail();
+async fn a_failed_delivery_starts_again_only_after_a_replay(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mail = fixture.new_mail();
     for _ in 0..8 {
-        stage.pass(kernel::Duration::hours(3));
-        stage.attempt(&mail, AttemptOutcome::Delayed, "unreachable").await;
+        fixture.pass(kernel::Duration::hours(3));
+        fixture.attempt(&mail, AttemptOutcome::Delayed, "unreachable").await;
     }
-    let given_up = stage.claim(&mail).await;
+    let given_up = fixture.claim(&mail).await;
     assert_eq!(given_up.claim_id, "");
     let given_up = given_up.delivery.unwrap();
     assert_eq!((given_up.state(), given_up.reason.as_str()), (DeliveryState::Failed, "exhausted"));
 
     let replayed = ClaimDeliveryRequest { replayed: true, ..mail.clone() };
-    let again = stage.attempt(&replayed, AttemptOutcome::Delayed, "unreachable").await;
+    let again = fixture.attempt(&replayed, AttemptOutcome::Delayed, "unreachable").await;
     assert_eq!((again.state(), again.generation), (DeliveryState::Queued, 2));
     assert_ne!(again.message_id, given_up.message_id);
     // Other copies of the event, replayed or not, continue the same delivery.
-    let sent = stage.attempt(&mail, AttemptOutcome::Sent, "").await;
+    let sent = fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
     assert_eq!(sent.message_id, again.message_id);
-    assert_eq!(stage.claim(&replayed).await.claim_id, "");
+    assert_eq!(fixture.claim(&replayed).await.claim_id, "");
 
     // A replay does not help if a mail server has refused the mail.
-    let refused = ClaimDeliveryRequest { replayed: true, ..stage.new_mail() };
-    stage.attempt(&refused, AttemptOutcome::Failed, "refused").await;
-    assert_eq!(stage.claim(&refused).await.claim_id, "");
+    let refused = ClaimDeliveryRequest { replayed: true, ..fixture.new_mail() };
+    fixture.attempt(&refused, AttemptOutcome::Failed, "refused").await;
+    assert_eq!(fixture.claim(&refused).await.claim_id, "");
 }
 
-async fn an_address_on_the_suppression_list_gets_no_mail(bench: Bench) {
-    let stage = Stage::set(bench).await;
+async fn an_address_on_the_suppression_list_gets_no_mail(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
     let request = api::notification::v1::CreateSuppressionRequest {
         email: "ADA@example.com".to_owned(),
         note: String::new(),
     };
-    let mut operator = stage.account("operations.manage").suppressions();
+    let mut operator = fixture.account("operations.manage").suppressions();
     operator.create_suppression(request).await.unwrap();
-    let mail = stage.new_mail();
+    let mail = fixture.new_mail();
     for _ in 0..2 {
-        let claim = stage.claim(&mail).await;
+        let claim = fixture.claim(&mail).await;
         assert_eq!(claim.claim_id, "");
         let delivery = claim.delivery.unwrap();
         assert_eq!((delivery.state(), delivery.attempts), (DeliveryState::Suppressed, 0));
         let changes = [("suppressed".to_owned(), "manual".to_owned())];
-        assert_eq!(stage.delivery_changes(&delivery.id).await, changes);
+        assert_eq!(fixture.delivery_changes(&delivery.id).await, changes);
     }
     let other = ClaimDeliveryRequest { recipient: "eve@example.com".to_owned(), ..mail };
-    assert_ne!(stage.claim(&other).await.claim_id, "");
+    assert_ne!(fixture.claim(&other).await.claim_id, "");
 }
 
-async fn the_stored_event_has_a_size_limit(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let mut mailer = stage.account("deliveries.write").deliveries();
+async fn the_stored_event_has_a_size_limit(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mut mailer = fixture.account("deliveries.write").deliveries();
     let whole = ClaimDeliveryRequest {
         cause_routing_key: "x".repeat(255),
         cause_payload: vec![0; 8_192],
-        ..stage.new_mail()
+        ..fixture.new_mail()
     };
     let longer = ClaimDeliveryRequest { cause_routing_key: "x".repeat(256), ..whole.clone() };
     assert_eq!(violations(mailer.claim_delivery(longer).await), ["cause_routing_key"]);
@@ -216,17 +216,17 @@ async fn the_stored_event_has_a_size_limit(bench: Bench) {
     let wrong = ClaimDeliveryRequest {
         issue: -1,
         event_time: Some(prost_types::Timestamp { seconds: i64::MAX, nanos: 0 }),
-        ..stage.new_mail()
+        ..fixture.new_mail()
     };
     assert_eq!(violations(mailer.claim_delivery(wrong).await), ["issue", "event_time"]);
 }
 
-async fn one_of_two_parallel_claims_wins(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let mailer = stage.account("deliveries.write");
+async fn one_of_two_parallel_claims_wins(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mailer = fixture.account("deliveries.write");
     let (mut left, mut right) = (mailer.deliveries(), mailer.deliveries());
     for _ in 0..50 {
-        let mail = stage.new_mail();
+        let mail = fixture.new_mail();
         let (left, right) =
             tokio::join!(left.claim_delivery(mail.clone()), right.claim_delivery(mail));
         let outcomes = HashSet::from([reason(left), reason(right)]);
@@ -234,41 +234,41 @@ async fn one_of_two_parallel_claims_wins(bench: Bench) {
     }
 }
 
-async fn one_of_many_claims_on_a_waiting_delivery_wins(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let mail = stage.new_mail();
+async fn one_of_many_claims_on_a_waiting_delivery_wins(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mail = fixture.new_mail();
     for _ in 0..5 {
-        let id = stage.attempt(&mail, AttemptOutcome::Delayed, "timeout").await.id;
-        let before = stage.look_at(&id).await.attempts.len();
+        let id = fixture.attempt(&mail, AttemptOutcome::Delayed, "timeout").await.id;
+        let before = fixture.look_at(&id).await.attempts.len();
         let claims = testkit::race(10, |_| {
-            let mut mailer = stage.account("deliveries.write").deliveries();
+            let mut mailer = fixture.account("deliveries.write").deliveries();
             let mail = mail.clone();
             async move { reason(mailer.claim_delivery(mail).await) }
         });
         let answers = claims.await;
         assert_eq!(answers.iter().filter(|it| *it == "OK").count(), 1, "{answers:?}");
-        assert_eq!(stage.look_at(&id).await.attempts.len(), before + 1);
-        stage.pass(CLAIM_LIFETIME);
+        assert_eq!(fixture.look_at(&id).await.attempts.len(), before + 1);
+        fixture.pass(CLAIM_LIFETIME);
     }
 }
 
-async fn the_second_worker_learns_when_to_try_again(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let mut mailer = stage.account("deliveries.write").deliveries();
-    let mail = stage.new_mail();
+async fn the_second_worker_learns_when_to_try_again(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mut mailer = fixture.account("deliveries.write").deliveries();
+    let mail = fixture.new_mail();
     mailer.claim_delivery(mail.clone()).await.unwrap();
-    stage.pass(Duration::seconds(50));
+    fixture.pass(Duration::seconds(50));
     let status = mailer.claim_delivery(mail).await.unwrap_err();
     let retry = status.get_details_retry_info().unwrap();
     assert_eq!(retry.retry_delay, Some(std::time::Duration::from_secs(10)));
 }
 
-async fn a_lapsed_claim_is_taken_over_and_its_late_record_is_refused(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let mut mailer = stage.account("deliveries.write").deliveries();
-    let mail = stage.new_mail();
+async fn a_lapsed_claim_is_taken_over_and_its_late_record_is_refused(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mut mailer = fixture.account("deliveries.write").deliveries();
+    let mail = fixture.new_mail();
     let first = mailer.claim_delivery(mail.clone()).await.unwrap().into_inner();
-    stage.pass(CLAIM_LIFETIME);
+    fixture.pass(CLAIM_LIFETIME);
     let second = mailer.claim_delivery(mail).await.unwrap().into_inner();
     let (first_delivery, delivery) = (first.delivery.unwrap(), second.delivery.unwrap());
     assert_ne!(second.claim_id, first.claim_id);
@@ -290,10 +290,10 @@ async fn a_lapsed_claim_is_taken_over_and_its_late_record_is_refused(bench: Benc
     assert_eq!(recorded.delivery.unwrap().state(), DeliveryState::Sent);
 }
 
-async fn a_sent_mail_is_not_claimed_again(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let mut mailer = stage.account("deliveries.write").deliveries();
-    let mail = stage.new_mail();
+async fn a_sent_mail_is_not_claimed_again(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mut mailer = fixture.account("deliveries.write").deliveries();
+    let mail = fixture.new_mail();
     let claim = mailer.claim_delivery(mail.clone()).await.unwrap().into_inner();
     let delivery = claim.delivery.unwrap();
     let sent = RecordAttemptRequest {
@@ -303,7 +303,7 @@ async fn a_sent_mail_is_not_claimed_again(bench: Bench) {
         ..Default::default()
     };
     mailer.record_attempt(sent).await.unwrap();
-    stage.pass(CLAIM_LIFETIME);
+    fixture.pass(CLAIM_LIFETIME);
     // The same person, spelled differently.
     let again = ClaimDeliveryRequest { recipient: " ADA@Example.com".to_owned(), ..mail.clone() };
     let again = mailer.claim_delivery(again).await.unwrap().into_inner();
@@ -316,9 +316,9 @@ async fn a_sent_mail_is_not_claimed_again(bench: Bench) {
     assert_ne!(other.delivery.unwrap().id, delivery.id);
 }
 
-async fn every_violation_is_named_at_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let mut mailer = stage.account("deliveries.write").deliveries();
+async fn every_violation_is_named_at_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mut mailer = fixture.account("deliveries.write").deliveries();
     let nothing_right = ClaimDeliveryRequest {
         event_id: "1".to_owned(),
         organisation_id: String::new(),
@@ -342,16 +342,16 @@ async fn every_violation_is_named_at_once(bench: Bench) {
             "cause_payload",
         ],
     );
-    let unknown = ClaimDeliveryRequest { template: "lottery".to_owned(), ..stage.new_mail() };
+    let unknown = ClaimDeliveryRequest { template: "lottery".to_owned(), ..fixture.new_mail() };
     assert_eq!(reason(mailer.claim_delivery(unknown).await), "TEMPLATE_NOT_FOUND");
 }
 
-async fn a_mail_has_exactly_one_topic(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let mut mailer = stage.account("deliveries.write").deliveries();
+async fn a_mail_has_exactly_one_topic(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mut mailer = fixture.account("deliveries.write").deliveries();
     let about = |ids: [&str; 3]| {
         let [invitation_id, access_request_id, user_id] = ids.map(str::to_owned);
-        ClaimDeliveryRequest { invitation_id, access_request_id, user_id, ..stage.new_mail() }
+        ClaimDeliveryRequest { invitation_id, access_request_id, user_id, ..fixture.new_mail() }
     };
     let id = "01890a5d-ac96-774b-bcce-b302099a8057";
     for (ids, wrong) in [
@@ -387,12 +387,12 @@ async fn a_mail_has_exactly_one_topic(bench: Bench) {
 
     // A reader sees the same, except the Message-ID. The filter by invitation finds only the mails about
     // it.
-    let mut ada = stage.person().deliveries();
+    let mut ada = fixture.person().deliveries();
     let request = GetDeliveryRequest { id: deliveries[0].id.clone() };
     let answer = ada.get_delivery(request).await.unwrap().into_inner();
     assert_eq!(answer.delivery.as_ref(), Some(&deliveries[0]));
     let mut request = ListDeliveriesRequest {
-        organisation_id: stage.organisation.to_string(),
+        organisation_id: fixture.organisation.to_string(),
         ..Default::default()
     };
     let all = ada.list_deliveries(request.clone()).await.unwrap().into_inner();
@@ -402,10 +402,10 @@ async fn a_mail_has_exactly_one_topic(bench: Bench) {
     assert_eq!(one.deliveries, deliveries[2..]);
 }
 
-async fn a_claim_needs_the_scope(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    for caller in [stage.account("deliveries.read users.read"), stage.person()] {
-        let answer = caller.deliveries().claim_delivery(stage.new_mail()).await;
+async fn a_claim_needs_the_scope(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    for caller in [fixture.account("deliveries.read users.read"), fixture.person()] {
+        let answer = caller.deliveries().claim_delivery(fixture.new_mail()).await;
         assert_eq!(reason(answer), "SCOPE_MISSING");
     }
 }

@@ -1,10 +1,10 @@
 use api::notification::v1::*;
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic::Status;
 
 use crate::{
     entity::suppression::{self, Reason},
-    testing::{Caller, Stage, dsn, reason},
+    testing::{Caller, TestService, dsn, reason},
 };
 
 testkit::on_both_databases!(
@@ -16,10 +16,10 @@ testkit::on_both_databases!(
 const ADA: &str = "ada@example.com";
 
 /// Sends a mail to Ada that comes back. Returns its delivery.
-async fn bounce(stage: &Stage) -> String {
-    let delivery = stage.attempt(&stage.new_mail(), AttemptOutcome::Sent, "").await;
+async fn bounce(fixture: &TestService) -> String {
+    let delivery = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Sent, "").await;
     let raw = dsn(&delivery.message_id, ADA, "failed", "5.1.1").into_bytes();
-    stage
+    fixture
         .account("bounces.report")
         .deliveries()
         .report_bounce(ReportBounceRequest { raw })
@@ -28,23 +28,23 @@ async fn bounce(stage: &Stage) -> String {
     delivery.id
 }
 
-async fn suppress(stage: &Stage, reason: Reason) {
+async fn suppress(fixture: &TestService, reason: Reason) {
     let row = suppression::Model {
         email: ADA.to_owned(),
-        id: stage.id(),
+        id: fixture.id(),
         reason,
         further_reason: None,
         note: String::new(),
         delivery_id: None,
-        created_at: stage.notification.clock.now(),
+        created_at: fixture.notification.clock.now(),
     };
-    let tx = stage.notification.database.begin().await.unwrap();
+    let tx = fixture.notification.database.begin().await.unwrap();
     suppression::insert_if_absent(&tx, row).await.unwrap();
     tx.commit().await.unwrap();
 }
 
-async fn stored(stage: &Stage) -> Option<Reason> {
-    suppression::find(stage.notification.database.read(), ADA).await.unwrap().map(|it| it.reason)
+async fn stored(fixture: &TestService) -> Option<Reason> {
+    suppression::find(fixture.notification.database.read(), ADA).await.unwrap().map(|it| it.reason)
 }
 
 async fn allow(by: &Caller, delivery: &str) -> Result<(), Status> {
@@ -54,49 +54,49 @@ async fn allow(by: &Caller, delivery: &str) -> Result<(), Status> {
         .map(drop)
 }
 
-async fn a_repaired_mailbox_gets_mails_again_once_a_day(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let delivery = bounce(&stage).await;
+async fn a_repaired_mailbox_gets_mails_again_once_a_day(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let delivery = bounce(&fixture).await;
     assert_eq!(
-        reason(allow(&stage.account("deliveries.read"), &delivery).await),
+        reason(allow(&fixture.account("deliveries.read"), &delivery).await),
         "PERMISSION_MISSING"
     );
-    let sender = stage.account("deliveries.resend");
+    let sender = fixture.account("deliveries.resend");
     allow(&sender, &delivery).await.unwrap();
     allow(&sender, &delivery).await.unwrap();
-    assert_eq!(stored(&stage).await, None);
-    let delivery = bounce(&stage).await;
+    assert_eq!(stored(&fixture).await, None);
+    let delivery = bounce(&fixture).await;
     assert_eq!(reason(allow(&sender, &delivery).await), "ALLOWED_TOO_OFTEN");
 }
 
-async fn a_bounce_hides_no_complaint_and_no_decision_of_an_operator(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let delivery = bounce(&stage).await;
-    suppress(&stage, Reason::Complained).await;
-    suppress(&stage, Reason::Unsubscribed).await;
+async fn a_bounce_hides_no_complaint_and_no_decision_of_an_operator(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let delivery = bounce(&fixture).await;
+    suppress(&fixture, Reason::Complained).await;
+    suppress(&fixture, Reason::Unsubscribed).await;
     assert_eq!(
-        reason(allow(&stage.account("deliveries.resend"), &delivery).await),
+        reason(allow(&fixture.account("deliveries.resend"), &delivery).await),
         "SUPPRESSION_KEPT"
     );
-    let row = suppression::find(stage.notification.database.read(), ADA).await.unwrap().unwrap();
+    let row = suppression::find(fixture.notification.database.read(), ADA).await.unwrap().unwrap();
     assert_eq!(super::remaining_reason(&row, true).unwrap(), None);
 
-    let database = &stage.notification.database;
+    let database = &fixture.notification.database;
     suppression::delete(database.write(), &kernel::EmailAddress::parse(ADA).unwrap())
         .await
         .unwrap();
-    suppress(&stage, Reason::Complained).await;
-    suppress(&stage, Reason::Manual).await;
+    suppress(&fixture, Reason::Complained).await;
+    suppress(&fixture, Reason::Manual).await;
     let row = suppression::find(database.read(), ADA).await.unwrap().unwrap();
     assert!(super::remaining_reason(&row, true).is_err());
 }
 
-async fn a_person_who_wanted_no_reminders_gets_none_after_a_bounce(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    suppress(&stage, Reason::Unsubscribed).await;
-    let delivery = bounce(&stage).await;
-    let sender = stage.account("deliveries.resend");
+async fn a_person_who_wanted_no_reminders_gets_none_after_a_bounce(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    suppress(&fixture, Reason::Unsubscribed).await;
+    let delivery = bounce(&fixture).await;
+    let sender = fixture.account("deliveries.resend");
     allow(&sender, &delivery).await.unwrap();
-    assert_eq!(stored(&stage).await, Some(Reason::Unsubscribed));
+    assert_eq!(stored(&fixture).await, Some(Reason::Unsubscribed));
     assert_eq!(reason(allow(&sender, &delivery).await), "SUPPRESSION_KEPT");
 }

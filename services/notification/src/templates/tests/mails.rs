@@ -10,9 +10,9 @@ testkit::on_both_databases!(
     a_mail_shows_its_link_or_code_whatever_the_conditions_of_an_override,
 );
 
-async fn the_nearest_override_applies_and_the_next_one_after_its_deletion(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let tree = Tree::grow(&stage);
+async fn the_nearest_override_applies_and_the_next_one_after_its_deletion(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let tree = Tree::grow(&fixture);
     let [root, middle, leaf] = tree.path;
     let application = Some(tree.application);
     let places = [
@@ -42,9 +42,9 @@ async fn the_nearest_override_applies_and_the_next_one_after_its_deletion(bench:
     assert_eq!(tree.subject("en", application).await, "again");
 }
 
-async fn the_readers_language_goes_before_the_nearest_place(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let tree = Tree::grow(&stage);
+async fn the_readers_language_goes_before_the_nearest_place(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let tree = Tree::grow(&fixture);
     let [root, _, leaf] = tree.path;
     let application = Some(tree.application);
     tree.save(at(leaf), "English").await;
@@ -64,12 +64,12 @@ async fn the_readers_language_goes_before_the_nearest_place(bench: Bench) {
     assert_eq!(tree.subject("en-GB", application).await, "English");
 }
 
-async fn overrides_of_neighbours_and_other_applications_do_not_apply(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let tree = Tree::grow(&stage);
+async fn overrides_of_neighbours_and_other_applications_do_not_apply(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let tree = Tree::grow(&fixture);
     let [root, _, leaf] = tree.path;
-    let (sibling, other) = (stage.id(), stage.id());
-    stage.place(&[root, sibling]);
+    let (sibling, other) = (fixture.id(), fixture.id());
+    fixture.place(&[root, sibling]);
     tree.save(at(sibling), "sibling").await;
     tree.save(OverridePlace { application: Some(other), ..at(leaf) }, "another application").await;
     tree.save(OverridePlace { application: Some(tree.application), ..at(sibling) }, "elsewhere")
@@ -83,22 +83,22 @@ async fn overrides_of_neighbours_and_other_applications_do_not_apply(bench: Benc
     assert_eq!(tree.subject("en", None).await, BUILT_IN);
 }
 
-async fn the_built_in_template_replaces_a_failing_override(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let tree = Tree::grow(&stage);
+async fn the_built_in_template_replaces_a_failing_override(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let tree = Tree::grow(&fixture);
     let key = OverrideKey {
         organisation_id: tree.path[2],
         application_id: Uuid::nil(),
         template: TemplateName::InvitationNewUser,
         language: Locale::parse("en").unwrap().language(),
     };
-    let database = &stage.notification.database;
+    let database = &fixture.notification.database;
     let mut before = None;
     for broken in ["Subject: x\n\n{{ gone }}\n", "no subject", "Subject: x\n\n{% if %}"] {
         let saved = NewVersion {
-            id: stage.id(),
+            id: fixture.id(),
             source: Some(broken.to_owned()),
-            by: stage.id(),
+            by: fixture.id(),
             now: kernel::Time::UNIX_EPOCH,
         };
         before = save(database.write(), &key, before.as_ref(), saved).await.unwrap();
@@ -107,10 +107,12 @@ async fn the_built_in_template_replaces_a_failing_override(bench: Bench) {
     }
 }
 
-async fn a_mail_shows_its_link_or_code_whatever_the_conditions_of_an_override(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let tree = Tree::grow(&stage);
-    let here = stage.organisation;
+async fn a_mail_shows_its_link_or_code_whatever_the_conditions_of_an_override(
+    test_infra: TestInfra,
+) {
+    let fixture = TestService::set(test_infra).await;
+    let tree = Tree::grow(&fixture);
+    let here = fixture.organisation;
     let cases = [
         (
             TemplateName::InvitationNewUser,

@@ -1,5 +1,5 @@
 use api::organisation::v1::{AccessRequestMail::*, *};
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::*;
 use crate::{
@@ -17,55 +17,55 @@ testkit::on_both_databases!(
     nobody_can_ask_for_anything_in_an_archived_organisation,
 );
 
-async fn a_request_goes_to_the_nearest_approvers(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
-    let near = stage.member("near@example.com", &child, &["approver"]).await;
-    let second = stage.member("second@example.com", &child, &["admin"]).await;
-    stage.member("user@example.com", &child, &["user"]).await;
+async fn a_request_goes_to_the_nearest_approvers(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
+    let near = fixture.member("near@example.com", &child, &["approver"]).await;
+    let second = fixture.member("second@example.com", &child, &["admin"]).await;
+    fixture.member("user@example.com", &child, &["user"]).await;
     // Members of an organisation above can ask too.
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let request = ask(&ada, &child, "approver").await.unwrap();
     assert_eq!((request.state(), request.no_approvers), (AccessRequestState::Pending, false));
     assert_eq!(request.requester_email, "ada@example.com");
-    let sent = mails(&stage, &[&ada, &near, &second, &owner]).await;
+    let sent = mails(&fixture, &[&ada, &near, &second, &owner]).await;
     let expected =
         [(Received, "ada@example.com"), (Asked, "near@example.com"), (Asked, "second@example.com")];
     assert_eq!(sent, expected.map(|(mail, to)| (mail, to.to_owned())));
 }
 
-async fn people_who_cannot_grant_the_role_are_not_asked(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
-    stage.member("near@example.com", &child, &["approver"]).await;
-    let ada = stage.member("ada@example.com", &child, &["user"]).await;
+async fn people_who_cannot_grant_the_role_are_not_asked(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
+    fixture.member("near@example.com", &child, &["approver"]).await;
+    let ada = fixture.member("ada@example.com", &child, &["user"]).await;
     ask(&ada, &child, "admin").await.unwrap();
-    let sent = mails(&stage, &[&ada, &owner]).await;
+    let sent = mails(&fixture, &[&ada, &owner]).await;
     let expected = [(Received, "ada@example.com".to_owned()), (Asked, owner.email.clone())];
     assert_eq!(sent, expected);
 }
 
-async fn a_request_without_approvers_goes_to_the_platforms_support(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let platform = stage.platform_owner().await;
-    let support = stage.person("support@example.com");
-    stage.grant(&support, PLATFORM, &["support"]).await;
+async fn a_request_without_approvers_goes_to_the_platforms_support(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let platform = fixture.platform_owner().await;
+    let support = fixture.person("support@example.com");
+    fixture.grant(&support, PLATFORM, &["support"]).await;
     // The only owner cannot decide on their own request.
     let requests = ask(&owner, &root, "approver").await.unwrap();
     assert!(requests.no_approvers);
-    let sent = mails(&stage, &[&platform, &support, &owner]).await;
+    let sent = mails(&fixture, &[&platform, &support, &owner]).await;
     let requests: Vec<_> = sent.iter().filter(|(mail, _)| *mail == Asked).map(|it| &it.1).collect();
     assert_eq!(requests, [&platform.email, &support.email]);
 }
 
-async fn nobody_can_ask_twice_or_for_something_that_they_have(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn nobody_can_ask_twice_or_for_something_that_they_have(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     // Roles held above count too.
     assert_eq!(reason(ask(&ada, &child, "User").await), "ALREADY_GRANTED");
     let first = ask(&ada, &root, "Approver").await.unwrap();
@@ -81,21 +81,21 @@ async fn nobody_can_ask_twice_or_for_something_that_they_have(bench: Bench) {
     assert_eq!(reason(ask(&ada, &root, "approver").await), "OK");
 }
 
-async fn only_members_can_ask_and_only_for_existing_roles(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
-    let ada = stage.member("ada@example.com", &child, &["user"]).await;
-    let account = stage.account("dashboard", "");
-    stage.grant(&account, id(&root), &["admin"]).await;
+async fn only_members_can_ask_and_only_for_existing_roles(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
+    let ada = fixture.member("ada@example.com", &child, &["user"]).await;
+    let account = fixture.account("dashboard", "");
+    fixture.grant(&account, id(&root), &["admin"]).await;
     assert_eq!(reason(ask(&account, &root, "approver").await), "MEMBER_REQUIRED");
     assert_eq!(
-        reason(ask(&stage.person("eve@example.com"), &root, "user").await),
+        reason(ask(&fixture.person("eve@example.com"), &root, "user").await),
         "ORGANISATION_NOT_FOUND"
     );
     assert_eq!(reason(ask(&ada, &root, "approver").await), "ORGANISATION_NOT_FOUND");
     assert_eq!(
-        reason(ask(&stage.platform_owner().await, &PLATFORM.to_string(), "support").await),
+        reason(ask(&fixture.platform_owner().await, &PLATFORM.to_string(), "support").await),
         "ORGANISATION_NOT_FOUND"
     );
     for unknown in ["nothing", "support", "not a key"] {
@@ -106,16 +106,16 @@ async fn only_members_can_ask_and_only_for_existing_roles(bench: Bench) {
     assert_eq!(violations(refused), ["reason", "role"]);
 }
 
-async fn an_application_can_be_requested_only_where_one_is_a_member(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
-    let (other_owner, other) = root_of(&stage, "XYZ").await;
+async fn an_application_can_be_requested_only_where_one_is_a_member(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
+    let (other_owner, other) = root_of(&fixture, "XYZ").await;
     let (ours, theirs) =
         (application(&owner, &root).await, application(&other_owner, &other).await);
-    let approver = stage.member("near@example.com", &child, &["approver"]).await;
-    let ada = stage.member("ada@example.com", &child, &["user"]).await;
-    let above = stage.member("above@example.com", &root, &["user"]).await;
+    let approver = fixture.member("near@example.com", &child, &["approver"]).await;
+    let ada = fixture.member("ada@example.com", &child, &["user"]).await;
+    let above = fixture.member("above@example.com", &root, &["user"]).await;
     let wanted = |application: &str, role: &str| CreateAccessRequestRequest {
         application_id: application.to_owned(),
         ..for_role(&child, role)
@@ -158,11 +158,11 @@ pub(super) async fn application(by: &Account, organisation: &str) -> String {
     answer.application.unwrap().id
 }
 
-async fn nobody_can_ask_for_anything_in_an_archived_organisation(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
-    let user = stage.member("user@example.com", &root, &["user"]).await;
+async fn nobody_can_ask_for_anything_in_an_archived_organisation(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
+    let user = fixture.member("user@example.com", &root, &["user"]).await;
     let request = ArchiveOrganisationRequest { id: root.clone(), ..Default::default() };
     owner.organisations().archive_organisation(request).await.unwrap();
     // Admins still see the organisation because they could restore it.

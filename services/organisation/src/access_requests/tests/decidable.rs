@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::{asking::application, *};
 use crate::{entity::organisation::PLATFORM, testing::reason};
@@ -24,18 +24,18 @@ async fn decidable(who: &Account, page_size: i32) -> ListAccessRequestsResponse 
     who.access_requests().list_access_requests(request).await.unwrap().into_inner()
 }
 
-async fn the_list_has_exactly_the_requests_that_the_caller_may_decide(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let (_, other) = root_of(&stage, "XYZ").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
+async fn the_list_has_exactly_the_requests_that_the_caller_may_decide(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let (_, other) = root_of(&fixture, "XYZ").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
     let payroll = application(&owner, &root).await;
-    let near = stage.member("near@example.com", &child, &["approver"]).await;
-    let support = stage.person("support@example.com");
-    stage.grant(&support, PLATFORM, &["support"]).await;
-    let ada = stage.member("ada@example.com", &child, &["user"]).await;
-    let bob = stage.member("bob@example.com", &child, &["user"]).await;
-    let zoe = stage.member("zoe@example.com", &other, &["user"]).await;
+    let near = fixture.member("near@example.com", &child, &["approver"]).await;
+    let support = fixture.person("support@example.com");
+    fixture.grant(&support, PLATFORM, &["support"]).await;
+    let ada = fixture.member("ada@example.com", &child, &["user"]).await;
+    let bob = fixture.member("bob@example.com", &child, &["user"]).await;
+    let zoe = fixture.member("zoe@example.com", &other, &["user"]).await;
     let for_payroll =
         CreateAccessRequestRequest { application_id: payroll, ..for_role(&child, "") };
     let payroll = ada.access_requests().create_access_request(for_payroll).await.unwrap();
@@ -49,7 +49,7 @@ async fn the_list_has_exactly_the_requests_that_the_caller_may_decide(bench: Ben
         ask(&bob, &child, "approver").await.unwrap().id,
         ask(&bob, &child, "admin").await.unwrap().id,
     ];
-    for_invitation(&stage, &access_request[5], &owner).await;
+    for_invitation(&fixture, &access_request[5], &owner).await;
     withdraw(&bob, &access_request[6]).await.unwrap();
     access_request.push(ask(&owner, &root, "approver").await.unwrap().id);
 
@@ -103,11 +103,11 @@ async fn the_list_has_exactly_the_requests_that_the_caller_may_decide(bench: Ben
     }
 }
 
-async fn a_page_leads_on_after_requests_that_somebody_else_must_decide(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (_, root) = root_of(&stage, "ABC Holdings").await;
-    let approver = stage.member("approver@example.com", &root, &["approver"]).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn a_page_leads_on_after_requests_that_somebody_else_must_decide(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_, root) = root_of(&fixture, "ABC Holdings").await;
+    let approver = fixture.member("approver@example.com", &root, &["approver"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     ask(&ada, &root, "admin").await.unwrap();
     let second = ask(&ada, &root, "approver").await.unwrap();
     let page = decidable(&approver, 1).await;
@@ -122,14 +122,14 @@ async fn a_page_leads_on_after_requests_that_somebody_else_must_decide(bench: Be
     assert_eq!((&next.access_requests[0].id, next.total_size), (&second.id, 0));
 }
 
-async fn the_number_of_decidable_requests_stops_at_100(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let first = row(&stage, &ask(&ada, &root, "approver").await.unwrap().id).await;
+async fn the_number_of_decidable_requests_stops_at_100(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let first = row(&fixture, &ask(&ada, &root, "approver").await.unwrap().id).await;
     let rows = (0..230).map(|n| {
         let copy = access_request::Model {
-            id: stage.service.clock.new_id(),
+            id: fixture.service.clock.new_id(),
             target: format!("role:copy-{n}"),
             // The owner cannot decide on the first half of them.
             requester_id: if n < 115 { owner.id } else { ada.id },
@@ -138,7 +138,7 @@ async fn the_number_of_decidable_requests_stops_at_100(bench: Bench) {
         sea_orm::IntoActiveModel::<access_request::ActiveModel>::into_active_model(copy)
     });
     let insert = access_request::Entity::insert_many(rows);
-    insert.exec_without_returning(stage.service.database.write()).await.unwrap();
+    insert.exec_without_returning(fixture.service.database.write()).await.unwrap();
     assert_eq!(decidable(&owner, 1).await.total_size, 100);
     let request =
         ListAccessRequestsRequest { show_total: true, page_size: 1, ..Default::default() };

@@ -1,5 +1,5 @@
 use api::organisation::v1::{AccessRequestMail::*, *};
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::*;
 use crate::{
@@ -26,44 +26,44 @@ testkit::on_both_databases!(
     source_000_a_user_becomes_an_approver_only_by_an_access_request,
 );
 
-async fn an_approval_grants_the_role_and_sends_mails(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let first = stage.member("first@example.com", &root, &["approver"]).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn an_approval_grants_the_role_and_sends_mails(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let first = fixture.member("first@example.com", &root, &["approver"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let request = ask(&ada, &root, "approver").await.unwrap();
-    let before = mails(&stage, &[]).await.len();
+    let before = mails(&fixture, &[]).await.len();
     let approved = approve(&first, &request.id).await.unwrap();
     assert_eq!(approved.state(), AccessRequestState::Approved);
     assert_eq!(approved.decided_by_id, first.id.to_string());
-    assert_eq!(roles(&stage, &ada, &root).await, ["approver", "user"]);
-    assert!(stage.allows(&ada, &root, "requests.decide").await);
-    let sent = mails(&stage, &[&owner, &first, &ada]).await.split_off(before);
+    assert_eq!(roles(&fixture, &ada, &root).await, ["approver", "user"]);
+    assert!(fixture.allows(&ada, &root, "requests.decide").await);
+    let sent = mails(&fixture, &[&owner, &first, &ada]).await.split_off(before);
     // The approver gets no mail. Neither does the requester as an approver, although they could decide now.
     assert_eq!(sent, [(Decided, ada.email.clone()), (Settled, owner.email.clone())]);
 }
 
-async fn a_request_cannot_get_around_the_allowed_mail_domains(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let school = stage.organisation(&owner, "School", &root).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let member = stage.member("eve@example.com", &school, &["user"]).await;
+async fn a_request_cannot_get_around_the_allowed_mail_domains(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let school = fixture.organisation(&owner, "School", &root).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let member = fixture.member("eve@example.com", &school, &["user"]).await;
     let request = ask(&ada, &school, "approver").await.unwrap();
     let further = ask(&member, &school, "approver").await.unwrap();
     let set = |row: &mut organisation::Model| row.allowed_domains = "school.example".to_owned();
-    crate::invitations::tests::policy(&stage, &school, set).await;
+    crate::invitations::tests::policy(&fixture, &school, set).await;
     assert_eq!(reason(approve(&owner, &request.id).await), "DOMAIN_NOT_ALLOWED");
     assert_eq!(reason(ask(&ada, &school, "admin").await), "DOMAIN_NOT_ALLOWED");
-    assert!(roles(&stage, &ada, &school).await.is_empty());
+    assert!(roles(&fixture, &ada, &school).await.is_empty());
     // The policy is about new members.
     approve(&owner, &further.id).await.unwrap();
 }
 
-async fn a_settled_request_cannot_be_decided_again(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn a_settled_request_cannot_be_decided_again(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let request = ask(&ada, &root, "approver").await.unwrap();
     reject(&owner, &request.id).await.unwrap();
     for refused in [
@@ -76,46 +76,46 @@ async fn a_settled_request_cannot_be_decided_again(bench: Bench) {
         assert_eq!(info.reason, "ACCESS_REQUEST_SETTLED");
         assert_eq!(info.metadata["state"], "rejected");
     }
-    assert_eq!(roles(&stage, &ada, &root).await, ["user"]);
+    assert_eq!(roles(&fixture, &ada, &root).await, ["user"]);
 }
 
-async fn nobody_decides_on_their_own_request_or_their_own_invitation(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
+async fn nobody_decides_on_their_own_request_or_their_own_invitation(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
     let request = ask(&owner, &root, "approver").await.unwrap();
     assert_eq!(reason(approve(&owner, &request.id).await), "OWN_REQUEST");
     assert_eq!(reason(reject(&owner, &request.id).await), "OWN_REQUEST");
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let request = ask(&ada, &root, "approver").await.unwrap();
-    for_invitation(&stage, &request.id, &owner).await;
+    for_invitation(&fixture, &request.id, &owner).await;
     assert_eq!(reason(approve(&owner, &request.id).await), "OWN_REQUEST");
     assert_eq!(reason(reject(&owner, &request.id).await), "OWN_REQUEST");
 }
 
-async fn the_grant_ceiling_is_checked_at_the_moment_of_the_decision(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (_, root) = root_of(&stage, "ABC Holdings").await;
-    let decider = stage.member("decider@example.com", &root, &["admin"]).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn the_grant_ceiling_is_checked_at_the_moment_of_the_decision(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_, root) = root_of(&fixture, "ABC Holdings").await;
+    let decider = fixture.member("decider@example.com", &root, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let request = ask(&ada, &root, "admin").await.unwrap();
-    demote(&stage, &decider, &root).await;
-    stage.grant(&decider, id(&root), &["approver"]).await;
+    demote(&fixture, &decider, &root).await;
+    fixture.grant(&decider, id(&root), &["approver"]).await;
     assert_eq!(reason(approve(&decider, &request.id).await), "GRANT_CEILING_EXCEEDED");
     assert_eq!(reason(reject(&decider, &request.id).await), "GRANT_CEILING_EXCEEDED");
-    demote(&stage, &decider, &root).await;
-    stage.grant(&decider, id(&root), &["user"]).await;
+    demote(&fixture, &decider, &root).await;
+    fixture.grant(&decider, id(&root), &["user"]).await;
     // Without `requests.read` the request is not found.
     assert_eq!(reason(approve(&decider, &request.id).await), "ACCESS_REQUEST_NOT_FOUND");
-    assert_eq!(roles(&stage, &ada, &root).await, ["user"]);
+    assert_eq!(roles(&fixture, &ada, &root).await, ["user"]);
 }
 
-async fn support_decides_across_roots_within_its_own_ceiling(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let support = stage.person("support@example.com");
-    stage.grant(&support, PLATFORM, &["support"]).await;
+async fn support_decides_across_roots_within_its_own_ceiling(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let support = fixture.person("support@example.com");
+    fixture.grant(&support, PLATFORM, &["support"]).await;
     for name in ["ABC Holdings", "XYZ"] {
-        let (_, root) = root_of(&stage, name).await;
-        let ada = stage.member("ada@example.com", &root, &["user"]).await;
+        let (_, root) = root_of(&fixture, name).await;
+        let ada = fixture.member("ada@example.com", &root, &["user"]).await;
         for above in ["owner", "admin"] {
             let request = ask(&ada, &root, above).await.unwrap();
             assert_eq!(reason(approve(&support, &request.id).await), "GRANT_CEILING_EXCEEDED");
@@ -123,18 +123,18 @@ async fn support_decides_across_roots_within_its_own_ceiling(bench: Bench) {
         }
         let request = ask(&ada, &root, "approver").await.unwrap();
         approve(&support, &request.id).await.unwrap();
-        assert_eq!(roles(&stage, &ada, &root).await, ["approver", "user"], "{name}");
+        assert_eq!(roles(&fixture, &ada, &root).await, ["approver", "user"], "{name}");
     }
 }
 
-async fn t10_a_request_of_another_organisation_is_not_found(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (_, root) = root_of(&stage, "ABC Holdings").await;
-    let (foreign, _) = root_of(&stage, "XYZ").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let bob = stage.member("bob@example.com", &root, &["user"]).await;
+async fn t10_a_request_of_another_organisation_is_not_found(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_, root) = root_of(&fixture, "ABC Holdings").await;
+    let (foreign, _) = root_of(&fixture, "XYZ").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let bob = fixture.member("bob@example.com", &root, &["user"]).await;
     let access_request = ask(&ada, &root, "approver").await.unwrap();
-    let random = stage.service.clock.new_id().to_string();
+    let random = fixture.service.clock.new_id().to_string();
     for who in [&foreign, &bob] {
         for request in [&access_request.id, &random] {
             let get = GetAccessRequestRequest { id: request.clone() };
@@ -147,10 +147,10 @@ async fn t10_a_request_of_another_organisation_is_not_found(bench: Bench) {
     }
 }
 
-async fn a_rejection_needs_a_reason(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn a_rejection_needs_a_reason(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let access_request = ask(&ada, &root, "approver").await.unwrap();
     let mut request =
         RejectAccessRequestRequest { id: access_request.id.clone(), ..Default::default() };
@@ -163,37 +163,37 @@ async fn a_rejection_needs_a_reason(bench: Bench) {
     let get = GetAccessRequestRequest { id: access_request.id };
     let got = ada.access_requests().get_access_request(get).await.unwrap().into_inner();
     assert_eq!(got.access_request.unwrap().decision_reason, "Ask again in spring.");
-    assert_eq!(roles(&stage, &ada, &root).await, ["user"]);
+    assert_eq!(roles(&fixture, &ada, &root).await, ["user"]);
 }
 
-async fn only_the_requester_can_withdraw_and_twice_has_the_effect_of_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn only_the_requester_can_withdraw_and_twice_has_the_effect_of_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let request = ask(&ada, &root, "approver").await.unwrap();
     assert_eq!(reason(withdraw(&owner, &request.id).await), "REQUESTER_REQUIRED");
-    let before = mails(&stage, &[]).await.len();
+    let before = mails(&fixture, &[]).await.len();
     for _ in 0..2 {
         let withdrawn = withdraw(&ada, &request.id).await.unwrap();
         assert_eq!(withdrawn.state(), AccessRequestState::Withdrawn);
     }
-    let sent = mails(&stage, &[&owner, &ada]).await.split_off(before);
+    let sent = mails(&fixture, &[&owner, &ada]).await.split_off(before);
     assert_eq!(sent, [(Settled, owner.email.clone())]);
     assert_eq!(reason(approve(&owner, &request.id).await), "ACCESS_REQUEST_SETTLED");
 }
 
-async fn t08_the_inviter_cannot_approve_the_acceptance(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let second = stage.member("second@example.com", &root, &["admin"]).await;
+async fn t08_the_inviter_cannot_approve_the_acceptance(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let second = fixture.member("second@example.com", &root, &["admin"]).await;
     let wanting = organisation::ActiveModel {
         id: Set(id(&root)),
         approval_required: Set(true),
         ..Default::default()
     };
-    wanting.update(stage.service.database.write()).await.unwrap();
-    let eve = stage.person("eve@example.com");
-    let application_id = application(&stage, &root, "Payroll", true).await;
+    wanting.update(fixture.service.database.write()).await.unwrap();
+    let eve = fixture.person("eve@example.com");
+    let application_id = application(&fixture, &root, "Payroll", true).await;
     let request = CreateInvitationRequest {
         invitation: Some(Invitation {
             organisation_id: root.clone(),
@@ -209,8 +209,8 @@ async fn t08_the_inviter_cannot_approve_the_acceptance(bench: Bench) {
     let accept = AcceptInvitationRequest { id: invitation.clone(), ..Default::default() };
     let accepted = eve.invitations().accept_invitation(accept).await.unwrap().into_inner();
     let waiting = accepted.invitation.unwrap().access_request_id;
-    assert!(roles(&stage, &eve, &root).await.is_empty());
-    let sent = mails(&stage, &[&owner, &second, &eve]).await;
+    assert!(roles(&fixture, &eve, &root).await.is_empty());
+    let sent = mails(&fixture, &[&owner, &second, &eve]).await;
     assert_eq!(sent, [(Received, eve.email.clone()), (Asked, second.email.clone())]);
     assert_eq!(reason(approve(&owner, &waiting).await), "OWN_REQUEST");
     // The invitation also gives access to an application. The approver must know that.
@@ -222,72 +222,72 @@ async fn t08_the_inviter_cannot_approve_the_acceptance(bench: Bench) {
     assert_eq!(access_request.offered_application_roles, ["customer"]);
     let approved = approve(&second, &waiting).await.unwrap();
     assert_eq!(approved.invitation_id, invitation);
-    assert_eq!(roles(&stage, &eve, &root).await, ["approver"]);
+    assert_eq!(roles(&fixture, &eve, &root).await, ["approver"]);
 }
 
-async fn an_approval_renews_an_ended_membership_without_its_earlier_roles(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    stage.grant(&ada, id(&child), &["admin"]).await;
+async fn an_approval_renews_an_ended_membership_without_its_earlier_roles(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    fixture.grant(&ada, id(&child), &["admin"]).await;
     let ended = membership::ActiveModel {
         subject_id: Set(ada.id),
         organisation_id: Set(id(&child)),
-        expires_at: Set(Some(stage.now())),
+        expires_at: Set(Some(fixture.now())),
         ..Default::default()
     };
-    ended.update(stage.service.database.write()).await.unwrap();
+    ended.update(fixture.service.database.write()).await.unwrap();
     let request = ask(&ada, &child, "approver").await.unwrap();
     approve(&owner, &request.id).await.unwrap();
-    assert_eq!(roles(&stage, &ada, &child).await, ["approver"], "without what it had");
-    assert!(stage.allows(&ada, &child, "requests.decide").await);
+    assert_eq!(roles(&fixture, &ada, &child).await, ["approver"], "without what it had");
+    assert!(fixture.allows(&ada, &child, "requests.decide").await);
 }
 
-async fn leaving_withdraws_pending_requests(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
+async fn leaving_withdraws_pending_requests(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
     let children = [
-        stage.organisation(&owner, "Child 1", &root).await,
-        stage.organisation(&owner, "Child 2", &root).await,
+        fixture.organisation(&owner, "Child 1", &root).await,
+        fixture.organisation(&owner, "Child 2", &root).await,
     ];
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    stage.grant(&ada, id(&children[1]), &["user"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    fixture.grant(&ada, id(&children[1]), &["user"]).await;
     let at_root = ask(&ada, &root, "approver").await.unwrap();
     let by_root = ask(&ada, &children[0], "approver").await.unwrap();
     let by_itself = ask(&ada, &children[1], "approver").await.unwrap();
-    leave(&stage, &ada, &root).await;
+    leave(&fixture, &ada, &root).await;
     for (request, state) in [
         (at_root, access_request::State::Withdrawn),
         (by_root, access_request::State::Withdrawn),
         (by_itself, access_request::State::Pending),
     ] {
-        assert_eq!(row(&stage, &request.id).await.state, state);
+        assert_eq!(row(&fixture, &request.id).await.state, state);
     }
 }
 
-async fn a_request_of_a_former_member_cannot_be_approved(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn a_request_of_a_former_member_cannot_be_approved(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let request = ask(&ada, &child, "approver").await.unwrap();
     // The membership is removed without withdrawing the request.
     let gone = membership::Entity::delete_by_id((ada.id, id(&root)));
-    gone.exec(stage.service.database.write()).await.unwrap();
+    gone.exec(fixture.service.database.write()).await.unwrap();
     assert_eq!(reason(approve(&owner, &request.id).await), "MEMBER_REQUIRED");
-    assert_eq!(row(&stage, &request.id).await.state, access_request::State::Pending);
-    assert!(roles(&stage, &ada, &child).await.is_empty());
+    assert_eq!(row(&fixture, &request.id).await.state, access_request::State::Pending);
+    assert!(roles(&fixture, &ada, &child).await.is_empty());
 }
 
 /// Manage School on DfE Sign-in: the API can invite only end-users. Approvers decide who else becomes an
 /// approver.
-async fn source_000_a_user_becomes_an_approver_only_by_an_access_request(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (_, school) = root_of(&stage, "Springfield School").await;
-    let approver = stage.member("approver@example.com", &school, &["approver"]).await;
-    let dashboard = stage.account("manage-school", "");
-    stage.grant(&dashboard, id(&school), &["admin"]).await;
+async fn source_000_a_user_becomes_an_approver_only_by_an_access_request(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_, school) = root_of(&fixture, "Springfield School").await;
+    let approver = fixture.member("approver@example.com", &school, &["approver"]).await;
+    let dashboard = fixture.account("manage-school", "");
+    fixture.grant(&dashboard, id(&school), &["admin"]).await;
     let invitation = CreateInvitationRequest {
         invitation: Some(Invitation {
             organisation_id: school.clone(),
@@ -299,19 +299,19 @@ async fn source_000_a_user_becomes_an_approver_only_by_an_access_request(bench: 
     };
     let refused = dashboard.invitations().create_invitation(invitation).await;
     assert_eq!(reason(refused), "ROLE_NOT_INVITABLE");
-    let ada = stage.member("ada@example.com", &school, &["user"]).await;
+    let ada = fixture.member("ada@example.com", &school, &["user"]).await;
     let request = ask(&ada, &school, "approver").await.unwrap();
     // The dashboard cannot approve the request either.
     assert_eq!(reason(approve(&dashboard, &request.id).await), "ROLE_NOT_INVITABLE");
     approve(&approver, &request.id).await.unwrap();
-    assert_eq!(roles(&stage, &ada, &school).await, ["approver", "user"]);
+    assert_eq!(roles(&fixture, &ada, &school).await, ["approver", "user"]);
 }
 
 /// The right to read requests is not enough, even together with the requested role. Requests for an
 /// application also need the right to grant applications.
-async fn deciding_needs_its_own_permission(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
+async fn deciding_needs_its_own_permission(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
     for (key, permissions) in [
         ("reader", vec!["organisations.read", "requests.read"]),
         ("decider", vec!["organisations.read", "requests.read", "requests.decide"]),
@@ -324,9 +324,9 @@ async fn deciding_needs_its_own_permission(bench: Bench) {
         };
         owner.roles().create_role(request).await.unwrap();
     }
-    let reader = stage.member("reader@example.com", &root, &["reader"]).await;
-    let decider = stage.member("decider@example.com", &root, &["decider"]).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+    let reader = fixture.member("reader@example.com", &root, &["reader"]).await;
+    let decider = fixture.member("decider@example.com", &root, &["decider"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let request = CreateApplicationRequest {
         organisation_id: root.clone(),
         display_name: "Timetable".to_owned(),

@@ -1,5 +1,5 @@
 use api::organisation::v1::*;
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::*;
 use crate::{
@@ -31,13 +31,13 @@ fn at(organisation: &str) -> ListAccessRequestsRequest {
     ListAccessRequestsRequest { organisation_id: organisation.to_owned(), ..Default::default() }
 }
 
-async fn a_list_includes_the_requests_of_organisations_below(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let first = stage.organisation(&owner, "Child 1", &root).await;
-    let second = stage.organisation(&owner, "Child 2", &root).await;
-    let approver = stage.member("approver@example.com", &first, &["approver"]).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn a_list_includes_the_requests_of_organisations_below(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let first = fixture.organisation(&owner, "Child 1", &root).await;
+    let second = fixture.organisation(&owner, "Child 2", &root).await;
+    let approver = fixture.member("approver@example.com", &first, &["approver"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let mut requests = Vec::new();
     for organisation in [&root, &first, &second] {
         requests.push(ask(&ada, organisation, "approver").await.unwrap().id);
@@ -52,26 +52,26 @@ async fn a_list_includes_the_requests_of_organisations_below(bench: Bench) {
     assert!(ids(&ada, at("")).await.unwrap().is_empty());
 }
 
-async fn support_sees_the_requests_of_all_roots(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let support = stage.person("support@example.com");
-    stage.grant(&support, PLATFORM, &["support"]).await;
+async fn support_sees_the_requests_of_all_roots(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let support = fixture.person("support@example.com");
+    fixture.grant(&support, PLATFORM, &["support"]).await;
     let mut requests = Vec::new();
     for name in ["ABC Holdings", "XYZ"] {
-        let (_, root) = root_of(&stage, name).await;
-        let ada = stage.member("ada@example.com", &root, &["user"]).await;
+        let (_, root) = root_of(&fixture, name).await;
+        let ada = fixture.member("ada@example.com", &root, &["user"]).await;
         requests.push(ask(&ada, &root, "approver").await.unwrap().id);
     }
     assert_eq!(ids(&support, at("")).await.unwrap(), requests);
     assert_eq!(ids(&support, at(&PLATFORM.to_string())).await.unwrap(), requests);
 }
 
-async fn a_list_can_be_filtered_and_reversed_across_pages(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
+async fn a_list_can_be_filtered_and_reversed_across_pages(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
     let mut requests = Vec::new();
     for n in 0..5 {
-        let who = stage.member(&format!("m{n}@example.com"), &root, &["user"]).await;
+        let who = fixture.member(&format!("m{n}@example.com"), &root, &["user"]).await;
         requests.push(ask(&who, &root, "approver").await.unwrap().id);
     }
     // One request has no approvers nearby, and one is settled.
@@ -83,7 +83,7 @@ async fn a_list_can_be_filtered_and_reversed_across_pages(bench: Bench) {
     assert_eq!(ids(&owner, unattended).await.unwrap(), std::slice::from_ref(&alone));
     let overdue = ListAccessRequestsRequest { overdue: true, ..at("") };
     assert!(ids(&owner, overdue).await.unwrap().is_empty());
-    let random = stage.service.clock.new_id().to_string();
+    let random = fixture.service.clock.new_id().to_string();
     let for_another = ListAccessRequestsRequest { application_id: random, ..at("") };
     assert!(ids(&owner, for_another).await.unwrap().is_empty());
     let of_owner = ListAccessRequestsRequest { requester_id: owner.id.to_string(), ..at(&root) };
@@ -108,16 +108,16 @@ async fn a_list_can_be_filtered_and_reversed_across_pages(bench: Bench) {
     );
 }
 
-async fn users_see_their_own_requests(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let bob = stage.member("bob@example.com", &root, &["user"]).await;
+async fn users_see_their_own_requests(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let bob = fixture.member("bob@example.com", &root, &["user"]).await;
     let first = ask(&ada, &root, "approver").await.unwrap();
     let second = ask(&ada, &root, "admin").await.unwrap();
     ask(&bob, &root, "admin").await.unwrap();
     withdraw(&ada, &first.id).await.unwrap();
-    let office = stage.organisation(&owner, "Office", &root).await;
+    let office = fixture.organisation(&owner, "Office", &root).await;
     let own = async |state: i32| {
         let request = ListOwnAccessRequestsRequest {
             state,

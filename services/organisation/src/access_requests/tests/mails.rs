@@ -1,7 +1,7 @@
 use std::collections::HashSet;
 
 use api::organisation::v1::{AccessRequestMail::*, *};
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::*;
 use crate::testing::{reason, violations};
@@ -21,12 +21,12 @@ fn mail_of(request: &str, to: &Account, mail: AccessRequestMail) -> GetAccessReq
     }
 }
 
-async fn a_mail_fits_the_state_of_the_request_and_its_recipient(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let bob = stage.member("bob@example.com", &root, &["user"]).await;
-    let mailer = stage.account("mailer", "access_requests.mail");
+async fn a_mail_fits_the_state_of_the_request_and_its_recipient(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let bob = fixture.member("bob@example.com", &root, &["user"]).await;
+    let mailer = fixture.account("mailer", "access_requests.mail");
     let access_request = ask(&ada, &root, "approver").await.unwrap();
     let sent = async |to: &Account, mail| {
         let request = mail_of(&access_request.id, to, mail);
@@ -62,15 +62,15 @@ async fn a_mail_fits_the_state_of_the_request_and_its_recipient(bench: Bench) {
     }
     assert!(sent(&ada, Received).await.is_none() && sent(&bob, Decided).await.is_none());
     // Approvers who were demoted get no more mails.
-    demote(&stage, &owner, &root).await;
+    demote(&fixture, &owner, &root).await;
     assert!(sent(&owner, Settled).await.is_none());
 }
 
-async fn a_mail_has_the_language_of_the_newest_accepted_invitation(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let mailer = stage.account("mailer", "access_requests.mail");
+async fn a_mail_has_the_language_of_the_newest_accepted_invitation(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let mailer = fixture.account("mailer", "access_requests.mail");
     let access_request = ask(&ada, &root, "approver").await.unwrap();
     let language = async |to: &Account, mail| {
         let request = mail_of(&access_request.id, to, mail);
@@ -88,8 +88,8 @@ async fn a_mail_has_the_language_of_the_newest_accepted_invitation(bench: Bench)
         ("fr", false, "de"),
         ("en", true, "en"),
     ] {
-        stage.pass(kernel::Duration::seconds(1));
-        let (other, elsewhere) = stage.root(&format!("{locale} {accepts}")).await;
+        fixture.pass(kernel::Duration::seconds(1));
+        let (other, elsewhere) = fixture.root(&format!("{locale} {accepts}")).await;
         let request = CreateInvitationRequest {
             invitation: Some(Invitation {
                 organisation_id: elsewhere,
@@ -112,34 +112,34 @@ async fn a_mail_has_the_language_of_the_newest_accepted_invitation(bench: Bench)
     assert_eq!(language(&owner, Asked).await, "", "everybody has their own");
 }
 
-async fn only_the_mailer_can_read_mails(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn only_the_mailer_can_read_mails(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let access_request = ask(&ada, &root, "approver").await.unwrap();
-    for who in [&owner, &ada, &stage.account("other", "invitations.mail")] {
+    for who in [&owner, &ada, &fixture.account("other", "invitations.mail")] {
         let request = mail_of(&access_request.id, &ada, Received);
         let refused = who.access_requests().get_access_request_mail(request).await;
         assert_eq!(reason(refused), "SCOPE_MISSING");
     }
-    let mailer = stage.account("mailer", "access_requests.mail");
+    let mailer = fixture.account("mailer", "access_requests.mail");
     let request = mail_of(&access_request.id, &ada, Unspecified);
     let refused = mailer.access_requests().get_access_request_mail(request).await;
     assert_eq!(violations(refused), ["mail"]);
-    let random = stage.service.clock.new_id().to_string();
+    let random = fixture.service.clock.new_id().to_string();
     let refused =
         mailer.access_requests().get_access_request_mail(mail_of(&random, &ada, Received)).await;
     assert_eq!(reason(refused), "ACCESS_REQUEST_NOT_FOUND");
 }
 
-async fn the_mails_of_one_request_do_not_delay_each_other(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (_owner, root) = root_of(&stage, "ABC Holdings").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn the_mails_of_one_request_do_not_delay_each_other(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let request = ask(&ada, &root, "approver").await.unwrap();
     let rows = db::outbox::Entity::find()
         .filter(db::outbox::Column::RoutingKey.eq("organisation.access_request.mail.v1"))
-        .all(stage.service.database.read())
+        .all(fixture.service.database.read())
         .await
         .unwrap();
     let events = rows.iter().map(|row| AccessRequestMailDue::decode(&*row.payload).unwrap());

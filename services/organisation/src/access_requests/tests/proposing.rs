@@ -1,6 +1,6 @@
 use api::organisation::v1::{AccessRequestMail::*, *};
 use kernel::Duration;
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::*;
 use crate::{
@@ -33,8 +33,8 @@ async fn propose(
 }
 
 /// Returns true if a person gets the mail about the end of a request.
-async fn is_told_the_end(stage: &Stage, who: &Account, request: &str) -> bool {
-    let mailer = stage.account("mailer", "access_requests.mail");
+async fn is_told_the_end(fixture: &TestService, who: &Account, request: &str) -> bool {
+    let mailer = fixture.account("mailer", "access_requests.mail");
     let request = GetAccessRequestMailRequest {
         access_request_id: request.to_owned(),
         recipient_id: who.id.to_string(),
@@ -44,21 +44,21 @@ async fn is_told_the_end(stage: &Stage, who: &Account, request: &str) -> bool {
     !mail.into_inner().superseded
 }
 
-async fn an_administrator_proposes_a_role_and_another_person_approves(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let grace = stage.member("grace@example.com", &root, &["admin"]).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn an_administrator_proposes_a_role_and_another_person_approves(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let grace = fixture.member("grace@example.com", &root, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let proposed = propose(&grace, &root, &ada, "approver").await.unwrap();
     assert_eq!(
         (proposed.requester_id, proposed.proposed_by_id, proposed.proposed_by_display_name),
         (ada.id.to_string(), grace.id.to_string(), "grace".to_owned())
     );
-    let sent = mails(&stage, &[&ada, &grace, &owner]).await;
+    let sent = mails(&fixture, &[&ada, &grace, &owner]).await;
     assert_eq!(sent, [(Received, ada.email.clone()), (Asked, owner.email.clone())]);
     let record = audit_record::Entity::find()
         .filter(audit_record::Column::AccessRequestId.eq(id(&proposed.id)))
-        .one(stage.service.database.read())
+        .one(fixture.service.database.read())
         .await;
     let record = record.unwrap().unwrap();
     assert_eq!(record.actor_id, Some(grace.id));
@@ -72,17 +72,17 @@ async fn an_administrator_proposes_a_role_and_another_person_approves(bench: Ben
         assert_eq!(reason(refused), "OWN_REQUEST");
     }
     approve(&owner, &proposed.id).await.unwrap();
-    assert_eq!(roles(&stage, &ada, &root).await, ["approver", "user"]);
-    let sent = mails(&stage, &[&ada, &grace, &owner]).await.split_off(2);
+    assert_eq!(roles(&fixture, &ada, &root).await, ["approver", "user"]);
+    let sent = mails(&fixture, &[&ada, &grace, &owner]).await.split_off(2);
     assert_eq!(sent, [(Decided, ada.email.clone()), (Settled, grace.email.clone())]);
-    assert!(is_told_the_end(&stage, &grace, &proposed.id).await);
+    assert!(is_told_the_end(&fixture, &grace, &proposed.id).await);
 }
 
-async fn two_people_cannot_approve_proposals_for_each_other(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let grace = stage.member("grace@example.com", &root, &["admin"]).await;
-    let emmy = stage.member("emmy@example.com", &root, &["admin"]).await;
+async fn two_people_cannot_approve_proposals_for_each_other(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let grace = fixture.member("grace@example.com", &root, &["admin"]).await;
+    let emmy = fixture.member("emmy@example.com", &root, &["admin"]).await;
     let for_emmy = propose(&grace, &root, &emmy, "approver").await.unwrap();
     let for_grace = propose(&emmy, &root, &grace, "approver").await.unwrap();
     for who in [&grace, &emmy] {
@@ -96,29 +96,29 @@ async fn two_people_cannot_approve_proposals_for_each_other(bench: Bench) {
     }
 }
 
-async fn only_a_role_that_one_may_give_to_a_member_can_be_proposed(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
-    let grace = stage.member("grace@example.com", &child, &["admin"]).await;
-    let ada = stage.member("ada@example.com", &child, &["user"]).await;
-    let above = stage.member("above@example.com", &root, &["user"]).await;
-    let gone = stage.member("gone@example.com", &child, &["user"]).await;
+async fn only_a_role_that_one_may_give_to_a_member_can_be_proposed(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
+    let grace = fixture.member("grace@example.com", &child, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &child, &["user"]).await;
+    let above = fixture.member("above@example.com", &root, &["user"]).await;
+    let gone = fixture.member("gone@example.com", &child, &["user"]).await;
     let suspend = SuspendMembershipRequest {
         organisation_id: child.clone(),
         user_id: gone.id.to_string(),
         ..Default::default()
     };
     owner.memberships().suspend_membership(suspend).await.unwrap();
-    let robot = stage.account("dashboard", "");
-    stage.grant(&robot, id(&child), &["admin"]).await;
+    let robot = fixture.account("dashboard", "");
+    fixture.grant(&robot, id(&child), &["admin"]).await;
     for (by, member, role, expected) in [
         (&ada, &grace, "approver", "PERMISSION_MISSING"),
         (&grace, &ada, "owner", "GRANT_CEILING_EXCEEDED"),
         (&grace, &ada, "user", "ALREADY_GRANTED"),
         // Nobody learns here who is a member of an organisation above.
         (&grace, &above, "approver", "MEMBERSHIP_NOT_FOUND"),
-        (&grace, &stage.person("eve@example.com"), "approver", "MEMBERSHIP_NOT_FOUND"),
+        (&grace, &fixture.person("eve@example.com"), "approver", "MEMBERSHIP_NOT_FOUND"),
         (&grace, &gone, "approver", "MEMBER_REQUIRED"),
         (&grace, &robot, "approver", "MEMBER_REQUIRED"),
         (&robot, &ada, "approver", "MEMBER_REQUIRED"),
@@ -139,16 +139,16 @@ async fn only_a_role_that_one_may_give_to_a_member_can_be_proposed(bench: Bench)
     assert_eq!(reason(refused), "ACCESS_REQUEST_PENDING");
 }
 
-async fn a_role_is_proposed_only_for_as_long_as_one_has_it(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let grace = stage.member("grace@example.com", &root, &["admin"]).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn a_role_is_proposed_only_for_as_long_as_one_has_it(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let grace = fixture.member("grace@example.com", &root, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let end = async |who: &Account, days: i64| {
         let membership = Membership {
             organisation_id: root.clone(),
             user_id: who.id.to_string(),
-            expires_at: Some(api::timestamp(stage.now() + Duration::days(days))),
+            expires_at: Some(api::timestamp(fixture.now() + Duration::days(days))),
             ..Default::default()
         };
         let request = UpdateMembershipRequest {
@@ -165,11 +165,11 @@ async fn a_role_is_proposed_only_for_as_long_as_one_has_it(bench: Bench) {
     propose(&grace, &root, &ada, "approver").await.unwrap();
 }
 
-async fn the_proposer_and_the_member_can_withdraw_a_proposal(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let grace = stage.member("grace@example.com", &root, &["admin"]).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn the_proposer_and_the_member_can_withdraw_a_proposal(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let grace = fixture.member("grace@example.com", &root, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     for who in [&grace, &ada] {
         let proposed = propose(&grace, &root, &ada, "approver").await.unwrap();
         assert_eq!(reason(withdraw(&owner, &proposed.id).await), "REQUESTER_REQUIRED");
@@ -178,17 +178,17 @@ async fn the_proposer_and_the_member_can_withdraw_a_proposal(bench: Bench) {
     }
 }
 
-async fn t12_a_proposer_who_has_left_learns_nothing_more(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = root_of(&stage, "ABC Holdings").await;
-    let grace = stage.member("grace@example.com", &root, &["admin"]).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn t12_a_proposer_who_has_left_learns_nothing_more(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = root_of(&fixture, "ABC Holdings").await;
+    let grace = fixture.member("grace@example.com", &root, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let proposed = propose(&grace, &root, &ada, "approver").await.unwrap().id;
-    leave(&stage, &grace, &root).await;
+    leave(&fixture, &grace, &root).await;
     let request = GetAccessRequestRequest { id: proposed.clone() };
     let read = grace.access_requests().get_access_request(request).await;
     assert_eq!(reason(read), "ACCESS_REQUEST_NOT_FOUND");
     assert_eq!(reason(withdraw(&grace, &proposed).await), "ACCESS_REQUEST_NOT_FOUND");
     approve(&owner, &proposed).await.unwrap();
-    assert!(!is_told_the_end(&stage, &grace, &proposed).await);
+    assert!(!is_told_the_end(&fixture, &grace, &proposed).await);
 }

@@ -2,13 +2,13 @@
 
 use api::organisation::v1::*;
 use kernel::Duration;
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic::Status;
 
 use super::*;
 use crate::{
     invitations::tests::{accept, invite, policy},
-    testing::{Stage, reason},
+    testing::{TestService, reason},
 };
 
 testkit::on_both_databases!(
@@ -40,11 +40,11 @@ async fn read(who: &Account, id: &str) -> AccessRequest {
         .unwrap()
 }
 
-async fn a_rejection_is_undone_within_a_day_by_somebody_who_may_decide(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let approver = stage.member("grace@example.com", &root, &["approver"]).await;
+async fn a_rejection_is_undone_within_a_day_by_somebody_who_may_decide(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let approver = fixture.member("grace@example.com", &root, &["approver"]).await;
     let asked = ask(&ada, &root, "admin").await.unwrap();
     reject(&owner, &asked.id).await.unwrap();
     assert!(read(&owner, &asked.id).await.may_reopen);
@@ -58,17 +58,17 @@ async fn a_rejection_is_undone_within_a_day_by_somebody_who_may_decide(bench: Be
     assert_eq!(reason(reopen(&owner, &asked.id).await), "ACCESS_REQUEST_PENDING");
     withdraw(&ada, &again.id).await.unwrap();
     assert_eq!(reason(reopen(&owner, &again.id).await), "NOTHING_TO_UNDO");
-    stage.pass(Duration::days(1));
-    let owner = stage.person(&owner.email);
+    fixture.pass(Duration::days(1));
+    let owner = fixture.person(&owner.email);
     assert_eq!(reason(reopen(&owner, &asked.id).await), "NOTHING_TO_UNDO");
 }
 
-async fn t12_an_undone_rejection_undoes_no_later_removal(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let approver = stage.member("grace@example.com", &root, &["approver", "admin", "user"]).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    policy(&stage, &root, |row| row.approval_required = true).await;
+async fn t12_an_undone_rejection_undoes_no_later_removal(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let approver = fixture.member("grace@example.com", &root, &["approver", "admin", "user"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    policy(&fixture, &root, |row| row.approval_required = true).await;
     let offer = invite(&owner, &root, "ada@example.com", &["admin"]).await.unwrap();
     let id = accept(&ada, &offer.id).await.unwrap().access_request_id;
     reject(&approver, &id).await.unwrap();
@@ -83,17 +83,17 @@ async fn t12_an_undone_rejection_undoes_no_later_removal(bench: Bench) {
     assert_eq!(reason(reopen(&approver, &id).await), "NOTHING_TO_UNDO");
 }
 
-async fn waiting_requests_are_counted_by_their_age(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn waiting_requests_are_counted_by_their_age(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     ask(&ada, &root, "owner").await.unwrap();
-    stage.pass(Duration::days(7));
-    let ada = stage.person(&ada.email);
+    fixture.pass(Duration::days(7));
+    let ada = fixture.person(&ada.email);
     ask(&ada, &root, "admin").await.unwrap();
-    stage.pass(Duration::hours(49));
-    let owner = stage.person(&owner.email);
-    let ada = stage.person(&ada.email);
+    fixture.pass(Duration::hours(49));
+    let owner = fixture.person(&owner.email);
+    let ada = fixture.person(&ada.email);
     ask(&ada, &root, "approver").await.unwrap();
     let request = CountAccessRequestsRequest { organisation_id: root };
     let counted = owner.access_requests().count_access_requests(request.clone()).await.unwrap();
@@ -104,22 +104,22 @@ async fn waiting_requests_are_counted_by_their_age(bench: Bench) {
     );
 }
 
-async fn what_is_said_about_an_approval_is_true_at_that_moment(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let owner = stage.platform_owner().await;
-    let root = stage.organisation(&owner, "ABC Holdings", "").await;
-    policy(&stage, &root, |row| row.approval_required = true).await;
+async fn what_is_said_about_an_approval_is_true_at_that_moment(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let owner = fixture.platform_owner().await;
+    let root = fixture.organisation(&owner, "ABC Holdings", "").await;
+    policy(&fixture, &root, |row| row.approval_required = true).await;
     let user = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
     let first = invite(&owner, &root, "grace@example.com", &["approver"]).await.unwrap();
     assert!(crate::invitations::tests::get(&owner, &user.id).await.approval_required);
     assert!(!crate::invitations::tests::get(&owner, &first.id).await.approval_required);
 
-    let ada = stage.person("ada@example.com");
+    let ada = fixture.person("ada@example.com");
     let id = accept(&ada, &user.id).await.unwrap().access_request_id;
     let waiting = read(&ada, &id).await;
     assert!(waiting.no_approvers && waiting.undecidable);
     assert_eq!(waiting.invited_by_display_name, owner.email.split('@').next().unwrap());
-    accept(&stage.person("grace@example.com"), &first.id).await.unwrap();
+    accept(&fixture.person("grace@example.com"), &first.id).await.unwrap();
     let waiting = read(&ada, &id).await;
     assert!(!waiting.no_approvers && !waiting.undecidable);
 }

@@ -3,7 +3,7 @@ use api::organisation::v1::{
     CreateRoleRequest, SuspendMembershipRequest,
 };
 use kernel::Duration;
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::*;
 use crate::{
@@ -13,7 +13,7 @@ use crate::{
         membership::{self, Column as Membership},
         person,
     },
-    testing::{Account, Stage, reason},
+    testing::{Account, TestService, reason},
 };
 
 testkit::on_both_databases!(
@@ -26,47 +26,52 @@ testkit::on_both_databases!(
 );
 
 /// Returns the organisations for which a person has access, each with the roles.
-async fn access(stage: &Stage, application: &str, who: &Account, only_at: &str) -> Vec<String> {
+async fn access(
+    fixture: &TestService,
+    application: &str,
+    who: &Account,
+    only_at: &str,
+) -> Vec<String> {
     let request = GetClientRequest {
         client_id: application.to_owned(),
         user_id: who.id.to_string(),
         organisation_id: only_at.to_owned(),
         ..Default::default()
     };
-    let access = get_client(stage, request).await.unwrap().access;
+    let access = get_client(fixture, request).await.unwrap().access;
     let one =
         |it: ClientAccess| format!("{}: {}", it.organisation_display_name, it.roles.join(" "));
     access.into_iter().map(one).collect()
 }
 
-async fn only_the_identity_service_reads_clients(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn only_the_identity_service_reads_clients(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let created = create(&owner, &root).await;
     let request = |id: &str| GetClientRequest { client_id: id.to_owned(), ..Default::default() };
-    let other = stage.account("mailer", "users.read users.dispose permissions.check");
-    let platform = stage.platform_owner().await;
+    let other = fixture.account("mailer", "users.read users.dispose permissions.check");
+    let platform = fixture.platform_owner().await;
     for caller in [&owner, &platform, &other] {
         let refused = caller.applications().get_client(request(&created.id)).await;
         assert_eq!(reason(refused), "SCOPE_MISSING");
     }
-    let read = get_client(&stage, request(&created.id)).await.unwrap();
+    let read = get_client(&fixture, request(&created.id)).await.unwrap();
     assert_eq!((read.application, read.access), (Some(created), Vec::new()));
     // Anybody can send an unknown client to the sign-in page, so the history does not mention them.
     for unknown in ["", "nonsense", &root] {
-        let refused = get_client(&stage, request(unknown)).await;
+        let refused = get_client(&fixture, request(unknown)).await;
         assert_eq!(reason(refused), "APPLICATION_NOT_FOUND", "{unknown:?}");
     }
     let refusals = audit_record::Entity::find()
         .filter(audit_record::Column::Action.eq("applications.get_client"))
-        .all(stage.service.database.read());
+        .all(fixture.service.database.read());
     let refusals = refusals.await.unwrap().into_iter().map(|row| row.refusal);
     assert_eq!(refusals.collect::<Vec<_>>(), ["SCOPE_MISSING"; 3]);
 }
 
-async fn a_client_proves_itself_with_its_secret(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn a_client_proves_itself_with_its_secret(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let mut created = Vec::new();
     for public in [false, false, true] {
         let request = CreateApplicationRequest { public, ..new(&root) };
@@ -84,23 +89,23 @@ async fn a_client_proves_itself_with_its_secret(bench: Bench) {
         (public, "", true),
         (public, &**secret, false),
     ] {
-        assert_eq!(is_authenticated(&stage, id, secret).await, expected, "{id} {secret}");
+        assert_eq!(is_authenticated(&fixture, id, secret).await, expected, "{id} {secret}");
     }
 }
 
-async fn t12_only_an_active_member_has_access(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn t12_only_an_active_member_has_access(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let application = create(&owner, &root).await.id;
-    let school = stage.organisation(&owner, "School", &root).await;
+    let school = fixture.organisation(&owner, "School", &root).await;
     let hour = Duration::hours(1);
-    let now = stage.now();
-    let database = stage.service.database.write();
+    let now = fixture.now();
+    let database = fixture.service.database.write();
     let member = async |name: &str| {
-        let who = stage.member(&format!("{name}@example.com"), &school, &["user"]).await;
+        let who = fixture.member(&format!("{name}@example.com"), &school, &["user"]).await;
         let request = grant(&application, &school, &who, &[]);
         owner.applications().grant_application_access(request).await.unwrap();
-        assert_eq!(access(&stage, &application, &who, "").await, ["School: user"], "{name}");
+        assert_eq!(access(&fixture, &application, &who, "").await, ["School: user"], "{name}");
         who
     };
     for (name, from, until, expected) in [
@@ -114,7 +119,7 @@ async fn t12_only_an_active_member_has_access(bench: Bench) {
             .col_expr(Membership::ExpiresAt, Expr::value(until))
             .filter(Membership::SubjectId.eq(who.id));
         span.exec(database).await.unwrap();
-        assert_eq!(access(&stage, &application, &who, "").await.len(), expected, "{name}");
+        assert_eq!(access(&fixture, &application, &who, "").await.len(), expected, "{name}");
     }
     let suspended = member("suspended").await;
     let request = SuspendMembershipRequest {
@@ -126,42 +131,42 @@ async fn t12_only_an_active_member_has_access(bench: Bench) {
     let locked_out = member("locked-out").await;
     person::suspend(database, locked_out.id, true, now).await.unwrap();
     for who in [suspended, locked_out] {
-        let left = access(&stage, &application, &who, "").await;
+        let left = access(&fixture, &application, &who, "").await;
         assert!(left.is_empty(), "{}: {left:?}", who.email);
     }
     let active = member("active").await;
     let request = ArchiveOrganisationRequest { id: school.clone(), ..Default::default() };
     owner.organisations().archive_organisation(request).await.unwrap();
-    assert!(access(&stage, &application, &active, "").await.is_empty());
+    assert!(access(&fixture, &application, &active, "").await.is_empty());
 }
 
-async fn an_open_application_closes_while_its_organisation_is_archived(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let school = stage.organisation(&owner, "School", &root).await;
+async fn an_open_application_closes_while_its_organisation_is_archived(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let school = fixture.organisation(&owner, "School", &root).await;
     let request = CreateApplicationRequest { open: true, ..new(&school) };
     let created = owner.applications().create_application(request).await.unwrap();
     let client_id = created.into_inner().application.unwrap().id;
     let request = GetClientRequest { client_id, ..Default::default() };
-    let read = get_client(&stage, request.clone()).await.unwrap();
+    let read = get_client(&fixture, request.clone()).await.unwrap();
     assert!(read.application.unwrap().open);
     let archive = ArchiveOrganisationRequest { id: school, ..Default::default() };
     owner.organisations().archive_organisation(archive).await.unwrap();
-    let read = get_client(&stage, request).await.unwrap();
+    let read = get_client(&fixture, request).await.unwrap();
     assert!(!read.application.unwrap().open);
 }
 
-async fn access_is_listed_in_the_order_of_the_organisations_names(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn access_is_listed_in_the_order_of_the_organisations_names(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let application = create(&owner, &root).await.id;
     let other = create(&owner, &root).await.id;
-    add_role(&stage, &application, "clerk", false).await;
-    let ada = stage.person("ada@example.com");
+    add_role(&fixture, &application, "clerk", false).await;
+    let ada = fixture.person("ada@example.com");
     let mut schools = Vec::new();
     for name in ["West", "east", "North"] {
-        let school = stage.organisation(&owner, name, &root).await;
-        stage.grant(&ada, school.parse().unwrap(), &["user"]).await;
+        let school = fixture.organisation(&owner, name, &root).await;
+        fixture.grant(&ada, school.parse().unwrap(), &["user"]).await;
         schools.push(school);
     }
     for (application, school, roles) in [
@@ -178,13 +183,15 @@ async fn access_is_listed_in_the_order_of_the_organisations_names(bench: Bench) 
         (&*schools[2], &[]),
         ("nonsense", &[]),
     ] {
-        assert_eq!(access(&stage, &application, &ada, only_at).await, expected, "{only_at}");
+        assert_eq!(access(&fixture, &application, &ada, only_at).await, expected, "{only_at}");
     }
 }
 
-async fn access_has_the_external_identifier_and_the_permissions_of_all_roles(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn access_has_the_external_identifier_and_the_permissions_of_all_roles(
+    test_infra: TestInfra,
+) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let application = create(&owner, &root).await.id;
     for (key, permissions) in
         [("clerk", &["people.read", "people.add"][..]), ("boss", &["people.read", "pay.read"])]
@@ -205,7 +212,7 @@ async fn access_has_the_external_identifier_and_the_permissions_of_all_roles(ben
     };
     let school = owner.organisations().create_organisation(request).await.unwrap();
     let school = school.into_inner().organisation.unwrap().id;
-    let ada = stage.member("ada@example.com", &school, &["user"]).await;
+    let ada = fixture.member("ada@example.com", &school, &["user"]).await;
     let roles = &["user", "clerk", "boss"];
     let request = grant(&application, &school, &ada, roles);
     owner.applications().grant_application_access(request).await.unwrap();
@@ -214,7 +221,7 @@ async fn access_has_the_external_identifier_and_the_permissions_of_all_roles(ben
         user_id: ada.id.to_string(),
         ..Default::default()
     };
-    let access = get_client(&stage, request).await.unwrap().access;
+    let access = get_client(&fixture, request).await.unwrap().access;
     assert_eq!(access.len(), 1);
     assert_eq!(access[0].organisation_external_id, "136742");
     assert_eq!(access[0].roles, ["boss", "clerk", "user"]);

@@ -1,14 +1,14 @@
 use api::organisation::v1::{ArchiveOrganisationRequest, CreateRoleRequest, GetClientRequest};
 use kernel::Uuid;
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic::Status;
 
 use super::*;
 use crate::{
     applications::tests::{add_role, create, get_client, grant},
     entity::{ancestor, application_access, membership, organisation},
-    testing::{Account, Stage, reason, violations},
+    testing::{Account, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -40,14 +40,14 @@ fn for_token(application: &str, who: &Account) -> GetClientRequest {
     }
 }
 
-async fn a_back_end_reads_the_claims_of_a_token(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("HEE").await;
+async fn a_back_end_reads_the_claims_of_a_token(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("HEE").await;
     let application = create(&owner, &root).await.id;
-    add_role(&stage, &application, "clerk", true).await;
-    let trust = stage.organisation(&owner, "Trust", &root).await;
-    let ada = stage.member("ada@example.com", &trust, &["user"]).await;
-    let back_end = stage.account("profile", "");
+    add_role(&fixture, &application, "clerk", true).await;
+    let trust = fixture.organisation(&owner, "Trust", &root).await;
+    let ada = fixture.member("ada@example.com", &trust, &["user"]).await;
+    let back_end = fixture.account("profile", "");
     let reader = CreateRoleRequest {
         organisation_id: root.clone(),
         key: "reader".to_owned(),
@@ -55,13 +55,13 @@ async fn a_back_end_reads_the_claims_of_a_token(bench: Bench) {
         ..Default::default()
     };
     owner.roles().create_role(reader).await.unwrap();
-    stage.grant(&back_end, root.parse().unwrap(), &["reader"]).await;
+    fixture.grant(&back_end, root.parse().unwrap(), &["reader"]).await;
     assert_eq!(reason(ask(&back_end, about(&application, &ada)).await), "ACCESS_NOT_FOUND");
 
     let request = grant(&application, &trust, &ada, &["clerk"]);
     owner.applications().grant_application_access(request).await.unwrap();
     let answer = ask(&back_end, about(&application, &ada)).await.unwrap();
-    let token = get_client(&stage, for_token(&application, &ada)).await.unwrap();
+    let token = get_client(&fixture, for_token(&application, &ada)).await.unwrap();
     assert_eq!(answer.organisations[0].roles, ["clerk"]);
     assert_eq!(answer.organisations, token.access);
     assert_eq!(answer.roles, ["user"], "a role at a trust is none of the whole application");
@@ -74,13 +74,13 @@ async fn a_back_end_reads_the_claims_of_a_token(bench: Bench) {
     }
 }
 
-async fn only_a_reader_of_members_at_the_application_may_ask(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("HEE").await;
+async fn only_a_reader_of_members_at_the_application_may_ask(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("HEE").await;
     let application = create(&owner, &root).await.id;
-    let trust = stage.organisation(&owner, "Trust", &root).await;
-    let below = stage.member("below@example.com", &trust, &["admin"]).await;
-    let stranger = stage.account("stranger", "users.read permissions.check");
+    let trust = fixture.organisation(&owner, "Trust", &root).await;
+    let below = fixture.member("below@example.com", &trust, &["admin"]).await;
+    let stranger = fixture.account("stranger", "users.read permissions.check");
     assert_eq!(reason(ask(&below, about(&application, &owner)).await), "PERMISSION_MISSING");
     assert_eq!(reason(ask(&stranger, about(&application, &owner)).await), "APPLICATION_NOT_FOUND");
     let wrong = GetPersonAccessRequest { page_size: 1001, ..Default::default() };
@@ -88,15 +88,15 @@ async fn only_a_reader_of_members_at_the_application_may_ask(bench: Bench) {
 }
 
 /// Copies an organisation below the root, with its one member and their access.
-async fn copy(stage: &Stage, original: Uuid, count: usize) {
-    let database = stage.service.database.write();
+async fn copy(fixture: &TestService, original: Uuid, count: usize) {
+    let database = fixture.service.database.write();
     let node = organisation::Entity::find_by_id(original).one(database).await.unwrap().unwrap();
     let member = membership::Entity::find().filter(membership::Column::OrganisationId.eq(original));
     let member = member.one(database).await.unwrap().unwrap();
     let access = application_access::Entity::find()
         .filter(application_access::Column::OrganisationId.eq(original));
     let access = access.one(database).await.unwrap().unwrap();
-    let ids: Vec<_> = (0..count).map(|_| stage.service.clock.new_id()).collect();
+    let ids: Vec<_> = (0..count).map(|_| fixture.service.clock.new_id()).collect();
     let nodes =
         ids.iter().map(|&id| organisation::Model { id, ..node.clone() }.into_active_model());
     organisation::Entity::insert_many(nodes).exec_without_returning(database).await.unwrap();
@@ -115,14 +115,14 @@ async fn copy(stage: &Stage, original: Uuid, count: usize) {
     application_access::Entity::insert_many(rows).exec_without_returning(database).await.unwrap();
 }
 
-async fn pages_hold_all_organisations_and_a_token_the_first_thousand(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("Zeta Holdings").await;
+async fn pages_hold_all_organisations_and_a_token_the_first_thousand(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("Zeta Holdings").await;
     let application = create(&owner, &root).await.id;
-    add_role(&stage, &application, "chief", true).await;
-    let school = stage.organisation(&owner, "School", &root).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    stage.grant(&ada, school.parse().unwrap(), &["user"]).await;
+    add_role(&fixture, &application, "chief", true).await;
+    let school = fixture.organisation(&owner, "School", &root).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    fixture.grant(&ada, school.parse().unwrap(), &["user"]).await;
     for (at, role) in [(&root, "chief"), (&school, "user")] {
         owner
             .applications()
@@ -130,9 +130,9 @@ async fn pages_hold_all_organisations_and_a_token_the_first_thousand(bench: Benc
             .await
             .unwrap();
     }
-    copy(&stage, school.parse().unwrap(), 1000).await;
+    copy(&fixture, school.parse().unwrap(), 1000).await;
 
-    let token = get_client(&stage, for_token(&application, &ada)).await.unwrap();
+    let token = get_client(&fixture, for_token(&application, &ada)).await.unwrap();
     assert_eq!((token.access.len(), token.has_more_access), (1000, true));
     assert_eq!(token.access[999].organisation_id, root);
 

@@ -1,13 +1,13 @@
 use api::organisation::v1::*;
 use prost_types::FieldMask;
 use sea_orm::{ActiveModelTrait as _, ActiveValue::Set, EntityTrait as _};
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::{add_role, create, grant, id, new, renaming};
 use crate::{
     entity::{access_request, application_access, invitation},
     invitations::tests::{invite_with, policy},
-    testing::{Account, Stage, reason, violations},
+    testing::{Account, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -48,15 +48,15 @@ fn access_to(application: &str, organisation: &str) -> ListApplicationAccessRequ
     }
 }
 
-async fn t10_an_application_is_usable_only_at_its_organisation_and_below(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (abc, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&abc, "Child 1", &root).await;
-    let sibling = stage.organisation(&abc, "Child 2", &root).await;
-    let (xyz, other) = stage.root("XYZ").await;
+async fn t10_an_application_is_usable_only_at_its_organisation_and_below(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (abc, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&abc, "Child 1", &root).await;
+    let sibling = fixture.organisation(&abc, "Child 2", &root).await;
+    let (xyz, other) = fixture.root("XYZ").await;
     let of_child = create(&abc, &child).await;
-    let member = stage.member("ada@example.com", &other, &["user"]).await;
-    let random = stage.service.clock.new_id().to_string();
+    let member = fixture.member("ada@example.com", &other, &["user"]).await;
+    let random = fixture.service.clock.new_id().to_string();
     for application in [&of_child.id, &random] {
         let mut client = xyz.applications();
         // The caller has rights at the named organisation, but the application belongs to another one.
@@ -113,20 +113,20 @@ async fn t10_an_application_is_usable_only_at_its_organisation_and_below(bench: 
     let of_root = create(&abc, &root).await;
     assert_eq!(usable(&child).await, [of_child.id, of_root.id.clone()]);
     // Members of a child can see the root's application, but not the root.
-    let below = stage.member("below@example.com", &sibling, &["admin"]).await;
+    let below = fixture.member("below@example.com", &sibling, &["admin"]).await;
     let get = GetApplicationRequest { id: of_root.id.clone() };
     assert_eq!(reason(below.applications().get_application(get).await), "OK");
     let refused = below.applications().update_application(renaming(&of_root.id, "Mine")).await;
     assert_eq!(reason(refused), "PERMISSION_MISSING");
 }
 
-async fn only_members_get_access_and_each_grant_replaces_their_roles(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
+async fn only_members_get_access_and_each_grant_replaces_their_roles(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
     let created = create(&owner, &root).await;
-    add_role(&stage, &created.id, "clerk", false).await;
-    let ada = stage.member("ada@example.com", &child, &["user"]).await;
+    add_role(&fixture, &created.id, "clerk", false).await;
+    let ada = fixture.member("ada@example.com", &child, &["user"]).await;
     let mut client = owner.applications();
     // Members of the child are not members of the root.
     let refused = client.grant_application_access(grant(&created.id, &root, &ada, &[])).await;
@@ -151,14 +151,14 @@ async fn only_members_get_access_and_each_grant_replaces_their_roles(bench: Benc
     assert_eq!(listed[0].roles, ["clerk"], "the roles are set anew");
 }
 
-async fn a_service_account_can_grant_only_invitable_roles(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn a_service_account_can_grant_only_invitable_roles(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let created = create(&owner, &root).await;
-    add_role(&stage, &created.id, "guest", true).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let account = stage.account("dashboard", "");
-    stage.grant(&account, id(&root), &["admin"]).await;
+    add_role(&fixture, &created.id, "guest", true).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let account = fixture.account("dashboard", "");
+    fixture.grant(&account, id(&root), &["admin"]).await;
     let mut client = account.applications();
     // By default, a service account gives nobody access.
     for roles in [&[][..], &["user"], &["guest", "user"]] {
@@ -170,11 +170,11 @@ async fn a_service_account_can_grant_only_invitable_roles(bench: Bench) {
     assert_eq!(reason(granted), "OK");
 }
 
-async fn withdrawing_access_twice_has_the_effect_of_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn withdrawing_access_twice_has_the_effect_of_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let created = create(&owner, &root).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let mut client = owner.applications();
     client.grant_application_access(grant(&created.id, &root, &ada, &[])).await.unwrap();
     let refused =
@@ -187,13 +187,13 @@ async fn withdrawing_access_twice_has_the_effect_of_once(bench: Bench) {
     assert!(listed.into_inner().access.is_empty());
 }
 
-async fn access_is_listed_in_the_order_of_joining(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn access_is_listed_in_the_order_of_joining(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let created = create(&owner, &root).await;
     let mut expected = Vec::new();
     for n in 0..5 {
-        let member = stage.member(&format!("m{n}@example.com"), &root, &["user"]).await;
+        let member = fixture.member(&format!("m{n}@example.com"), &root, &["user"]).await;
         // One member has no access.
         if n != 2 {
             let request = grant(&created.id, &root, &member, &[]);
@@ -214,17 +214,17 @@ async fn access_is_listed_in_the_order_of_joining(bench: Bench) {
         }
     }
     assert_eq!(listed, expected);
-    let user = stage.person("m0@example.com");
+    let user = fixture.person("m0@example.com");
     let refused = user.applications().list_application_access(access_to(&created.id, &root)).await;
     assert_eq!(reason(refused), "PERMISSION_MISSING");
 }
 
-async fn people_with_access_are_found_by_name_and_address(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn people_with_access_are_found_by_name_and_address(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let created = create(&owner, &root).await;
     for email in ["ada@example.com", "adam@example.com", "bob@example.com"] {
-        let member = stage.member(email, &root, &["user"]).await;
+        let member = fixture.member(email, &root, &["user"]).await;
         let request = grant(&created.id, &root, &member, &[]);
         owner.applications().grant_application_access(request).await.unwrap();
     }
@@ -238,11 +238,11 @@ async fn people_with_access_are_found_by_name_and_address(bench: Bench) {
     }
 }
 
-async fn members_see_their_own_access_to_all_applications(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let bob = stage.member("bob@example.com", &root, &["user"]).await;
+async fn members_see_their_own_access_to_all_applications(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let bob = fixture.member("bob@example.com", &root, &["user"]).await;
     let mut created = Vec::new();
     for who in [&ada, &bob, &ada] {
         let application = create(&owner, &root).await.id;
@@ -265,26 +265,26 @@ async fn members_see_their_own_access_to_all_applications(bench: Bench) {
     assert_eq!(violations(refused), ["application_id"]);
 }
 
-async fn a_member_who_leaves_loses_access_to_applications(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn a_member_who_leaves_loses_access_to_applications(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let created = create(&owner, &root).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let request = grant(&created.id, &root, &ada, &[]);
     owner.applications().grant_application_access(request).await.unwrap();
-    let database = stage.service.database.write();
+    let database = fixture.service.database.write();
     let gone = crate::entity::membership::Entity::delete_by_id((ada.id, id(&root)));
     gone.exec(database).await.unwrap();
     let left = application_access::of(ada.id, id(&root), id(&created.id)).all(database).await;
     assert!(left.unwrap().is_empty());
 }
 
-async fn a_removed_application_disappears_from_requests_and_invitations(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn a_removed_application_disappears_from_requests_and_invitations(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let created = create(&owner, &root).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let eve = stage.member("eve@example.com", &root, &["user"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let eve = fixture.member("eve@example.com", &root, &["user"]).await;
     let request = grant(&created.id, &root, &eve, &[]);
     owner.applications().grant_application_access(request).await.unwrap();
     let request = CreateAccessRequestRequest {
@@ -304,7 +304,7 @@ async fn a_removed_application_disappears_from_requests_and_invitations(bench: B
     };
     let invited = owner.invitations().create_invitation(request).await.unwrap().into_inner();
     let invited = id(&invited.invitation.unwrap().id);
-    let database = stage.service.database.write();
+    let database = fixture.service.database.write();
     let named = invitation::ActiveModel {
         id: Set(invited),
         application_id: Set(Some(id(&created.id))),
@@ -327,12 +327,12 @@ async fn a_removed_application_disappears_from_requests_and_invitations(bench: B
     assert_eq!((invited.application_id, invited.callback_url.as_str()), (None, ""));
 }
 
-async fn only_managers_of_an_application_can_grant_themselves_access(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn only_managers_of_an_application_can_grant_themselves_access(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let payroll = create(&owner, &root).await.id;
-    let approver = stage.member("approver@example.com", &root, &["approver"]).await;
-    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
+    let approver = fixture.member("approver@example.com", &root, &["approver"]).await;
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
     let give = async |by: &Account, to: &Account| {
         reason(by.applications().grant_application_access(grant(&payroll, &root, to, &[])).await)
     };
@@ -343,14 +343,14 @@ async fn only_managers_of_an_application_can_grant_themselves_access(bench: Benc
 }
 
 /// An application acts for a person at one organisation. Their rights above it do not count.
-async fn people_cannot_give_themselves_access_through_an_application(bench: Bench) {
-    let stage = Stage::of_depth(bench, 2).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let school = stage.organisation(&owner, "Hillside", &root).await;
+async fn people_cannot_give_themselves_access_through_an_application(test_infra: TestInfra) {
+    let fixture = TestService::of_depth(test_infra, 2).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let school = fixture.organisation(&owner, "Hillside", &root).await;
     let request = CreateApplicationRequest { assign_on_invite: true, ..new(&root) };
     let payroll = owner.applications().create_application(request).await.unwrap().into_inner();
     let payroll = payroll.application.unwrap().id;
-    add_role(&stage, &payroll, "clerk", true).await;
+    add_role(&fixture, &payroll, "clerk", true).await;
     let mut update = renaming(&payroll, "Payroll");
     update.application.as_mut().unwrap().default_role = "clerk".to_owned();
     update.update_mask = Some(FieldMask { paths: vec!["default_role".to_owned()] });
@@ -359,27 +359,27 @@ async fn people_cannot_give_themselves_access_through_an_application(bench: Benc
         let invited = invite_with(by, &school, email, |it| it.application_id = payroll.clone());
         reason(invited.await)
     };
-    let application = stage.application_for(&owner, &school);
+    let application = fixture.application_for(&owner, &school);
     assert_eq!(invite(&application, "ada@example.com").await, "OK");
     assert_eq!(invite(&application, &owner.email).await, "GRANT_CEILING_EXCEEDED");
     assert_eq!(invite(&owner, &owner.email).await, "OK");
 }
 
-async fn nobody_gives_access_alone_where_new_rights_need_an_approval(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn nobody_gives_access_alone_where_new_rights_need_an_approval(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let created = create(&owner, &root).await;
-    add_role(&stage, &created.id, "clerk", false).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let bob = stage.member("bob@example.com", &root, &["user"]).await;
-    let robot = stage.account("robot", "");
-    stage.grant(&robot, id(&root), &["user"]).await;
+    add_role(&fixture, &created.id, "clerk", false).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let bob = fixture.member("bob@example.com", &root, &["user"]).await;
+    let robot = fixture.account("robot", "");
+    fixture.grant(&robot, id(&root), &["user"]).await;
     let give = async |to: &Account, roles: &[&str]| {
         let request = grant(&created.id, &root, to, roles);
         reason(owner.applications().grant_application_access(request).await)
     };
     assert_eq!(give(&ada, &["user", "clerk"]).await, "OK");
-    policy(&stage, &root, |row| row.approval_required = true).await;
+    policy(&fixture, &root, |row| row.approval_required = true).await;
     assert_eq!(give(&bob, &[]).await, "APPROVAL_REQUIRED");
     assert_eq!(give(&ada, &["clerk"]).await, "OK", "fewer rights need no approval");
     assert_eq!(give(&ada, &["clerk", "user"]).await, "APPROVAL_REQUIRED");
@@ -397,9 +397,9 @@ async fn nobody_gives_access_alone_where_new_rights_need_an_approval(bench: Benc
     assert_eq!(listed.unwrap().into_inner().access.len(), 3);
 }
 
-async fn an_invitation_to_an_application_needs_the_right_to_grant_access(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn an_invitation_to_an_application_needs_the_right_to_grant_access(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let request = CreateApplicationRequest { assign_on_invite: true, ..new(&root) };
     let payroll = owner.applications().create_application(request).await.unwrap().into_inner();
     let payroll = payroll.application.unwrap().id;
@@ -410,9 +410,9 @@ async fn an_invitation_to_an_application_needs_the_right_to_grant_access(bench: 
         ..Default::default()
     };
     owner.roles().create_role(request).await.unwrap();
-    let inviter = stage.member("inviter@example.com", &root, &["inviter"]).await;
-    let robot = stage.account("robot", "");
-    stage.grant(&robot, id(&root), &["admin"]).await;
+    let inviter = fixture.member("inviter@example.com", &root, &["inviter"]).await;
+    let robot = fixture.account("robot", "");
+    fixture.grant(&robot, id(&root), &["admin"]).await;
     let invite = async |by: &Account, email: &str| {
         let request = CreateInvitationRequest {
             invitation: Some(Invitation {
@@ -431,14 +431,14 @@ async fn an_invitation_to_an_application_needs_the_right_to_grant_access(bench: 
     assert_eq!(invite(&owner, "ada@example.com").await, "OK");
 }
 
-async fn a_member_can_be_invited_to_an_application_that_they_lack(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn a_member_can_be_invited_to_an_application_that_they_lack(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let request = CreateApplicationRequest { assign_on_invite: true, ..new(&root) };
     let payroll = owner.applications().create_application(request).await.unwrap().into_inner();
     let payroll = payroll.application.unwrap().id;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    stage.member("bob@example.com", &root, &["user"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    fixture.member("bob@example.com", &root, &["user"]).await;
     let request = |email: &str| CreateInvitationRequest {
         invitation: Some(Invitation {
             organisation_id: root.clone(),
@@ -452,7 +452,7 @@ async fn a_member_can_be_invited_to_an_application_that_they_lack(bench: Bench) 
         let made = owner.invitations().create_invitation(request(email)).await.unwrap();
         let id = made.into_inner().invitation.unwrap().id;
         let accepting = AcceptInvitationRequest { id, ..Default::default() };
-        stage.person(email).invitations().accept_invitation(accepting).await.unwrap();
+        fixture.person(email).invitations().accept_invitation(accepting).await.unwrap();
         let again = owner.invitations().create_invitation(request(email)).await;
         assert_eq!(reason(again), "ALREADY_MEMBER");
     }

@@ -2,12 +2,12 @@
 
 use api::organisation::v1::*;
 use prost_types::FieldMask;
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::{add_role, create, get_client, grant, new};
 use crate::{
     invitations::tests::invite_with,
-    testing::{Account, Stage, reason, violations},
+    testing::{Account, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -44,14 +44,14 @@ async fn set_for_organisations_below(by: &Account, application: &str, to: Option
     assert_eq!(updated.application.unwrap().for_organisations_below, Some(to != Some(false)));
 }
 
-async fn an_administrator_below_gives_only_roles_that_are_for_them(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, service) = stage.root("Service").await;
-    let portal = stage.organisation(&owner, "Portal", &service).await;
+async fn an_administrator_below_gives_only_roles_that_are_for_them(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, service) = fixture.root("Service").await;
+    let portal = fixture.organisation(&owner, "Portal", &service).await;
     let console = create(&owner, &service).await.id;
-    add_role(&stage, &console, "ServiceAdmin", false).await;
-    let admin = stage.member("admin@example.com", &portal, &["admin"]).await;
-    let ada = stage.member("ada@example.com", &portal, &["user"]).await;
+    add_role(&fixture, &console, "ServiceAdmin", false).await;
+    let admin = fixture.member("admin@example.com", &portal, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &portal, &["user"]).await;
     let give = async |by: &Account, roles: &[&str]| {
         reason(
             by.applications().grant_application_access(grant(&console, &portal, &ada, roles)).await,
@@ -81,21 +81,21 @@ async fn an_administrator_below_gives_only_roles_that_are_for_them(bench: Bench)
     assert!(grantable(&ada).await.is_empty());
 }
 
-async fn a_giver_below_keeps_and_takes_away_roles_from_above(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, service) = stage.root("Service").await;
-    let portal = stage.organisation(&owner, "Portal", &service).await;
+async fn a_giver_below_keeps_and_takes_away_roles_from_above(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, service) = fixture.root("Service").await;
+    let portal = fixture.organisation(&owner, "Portal", &service).await;
     let console = create(&owner, &service).await.id;
-    add_role(&stage, &console, "auditor", false).await;
-    let admin = stage.member("admin@example.com", &portal, &["admin"]).await;
-    let ada = stage.member("ada@example.com", &portal, &["user"]).await;
+    add_role(&fixture, &console, "auditor", false).await;
+    let admin = fixture.member("admin@example.com", &portal, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &portal, &["user"]).await;
     let give = async |by: &Account, roles: &[&str]| {
         let request = grant(&console, &portal, &ada, roles);
         let given = by.applications().grant_application_access(request).await?;
         Ok::<_, tonic::Status>(given.into_inner().access.unwrap())
     };
     let first = give(&owner, &["auditor"]).await.unwrap();
-    stage.pass(kernel::Duration::minutes(1));
+    fixture.pass(kernel::Duration::minutes(1));
     let more = give(&admin, &["auditor", "user"]).await.unwrap();
     assert_eq!(more.roles, ["auditor", "user"]);
     assert_eq!(more.created_at, first.created_at, "the access goes on");
@@ -111,10 +111,10 @@ async fn a_giver_below_keeps_and_takes_away_roles_from_above(bench: Bench) {
     admin.applications().withdraw_application_access(withdrawal).await.unwrap();
 }
 
-async fn an_application_can_be_hidden_from_the_organisations_below(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, service) = stage.root("Service").await;
-    let portal = stage.organisation(&owner, "Portal", &service).await;
+async fn an_application_can_be_hidden_from_the_organisations_below(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, service) = fixture.root("Service").await;
+    let portal = fixture.organisation(&owner, "Portal", &service).await;
     let request = CreateApplicationRequest { assign_on_invite: true, ..new(&service) };
     let created = owner.applications().create_application(request).await.unwrap().into_inner();
     let console = created.application.unwrap();
@@ -125,9 +125,9 @@ async fn an_application_can_be_hidden_from_the_organisations_below(bench: Bench)
     let created = owner.applications().create_application(request).await.unwrap().into_inner();
     assert_eq!(created.application.unwrap().for_organisations_below, Some(false));
 
-    let admin = stage.member("admin@example.com", &portal, &["admin"]).await;
-    let ada = stage.member("ada@example.com", &portal, &["user"]).await;
-    let bob = stage.member("bob@example.com", &service, &["user"]).await;
+    let admin = fixture.member("admin@example.com", &portal, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &portal, &["user"]).await;
+    let bob = fixture.member("bob@example.com", &service, &["user"]).await;
     for (organisation, member) in [(&portal, &ada), (&service, &bob)] {
         let request = grant(&console, organisation, member, &[]);
         owner.applications().grant_application_access(request).await.unwrap();
@@ -141,7 +141,7 @@ async fn an_application_can_be_hidden_from_the_organisations_below(bench: Bench)
         application_id: console.clone(),
         ..Default::default()
     };
-    let eva = stage.member("eva@example.com", &portal, &["user"]).await;
+    let eva = fixture.member("eva@example.com", &portal, &["user"]).await;
     let asked = eva.access_requests().create_access_request(request.clone()).await.unwrap();
     let asked = asked.into_inner().access_request.unwrap().id;
     let signs_in = async |who: &Account| {
@@ -150,7 +150,7 @@ async fn an_application_can_be_hidden_from_the_organisations_below(bench: Bench)
             user_id: who.id.to_string(),
             ..Default::default()
         };
-        !get_client(&stage, request).await.unwrap().access.is_empty()
+        !get_client(&fixture, request).await.unwrap().access.is_empty()
     };
     let get = || GetApplicationRequest { id: console.clone() };
     let list = |organisation: &str| ListApplicationsRequest {
@@ -185,22 +185,22 @@ async fn an_application_can_be_hidden_from_the_organisations_below(bench: Bench)
     });
     assert_eq!(violations(refused.await), ["invitation.application_id"]);
     // An earlier invitation still makes its invitee a member, but does not lead them to the application.
-    let eve = stage.person("eve@example.com");
+    let eve = fixture.person("eve@example.com");
     let request = AcceptInvitationRequest { id: invited.id, ..Default::default() };
     let own = ListOwnInvitationsRequest::default();
     let own = eve.invitations().list_own_invitations(own).await.unwrap().into_inner();
     assert_eq!(own.invitations[0].application_display_name, "");
     let accepted = eve.invitations().accept_invitation(request).await.unwrap().into_inner();
     assert_eq!(accepted.redirect_url, "");
-    assert!(stage.allows(&eve, &portal, "organisations.read").await && !signs_in(&eve).await);
+    assert!(fixture.allows(&eve, &portal, "organisations.read").await && !signs_in(&eve).await);
 
     set_for_organisations_below(&owner, &console, None).await;
     assert!(signs_in(&ada).await);
 }
 
-async fn only_roles_of_applications_are_given_below(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn only_roles_of_applications_are_given_below(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let request = CreateRoleRequest {
         organisation_id: root.clone(),
         key: "clerk".to_owned(),

@@ -10,25 +10,25 @@ use proptest::{
     test_runner::{Config, RngAlgorithm, TestRng, TestRunner},
 };
 use sea_orm::{ActiveModelTrait as _, ActiveValue::Set};
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic::Status;
 
 use super::{add_role, grant, id, new};
 use crate::{
     entity::{application, application_access, role},
     invitations::tests::{accept, invite_with, request_for},
-    testing::{Account, Stage},
+    testing::{Account, TestService},
 };
 
 /// Most of the 400 gifts are on SQLite, which is quicker.
 #[tokio::test]
 async fn t31_nobody_gives_roles_of_applications_above_their_own_on_sqlite() {
-    give_all(Bench::sqlite().await, 300, 31).await;
+    give_all(TestInfra::sqlite().await, 300, 31).await;
 }
 
 #[tokio::test]
 async fn t31_nobody_gives_roles_of_applications_above_their_own_on_postgres() {
-    give_all(Bench::postgres().await, 100, 32).await;
+    give_all(TestInfra::postgres().await, 100, 32).await;
 }
 
 /// The roles of each application. The first one is the default role at the beginning.
@@ -89,7 +89,7 @@ impl Gift {
 
 /// The tree and its people: an administrator and three members of each organisation.
 struct Scene {
-    stage: Stage,
+    fixture: TestService,
     nodes: Vec<String>,
     applications: Vec<String>,
     givers: Vec<Account>,
@@ -97,11 +97,11 @@ struct Scene {
 }
 
 impl Scene {
-    async fn set(bench: Bench) -> Self {
-        let stage = Stage::of_depth(bench, 3).await;
-        let (owner, root) = stage.root("Trust").await;
-        let school = stage.organisation(&owner, "School", &root).await;
-        let class = stage.organisation(&owner, "Class", &school).await;
+    async fn set(test_infra: TestInfra) -> Self {
+        let fixture = TestService::of_depth(test_infra, 3).await;
+        let (owner, root) = fixture.root("Trust").await;
+        let school = fixture.organisation(&owner, "School", &root).await;
+        let class = fixture.organisation(&owner, "Class", &school).await;
         let nodes = vec![root, school, class];
         let (mut applications, mut givers, mut members) = (Vec::new(), Vec::new(), Vec::new());
         for (number, node) in nodes.iter().enumerate() {
@@ -109,24 +109,25 @@ impl Scene {
             let created = owner.applications().create_application(request).await.unwrap();
             let created = created.into_inner().application.unwrap().id;
             for key in &ROLES[1..] {
-                add_role(&stage, &created, key, false).await;
+                add_role(&fixture, &created, key, false).await;
             }
             applications.push(created);
-            givers
-                .push(stage.member(&format!("admin{number}@example.com"), node, &["admin"]).await);
+            givers.push(
+                fixture.member(&format!("admin{number}@example.com"), node, &["admin"]).await,
+            );
             let mut here = Vec::new();
             for member in 0..3 {
                 let email = format!("member{number}{member}@example.com");
-                here.push(stage.member(&email, node, &["user"]).await);
+                here.push(fixture.member(&email, node, &["user"]).await);
             }
             members.push(here);
         }
-        Self { stage, nodes, applications, givers, members }
+        Self { fixture, nodes, applications, givers, members }
     }
 
     /// Stores the default role of the application, and who can give each role.
     async fn apply(&self, gift: &Gift) {
-        let database = self.stage.service.database.write();
+        let database = self.fixture.service.database.write();
         let of = id(&self.applications[gift.run_by]);
         for row in role::of_application(of).all(database).await.unwrap() {
             let number = ROLES.iter().position(|key| *key == row.key).unwrap();
@@ -146,7 +147,7 @@ impl Scene {
     async fn held(&self, gift: &Gift, member: &Account) -> Vec<usize> {
         let (at, of) = (id(&self.nodes[gift.at]), id(&self.applications[gift.run_by]));
         let held = application_access::of(member.id, at, of).find_also_related(role::Entity);
-        let held = held.all(self.stage.service.database.read()).await.unwrap();
+        let held = held.all(self.fixture.service.database.read()).await.unwrap();
         let number = |key: &str| ROLES.iter().position(|it| *it == key).unwrap();
         let mut held: Vec<_> =
             held.iter().map(|(_, it)| number(&it.as_ref().unwrap().key)).collect();
@@ -225,8 +226,8 @@ impl Scene {
 }
 
 /// Tries random gifts, and compares each outcome with the rule.
-async fn give_all(bench: Bench, number: usize, seed: u8) {
-    let scene = Scene::set(bench).await;
+async fn give_all(test_infra: TestInfra, number: usize, seed: u8) {
+    let scene = Scene::set(test_infra).await;
     let rng = TestRng::from_seed(RngAlgorithm::ChaCha, &[seed; 32]);
     let mut runner = TestRunner::new_with_rng(Config::default(), rng);
     let gifts = vec(gift(), number).new_tree(&mut runner).unwrap().current();
@@ -235,7 +236,7 @@ async fn give_all(bench: Bench, number: usize, seed: u8) {
         scene.apply(gift).await;
         let invited = matches!(gift.path, Path::Invitation | Path::Import);
         let to = match invited {
-            true => scene.stage.person(&format!("new{number}@example.com")),
+            true => scene.fixture.person(&format!("new{number}@example.com")),
             false => scene.members[gift.at][gift.member].clone(),
         };
         let before = scene.held(gift, &to).await;

@@ -3,12 +3,12 @@ use std::sync::Arc;
 use api::organisation::v1::*;
 use prost_types::FieldMask;
 use sea_orm::{ActiveModelTrait as _, ActiveValue::Set, EntityTrait as _};
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::{add_role, create, id, new, renaming};
 use crate::{
     entity::application,
-    testing::{Account, Stage, reason, violations},
+    testing::{Account, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -24,10 +24,10 @@ testkit::on_both_databases!(
     the_default_role_must_belong_to_the_application,
 );
 
-async fn the_secrets_are_returned_once_and_never_stored(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let request_id = stage.service.clock.new_id().to_string();
+async fn the_secrets_are_returned_once_and_never_stored(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let request_id = fixture.service.clock.new_id().to_string();
     let request = CreateApplicationRequest { request_id, ..new(&root) };
     let first = owner.applications().create_application(request.clone()).await;
     let first = first.unwrap().into_inner();
@@ -39,18 +39,18 @@ async fn the_secrets_are_returned_once_and_never_stored(bench: Bench) {
     let created = first.application.unwrap();
     assert_eq!(created.default_role, "user");
     let row = application::Entity::find_by_id(id(&created.id));
-    let row = row.one(stage.service.database.read()).await.unwrap().unwrap();
-    assert_eq!(row.callback_secret(&stage.service.callback_key), first.callback_secret);
+    let row = row.one(fixture.service.database.read()).await.unwrap().unwrap();
+    assert_eq!(row.callback_secret(&fixture.service.callback_key), first.callback_secret);
     let hash = application::hash_client_secret(&first.client_secret);
     assert_eq!(row.client_secret_hash, Some(hash));
 }
 
-async fn rotating_the_secret_returns_a_new_one(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn rotating_the_secret_returns_a_new_one(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let answer = owner.applications().create_application(new(&root)).await.unwrap().into_inner();
     let (created, first) = (answer.application.unwrap(), answer.callback_secret);
-    let request_id = stage.service.clock.new_id().to_string();
+    let request_id = fixture.service.clock.new_id().to_string();
     let request = RotateCallbackSecretRequest { id: created.id, request_id };
     let rotated = owner.applications().rotate_callback_secret(request.clone()).await;
     let rotated = rotated.unwrap().into_inner().callback_secret;
@@ -59,9 +59,9 @@ async fn rotating_the_secret_returns_a_new_one(bench: Bench) {
     assert_eq!(again.callback_secret, "");
 }
 
-async fn a_url_that_a_browser_would_repair_is_refused(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn a_url_that_a_browser_would_repair_is_refused(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let long = format!("https://a.example/{}", "x".repeat(2_000));
     let urls = [
         "http://payroll.example.com/",
@@ -121,9 +121,9 @@ async fn a_url_that_a_browser_would_repair_is_refused(bench: Bench) {
     );
 }
 
-async fn a_redirect_url_is_stored_unchanged(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn a_redirect_url_is_stored_unchanged(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     // Without a scheme, or with one that is no name of a domain, it is a mistake.
     let wrong = ["payroll.example.com:8443/back", "payroll:/back"];
     let redirect_urls = wrong.map(str::to_owned).to_vec();
@@ -150,10 +150,11 @@ async fn a_redirect_url_is_stored_unchanged(bench: Bench) {
     assert_eq!(created.callback_hosts, ["hooks.example.com", "127.0.0.1:8080"]);
 }
 
-async fn a_server_that_usher_may_not_call_is_refused(mut bench: Bench) {
-    Arc::make_mut(&mut bench.infra.settings).public_url = "https://usher.example.com".to_owned();
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn a_server_that_usher_may_not_call_is_refused(mut test_infra: TestInfra) {
+    Arc::make_mut(&mut test_infra.infra.settings).public_url =
+        "https://usher.example.com".to_owned();
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let local = "https://10.0.0.7/signed-out";
     let wrong = [("", "192.168.0.7:8443"), ("", "localhost"), (local, "hooks.example.com")];
     for (backchannel, host) in wrong {
@@ -174,7 +175,7 @@ async fn a_server_that_usher_may_not_call_is_refused(mut bench: Bench) {
         callback_hosts: Set("localhost".to_owned()),
         ..Default::default()
     };
-    stored.update(stage.service.database.write()).await.unwrap();
+    stored.update(fixture.service.database.write()).await.unwrap();
     let update = async |backchannel: &str, hosts: &[&str]| {
         let application = Application {
             id: created.id.clone(),
@@ -207,10 +208,10 @@ fn with_scopes(id: &str, scopes: &[&str]) -> UpdateApplicationRequest {
     }
 }
 
-async fn only_the_platform_lets_an_application_use_the_api(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let platform = stage.platform_owner().await;
+async fn only_the_platform_lets_an_application_use_the_api(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let platform = fixture.platform_owner().await;
     let with = |scopes: &[&str]| {
         let scopes = scopes.iter().map(|&scope| scope.to_owned()).collect();
         CreateApplicationRequest { scopes, ..new(&root) }
@@ -236,11 +237,11 @@ async fn only_the_platform_lets_an_application_use_the_api(bench: Bench) {
     assert_eq!(reason(update(&portal, &["api"]).await), "API_RESERVED");
 }
 
-async fn a_removed_scope_api_does_not_come_back(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let platform = stage.platform_owner().await;
-    for round in 0..stage.bench.rounds() {
+async fn a_removed_scope_api_does_not_come_back(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let platform = fixture.platform_owner().await;
+    for round in 0..fixture.test_infra.rounds() {
         let request = CreateApplicationRequest { scopes: vec!["api".to_owned()], ..new(&root) };
         let created = platform.applications().create_application(request).await.unwrap();
         let id = created.into_inner().application.unwrap().id;
@@ -249,7 +250,8 @@ async fn a_removed_scope_api_does_not_come_back(bench: Bench) {
             let (owner, request) = (owner.clone(), with_scopes(&id, scopes));
             async move { reason(owner.applications().update_application(request).await) }
         });
-        let answers = stage.meet(round, &format!("applications WHERE id = '{id}'"), answers).await;
+        let answers =
+            fixture.meet(round, &format!("applications WHERE id = '{id}'"), answers).await;
         let left = owner.applications().get_application(GetApplicationRequest { id }).await;
         let left = left.unwrap().into_inner().application.unwrap().scopes;
         let is_removed = !left.contains(&"api".to_owned());
@@ -257,11 +259,11 @@ async fn a_removed_scope_api_does_not_come_back(bench: Bench) {
     }
 }
 
-async fn a_manager_updates_only_the_fields_in_the_mask(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn a_manager_updates_only_the_fields_in_the_mask(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let created = create(&owner, &root).await;
-    let user = stage.member("ada@example.com", &root, &["approver"]).await;
+    let user = fixture.member("ada@example.com", &root, &["approver"]).await;
     let mut update = renaming(&created.id, "Wages");
     let refused = user.applications().update_application(update.clone()).await;
     assert_eq!(reason(refused), "PERMISSION_MISSING");
@@ -281,9 +283,9 @@ async fn a_manager_updates_only_the_fields_in_the_mask(bench: Bench) {
     assert_eq!(violations(owner.applications().update_application(update).await), ["update_mask"]);
 }
 
-async fn the_settings_for_signing_in_are_stored_and_changed(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn the_settings_for_signing_in_are_stored_and_changed(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let plain = create(&owner, &root).await;
     assert_eq!((plain.public, plain.open, plain.organisation_needed), (false, false, false));
     assert_eq!(plain.id_token_algorithm, "RS256");
@@ -357,11 +359,11 @@ async fn the_settings_for_signing_in_are_stored_and_changed(bench: Bench) {
     assert_eq!(violations(update(wrong, &settings).await), expected);
 }
 
-async fn the_default_role_must_belong_to_the_application(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn the_default_role_must_belong_to_the_application(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let (created, other) = (create(&owner, &root).await, create(&owner, &root).await);
-    add_role(&stage, &other.id, "clerk", false).await;
+    add_role(&fixture, &other.id, "clerk", false).await;
     let update = async |role: &str| {
         let mut update = renaming(&created.id, "Payroll");
         update.application.as_mut().unwrap().default_role = role.to_owned();
@@ -376,7 +378,7 @@ async fn the_default_role_must_belong_to_the_application(bench: Bench) {
     both.update_mask.as_mut().unwrap().paths.push("default_role".to_owned());
     let wrong = violations(owner.applications().update_application(both).await);
     assert_eq!(wrong, ["application.display_name", "application.default_role"]);
-    add_role(&stage, &created.id, "clerk", false).await;
+    add_role(&fixture, &created.id, "clerk", false).await;
     let updated = update("Clerk").await.unwrap().into_inner().application.unwrap();
     assert_eq!(updated.default_role, "clerk");
 }

@@ -3,7 +3,7 @@ use kernel::Uuid;
 use sea_orm::{
     ActiveEnum as _, IntoActiveModel as _, Iterable as _, entity::prelude::*, sea_query::Expr,
 };
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::{export, record, seal_all, verified, write};
 use crate::{
@@ -13,7 +13,7 @@ use crate::{
         seal::seal,
     },
     entity::audit_record::{ActorKind, Column, Entity, Model},
-    testing::Stage,
+    testing::TestService,
 };
 
 testkit::on_both_databases!(
@@ -28,15 +28,15 @@ async fn append(service: &Organisations, row: Model) {
     tx.commit().await.unwrap();
 }
 
-async fn concurrent_writers_and_sealers_make_one_chain(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let owner = stage.platform_owner().await;
-    for round in 0..stage.bench.rounds() {
+async fn concurrent_writers_and_sealers_make_one_chain(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let owner = fixture.platform_owner().await;
+    for round in 0..fixture.test_infra.rounds() {
         // At least one record already waits for its place.
-        append(&stage.service, record(&stage, None)).await;
-        let rows: Vec<_> = (0..2).map(|_| record(&stage, None)).collect();
+        append(&fixture.service, record(&fixture, None)).await;
+        let rows: Vec<_> = (0..2).map(|_| record(&fixture, None)).collect();
         let writing_and_sealing = testkit::race(4, |index| {
-            let (service, row) = (stage.service.clone(), rows.get(index).cloned());
+            let (service, row) = (fixture.service.clone(), rows.get(index).cloned());
             async move {
                 match row {
                     Some(row) => append(&service, row).await,
@@ -46,11 +46,11 @@ async fn concurrent_writers_and_sealers_make_one_chain(bench: Bench) {
                 }
             }
         });
-        stage.meet(round, "audit_chain", writing_and_sealing).await;
+        fixture.meet(round, "audit_chain", writing_and_sealing).await;
     }
-    let head = verified(&stage, &owner).await.unwrap();
-    let rows = Entity::find().count(stage.service.database.read()).await.unwrap();
-    assert!(rows >= 3 * stage.bench.rounds() as u64);
+    let head = verified(&fixture, &owner).await.unwrap();
+    let rows = Entity::find().count(fixture.service.database.read()).await.unwrap();
+    assert!(rows >= 3 * fixture.test_infra.rounds() as u64);
     assert_eq!(u64::try_from(head.sequence).unwrap(), rows);
 }
 
@@ -73,18 +73,18 @@ fn forged(column: Column) -> Expr {
     }
 }
 
-async fn a_change_to_any_column_of_a_record_is_noticed(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let owner = stage.platform_owner().await;
-    write(&stage, 9).await;
-    seal_all(&stage).await;
-    let database = stage.service.database.write();
+async fn a_change_to_any_column_of_a_record_is_noticed(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let owner = fixture.platform_owner().await;
+    write(&fixture, 9).await;
+    seal_all(&fixture).await;
+    let database = fixture.service.database.write();
     let fifth = || Entity::find().filter(Column::Sequence.eq(5)).one(database);
     let genuine = fifth().await.unwrap().unwrap();
     for column in Column::iter() {
         let forge = Entity::update_many().col_expr(column, forged(column));
         forge.filter(Column::Sequence.eq(5)).exec(database).await.unwrap();
-        let broken = verified(&stage, &owner).await.unwrap_err();
+        let broken = verified(&fixture, &owner).await.unwrap_err();
         // A record with another sequence leaves a gap at its old place.
         let fault =
             if matches!(column, Column::Sequence) { Fault::Missing } else { Fault::Changed };
@@ -94,16 +94,16 @@ async fn a_change_to_any_column_of_a_record_is_noticed(bench: Bench) {
         Entity::delete_many().filter(forged).exec(database).await.unwrap();
         let row = genuine.clone().into_active_model();
         Entity::insert(row).exec_without_returning(database).await.unwrap();
-        assert_eq!(verified(&stage, &owner).await.unwrap().sequence, 9);
+        assert_eq!(verified(&fixture, &owner).await.unwrap().sequence, 9);
     }
 }
 
-async fn removed_exchanged_and_truncated_records_are_noticed(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let owner = stage.platform_owner().await;
-    write(&stage, 9).await;
-    let noted = verified(&stage, &owner).await.unwrap();
-    let database = stage.service.database.write();
+async fn removed_exchanged_and_truncated_records_are_noticed(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let owner = fixture.platform_owner().await;
+    write(&fixture, 9).await;
+    let noted = verified(&fixture, &owner).await.unwrap();
+    let database = fixture.service.database.write();
     let rows = Entity::find().order_by_sequence().all(database).await.unwrap();
     let restore = async || {
         Entity::delete_many().exec(database).await.unwrap();
@@ -113,7 +113,7 @@ async fn removed_exchanged_and_truncated_records_are_noticed(bench: Bench) {
 
     Entity::delete_many().filter(Column::Sequence.eq(4)).exec(database).await.unwrap();
     let missing = Broken { sequence: 4, fault: Fault::Missing };
-    assert_eq!(verified(&stage, &owner).await, Err(missing));
+    assert_eq!(verified(&fixture, &owner).await, Err(missing));
     restore().await;
 
     for (from, to) in [(3, 1_000), (7, 3), (1_000, 7)] {
@@ -121,11 +121,11 @@ async fn removed_exchanged_and_truncated_records_are_noticed(bench: Bench) {
         swap.filter(Column::Sequence.eq(from)).exec(database).await.unwrap();
     }
     let changed = Broken { sequence: 3, fault: Fault::Changed };
-    assert_eq!(verified(&stage, &owner).await, Err(changed));
+    assert_eq!(verified(&fixture, &owner).await, Err(changed));
     restore().await;
 
     Entity::delete_many().filter(Column::Sequence.gt(6)).exec(database).await.unwrap();
-    assert_eq!(verified(&stage, &owner).await.map(|head| head.sequence), Ok(6));
+    assert_eq!(verified(&fixture, &owner).await.map(|head| head.sequence), Ok(6));
     let mut verifier = Verifier::expecting(noted);
     for record in export(&owner, AuditFilter::default()).await.unwrap() {
         verifier.next(&record).unwrap();

@@ -4,7 +4,7 @@ use api::organisation::v1::{
 };
 use kernel::{Duration, Uuid};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*, sea_query::Expr};
-use testkit::{Bench, eventually};
+use testkit::{TestInfra, eventually};
 
 use super::{at, export, list, record, seal_all, write};
 use crate::{
@@ -12,7 +12,7 @@ use crate::{
         audit_record::{Entity, Model},
         membership,
     },
-    testing::{Account, Stage, reason, violations},
+    testing::{Account, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -22,18 +22,18 @@ testkit::on_both_databases!(
     records_come_with_the_names_that_the_reader_may_see,
 );
 
-async fn an_export_ends_when_the_caller_loses_the_permission(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let platform = stage.platform_owner().await;
-    let (_, root) = stage.root("ABC Holdings").await;
-    write(&stage, 10_600).await;
-    let last = record(&stage, Some(root.parse().unwrap()));
-    let database = stage.service.database.write();
+async fn an_export_ends_when_the_caller_loses_the_permission(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let platform = fixture.platform_owner().await;
+    let (_, root) = fixture.root("ABC Holdings").await;
+    write(&fixture, 10_600).await;
+    let last = record(&fixture, Some(root.parse().unwrap()));
+    let database = fixture.service.database.write();
     let insert = Entity::insert(last.clone().into_active_model());
     insert.exec_without_returning(database).await.unwrap();
-    seal_all(&stage).await;
+    seal_all(&fixture).await;
     // A record without a place is not exported.
-    write(&stage, 1).await;
+    write(&fixture, 1).await;
 
     // More than 10,000 other records are between the two that match.
     let found = export(&platform, at(&root)).await.unwrap();
@@ -63,15 +63,15 @@ async fn an_export_ends_when_the_caller_loses_the_permission(bench: Bench) {
     assert!(got < 10_000, "{got}");
 }
 
-async fn only_callers_with_audit_read_there_read_the_history(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let platform = stage.platform_owner().await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    let admin = stage.member("admin@example.com", &child, &["admin"]).await;
-    let user = stage.member("user@example.com", &root, &["user"]).await;
-    let stranger = stage.person("stranger@example.com");
-    let nowhere = stage.service.clock.new_id().to_string();
+async fn only_callers_with_audit_read_there_read_the_history(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let platform = fixture.platform_owner().await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    let admin = fixture.member("admin@example.com", &child, &["admin"]).await;
+    let user = fixture.member("user@example.com", &root, &["user"]).await;
+    let stranger = fixture.person("stranger@example.com");
+    let nowhere = fixture.service.clock.new_id().to_string();
     let nil = Uuid::nil().to_string();
     for (who, organisation, expected) in [
         (&platform, "", "OK"),
@@ -99,9 +99,9 @@ async fn only_callers_with_audit_read_there_read_the_history(bench: Bench) {
     assert_eq!(of(&admin, &child).await, [child]);
 }
 
-async fn a_list_contains_only_records_that_match_the_filter(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let base = record(&stage, None);
+async fn a_list_contains_only_records_that_match_the_filter(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let base = record(&fixture, None);
     let id = |n: u128| Some(Uuid::from_u128(n));
     let mut rows = Vec::new();
     for change in [
@@ -113,16 +113,17 @@ async fn a_list_contains_only_records_that_match_the_filter(bench: Bench) {
         |row: &mut Model| row.invitation_id = Some(Uuid::from_u128(90)),
         |row: &mut Model| row.access_request_id = Some(Uuid::from_u128(100)),
     ] {
-        let mut row = Model { id: stage.service.clock.new_id(), at: stage.now(), ..base.clone() };
+        let mut row =
+            Model { id: fixture.service.clock.new_id(), at: fixture.now(), ..base.clone() };
         change(&mut row);
         rows.push(row.into_active_model());
-        stage.pass(Duration::hours(1));
+        fixture.pass(Duration::hours(1));
     }
     let ids: Vec<_> = rows.iter().map(|row| row.id.as_ref().to_string()).collect();
     let insert = Entity::insert_many(rows);
-    insert.exec_without_returning(stage.service.database.write()).await.unwrap();
+    insert.exec_without_returning(fixture.service.database.write()).await.unwrap();
     // The clock has moved on by hours, so the owner needs a new token.
-    let owner = stage.platform_owner().await;
+    let owner = fixture.platform_owner().await;
     let shown = async |filter: AuditFilter| {
         let records = list(&owner, filter).await.unwrap();
         let place = |record: AuditRecord| ids.iter().position(|id| *id == record.id);
@@ -161,7 +162,7 @@ async fn a_list_contains_only_records_that_match_the_filter(bench: Bench) {
     }
     found.retain(|id| ids.contains(id));
     assert_eq!(found, ids);
-    write(&stage, 1).await;
+    write(&fixture, 1).await;
     let newest = list(&owner, none()).await.unwrap().remove(0);
     assert!(newest.sequence == 0 || newest.hash.len() == 32);
     // The service's timer gives the record its place.
@@ -184,16 +185,16 @@ async fn a_list_contains_only_records_that_match_the_filter(bench: Bench) {
     assert_eq!(violations(list(&owner, turned).await), ["filter.until"]);
 }
 
-async fn records_come_with_the_names_that_the_reader_may_see(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let platform = stage.platform_owner().await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    let ada = stage.member("ada@example.com", &child, &["user"]).await;
-    let invitation = stage.invite(&owner, &child, "eve@example.com").await;
+async fn records_come_with_the_names_that_the_reader_may_see(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let platform = fixture.platform_owner().await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    let ada = fixture.member("ada@example.com", &child, &["user"]).await;
+    let invitation = fixture.invite(&owner, &child, "eve@example.com").await;
     // A member, a stranger and a service account that names any user are refused.
-    let (_, elsewhere) = stage.root("Other").await;
-    let stranger = stage.member("mallory@example.com", &elsewhere, &["user"]).await;
+    let (_, elsewhere) = fixture.root("Other").await;
+    let stranger = fixture.member("mallory@example.com", &elsewhere, &["user"]).await;
     for who in [&ada, &stranger] {
         let request =
             ListInvitationsRequest { organisation_id: root.clone(), ..Default::default() };
@@ -225,13 +226,13 @@ async fn records_come_with_the_names_that_the_reader_may_see(bench: Bench) {
         ..Default::default()
     };
     let role = owner.roles().create_role(request).await.unwrap().into_inner().role.unwrap();
-    let auditor = stage.member("auditor@example.com", &child, &["auditor"]).await;
+    let auditor = fixture.member("auditor@example.com", &child, &["auditor"]).await;
     let answer = read(&auditor, &child).await;
     assert!(!answer.records.is_empty());
     assert_eq!(answer.names.into_keys().collect::<Vec<_>>(), [child]);
     assert!(answer.members.is_empty());
 
-    seal_all(&stage).await;
+    seal_all(&fixture).await;
     let request = ExportAuditRecordsRequest { filter: Some(at(&root)) };
     let mut exported = owner.audit().export_audit_records(request).await.unwrap().into_inner();
     let names = exported.message().await.unwrap().unwrap().names;

@@ -6,7 +6,7 @@ use api::organisation::v1::{
 };
 use kernel::Uuid;
 use sea_orm::entity::prelude::*;
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic::Request;
 
 use super::{at, export, list, verified};
@@ -16,7 +16,7 @@ use crate::{
         audit_record::{Column, Entity},
         invitation, membership, organisation, person,
     },
-    testing::{Account, Stage, reason, violations},
+    testing::{Account, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -28,12 +28,14 @@ testkit::on_both_databases!(
     the_history_remains_after_organisations_and_people_are_deleted,
 );
 
-async fn a_refusal_is_recorded_with_its_actor_action_organisation_and_reason(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let platform = stage.platform_owner().await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let user = stage.member("user@example.com", &root, &["user"]).await;
-    let stranger = stage.person("stranger@example.com");
+async fn a_refusal_is_recorded_with_its_actor_action_organisation_and_reason(
+    test_infra: TestInfra,
+) {
+    let fixture = TestService::set(test_infra).await;
+    let platform = fixture.platform_owner().await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let user = fixture.member("user@example.com", &root, &["user"]).await;
+    let stranger = fixture.person("stranger@example.com");
     let invite = || CreateInvitationRequest {
         invitation: Some(Invitation {
             organisation_id: root.clone(),
@@ -104,10 +106,10 @@ async fn a_refusal_is_recorded_with_its_actor_action_organisation_and_reason(ben
     assert_eq!(done, [("invitations.create".into(), String::new(), owner.id.to_string())]);
 }
 
-async fn a_mistake_of_a_caller_with_the_rights_is_not_recorded(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    stage.invite(&owner, &root, "eve@example.com").await;
+async fn a_mistake_of_a_caller_with_the_rights_is_not_recorded(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    fixture.invite(&owner, &root, "eve@example.com").await;
     let invite = |email: &str| CreateInvitationRequest {
         invitation: Some(Invitation {
             organisation_id: root.clone(),
@@ -121,8 +123,8 @@ async fn a_mistake_of_a_caller_with_the_rights_is_not_recorded(bench: Bench) {
     let again = owner.invitations().create_invitation(invite("eve@example.com")).await;
     assert_eq!(reason(again), "INVITATION_PENDING");
     // The owner has rights in the organisation below, but no membership. Somebody else has neither.
-    let child = stage.organisation(&owner, "Child", &root).await;
-    for user_id in [String::new(), stage.service.clock.new_id().to_string()] {
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    for user_id in [String::new(), fixture.service.clock.new_id().to_string()] {
         let request = GetMembershipRequest {
             organisation_id: child.clone(),
             user_id,
@@ -135,16 +137,16 @@ async fn a_mistake_of_a_caller_with_the_rights_is_not_recorded(bench: Bench) {
     assert!(list(&owner, refused).await.unwrap().is_empty());
 }
 
-async fn the_number_of_recorded_refusals_for_one_subject_is_limited(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (_, root) = stage.root("ABC Holdings").await;
-    let loud = stage.person("loud@example.com");
-    let quiet = stage.person("quiet@example.com");
+async fn the_number_of_recorded_refusals_for_one_subject_is_limited(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_, root) = fixture.root("ABC Holdings").await;
+    let loud = fixture.person("loud@example.com");
+    let quiet = fixture.person("quiet@example.com");
     let request = GetOrganisationRequest { id: root };
     // Count 595 of the 600 refusals that are allowed in a minute.
     let key = format!("usher:refusals:{}", loud.id);
     for _ in 0..595 {
-        stage.service.cache.count(&key, std::time::Duration::from_secs(60)).await.unwrap();
+        fixture.service.cache.count(&key, std::time::Duration::from_secs(60)).await.unwrap();
     }
     for _ in 0..10 {
         loud.organisations().get_organisation(request.clone()).await.unwrap_err();
@@ -152,18 +154,18 @@ async fn the_number_of_recorded_refusals_for_one_subject_is_limited(bench: Bench
     quiet.organisations().get_organisation(request).await.unwrap_err();
     let count = async |who: &Account| {
         let theirs = Entity::find().filter(Column::ActorId.eq(who.id));
-        theirs.count(stage.service.database.read()).await.unwrap()
+        theirs.count(fixture.service.database.read()).await.unwrap()
     };
     assert_eq!((count(&loud).await, count(&quiet).await), (5, 1));
 }
 
-async fn a_service_account_names_the_person_it_acts_for(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let platform = stage.platform_owner().await;
-    let (_, root) = stage.root("ABC Holdings").await;
-    let account = stage.account("a-portal", "");
-    stage.grant(&account, root.parse().unwrap(), &["admin"]).await;
-    let person = stage.person("ada@example.com");
+async fn a_service_account_names_the_person_it_acts_for(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let platform = fixture.platform_owner().await;
+    let (_, root) = fixture.root("ABC Holdings").await;
+    let account = fixture.account("a-portal", "");
+    fixture.grant(&account, root.parse().unwrap(), &["admin"]).await;
+    let person = fixture.person("ada@example.com");
     let create = |name: &str, header: &str| {
         let mut request = Request::new(CreateOrganisationRequest {
             display_name: name.to_owned(),
@@ -179,7 +181,7 @@ async fn a_service_account_names_the_person_it_acts_for(bench: Bench) {
     assert_eq!(violations(refused), ["usher-on-behalf-of"]);
     // The header has no effect for a person, and gives a service account no rights.
     platform.organisations().create_organisation(create("Three", &header)).await.unwrap();
-    let powerless = stage.account("powerless", "");
+    let powerless = fixture.account("powerless", "");
     let header = platform.id.to_string();
     let refused = powerless.organisations().create_organisation(create("Four", &header)).await;
     assert_eq!(reason(refused), "ORGANISATION_NOT_FOUND");
@@ -194,10 +196,10 @@ async fn a_service_account_names_the_person_it_acts_for(bench: Bench) {
     assert_eq!(recorded[recorded.len() - 3..], expected);
 }
 
-async fn the_history_contains_no_text_that_people_typed(bench: Bench) {
+async fn the_history_contains_no_text_that_people_typed(test_infra: TestInfra) {
     const MARK: &str = "hostile";
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let text = |what: &str| format!("{MARK} <b>{what}</b>");
     let address = format!("{MARK}@{MARK}.example");
     let organisation = CreateOrganisationRequest {
@@ -221,7 +223,7 @@ async fn the_history_contains_no_text_that_people_typed(bench: Bench) {
         }),
         ..Default::default()
     };
-    let stranger = stage.person(&address);
+    let stranger = fixture.person(&address);
     for who in [&owner, &stranger] {
         let _ = who.organisations().create_organisation(organisation.clone()).await;
         let created = who.invitations().create_invitation(invitation.clone()).await;
@@ -241,13 +243,13 @@ async fn the_history_contains_no_text_that_people_typed(bench: Bench) {
             let _ = who.invitations().revoke_invitation(request).await;
         }
         let request = CheckPermissionRequest {
-            subject_id: stage.service.clock.new_id().to_string(),
+            subject_id: fixture.service.clock.new_id().to_string(),
             organisation_id: root.clone(),
             permission: "members.read".to_owned(),
         };
         let _ = who.permissions().check_permission(request).await;
     }
-    let rows = Entity::find().all(stage.service.database.read()).await.unwrap();
+    let rows = Entity::find().all(fixture.service.database.read()).await.unwrap();
     let actions: Vec<_> = rows.iter().map(|row| row.action.as_str()).collect();
     for action in ["organisations.create", "invitations.create", "permissions.check"] {
         assert!(actions.contains(&action), "{action} is not in {actions:?}");
@@ -261,18 +263,18 @@ async fn the_history_contains_no_text_that_people_typed(bench: Bench) {
     }
 }
 
-async fn the_history_remains_after_organisations_and_people_are_deleted(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let platform = stage.platform_owner().await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    stage.invite(&owner, &root, "ada@example.com").await;
+async fn the_history_remains_after_organisations_and_people_are_deleted(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let platform = fixture.platform_owner().await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    fixture.invite(&owner, &root, "ada@example.com").await;
     let before = list(&owner, at(&root)).await.unwrap();
     let request = ArchiveOrganisationRequest { id: root.clone(), ..Default::default() };
     owner.organisations().archive_organisation(request).await.unwrap();
     // A caller who could restore an archived organisation still reads its history.
     assert_eq!(list(&owner, at(&root)).await.unwrap().len(), before.len() + 1);
     // Delete the organisation and its people from the database.
-    let database = stage.service.database.write();
+    let database = fixture.service.database.write();
     let id: Uuid = root.parse().unwrap();
     let invitations =
         invitation::Entity::delete_many().filter(invitation::Column::OrganisationId.eq(id));
@@ -284,7 +286,7 @@ async fn the_history_remains_after_organisations_and_people_are_deleted(bench: B
     places.exec(database).await.unwrap();
     organisation::Entity::delete_by_id(id).exec(database).await.unwrap();
     person::Entity::delete_by_id(owner.id).exec(database).await.unwrap();
-    let head = verified(&stage, &platform).await.unwrap();
+    let head = verified(&fixture, &platform).await.unwrap();
     let left = export(&platform, AuditFilter::default()).await.unwrap();
     assert_eq!(head.sequence, i64::try_from(left.len()).unwrap());
     for record in before {

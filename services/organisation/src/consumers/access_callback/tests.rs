@@ -4,11 +4,11 @@ use api::organisation::v1::*;
 use kernel::Duration;
 use prost_types::FieldMask;
 use serde_json::Value;
-use testkit::{Bench, DeadLetters, HttpRequest, HttpSink, eventually};
+use testkit::{DeadLetters, HttpRequest, HttpSink, TestInfra, eventually};
 
 use crate::{
     applications::callback,
-    testing::{Account, Stage, reason, violations},
+    testing::{Account, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -21,7 +21,7 @@ testkit::on_both_databases!(
 
 /// An application with an access URL, to which Ada has access at a trust.
 struct Scene {
-    stage: Stage,
+    fixture: TestService,
     owner: Account,
     ada: Account,
     trust: String,
@@ -35,16 +35,16 @@ fn mask(path: &str) -> Option<FieldMask> {
 }
 
 impl Scene {
-    async fn set(bench: Bench) -> Self {
-        Self::answering(bench, &[]).await
+    async fn set(test_infra: TestInfra) -> Self {
+        Self::answering(test_infra, &[]).await
     }
 
     /// `answers` are the first ones of the application.
-    async fn answering(mut bench: Bench, answers: &[&str]) -> Self {
+    async fn answering(mut test_infra: TestInfra, answers: &[&str]) -> Self {
         let (sink, access_url) = HttpSink::start(answers).await;
-        Arc::make_mut(&mut bench.infra.settings).callback_private_networks = true;
-        let stage = Stage::set(bench).await;
-        let (owner, root) = stage.root("HEE").await;
+        Arc::make_mut(&mut test_infra.infra.settings).callback_private_networks = true;
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("HEE").await;
         let request = CreateApplicationRequest {
             organisation_id: root.clone(),
             display_name: "TIS".to_owned(),
@@ -54,9 +54,9 @@ impl Scene {
         };
         let created = owner.applications().create_application(request).await.unwrap();
         let application = created.into_inner().application.unwrap();
-        let trust = stage.organisation(&owner, "Trust", &root).await;
-        let ada = stage.member("ada@example.com", &trust, &["user"]).await;
-        let mut scene = Self { stage, owner, ada, trust, application, sink, seen: 0 };
+        let trust = fixture.organisation(&owner, "Trust", &root).await;
+        let ada = fixture.member("ada@example.com", &trust, &["user"]).await;
+        let mut scene = Self { fixture, owner, ada, trust, application, sink, seen: 0 };
         scene.grant().await;
         scene
     }
@@ -120,21 +120,22 @@ impl Scene {
             user_id: self.ada.id.to_string(),
             ..Default::default()
         };
-        reason(self.stage.renew(by).applications().get_person_access(request).await)
+        reason(self.fixture.renew(by).applications().get_person_access(request).await)
     }
 
     /// Moves the clock until the application is forgotten. Each step lets the callback be tried again.
     async fn wait_until_forgotten(&self) {
         eventually("the end of the callback", async || {
-            self.stage.pass(Duration::seconds(5));
+            self.fixture.pass(Duration::seconds(5));
             (self.ask_about_ada(&self.owner).await == "APPLICATION_NOT_FOUND").then_some(())
         })
         .await;
     }
 }
 
-async fn a_removed_application_learns_that_nobody_has_access(bench: Bench) {
-    let scene = Scene::answering(bench, &["204 No Content", "503 Later\r\nretry-after: 60"]).await;
+async fn a_removed_application_learns_that_nobody_has_access(test_infra: TestInfra) {
+    let scene =
+        Scene::answering(test_infra, &["204 No Content", "503 Later\r\nretry-after: 60"]).await;
     scene.remove().await;
     let call = eventually("a call", async || scene.sink.got().into_iter().nth(1)).await;
     let data = serde_json::json!({ "application_id": scene.application.id, "removed": true });
@@ -142,7 +143,7 @@ async fn a_removed_application_learns_that_nobody_has_access(bench: Bench) {
     let seed = kernel::Sealed { id: scene.application.id.parse().unwrap(), generation: 1 };
     let signed = [call.header("webhook-id"), call.header("webhook-timestamp"), call.body.clone()];
     let signature =
-        callback::sign(&scene.stage.service.callback_key.secret(seed), &signed.join("."));
+        callback::sign(&scene.fixture.service.callback_key.secret(seed), &signed.join("."));
     assert_eq!(call.header("webhook-signature"), signature);
 
     assert_eq!(scene.ask_about_ada(&scene.owner).await, "ACCESS_NOT_FOUND");
@@ -162,12 +163,12 @@ async fn a_removed_application_learns_that_nobody_has_access(bench: Bench) {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_removed_application_is_forgotten_when_its_callback_is_dead_lettered() {
     for answers in [&["204 No Content", "410 Gone"][..], &["204 No Content", "500 No", "500 No"]] {
-        let mut bench = Bench::sqlite().await;
+        let mut test_infra = TestInfra::sqlite().await;
         let steps = bus::RetrySteps(vec![std::time::Duration::from_secs(1)]);
-        Arc::make_mut(&mut bench.infra.settings).retry_steps = steps.clone();
-        bench.infra.bus = bus::Bus::open(&bus::BusUrl::Memory, None, steps);
-        let dead = DeadLetters::keep(&bench.infra.bus);
-        let scene = Scene::answering(bench, answers).await;
+        Arc::make_mut(&mut test_infra.infra.settings).retry_steps = steps.clone();
+        test_infra.infra.bus = bus::Bus::open(&bus::BusUrl::Memory, None, steps);
+        let dead = DeadLetters::keep(&test_infra.infra.bus);
+        let scene = Scene::answering(test_infra, answers).await;
         scene.remove().await;
         scene.wait_until_forgotten().await;
         eventually("a dead letter", async || dead.all().pop()).await;
@@ -175,8 +176,8 @@ async fn a_removed_application_is_forgotten_when_its_callback_is_dead_lettered()
     }
 }
 
-async fn each_change_of_a_person_calls_the_application(bench: Bench) {
-    let mut scene = Scene::set(bench).await;
+async fn each_change_of_a_person_calls_the_application(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
     let organisation_id = scene.trust.clone();
     let user_id = scene.ada.id.to_string();
     let mut memberships = scene.owner.memberships();
@@ -208,8 +209,8 @@ async fn each_change_of_a_person_calls_the_application(bench: Bench) {
     scene.is_called_about_ada().await;
 }
 
-async fn a_change_for_many_people_asks_for_a_comparison(bench: Bench) {
-    let mut scene = Scene::set(bench).await;
+async fn a_change_for_many_people_asks_for_a_comparison(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
     let mut organisations = scene.owner.organisations();
     for path in ["external_id", "display_name"] {
         let organisation = Organisation {
@@ -257,12 +258,12 @@ async fn a_change_for_many_people_asks_for_a_comparison(bench: Bench) {
     scene.is_told_to_compare().await;
 }
 
-async fn the_end_of_a_membership_calls_the_application(bench: Bench) {
-    let mut scene = Scene::set(bench).await;
+async fn the_end_of_a_membership_calls_the_application(test_infra: TestInfra) {
+    let mut scene = Scene::set(test_infra).await;
     let membership = Membership {
         organisation_id: scene.trust.clone(),
         user_id: scene.ada.id.to_string(),
-        expires_at: Some(api::timestamp(scene.stage.now() + Duration::minutes(1))),
+        expires_at: Some(api::timestamp(scene.fixture.now() + Duration::minutes(1))),
         ..Default::default()
     };
     let request = UpdateMembershipRequest {
@@ -272,12 +273,12 @@ async fn the_end_of_a_membership_calls_the_application(bench: Bench) {
     };
     scene.owner.memberships().update_membership(request).await.unwrap();
     scene.is_called_about_ada().await;
-    scene.stage.pass(Duration::minutes(2));
+    scene.fixture.pass(Duration::minutes(2));
     scene.is_called_about_ada().await;
 }
 
-async fn the_host_of_the_access_url_stays_a_callback_host(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn the_host_of_the_access_url_stays_a_callback_host(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let elsewhere =
         Application { access_url: "https://other.example/access".to_owned(), ..Default::default() };
     for path in ["access_url", "callback_hosts"] {

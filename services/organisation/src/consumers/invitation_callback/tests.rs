@@ -6,14 +6,14 @@ use db::outbox;
 use kernel::{Duration, SealKey};
 use ring::hmac;
 use sea_orm::{IntoActiveModel as _, entity::prelude::*, sea_query::Expr};
-use service::WebhookFailure;
-use testkit::{Bench, HttpSink, eventually};
+use service::HttpError;
+use testkit::{HttpSink, TestInfra, eventually};
 
 use super::*;
 use crate::{
     applications::callback::sign,
     domain::role::BuiltIn,
-    testing::{Account, Stage, application_row},
+    testing::{Account, TestService, application_row},
 };
 
 testkit::on_both_databases!(
@@ -30,37 +30,37 @@ testkit::on_both_databases!(
     an_usher_on_this_machine_calls_applications_on_this_machine,
 );
 
-/// A stage with an application, and an invitation with a callback URL.
+/// A fixture with an application, and an invitation with a callback URL.
 struct Scene {
-    stage: Stage,
+    fixture: TestService,
     owner: Account,
     application: application::Model,
     invitation: String,
 }
 
 impl Scene {
-    async fn set(bench: Bench, url: &str) -> Self {
-        Self::with(bench, url, true).await
+    async fn set(test_infra: TestInfra, url: &str) -> Self {
+        Self::with(test_infra, url, true).await
     }
 
-    async fn with(mut bench: Bench, url: &str, private_networks: bool) -> Self {
-        Arc::make_mut(&mut bench.infra.settings).callback_private_networks = private_networks;
-        let stage = Stage::set(bench).await;
+    async fn with(mut test_infra: TestInfra, url: &str, private_networks: bool) -> Self {
+        Arc::make_mut(&mut test_infra.infra.settings).callback_private_networks = private_networks;
+        let fixture = TestService::set(test_infra).await;
         // Events need a consumer to leave the outbox.
-        let _events = stage.listen();
-        let (owner, root) = stage.root("ABC").await;
-        let now = stage.now();
-        let id = stage.service.clock.new_id();
+        let _events = fixture.listen();
+        let (owner, root) = fixture.root("ABC").await;
+        let now = fixture.now();
+        let id = fixture.service.clock.new_id();
         let application = application::Model {
             display_name: "Manage schools".to_owned(),
             redirect_urls: "https://schools.example.com/".to_owned(),
             callback_hosts: url.split('/').nth(2).unwrap().to_owned(),
             ..application_row(id, root.parse().unwrap(), BuiltIn::User.id(), now)
         };
-        let database = stage.service.database.write();
+        let database = fixture.service.database.write();
         let insert = application::Entity::insert(application.clone().into_active_model());
         insert.exec_without_returning(database).await.unwrap();
-        let invitation = stage.invite(&owner, &root, "ada@example.com").await;
+        let invitation = fixture.invite(&owner, &root, "ada@example.com").await;
         use invitation::Column;
         invitation::Entity::update_many()
             .col_expr(Column::ApplicationId, Expr::value(application.id))
@@ -70,7 +70,7 @@ impl Scene {
             .exec(database)
             .await
             .unwrap();
-        Self { stage, owner, application, invitation }
+        Self { fixture, owner, application, invitation }
     }
 
     async fn revoke(&self) {
@@ -81,16 +81,16 @@ impl Scene {
     /// Returns the error of the callback's dead letter.
     async fn dead_letter(&self) -> String {
         eventually("the dead letter", async || {
-            self.stage.bench.dead_letters.all().pop().map(|dead| dead.error)
+            self.fixture.test_infra.dead_letters.all().pop().map(|dead| dead.error)
         })
         .await
     }
 }
 
-async fn the_callback_of_an_acceptance_has_a_valid_signature(bench: Bench) {
+async fn the_callback_of_an_acceptance_has_a_valid_signature(test_infra: TestInfra) {
     let (listener, url) = HttpSink::start(&[]).await;
-    let scene = Scene::set(bench, &url).await;
-    let ada = scene.stage.person("ada@example.com");
+    let scene = Scene::set(test_infra, &url).await;
+    let ada = scene.fixture.person("ada@example.com");
     let request = AcceptInvitationRequest { id: scene.invitation.clone(), ..Default::default() };
     ada.invitations().accept_invitation(request).await.unwrap();
     let got = listener.first().await;
@@ -107,9 +107,9 @@ async fn the_callback_of_an_acceptance_has_a_valid_signature(bench: Bench) {
     assert_eq!(body["data"]["status"], "accepted");
 
     // Applications verify the signature like this, with their secret.
-    let key = scene.application.callback_key(&scene.stage.service.callback_key);
+    let key = scene.application.callback_key(&scene.fixture.service.callback_key);
     let (id, at) = (got.header("webhook-id"), got.header("webhook-timestamp"));
-    assert_eq!(at, scene.stage.now().timestamp().to_string());
+    assert_eq!(at, scene.fixture.now().timestamp().to_string());
     let signature = got.header("webhook-signature");
     let tag = STANDARD.decode(signature.strip_prefix("v1,").unwrap()).unwrap();
     let key = hmac::Key::new(hmac::HMAC_SHA256, &key);
@@ -118,40 +118,40 @@ async fn the_callback_of_an_acceptance_has_a_valid_signature(bench: Bench) {
     assert!(verify(&got.body.replace("accepted", "declined")).is_err());
 }
 
-async fn an_application_keeps_its_secret_when_the_secret_key_changes(mut bench: Bench) {
+async fn an_application_keeps_its_secret_when_the_secret_key_changes(mut test_infra: TestInfra) {
     let (listener, url) = HttpSink::start(&[]).await;
     let earlier = "an earlier secret of more than 32 characters";
-    Arc::make_mut(&mut bench.infra.settings).earlier_secret_keys = vec![earlier.into()];
-    let scene = Scene::set(bench, &url).await;
+    Arc::make_mut(&mut test_infra.infra.settings).earlier_secret_keys = vec![earlier.into()];
+    let scene = Scene::set(test_infra, &url).await;
     scene.revoke().await;
     let got = listener.first().await;
     let signed =
         format!("{}.{}.{}", got.header("webhook-id"), got.header("webhook-timestamp"), got.body);
     let earlier = SealKey::derive(earlier.as_bytes(), "callback");
-    let expected = [&scene.stage.service.callback_key, &earlier]
+    let expected = [&scene.fixture.service.callback_key, &earlier]
         .map(|key| sign(&scene.application.callback_key(key), &signed));
     assert_eq!(got.header("webhook-signature"), expected.join(" "));
 }
 
-async fn an_expiry_causes_a_callback(bench: Bench) {
+async fn an_expiry_causes_a_callback(test_infra: TestInfra) {
     let (listener, url) = HttpSink::start(&[]).await;
-    let scene = Scene::set(bench, &url).await;
-    scene.stage.pass(Duration::hours(48));
+    let scene = Scene::set(test_infra, &url).await;
+    scene.fixture.pass(Duration::hours(48));
     assert!(listener.first().await.body.contains("invitation.expired"));
 }
 
-async fn a_failed_callback_is_sent_again_with_the_same_id(bench: Bench) {
+async fn a_failed_callback_is_sent_again_with_the_same_id(test_infra: TestInfra) {
     let (listener, url) = HttpSink::start(&["503 Service Unavailable"]).await;
-    let scene = Scene::set(bench, &url).await;
+    let scene = Scene::set(test_infra, &url).await;
     scene.revoke().await;
     listener.first().await;
     eventually("it is kept", async || {
         let refused = outbox::Entity::find().filter(outbox::Column::Attempts.gt(0));
-        refused.one(scene.stage.service.database.read()).await.unwrap()
+        refused.one(scene.fixture.service.database.read()).await.unwrap()
     })
     .await;
-    scene.stage.pass(Duration::seconds(5));
-    scene.stage.wait_for_relay().await;
+    scene.fixture.pass(Duration::seconds(5));
+    scene.fixture.wait_for_relay().await;
     let got = listener.got();
     assert_eq!(got.len(), 2);
     assert_eq!(got[0].header("webhook-id"), got[1].header("webhook-id"));
@@ -159,25 +159,25 @@ async fn a_failed_callback_is_sent_again_with_the_same_id(bench: Bench) {
     assert_eq!(got[0].body, got[1].body);
 }
 
-async fn retry_after_counts_up_to_the_longest_step(bench: Bench) {
+async fn retry_after_counts_up_to_the_longest_step(test_infra: TestInfra) {
     let answers = ["429 Slow\r\nRetry-After: 120", "503 Away\r\nRetry-After: 9999999999"];
     let (_listener, url) = HttpSink::start(&answers).await;
-    let scene = Scene::set(bench, &url).await;
+    let scene = Scene::set(test_infra, &url).await;
     scene.revoke().await;
     for (attempts, wait) in [(1, Duration::minutes(5)), (2, Duration::hours(10))] {
         let event = eventually("it is kept", async || {
             let refused = outbox::Entity::find().filter(outbox::Column::Attempts.eq(attempts));
-            refused.one(scene.stage.service.database.read()).await.unwrap()
+            refused.one(scene.fixture.service.database.read()).await.unwrap()
         });
-        assert_eq!(event.await.available_at - scene.stage.now(), wait);
-        scene.stage.pass(wait);
+        assert_eq!(event.await.available_at - scene.fixture.now(), wait);
+        scene.fixture.pass(wait);
     }
 }
 
-async fn a_repeated_event_causes_one_callback(bench: Bench) {
+async fn a_repeated_event_causes_one_callback(test_infra: TestInfra) {
     let (listener, url) = HttpSink::start(&[]).await;
-    let scene = Scene::set(bench, &url).await;
-    let (service, id) = (&scene.stage.service, scene.invitation.parse().unwrap());
+    let scene = Scene::set(test_infra, &url).await;
+    let (service, id) = (&scene.fixture.service, scene.invitation.parse().unwrap());
     let event = InvitationSettled {
         invitation_id: scene.invitation.clone(),
         organisation_id: scene.application.organisation_id.to_string(),
@@ -188,7 +188,7 @@ async fn a_repeated_event_causes_one_callback(bench: Bench) {
         routing_key: QUEUE.bindings[0].to_owned(),
         source: "usher/organisation".to_owned(),
         subject: id,
-        time: scene.stage.now(),
+        time: scene.fixture.now(),
         payload: event.encode_to_vec(),
         traceparent: None,
         attempt: 1,
@@ -202,12 +202,12 @@ async fn a_repeated_event_causes_one_callback(bench: Bench) {
     assert_eq!(listener.got().len(), 1);
 }
 
-async fn a_host_that_is_no_longer_registered_gets_no_callback(bench: Bench) {
+async fn a_host_that_is_no_longer_registered_gets_no_callback(test_infra: TestInfra) {
     let (listener, url) = HttpSink::start(&[]).await;
-    let scene = Scene::set(bench, &url).await;
+    let scene = Scene::set(test_infra, &url).await;
     application::Entity::update_many()
         .col_expr(application::Column::CallbackHosts, Expr::value("127.0.0.1\nexample.com"))
-        .exec(scene.stage.service.database.write())
+        .exec(scene.fixture.service.database.write())
         .await
         .unwrap();
     scene.revoke().await;
@@ -215,33 +215,34 @@ async fn a_host_that_is_no_longer_registered_gets_no_callback(bench: Bench) {
     assert!(listener.got().is_empty());
 }
 
-async fn a_redirect_is_not_followed(bench: Bench) {
+async fn a_redirect_is_not_followed(test_infra: TestInfra) {
     let (elsewhere, target) = HttpSink::start(&[]).await;
     let redirect = format!("307 Temporary Redirect\r\nlocation: {target}");
     let (listener, url) = HttpSink::start(&[&redirect]).await;
-    let scene = Scene::set(bench, &url).await;
+    let scene = Scene::set(test_infra, &url).await;
     scene.revoke().await;
     listener.first().await;
     eventually("it is to be tried again", async || {
         let refused = outbox::Entity::find().filter(outbox::Column::Attempts.gt(0));
-        refused.one(scene.stage.service.database.read()).await.unwrap()
+        refused.one(scene.fixture.service.database.read()).await.unwrap()
     })
     .await;
     assert!(elsewhere.got().is_empty());
 }
 
-async fn no_callback_is_sent_again_after_status_410(bench: Bench) {
+async fn no_callback_is_sent_again_after_status_410(test_infra: TestInfra) {
     let (listener, url) = HttpSink::start(&["410 Gone"]).await;
-    let scene = Scene::set(bench, &url).await;
+    let scene = Scene::set(test_infra, &url).await;
     scene.revoke().await;
     assert!(scene.dead_letter().await.contains("410"));
     assert_eq!(listener.got().len(), 1);
 }
 
-async fn no_callback_is_sent_to_a_private_address(mut bench: Bench) {
+async fn no_callback_is_sent_to_a_private_address(mut test_infra: TestInfra) {
     let (listener, url) = HttpSink::start(&[]).await;
-    Arc::make_mut(&mut bench.infra.settings).public_url = "https://usher.example.com".to_owned();
-    let scene = Scene::with(bench, &url, false).await;
+    Arc::make_mut(&mut test_infra.infra.settings).public_url =
+        "https://usher.example.com".to_owned();
+    let scene = Scene::with(test_infra, &url, false).await;
     scene.revoke().await;
     assert!(scene.dead_letter().await.contains("public internet"));
     assert!(listener.got().is_empty());
@@ -252,16 +253,16 @@ async fn no_callback_is_sent_to_a_private_address(mut bench: Bench) {
     ] {
         let url = url::Url::parse(&refused).unwrap();
         let headers = ["a", "b", "c"].map(|name| (name, String::new()));
-        let answer = scene.stage.service.webhooks.post(&url, &headers, String::new()).await;
-        assert!(matches!(answer, Err(WebhookFailure::Forbidden(_))), "{refused}: {answer:?}");
+        let answer = scene.fixture.service.webhooks.post(&url, &headers, String::new()).await;
+        assert!(matches!(answer, Err(HttpError::Forbidden(_))), "{refused}: {answer:?}");
     }
     assert!(listener.got().is_empty());
 }
 
 /// People who try Usher out run their applications on the same machine.
-async fn an_usher_on_this_machine_calls_applications_on_this_machine(bench: Bench) {
+async fn an_usher_on_this_machine_calls_applications_on_this_machine(test_infra: TestInfra) {
     let (listener, url) = HttpSink::start(&[]).await;
-    let scene = Scene::with(bench, &url, false).await;
+    let scene = Scene::with(test_infra, &url, false).await;
     scene.revoke().await;
     listener.first().await;
 }

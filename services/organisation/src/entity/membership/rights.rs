@@ -1,6 +1,6 @@
 //! The rights of one subject at one organisation, from the roles that the subject holds.
 
-use db::probe;
+use db::lateral_join;
 use kernel::{Time, Uuid};
 use sea_orm::{
     Condition, ExprTrait as _, FromQueryResult, JoinType, QuerySelect as _, QueryTrait,
@@ -99,8 +99,8 @@ pub(crate) fn join_held_roles(
     let role = Condition::all()
         .add(Expr::col((membership_role::Entity, membership_role::Column::SubjectId)).eq(subject))
         .add(there.equals((membership_role::Entity, membership_role::Column::OrganisationId)));
-    let rows = probe(connection, above, Entity, membership);
-    probe(connection, rows, membership_role::Entity, role)
+    let rows = lateral_join(connection, above, Entity, membership);
+    lateral_join(connection, rows, membership_role::Entity, role)
         .join(JoinType::InnerJoin, membership_role::Relation::Role.def())
 }
 
@@ -116,7 +116,7 @@ pub(crate) fn join_membership(
             column(membership_role::Column::OrganisationId)
                 .equals((Entity, Column::OrganisationId)),
         );
-    probe(connection, held, Entity, whole_key)
+    lateral_join(connection, held, Entity, whole_key)
 }
 
 /// Selects the columns of [`HeldRoleRow`].

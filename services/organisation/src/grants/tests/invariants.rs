@@ -157,7 +157,7 @@ impl World {
         };
         let mut callers = vec![subject.clone()];
         if self.is_person(step.subject) {
-            callers.push(self.stage.application_for(&subject, &step.other.to_string()));
+            callers.push(self.fixture.application_for(&subject, &step.other.to_string()));
         }
         let mut answers = Vec::new();
         for caller in callers {

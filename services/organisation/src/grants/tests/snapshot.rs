@@ -42,8 +42,8 @@ pub(super) struct Snapshot {
 impl Snapshot {
     /// Reads the tables. The policies are those of `earlier`, if nothing that they depend on has changed.
     pub(super) async fn read(world: &World, earlier: Option<&Self>) -> Self {
-        let database = world.stage.service.database.read();
-        let now = world.stage.now();
+        let database = world.fixture.service.database.read();
+        let now = world.fixture.now();
         let (members, held, access, organisations, roles, applications, invitations, requests) =
             tokio::try_join!(
                 membership::Entity::find().all(database),
@@ -137,7 +137,7 @@ impl Snapshot {
 
 async fn read_policies(world: &World) -> BTreeMap<Uuid, SignInPolicy> {
     let people = world.accounts.keys().filter(|id| world.is_person(**id));
-    let read =
-        people.map(async |id| (*id, world.stage.sign_in_policy(*id).await.sign_in_policy.unwrap()));
+    let read = people
+        .map(async |id| (*id, world.fixture.sign_in_policy(*id).await.sign_in_policy.unwrap()));
     futures::future::join_all(read).await.into_iter().collect()
 }

@@ -209,7 +209,7 @@ impl World {
                 reason(by.access_requests().approve_access_request(request).await)
             }
             Kind::PassTime => {
-                self.stage.pass(Duration::days(1));
+                self.fixture.pass(Duration::days(1));
                 "OK".to_owned()
             }
             _ => change_organisation(by, step, now).await,
@@ -219,7 +219,7 @@ impl World {
     /// Returns no time, or one that is some days ahead.
     fn time(&self, step: &Step, digit: u32, days: &[i64]) -> Option<Timestamp> {
         let days = Some(step.choose(digit, days)).filter(|days| *days > 0)?;
-        Some(api::timestamp(self.stage.now() + Duration::days(days) + Duration::hours(12)))
+        Some(api::timestamp(self.fixture.now() + Duration::days(days) + Duration::hours(12)))
     }
 
     async fn change_membership(&self, by: &Account, step: &Step) -> String {

@@ -48,9 +48,11 @@ async fn invite(who: &Account, id: &str, confirm_roles: bool) -> Vec<Invitation>
     invited
 }
 
-async fn a_role_above_the_default_that_is_named_in_words_is_given_only_if_confirmed(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
+async fn a_role_above_the_default_that_is_named_in_words_is_given_only_if_confirmed(
+    test_infra: TestInfra,
+) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
     let file = b"email,role\na@example.com,Administrator\nb@example.com,admin\n\
         c@example.com,Benutzer\nd@example.com\ne@example.com,Standard Benutzer\n";
     let import = checked(&owner, request(&root, file, &[])).await;
@@ -68,9 +70,9 @@ async fn a_role_above_the_default_that_is_named_in_words_is_given_only_if_confir
     assert_eq!((&*invited[0].email, &*invited[0].roles[0]), ("a@example.com", "admin"));
 }
 
-async fn skipped_lines_and_unknown_languages_are_named(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
+async fn skipped_lines_and_unknown_languages_are_named(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
     let file = b"Name;E-Mail;Sprache\nAda;a@example.com;English\nEve;e@example.com;Elvish\n;;\nPage 1 of 1\n";
     let mut request = request(&root, file, &[]);
     request.defaults = Some(Invitation { locale: "de".to_owned(), ..Default::default() });
@@ -83,9 +85,9 @@ async fn skipped_lines_and_unknown_languages_are_named(bench: Bench) {
     assert_eq!((&*invited[0].locale, &*invited[1].locale), ("en", "de"));
 }
 
-async fn columns_and_the_encoding_can_be_chosen(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
+async fn columns_and_the_encoding_can_be_chosen(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
     let file = b"Name,Mother,Father,Role\nNu\xf1o,m@example.com,f@example.com,Legal guardian\n";
     let mut chosen = request(&root, file, &[("email", "#3"), ("role", "")]);
     chosen.encoding = "Windows-1250".to_owned();
@@ -105,13 +107,13 @@ async fn columns_and_the_encoding_can_be_chosen(bench: Bench) {
     }
 }
 
-async fn a_chosen_column_invites_into_the_organisations_below(bench: Bench) {
-    let stage = Stage::of_depth(bench, 4).await;
-    let (owner, root) = stage.root("ABC").await;
-    let school = stage.organisation(&owner, "School", &root).await;
-    let choir = stage.organisation(&owner, "Choir", &school).await;
-    let office = stage.organisation(&owner, "Office", &school).await;
-    stage.organisation(&owner, "Office", &choir).await;
+async fn a_chosen_column_invites_into_the_organisations_below(test_infra: TestInfra) {
+    let fixture = TestService::of_depth(test_infra, 4).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let school = fixture.organisation(&owner, "School", &root).await;
+    let choir = fixture.organisation(&owner, "Choir", &school).await;
+    let office = fixture.organisation(&owner, "Office", &school).await;
+    fixture.organisation(&owner, "Office", &choir).await;
     let file = format!(
         "email,organisation\na@example.com,Choir\na@example.com,{office}\nb@example.com,\n\
          c@example.com,Office\nd@example.com,{root}\n"
@@ -129,17 +131,17 @@ async fn a_chosen_column_invites_into_the_organisations_below(bench: Bench) {
     assert_eq!([&all[3].column, &all[4].column], ["organisation"; 2]);
 }
 
-async fn an_erased_person_is_forgotten_in_the_file_of_an_organisation_above(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    stage.organisation(&owner, "Choir", &root).await;
+async fn an_erased_person_is_forgotten_in_the_file_of_an_organisation_above(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    fixture.organisation(&owner, "Choir", &root).await;
     let file = b"email,name,group\nada@example.com,Ada,Choir\n";
     let import = checked(&owner, request(&root, file, &[("organisation", "group")])).await;
     let id = invite(&owner, &import.id, false).await.remove(0).id;
-    let ada = stage.person("ada@example.com");
+    let ada = fixture.person("ada@example.com");
     let request = AcceptInvitationRequest { id, ..Default::default() };
     ada.invitations().accept_invitation(request).await.unwrap();
-    let tx = stage.service.database.begin().await.unwrap();
+    let tx = fixture.service.database.begin().await.unwrap();
     settlement::forget_invitee(&tx, ada.id).await.unwrap();
     tx.commit().await.unwrap();
     let row = rows(&owner, &import.id, &[]).await.remove(0);

@@ -5,7 +5,7 @@ use api::{
     organisation::v1::{CreateInvitationRequest, Invitation},
 };
 use kernel::Duration;
-use testkit::{Bench, race};
+use testkit::{TestInfra, race};
 
 use crate::{
     entity::organisation::ExistingAccount,
@@ -13,7 +13,7 @@ use crate::{
         accept, application, count_ok, create, invite, invite_with, policy, refuse_accounts,
         request_for, revoke,
     },
-    testing::{Stage, reason, violations},
+    testing::{TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -33,11 +33,11 @@ testkit::on_both_databases!(
     a_person_whose_membership_has_ended_can_be_invited_again,
 );
 
-async fn source_004_an_invitation_contains_all_requested_fields(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let shop = application(&stage, &root, "Shop", false).await;
-    let (from, until) = (stage.now() + Duration::days(1), stage.now() + Duration::days(30));
+async fn source_004_an_invitation_contains_all_requested_fields(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let shop = application(&fixture, &root, "Shop", false).await;
+    let (from, until) = (fixture.now() + Duration::days(1), fixture.now() + Duration::days(30));
     let mut request = request_for(&root, "Ada@Example.com", |request| {
         request.roles = vec!["user".to_owned()];
         request.first_name = "Ada".to_owned();
@@ -71,13 +71,13 @@ async fn source_004_an_invitation_contains_all_requested_fields(bench: Bench) {
         ..created.clone()
     };
     assert_eq!(created, expected);
-    let life = api::time(&created.expires_at.unwrap()).unwrap() - stage.now();
+    let life = api::time(&created.expires_at.unwrap()).unwrap() - fixture.now();
     assert_eq!(life, Duration::days(14));
 }
 
-async fn one_answer_names_every_wrong_field_and_unknown_role(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn one_answer_names_every_wrong_field_and_unknown_role(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let moment = |seconds| Some(prost_types::Timestamp { seconds, nanos: 0 });
     let wrong = CreateInvitationRequest {
         invitation: Some(Invitation {
@@ -122,10 +122,10 @@ async fn one_answer_names_every_wrong_field_and_unknown_role(bench: Bench) {
     assert_eq!(named, all);
 }
 
-async fn wrong_fields_do_not_reveal_a_hidden_organisation(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (_, root) = stage.root("ABC Holdings").await;
-    let eve = stage.person("eve@example.com");
+async fn wrong_fields_do_not_reveal_a_hidden_organisation(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_, root) = fixture.root("ABC Holdings").await;
+    let eve = fixture.person("eve@example.com");
     let unknown = "00000000-0000-7000-8000-000000000000";
     for organisation in [&root, unknown] {
         let answer = invite(&eve, organisation, "nobody", &["emperor"]).await;
@@ -134,11 +134,13 @@ async fn wrong_fields_do_not_reveal_a_hidden_organisation(bench: Bench) {
 }
 
 /// "DSI only assigns an ‘end-user’ role via public API - security protocol."
-async fn source_000_a_service_account_can_invite_end_users_but_not_approvers(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (_, school) = stage.root("School").await;
-    let experience = stage.account("manage-school", "");
-    stage.grant(&experience, school.parse().unwrap(), &["owner"]).await;
+async fn source_000_a_service_account_can_invite_end_users_but_not_approvers(
+    test_infra: TestInfra,
+) {
+    let fixture = TestService::set(test_infra).await;
+    let (_, school) = fixture.root("School").await;
+    let experience = fixture.account("manage-school", "");
+    fixture.grant(&experience, school.parse().unwrap(), &["owner"]).await;
     for role in ["approver", "Approver", "admin", "owner"] {
         let answer = invite(&experience, &school, "ada@example.com", &[role]).await;
         assert_eq!(reason(answer), "ROLE_NOT_INVITABLE", "{role}");
@@ -148,31 +150,31 @@ async fn source_000_a_service_account_can_invite_end_users_but_not_approvers(ben
     let invited = invite(&experience, &school, "ada@example.com", &[]).await.unwrap();
     assert_eq!(invited.roles, ["user"]);
     // This also applies to the default role.
-    policy(&stage, &school, |row| row.default_role = "approver".to_owned()).await;
+    policy(&fixture, &school, |row| row.default_role = "approver".to_owned()).await;
     let answer = invite(&experience, &school, "bob@example.com", &[]).await;
     assert_eq!(reason(answer), "ROLE_NOT_INVITABLE");
 }
 
-async fn without_a_role_the_default_of_the_nearest_organisation_is_offered(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    policy(&stage, &root, |row| row.default_role = "approver".to_owned()).await;
+async fn without_a_role_the_default_of_the_nearest_organisation_is_offered(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    policy(&fixture, &root, |row| row.default_role = "approver".to_owned()).await;
     let invited = invite(&owner, &child, "ada@example.com", &[]).await.unwrap();
     assert_eq!(invited.roles, ["approver"]);
-    policy(&stage, &child, |row| row.default_role = "admin".to_owned()).await;
+    policy(&fixture, &child, |row| row.default_role = "admin".to_owned()).await;
     let invited = invite(&owner, &child, "bob@example.com", &[]).await.unwrap();
     assert_eq!(invited.roles, ["admin"]);
 }
 
 /// "There needs to be a configured redirect url for the respective application id."
-async fn source_004_an_application_needs_a_redirect_url(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    let (_, xyz) = stage.root("XYZ").await;
-    let shop = application(&stage, &root, "Shop", false).await;
-    let foreign = application(&stage, &xyz, "Foreign", false).await;
+async fn source_004_an_application_needs_a_redirect_url(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    let (_, xyz) = fixture.root("XYZ").await;
+    let shop = application(&fixture, &root, "Shop", false).await;
+    let foreign = application(&fixture, &xyz, "Foreign", false).await;
     let try_invite = async |organisation: &str, email: &str, application: &str| {
         invite_with(&owner, organisation, email, |request| {
             request.application_id = application.to_owned();
@@ -186,16 +188,16 @@ async fn source_004_an_application_needs_a_redirect_url(bench: Bench) {
     use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::Expr};
     let id: kernel::Uuid = shop.parse().unwrap();
     let silent = Entity::update_many().col_expr(Column::RedirectUrls, Expr::value(""));
-    let silent = silent.filter(Column::Id.eq(id)).exec(stage.service.database.write());
+    let silent = silent.filter(Column::Id.eq(id)).exec(fixture.service.database.write());
     assert_eq!(silent.await.unwrap().rows_affected, 1);
     let answer = try_invite(&root, "bob@example.com", &shop).await;
     assert_eq!(reason(answer), "APPLICATION_WITHOUT_REDIRECT");
 }
 
-async fn a_callback_url_needs_a_registered_host(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let shop = application(&stage, &root, "Shop", false).await;
+async fn a_callback_url_needs_a_registered_host(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let shop = application(&fixture, &root, "Shop", false).await;
     let try_invite = async |email: &str, application: &str, url: &str| {
         invite_with(&owner, &root, email, |request| {
             request.application_id = application.to_owned();
@@ -218,12 +220,12 @@ async fn a_callback_url_needs_a_registered_host(bench: Bench) {
     try_invite("ada@example.com", &shop, "https://SHOP.example.com:443/").await.unwrap();
 }
 
-async fn t07_an_address_of_another_domain_cannot_be_invited(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    policy(&stage, &root, |row| row.allowed_domains = "a.example b.example".to_owned()).await;
-    policy(&stage, &child, |row| row.allowed_domains = "b.example c.example".to_owned()).await;
+async fn t07_an_address_of_another_domain_cannot_be_invited(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    policy(&fixture, &root, |row| row.allowed_domains = "a.example b.example".to_owned()).await;
+    policy(&fixture, &child, |row| row.allowed_domains = "b.example c.example".to_owned()).await;
     for email in ["ada@a.example", "ada@c.example", "ada@x.b.example", "b.example@d.example"] {
         let answer = invite(&owner, &child, email, &["user"]).await;
         assert_eq!(reason(answer), "DOMAIN_NOT_ALLOWED", "{email}");
@@ -233,14 +235,14 @@ async fn t07_an_address_of_another_domain_cannot_be_invited(bench: Bench) {
 }
 
 /// "If an account exists by given email, end by throwing an error."
-async fn source_004_an_existing_account_is_refused_if_the_policy_says_so(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    policy(&stage, &root, refuse_accounts).await;
+async fn source_004_an_existing_account_is_refused_if_the_policy_says_so(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    policy(&fixture, &root, refuse_accounts).await;
     // Ada has an active account, that of Bob is locked, and Cyd has none.
-    stage.person("ada@example.com");
-    stage.set_account_status(&stage.person("bob@example.com"), UserStatus::Suspended);
+    fixture.person("ada@example.com");
+    fixture.set_account_status(&fixture.person("bob@example.com"), UserStatus::Suspended);
     for email in ["ada@example.com", "bob@example.com"] {
         let answer = invite(&owner, &child, email, &["user"]).await;
         assert_eq!(reason(answer), "ACCOUNT_EXISTS", "{email}");
@@ -250,20 +252,20 @@ async fn source_004_an_existing_account_is_refused_if_the_policy_says_so(bench: 
     for _ in 0..2 {
         let again = invite(&owner, &child, "cyd@example.com", &["user"]).await;
         assert_eq!(reason(again), "INVITATION_PENDING");
-        stage.person("cyd@example.com");
+        fixture.person("cyd@example.com");
     }
     revoke(&owner, &invited.id).await.unwrap();
     // The nearest organisation with a policy decides.
-    policy(&stage, &child, |row| row.existing_account = ExistingAccount::Associate).await;
+    policy(&fixture, &child, |row| row.existing_account = ExistingAccount::Associate).await;
     invite(&owner, &child, "ada@example.com", &["user"]).await.unwrap();
 }
 
 /// An earlier attempt or another organisation may have created the account.
-async fn an_account_that_was_never_used_can_be_invited(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    policy(&stage, &root, refuse_accounts).await;
-    let (other, xyz) = stage.root("XYZ").await;
+async fn an_account_that_was_never_used_can_be_invited(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    policy(&fixture, &root, refuse_accounts).await;
+    let (other, xyz) = fixture.root("XYZ").await;
     invite(&other, &xyz, "ada@example.com", &["user"]).await.unwrap();
     let first = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
     revoke(&owner, &first.id).await.unwrap();
@@ -271,20 +273,20 @@ async fn an_account_that_was_never_used_can_be_invited(bench: Bench) {
     assert_eq!(second.invitee_id, first.invitee_id);
 }
 
-async fn t18_an_inviter_does_not_learn_that_an_account_is_locked(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let (ada, eve) = (stage.person("ada@example.com"), stage.person("eve@example.com"));
-    stage.set_account_status(&eve, UserStatus::Suspended);
+async fn t18_an_inviter_does_not_learn_that_an_account_is_locked(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let (ada, eve) = (fixture.person("ada@example.com"), fixture.person("eve@example.com"));
+    fixture.set_account_status(&eve, UserStatus::Suspended);
     let ada = invite(&owner, &root, &ada.email, &["user"]).await.unwrap();
     let eve = invite(&owner, &root, &eve.email, &["user"]).await.unwrap();
     let (id, invitee_id, email) = (ada.id.clone(), ada.invitee_id.clone(), ada.email.clone());
     assert_eq!(Invitation { id, invitee_id, email, ..eve }, ada);
 }
 
-async fn a_repeated_request_creates_one_invitation(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn a_repeated_request_creates_one_invitation(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let request_id = "01890a5d-ac96-774b-bcce-b302099a8057";
     let try_invite = async |email: &str| {
         let request_id = request_id.to_owned();
@@ -295,15 +297,15 @@ async fn a_repeated_request_creates_one_invitation(bench: Bench) {
     assert_eq!(try_invite("ada@example.com").await.unwrap(), first);
     assert_eq!(reason(try_invite("bob@example.com").await), "REQUEST_ID_REUSED");
     // This also applies after the invitee has joined, when a new invitation would be refused.
-    policy(&stage, &root, refuse_accounts).await;
-    let ada = stage.person("ada@example.com");
+    policy(&fixture, &root, refuse_accounts).await;
+    let ada = fixture.person("ada@example.com");
     accept(&ada, &first.id).await.unwrap();
     assert_eq!(try_invite("ada@example.com").await.unwrap(), first);
 }
 
-async fn only_one_of_many_simultaneous_invitations_of_an_address_succeeds(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn only_one_of_many_simultaneous_invitations_of_an_address_succeeds(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let answers = race(20, |_| {
         let (owner, root) = (owner.clone(), root.clone());
         async move { invite(&owner, &root, "ada@example.com", &["user"]).await }
@@ -315,21 +317,21 @@ async fn only_one_of_many_simultaneous_invitations_of_an_address_succeeds(bench:
     }
 }
 
-async fn a_person_whose_membership_has_ended_can_be_invited_again(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let until = Some(api::timestamp(stage.now() + Duration::minutes(5)));
+async fn a_person_whose_membership_has_ended_can_be_invited_again(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let until = Some(api::timestamp(fixture.now() + Duration::minutes(5)));
     let first = invite_with(&owner, &root, "ada@example.com", |request| {
         request.roles = vec!["admin".to_owned()];
         request.membership_expires_at = until;
     });
-    let ada = stage.person("ada@example.com");
+    let ada = fixture.person("ada@example.com");
     accept(&ada, &first.await.unwrap().id).await.unwrap();
     assert_eq!(reason(invite(&owner, &root, &ada.email, &["admin"]).await), "ALREADY_MEMBER");
-    stage.pass(Duration::minutes(5));
-    assert!(!stage.allows(&ada, &root, "organisations.read").await);
+    fixture.pass(Duration::minutes(5));
+    assert!(!fixture.allows(&ada, &root, "organisations.read").await);
     let second = invite(&owner, &root, &ada.email, &["user"]).await.unwrap();
     accept(&ada, &second.id).await.unwrap();
-    assert!(stage.allows(&ada, &root, "organisations.read").await);
-    assert!(!stage.allows(&ada, &root, "members.read").await, "what they had is not back");
+    assert!(fixture.allows(&ada, &root, "organisations.read").await);
+    assert!(!fixture.allows(&ada, &root, "members.read").await, "what they had is not back");
 }

@@ -1,7 +1,7 @@
 use api::organisation::v1::{ImportOutcome, InvitationState, ListInvitationsRequest};
 use db::{inbox, outbox};
 use sea_orm::entity::prelude::*;
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic::Code;
 
 use super::{
@@ -10,7 +10,7 @@ use super::{
 };
 use crate::{
     entity::{audit_record, invitation, membership, membership_role, organisation, person},
-    testing::{Account, Stage, reason},
+    testing::{Account, TestService, reason},
 };
 
 testkit::on_both_databases!(
@@ -72,11 +72,13 @@ fn outcomes(results: &[ImportInvitationsResponse]) -> Vec<(i32, ImportOutcome, &
     results.iter().map(|it| (it.row, it.outcome(), it.reason.as_str())).collect()
 }
 
-async fn results_have_the_order_of_the_rows_and_a_second_import_creates_nothing(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let member = stage.member("member@example.com", &root, &["user"]).await;
-    let waits = stage.invite(&owner, &root, "waits@example.com").await;
+async fn results_have_the_order_of_the_rows_and_a_second_import_creates_nothing(
+    test_infra: TestInfra,
+) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let member = fixture.member("member@example.com", &root, &["user"]).await;
+    let waits = fixture.invite(&owner, &root, "waits@example.com").await;
     let mut rows = vec![
         row(1, &root, "ada@example.com"),
         row(2, &root, "nobody"),
@@ -120,13 +122,13 @@ async fn results_have_the_order_of_the_rows_and_a_second_import_creates_nothing(
     assert_eq!(second[6].invitation_id, first[6].invitation_id);
 }
 
-async fn an_import_may_take_longer_than_the_deadline_of_other_calls(mut bench: Bench) {
+async fn an_import_may_take_longer_than_the_deadline_of_other_calls(mut test_infra: TestInfra) {
     const ROWS: i32 = 300;
     const DEADLINE: Duration = Duration::from_secs(3);
-    let settings = std::sync::Arc::make_mut(&mut bench.infra.settings);
+    let settings = std::sync::Arc::make_mut(&mut test_infra.infra.settings);
     settings.rpc_timeout = DEADLINE;
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
     let email = |number: i32| format!("{number}@example.com");
     let rows: Vec<_> = (0..ROWS).map(|number| row(number, &root, &email(number))).collect();
     // In the first import, the last row arrives after the deadline of other calls.
@@ -144,20 +146,20 @@ async fn an_import_may_take_longer_than_the_deadline_of_other_calls(mut bench: B
         let reported: Vec<_> = results.iter().map(|it| (it.row, it.outcome())).collect();
         assert_eq!(reported, (0..ROWS).map(|number| (number, outcome)).collect::<Vec<_>>());
     }
-    let made = invitation::Entity::find().count(stage.service.database.read()).await.unwrap();
+    let made = invitation::Entity::find().count(fixture.service.database.read()).await.unwrap();
     assert_eq!(made, u64::try_from(ROWS).unwrap());
 }
 
 /// Returns the number of rows in each table.
-async fn counts(stage: &Stage) -> Vec<u64> {
+async fn counts(fixture: &TestService) -> Vec<u64> {
     async fn of<E: EntityTrait>(connection: &db::Connection, _: E) -> u64
     where
         E::Model: Sync,
     {
         E::find().count(connection).await.unwrap()
     }
-    stage.wait_for_relay().await;
-    let database = stage.service.database.read();
+    fixture.wait_for_relay().await;
+    let database = fixture.service.database.read();
     vec![
         of(database, invitation::Entity).await,
         of(database, person::Entity).await,
@@ -167,27 +169,27 @@ async fn counts(stage: &Stage) -> Vec<u64> {
         of(database, audit_record::Entity).await,
         of(database, outbox::Entity).await,
         of(database, inbox::Entity).await,
-        stage.accounts().try_into().unwrap(),
+        fixture.accounts().try_into().unwrap(),
     ]
 }
 
-async fn a_dry_run_reports_every_outcome_and_changes_nothing(mut bench: Bench) {
-    let settings = std::sync::Arc::make_mut(&mut bench.infra.settings);
+async fn a_dry_run_reports_every_outcome_and_changes_nothing(mut test_infra: TestInfra) {
+    let settings = std::sync::Arc::make_mut(&mut test_infra.infra.settings);
     settings.invitations_per_inviter_hour = 2;
-    let stage = Stage::set(bench).await;
-    let _heard = stage.listen();
-    let (owner, root) = stage.root("ABC").await;
-    let member = stage.member("member@example.com", &root, &["user"]).await;
-    stage.invite(&owner, &root, "waits@example.com").await;
+    let fixture = TestService::set(test_infra).await;
+    let _heard = fixture.listen();
+    let (owner, root) = fixture.root("ABC").await;
+    let member = fixture.member("member@example.com", &root, &["user"]).await;
+    fixture.invite(&owner, &root, "waits@example.com").await;
     let mut rows: Vec<_> =
         (0..20).map(|number| row(number, &root, &format!("{number}@example.com"))).collect();
     rows.push(row(20, &root, "waits@example.com"));
     rows.push(row(21, &root, &member.email));
     rows.push(row(22, &root, "nobody"));
     rows.push(row(23, "00000000-0000-7000-8000-000000000000", "eve@example.com"));
-    let before = counts(&stage).await;
+    let before = counts(&fixture).await;
     let reported = import(&owner, dry(&rows)).await;
-    assert_eq!(counts(&stage).await, before);
+    assert_eq!(counts(&fixture).await, before);
     use ImportOutcome::*;
     assert!(reported[..20].iter().all(|it| it.outcome() == Created && it.invitation_id.is_empty()));
     let rest: Vec<_> = outcomes(&reported[20..]).into_iter().map(|it| (it.1, it.2)).collect();
@@ -195,14 +197,14 @@ async fn a_dry_run_reports_every_outcome_and_changes_nothing(mut bench: Bench) {
         [(Exists, ""), (Exists, ""), (Refused, "INVALID"), (Refused, "ORGANISATION_NOT_FOUND")];
     assert_eq!(rest, expected);
     // The dry run did not count against the limits.
-    stage.invite(&owner, &root, "ada@example.com").await;
+    fixture.invite(&owner, &root, "ada@example.com").await;
 }
 
-async fn each_row_needs_a_right_of_its_own(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let (_, elsewhere) = stage.root("XYZ").await;
-    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
+async fn each_row_needs_a_right_of_its_own(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let (_, elsewhere) = fixture.root("XYZ").await;
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
     let mut above = row(2, &root, "eve@example.com");
     above.invitation.as_mut().unwrap().roles = vec!["owner".to_owned()];
     let rows = vec![row(1, &root, "ada@example.com"), above, row(3, &elsewhere, "joe@example.com")];
@@ -226,11 +228,11 @@ async fn each_row_needs_a_right_of_its_own(bench: Bench) {
     assert_eq!(listed, ["ada@example.com"]);
 }
 
-async fn a_caller_who_may_not_invite_is_refused_at_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (_, root) = stage.root("ABC").await;
-    let member = stage.member("member@example.com", &root, &["user"]).await;
-    let stranger = stage.person("stranger@example.com");
+async fn a_caller_who_may_not_invite_is_refused_at_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_, root) = fixture.root("ABC").await;
+    let member = fixture.member("member@example.com", &root, &["user"]).await;
+    let stranger = fixture.person("stranger@example.com");
     let rows = vec![row(1, &root, "ada@example.com")];
     for (who, expected) in [(&member, "PERMISSION_MISSING"), (&stranger, "ORGANISATION_NOT_FOUND")]
     {
@@ -242,9 +244,9 @@ async fn a_caller_who_may_not_invite_is_refused_at_once(bench: Bench) {
     }
 }
 
-async fn the_number_of_rows_is_limited(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
+async fn the_number_of_rows_is_limited(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
     // Malformed rows are processed quickly.
     let rows = (0..).take(MAX_ROWS + 1).map(|number| row(number, &root, "nobody"));
     let (results, ended) = send(&owner, stream::iter(rows.collect::<Vec<_>>())).await;
@@ -254,9 +256,9 @@ async fn the_number_of_rows_is_limited(bench: Bench) {
     assert!(ended.message().contains(&MAX_ROWS.to_string()), "{}", ended.message());
 }
 
-async fn an_import_ends_when_the_token_expires(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
+async fn an_import_ends_when_the_token_expires(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
     let (sender, receiver) = tokio::sync::mpsc::unbounded_channel();
     let rows = stream::unfold(receiver, async |mut it: tokio::sync::mpsc::UnboundedReceiver<_>| {
         it.recv().await.map(|row| (row, it))
@@ -265,22 +267,22 @@ async fn an_import_ends_when_the_token_expires(bench: Bench) {
     let answer = owner.invitations().import_invitations(Box::pin(rows)).await;
     let mut answer = answer.unwrap().into_inner();
     assert_eq!(answer.message().await.unwrap().unwrap().outcome(), ImportOutcome::Created);
-    stage.pass(kernel::Duration::seconds(599));
+    fixture.pass(kernel::Duration::seconds(599));
     sender.send(row(2, &root, "eve@example.com")).unwrap();
     assert_eq!(answer.message().await.unwrap().unwrap().outcome(), ImportOutcome::Created);
-    stage.pass(kernel::Duration::seconds(1));
+    fixture.pass(kernel::Duration::seconds(1));
     sender.send(row(3, &root, "joe@example.com")).unwrap();
     assert_eq!(reason(answer.message().await), "TOKEN_INVALID");
-    let made = invitation::Entity::find().count(stage.service.database.read()).await.unwrap();
+    let made = invitation::Entity::find().count(fixture.service.database.read()).await.unwrap();
     assert_eq!(made, 2);
 }
 
-async fn new_people_are_invited_by_each_organisation_that_refuses_accounts(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    policy(&stage, &root, refuse_accounts).await;
-    stage.person("known@example.com");
+async fn new_people_are_invited_by_each_organisation_that_refuses_accounts(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    policy(&fixture, &root, refuse_accounts).await;
+    fixture.person("known@example.com");
     let rows = vec![
         row(1, &root, "ada@example.com"),
         row(2, &child, "ada@example.com"),
@@ -292,15 +294,15 @@ async fn new_people_are_invited_by_each_organisation_that_refuses_accounts(bench
     let expected =
         [(1, Created, ""), (2, Created, ""), (3, Created, ""), (4, Refused, "ACCOUNT_EXISTS")];
     assert_eq!(outcomes(&results), expected);
-    let made = invitation::Entity::find().count(stage.service.database.read()).await.unwrap();
+    let made = invitation::Entity::find().count(fixture.service.database.read()).await.unwrap();
     assert_eq!(made, 3, "what is refused leaves nothing behind");
 }
 
-async fn rows_over_a_limit_are_refused_and_can_be_imported_later(mut bench: Bench) {
-    let settings = std::sync::Arc::make_mut(&mut bench.infra.settings);
+async fn rows_over_a_limit_are_refused_and_can_be_imported_later(mut test_infra: TestInfra) {
+    let settings = std::sync::Arc::make_mut(&mut test_infra.infra.settings);
     settings.invitations_per_inviter_hour = 2;
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
     let rows: Vec<_> = (0..4).map(|it| row(it, &root, &format!("{it}@example.com"))).collect();
     let results = import(&owner, rows.clone()).await;
     use ImportOutcome::*;
@@ -311,19 +313,19 @@ async fn rows_over_a_limit_are_refused_and_can_be_imported_later(mut bench: Benc
     assert!(message.contains("limit=inviter, in ") && message.ends_with(" s)"), "{message}");
     // Existing invitations do not count again, so a second import gets further.
     let key = format!("usher:invitations:inviter:{}", owner.id);
-    stage.service.cache.clear(&key).await.unwrap();
+    fixture.service.cache.clear(&key).await.unwrap();
     let results = import(&owner, rows).await;
     let expected = [(0, Exists, ""), (1, Exists, ""), (2, Created, ""), (3, Created, "")];
     assert_eq!(outcomes(&results), expected);
 }
 
-async fn a_dry_run_tells_of_200_accounts_an_hour_and_refuses_nothing(mut bench: Bench) {
-    let settings = std::sync::Arc::make_mut(&mut bench.infra.settings);
+async fn a_dry_run_tells_of_200_accounts_an_hour_and_refuses_nothing(mut test_infra: TestInfra) {
+    let settings = std::sync::Arc::make_mut(&mut test_infra.infra.settings);
     settings.invitations_per_inviter_hour = 2;
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    let member = stage.member("member@example.com", &root, &["user"]).await;
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    let member = fixture.member("member@example.com", &root, &["user"]).await;
     let email = |number: i32| match number {
         0 => member.email.clone(),
         number => format!("{number}@example.com"),
@@ -338,9 +340,9 @@ async fn a_dry_run_tells_of_200_accounts_an_hour_and_refuses_nothing(mut bench: 
     let created = |message: &str| (Created, String::new(), message.to_owned());
     // Here the results tell nothing about accounts.
     assert_eq!(told().await, vec![created(""); 202]);
-    assert_eq!(stage.history("invitations.import", &child).await, 0);
+    assert_eq!(fixture.history("invitations.import", &child).await, 0);
 
-    policy(&stage, &child, refuse_accounts).await;
+    policy(&fixture, &child, refuse_accounts).await;
     let results = told().await;
     assert_eq!((results[0].0, &*results[0].1), (Refused, "ACCOUNT_EXISTS"));
     // Rows are processed in parallel, so these are not always the last ones.
@@ -349,7 +351,7 @@ async fn a_dry_run_tells_of_200_accounts_an_hour_and_refuses_nothing(mut bench: 
     assert_eq!(results.iter().filter(|it| **it == created("")).count(), 199);
     let records = audit_record::Entity::find()
         .filter(audit_record::Column::Action.eq("invitations.import"))
-        .all(stage.service.database.read());
+        .all(fixture.service.database.read());
     let records = records.await.unwrap();
     let counts = records.iter().map(|it| {
         assert_eq!((it.actor_id, it.organisation_id), (Some(owner.id), child.parse().ok()));
@@ -363,16 +365,16 @@ async fn a_dry_run_tells_of_200_accounts_an_hour_and_refuses_nothing(mut bench: 
     assert_eq!(results[0], created("checked when you invite"));
     assert_eq!(results[1].0, Exists);
     let key = format!("usher:invitations:accounts:{}", owner.id);
-    stage.service.cache.clear(&key).await.unwrap();
+    fixture.service.cache.clear(&key).await.unwrap();
     assert_eq!(told().await[0].1, "ACCOUNT_EXISTS", "an hour later");
 }
 
 /// Half of the imports send the rows in reverse order, which could cause deadlocks.
-async fn simultaneous_imports_of_the_same_rows_create_each_invitation_once(bench: Bench) {
+async fn simultaneous_imports_of_the_same_rows_create_each_invitation_once(test_infra: TestInfra) {
     const ROWS: i32 = 64;
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    for round in 0..stage.bench.rounds() / 10 {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    for round in 0..fixture.test_infra.rounds() / 10 {
         let email = |it: i32| format!("{it}@round-{round}.example.com");
         let results = testkit::race(8, |number| {
             let mut rows: Vec<_> = (0..ROWS).map(|it| row(it, &root, &email(it))).collect();
@@ -394,9 +396,9 @@ async fn simultaneous_imports_of_the_same_rows_create_each_invitation_once(bench
     }
 }
 
-async fn a_second_row_of_an_address_has_the_outcome_exists_or_differs(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
+async fn a_second_row_of_an_address_has_the_outcome_exists_or_differs(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
     let as_role = |number: i32, role: &str| {
         let mut row = row(number, &root, "ada@example.com");
         row.invitation.as_mut().unwrap().roles = vec![role.to_owned()];
@@ -415,7 +417,7 @@ async fn a_second_row_of_an_address_has_the_outcome_exists_or_differs(bench: Ben
     // Another application is another offer, too.
     let mut for_shop = as_role(1, "user");
     for_shop.invitation.as_mut().unwrap().application_id =
-        application(&stage, &root, "Shop", true).await;
+        application(&fixture, &root, "Shop", true).await;
     let results = import(&owner, vec![for_shop]).await;
     assert_eq!(outcomes(&results), [(1, Differs, "")]);
     assert_eq!(results[0].message, "already invited without an application");

@@ -4,12 +4,12 @@ use api::organisation::v1::{
 };
 use kernel::Duration;
 use sea_orm::{entity::prelude::*, sea_query::Expr};
-use testkit::Bench;
+use testkit::TestInfra;
 
 use crate::{
     entity::invitation::{self, Column},
     invitations::tests::{application, invite, invite_with, policy, revoke},
-    testing::{Account, Stage, reason, violations},
+    testing::{Account, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -47,11 +47,11 @@ async fn emails(
     }
 }
 
-async fn a_list_can_be_filtered(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
-    let shop = application(&stage, &root, "Shop", false).await;
+async fn a_list_can_be_filtered(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
+    let shop = application(&fixture, &root, "Shop", false).await;
     invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
     let bob = invite(&admin, &root, "bob@example.com", &["user"]).await.unwrap();
     let cyd = invite_with(&owner, &root, "cyd@example.com", |request| {
@@ -78,10 +78,10 @@ async fn a_list_can_be_filtered(bench: Bench) {
     assert_eq!(source, ["cyd"]);
 }
 
-async fn invitations_are_found_by_name_or_address(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
+async fn invitations_are_found_by_name_or_address(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
     let named = async |organisation: &str, email: &str, first: &str, last: &str| {
         let (first, last) = (first.to_owned(), last.to_owned());
         let named = |request: &mut Invitation| {
@@ -118,9 +118,9 @@ async fn invitations_are_found_by_name_or_address(bench: Bench) {
     assert_eq!(search("augusta").await, ["countess"]);
 }
 
-async fn several_states_are_listed_and_counted_together(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn several_states_are_listed_and_counted_together(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     for name in ["a", "b", "c", "d", "e"] {
         let invited = invite(&owner, &root, &format!("{name}@example.com"), &["user"]).await;
         let id = invited.unwrap().id;
@@ -134,7 +134,7 @@ async fn several_states_are_listed_and_counted_together(bench: Bench) {
         invitation::Entity::update_many()
             .col_expr(change, value)
             .filter(Column::Id.eq(id.parse::<kernel::Uuid>().unwrap()))
-            .exec(stage.service.database.write())
+            .exec(fixture.service.database.write())
             .await
             .unwrap();
     }
@@ -169,9 +169,9 @@ async fn several_states_are_listed_and_counted_together(bench: Bench) {
     }
 }
 
-async fn pages_are_in_order_in_both_directions(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn pages_are_in_order_in_both_directions(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let names = ["a", "b", "c", "d", "e"];
     for name in names {
         invite(&owner, &root, &format!("{name}@example.com"), &["user"]).await.unwrap();
@@ -190,9 +190,11 @@ async fn pages_are_in_order_in_both_directions(bench: Bench) {
     assert_eq!(named, ["inviter_id", "email", "order_by"]);
 }
 
-async fn expired_invitations_are_listed_in_order_even_before_they_are_marked(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn expired_invitations_are_listed_in_order_even_before_they_are_marked(
+    test_infra: TestInfra,
+) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let names = ["a", "b", "c", "d", "e"];
     let mut ids = Vec::new();
     for name in names {
@@ -200,14 +202,14 @@ async fn expired_invitations_are_listed_in_order_even_before_they_are_marked(ben
         ids.push(invited.unwrap().id);
     }
     // The service marks expired invitations a little later.
-    stage.pass(Duration::hours(49));
-    let owner = stage.person(&owner.email);
+    fixture.pass(Duration::hours(49));
+    let owner = fixture.person(&owner.email);
     for marked in [1, 4] {
         let marked = Column::Id.eq(ids[marked].parse::<kernel::Uuid>().unwrap());
         invitation::Entity::update_many()
             .col_expr(Column::State, Expr::value(invitation::State::Expired))
             .filter(marked)
-            .exec(stage.service.database.write())
+            .exec(fixture.service.database.write())
             .await
             .unwrap();
     }
@@ -222,31 +224,31 @@ async fn expired_invitations_are_listed_in_order_even_before_they_are_marked(ben
     assert_eq!(emails(&owner, &root, |it| it.states = vec![pending.into()]).await, [""; 0]);
 }
 
-async fn a_recursive_list_includes_organisations_below(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
-    let sibling = stage.organisation(&owner, "Child 2", &root).await;
-    let (other, xyz) = stage.root("XYZ").await;
+async fn a_recursive_list_includes_organisations_below(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
+    let sibling = fixture.organisation(&owner, "Child 2", &root).await;
+    let (other, xyz) = fixture.root("XYZ").await;
     invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
     invite(&owner, &child, "bob@example.com", &["user"]).await.unwrap();
     invite(&owner, &sibling, "cyd@example.com", &["user"]).await.unwrap();
     invite(&other, &xyz, "eve@example.com", &["user"]).await.unwrap();
-    let approver = stage.member("approver@example.com", &root, &["approver"]).await;
+    let approver = fixture.member("approver@example.com", &root, &["approver"]).await;
     assert_eq!(emails(&owner, &root, |it| it.recursive = true).await, ["ada", "bob", "cyd"]);
     assert_eq!(emails(&owner, &child, |it| it.recursive = true).await, ["bob"]);
     // Only callers who could restore an archived organisation see it.
-    policy(&stage, &sibling, |row| row.archived_by = Some(row.id)).await;
+    policy(&fixture, &sibling, |row| row.archived_by = Some(row.id)).await;
     assert_eq!(emails(&owner, &root, |it| it.recursive = true).await, ["ada", "bob", "cyd"]);
     assert_eq!(emails(&approver, &root, |it| it.recursive = true).await, ["ada", "bob"]);
 }
 
-async fn a_list_needs_permission(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    let user = stage.member("user@example.com", &root, &["user"]).await;
-    let below = stage.member("below@example.com", &child, &["owner"]).await;
+async fn a_list_needs_permission(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    let user = fixture.member("user@example.com", &root, &["user"]).await;
+    let below = fixture.member("below@example.com", &child, &["owner"]).await;
     let nil = kernel::Uuid::nil().to_string();
     for (who, organisation, refusal) in [
         (&user, &root, "PERMISSION_MISSING"),

@@ -1,10 +1,10 @@
 use api::{
     notification::v1::DeliveryState as Reported, organisation::v1::ReissueInvitationRequest,
 };
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::*;
-use crate::testing::Stage;
+use crate::testing::TestService;
 
 testkit::on_both_databases!(
     a_lost_event_is_repeated_under_its_first_id_and_ever_more_rarely,
@@ -57,23 +57,23 @@ fn only_an_event_with_a_known_id_and_no_trace_is_republished() {
     }
 }
 
-async fn a_lost_event_is_repeated_under_its_first_id_and_ever_more_rarely(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let events = stage.listen();
-    let (owner, root) = stage.root("ABC").await;
-    let id = stage.invite(&owner, &root, "ada@example.com").await;
+async fn a_lost_event_is_repeated_under_its_first_id_and_ever_more_rarely(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let events = fixture.listen();
+    let (owner, root) = fixture.root("ABC").await;
+    let id = fixture.invite(&owner, &root, "ada@example.com").await;
     let request = ReissueInvitationRequest { id, ..Default::default() };
     for key in MAIL_EVENTS {
         let mut minutes = Vec::new();
         for minute in 1..=60 {
-            stage.pass(Duration::minutes(1));
-            for row in due(&stage.service).await.unwrap() {
+            fixture.pass(Duration::minutes(1));
+            for row in due(&fixture.service).await.unwrap() {
                 let is_published = async || {
-                    let rows = unpublished(&stage.service, std::slice::from_ref(&row)).await;
+                    let rows = unpublished(&fixture.service, std::slice::from_ref(&row)).await;
                     rows.unwrap().is_empty().then_some(())
                 };
                 testkit::eventually("the event has left", is_published).await;
-                assert!(apply(&stage.service, &row, Verdict::Republish).await.unwrap());
+                assert!(apply(&fixture.service, &row, Verdict::Republish).await.unwrap());
                 testkit::eventually("its copy has left", is_published).await;
                 minutes.push(minute);
             }
@@ -82,15 +82,15 @@ async fn a_lost_event_is_repeated_under_its_first_id_and_ever_more_rarely(bench:
         let copies = events.messages(key);
         assert_eq!(copies.len(), 4, "{key}");
         assert!(copies.iter().all(|it| (it.id, &it.payload) == (copies[0].id, &copies[0].payload)));
-        stage.renew(&owner).invitations().reissue_invitation(request.clone()).await.unwrap();
+        fixture.renew(&owner).invitations().reissue_invitation(request.clone()).await.unwrap();
     }
 }
 
-async fn a_verdict_about_an_invitation_that_has_changed_since_is_dropped(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let service = &stage.service;
-    let (owner, root) = stage.root("ABC").await;
-    let id = stage.invite(&owner, &root, "ada@example.com").await;
+async fn a_verdict_about_an_invitation_that_has_changed_since_is_dropped(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let service = &fixture.service;
+    let (owner, root) = fixture.root("ABC").await;
+    let id = fixture.invite(&owner, &root, "ada@example.com").await;
     let read = async || Entity::find().one(service.database.read()).await.unwrap().unwrap();
     let first = read().await;
     let request = ReissueInvitationRequest { id, ..Default::default() };
@@ -108,7 +108,7 @@ async fn a_verdict_about_an_invitation_that_has_changed_since_is_dropped(bench: 
         (Some(DeliveryState::Failed), "lost")
     );
     assert_eq!(lost.version, second.version, "the etag stays");
-    let sent = Verdict::Correct(DeliveryState::Sent, String::new(), Some(stage.now()));
+    let sent = Verdict::Correct(DeliveryState::Sent, String::new(), Some(fixture.now()));
     assert!(apply(service, &lost, sent).await.unwrap());
     let outdated = Model { delivery_changed_at: None, ..read().await };
     assert!(!apply(service, &outdated, Verdict::Lost).await.unwrap(), "a report has arrived");

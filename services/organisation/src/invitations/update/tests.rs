@@ -1,12 +1,12 @@
 use api::organisation::v1::{InspectInvitationLinkRequest, Invitation, InvitationState};
 use kernel::{Duration, Sealed};
-use testkit::Bench;
+use testkit::TestInfra;
 
 use crate::{
     invitations::tests::{
         EventCounter, accept, application, get, invite, invite_with, membership_of, revoke, update,
     },
-    testing::{Stage, reason, violations},
+    testing::{TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -20,19 +20,19 @@ testkit::on_both_databases!(
     t10_an_invitation_of_another_organisation_is_not_found,
 );
 
-async fn only_the_fields_in_the_mask_are_changed(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
-    let shop = application(&stage, &root, "Shop", false).await;
+async fn only_the_fields_in_the_mask_are_changed(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
+    let shop = application(&fixture, &root, "Shop", false).await;
     let before = invite_with(&owner, &root, "ada@example.com", |request| {
         request.first_name = "Ada".to_owned();
         request.last_name = "Byron".to_owned();
         request.institution = "Home".to_owned();
     });
     let before = before.await.unwrap();
-    stage.pass(Duration::minutes(1));
-    let until = api::timestamp(stage.now() + Duration::days(90));
+    fixture.pass(Duration::minutes(1));
+    let until = api::timestamp(fixture.now() + Duration::days(90));
     let wanted = Invitation {
         id: before.id.clone(),
         etag: before.etag.clone(),
@@ -47,7 +47,7 @@ async fn only_the_fields_in_the_mask_are_changed(bench: Bench) {
     };
     let mask =
         ["roles", "last_name", "application_id", "callback_url", "personal_message", "expires_at"];
-    let events = EventCounter::listen(&stage);
+    let events = EventCounter::listen(&fixture);
     let after = update(&admin, wanted, &mask).await.unwrap();
     let expected = Invitation {
         roles: vec!["approver".to_owned()],
@@ -58,25 +58,25 @@ async fn only_the_fields_in_the_mask_are_changed(bench: Bench) {
         personal_message: "Hello".to_owned(),
         expires_at: Some(until),
         inviter_id: admin.id.to_string(),
-        updated_at: Some(api::timestamp(stage.now())),
+        updated_at: Some(api::timestamp(fixture.now())),
         etag: "v2".to_owned(),
         ..before.clone()
     };
     let role_display_names = vec!["approver".to_owned()];
     assert_eq!(after, Invitation { role_display_names, ..expected.clone() });
     assert_eq!(get(&owner, &before.id).await, expected);
-    assert_eq!(events.count(&stage, "organisation.invitation.updated.v1").await, 1);
-    let ada = stage.person("ada@example.com");
+    assert_eq!(events.count(&fixture, "organisation.invitation.updated.v1").await, 1);
+    let ada = fixture.person("ada@example.com");
     accept(&ada, &before.id).await.unwrap();
-    assert_eq!(membership_of(&stage, &ada, &root).await.unwrap().1, ["approver"]);
+    assert_eq!(membership_of(&fixture, &ada, &root).await.unwrap().1, ["approver"]);
 }
 
-async fn the_link_stays_valid_and_no_mail_is_sent(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn the_link_stays_valid_and_no_mail_is_sent(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let before = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
     let id = before.id.parse().unwrap();
-    let link_token = stage.service.link_key.seal(Sealed { id, generation: before.issue });
+    let link_token = fixture.service.link_key.seal(Sealed { id, generation: before.issue });
     let wanted = Invitation { first_name: "Ada".to_owned(), ..before };
     let after = update(&owner, wanted, &["first_name"]).await.unwrap();
     assert_eq!(after.issue, 1);
@@ -86,16 +86,16 @@ async fn the_link_stays_valid_and_no_mail_is_sent(bench: Bench) {
     assert_eq!(inspected.invitation, Some(after));
 }
 
-async fn one_answer_names_every_wrong_field_and_the_address_cannot_change(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn one_answer_names_every_wrong_field_and_the_address_cannot_change(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let before = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
     let wanted = Invitation {
         roles: vec!["emperor".to_owned()],
         email: "eve@example.com".to_owned(),
         locale: "!".to_owned(),
-        expires_at: Some(api::timestamp(stage.now() + Duration::minutes(59))),
-        membership_expires_at: Some(api::timestamp(stage.now() - Duration::minutes(1))),
+        expires_at: Some(api::timestamp(fixture.now() + Duration::minutes(59))),
+        membership_expires_at: Some(api::timestamp(fixture.now() - Duration::minutes(1))),
         ..before.clone()
     };
     let mask = ["roles", "email", "locale", "expires_at", "membership_expires_at", "state"];
@@ -114,14 +114,14 @@ async fn one_answer_names_every_wrong_field_and_the_address_cannot_change(bench:
     assert_eq!(get(&owner, &before.id).await, before);
 }
 
-async fn t06_nobody_updates_an_invitation_that_they_could_not_offer(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
-    let user = stage.member("user@example.com", &root, &["user"]).await;
-    let approver = stage.member("approver@example.com", &root, &["approver"]).await;
-    let robot = stage.account("robot", "");
-    stage.grant(&robot, root.parse().unwrap(), &["owner"]).await;
+async fn t06_nobody_updates_an_invitation_that_they_could_not_offer(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
+    let user = fixture.member("user@example.com", &root, &["user"]).await;
+    let approver = fixture.member("approver@example.com", &root, &["approver"]).await;
+    let robot = fixture.account("robot", "");
+    fixture.grant(&robot, root.parse().unwrap(), &["owner"]).await;
     let low = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
     let high = invite(&owner, &root, "bob@example.com", &["owner"]).await.unwrap();
     let with = |before: &Invitation, role: &str| Invitation {
@@ -142,32 +142,32 @@ async fn t06_nobody_updates_an_invitation_that_they_could_not_offer(bench: Bench
     assert_eq!(get(&owner, &high.id).await, high);
 }
 
-async fn only_a_pending_invitation_can_be_updated(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn only_a_pending_invitation_can_be_updated(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let first = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
-    accept(&stage.person("ada@example.com"), &first.id).await.unwrap();
+    accept(&fixture.person("ada@example.com"), &first.id).await.unwrap();
     let second = invite(&owner, &root, "bob@example.com", &["user"]).await.unwrap();
     revoke(&owner, &second.id).await.unwrap();
     let third = invite(&owner, &root, "cyd@example.com", &["user"]).await.unwrap();
-    stage.pass(Duration::hours(48));
-    let owner = stage.person(&owner.email);
+    fixture.pass(Duration::hours(48));
+    let owner = fixture.person(&owner.email);
     for (mut wanted, refusal) in [
         (first, "INVITATION_ACCEPTED"),
         (second, "INVITATION_REVOKED"),
         (third, "INVITATION_EXPIRED"),
     ] {
         wanted.etag = String::new();
-        let until = api::timestamp(stage.now() + Duration::days(1));
+        let until = api::timestamp(fixture.now() + Duration::days(1));
         wanted.expires_at = Some(until);
         assert_eq!(reason(update(&owner, wanted.clone(), &["expires_at"]).await), refusal);
         assert_ne!(get(&owner, &wanted.id).await.state(), InvitationState::Pending);
     }
 }
 
-async fn a_stale_etag_is_refused(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn a_stale_etag_is_refused(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let before = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
     let named = |name: &str| Invitation { first_name: name.to_owned(), ..before.clone() };
     let after = update(&owner, named("Ada"), &["first_name"]).await.unwrap();
@@ -178,10 +178,10 @@ async fn a_stale_etag_is_refused(bench: Bench) {
     assert_ne!(last.etag, after.etag);
 }
 
-async fn t10_an_invitation_of_another_organisation_is_not_found(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let (other, _) = stage.root("XYZ").await;
+async fn t10_an_invitation_of_another_organisation_is_not_found(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let (other, _) = fixture.root("XYZ").await;
     let before = invite(&owner, &root, "ada@example.com", &["user"]).await.unwrap();
     let unknown =
         Invitation { id: "00000000-0000-7000-8000-000000000000".to_owned(), ..before.clone() };
@@ -191,10 +191,10 @@ async fn t10_an_invitation_of_another_organisation_is_not_found(bench: Bench) {
     }
 }
 
-async fn a_callback_keeps_its_application(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let shop = application(&stage, &root, "Shop", false).await;
+async fn a_callback_keeps_its_application(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let shop = application(&fixture, &root, "Shop", false).await;
     let invited = invite_with(&owner, &root, "ada@example.com", |request| {
         request.application_id = shop.clone();
         request.callback_url = "https://shop.example.com/".to_owned();

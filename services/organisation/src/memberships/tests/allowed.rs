@@ -2,12 +2,12 @@
 
 use api::organisation::v1::*;
 use kernel::Duration;
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::*;
 use crate::{
     invitations::tests::policy,
-    testing::{Stage, reason},
+    testing::{TestService, reason},
 };
 
 testkit::on_both_databases!(
@@ -25,11 +25,11 @@ async fn allowed(by: &Account, organisation: &str, member: &Account) -> AllowedM
     by.memberships().get_membership(request).await.unwrap().into_inner().allowed_changes.unwrap()
 }
 
-async fn the_allowed_roles_are_those_that_can_be_given_and_taken(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
-    let ada = stage.member("ada@example.com", &root, &["approver", "user"]).await;
+async fn the_allowed_roles_are_those_that_can_be_given_and_taken(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["approver", "user"]).await;
     let everything = AllowedMembershipChanges {
         roles_to_give: keys(&["admin"]),
         roles_to_take: keys(&["approver", "user"]),
@@ -46,9 +46,9 @@ async fn the_allowed_roles_are_those_that_can_be_given_and_taken(bench: Bench) {
 
     set_roles(&admin, &root, &ada, &["user"]).await.unwrap();
     assert_eq!(allowed(&admin, &root, &ada).await.roles_to_take, [""; 0], "one role must stay");
-    stage.grant(&ada, root.parse().unwrap(), &["approver"]).await;
-    let child = stage.organisation(&owner, "North", &root).await;
-    stage.grant(&admin, child.parse().unwrap(), &["user"]).await;
+    fixture.grant(&ada, root.parse().unwrap(), &["approver"]).await;
+    let child = fixture.organisation(&owner, "North", &root).await;
+    fixture.grant(&admin, child.parse().unwrap(), &["user"]).await;
     assert_eq!(allowed(&admin, &child, &admin).await.roles_to_give, [""; 0], "not to oneself");
     let raised =
         Membership { roles: keys(&["admin"]), etag: "v99".to_owned(), ..Default::default() };
@@ -60,12 +60,12 @@ async fn the_allowed_roles_are_those_that_can_be_given_and_taken(bench: Bench) {
     );
 }
 
-async fn a_role_that_needs_an_approval_can_be_proposed(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
-    let ada = stage.member("ada@example.com", &root, &["approver"]).await;
-    policy(&stage, &root, |row| row.approval_required = true).await;
+async fn a_role_that_needs_an_approval_can_be_proposed(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["approver"]).await;
+    policy(&fixture, &root, |row| row.approval_required = true).await;
     let changes = allowed(&admin, &root, &ada).await;
     assert_eq!(changes.roles_to_give, ["user"], "it adds no permission");
     assert_eq!(changes.roles_to_propose, ["admin"]);
@@ -81,15 +81,15 @@ async fn a_role_that_needs_an_approval_can_be_proposed(bench: Bench) {
     assert_eq!(allowed(&admin, &root, &ada).await.roles_to_propose, [""; 0]);
 }
 
-async fn nobody_may_prolong_or_resume_for_longer_than_their_own_rights(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    set_end(&owner, &root, &admin, Some(api::timestamp(stage.now() + Duration::days(10))))
+async fn nobody_may_prolong_or_resume_for_longer_than_their_own_rights(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    set_end(&owner, &root, &admin, Some(api::timestamp(fixture.now() + Duration::days(10))))
         .await
         .unwrap();
-    set_end(&owner, &root, &ada, Some(api::timestamp(stage.now() + Duration::days(20))))
+    set_end(&owner, &root, &ada, Some(api::timestamp(fixture.now() + Duration::days(20))))
         .await
         .unwrap();
     let changes = allowed(&admin, &root, &ada).await;

@@ -2,28 +2,28 @@
 
 use api::organisation::v1::*;
 use kernel::Duration;
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::{resume, set_end, set_roles, suspend, update};
 use crate::{
     applications::tests::{add_role, create, grant},
-    testing::{Stage, reason},
+    testing::{TestService, reason},
 };
 
 testkit::on_both_databases!(t31_nobody_extends_or_resumes_a_role_that_they_may_not_grant);
 
-async fn t31_nobody_extends_or_resumes_a_role_that_they_may_not_grant(bench: Bench) {
+async fn t31_nobody_extends_or_resumes_a_role_that_they_may_not_grant(test_infra: TestInfra) {
     const REFUSED: &str = "GRANT_CEILING_EXCEEDED";
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("Service").await;
-    let portal = stage.organisation(&owner, "Portal", &root).await;
-    let admin = stage.member("admin@example.com", &portal, &["admin"]).await;
-    let ada = stage.member("ada@example.com", &portal, &["user"]).await;
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("Service").await;
+    let portal = fixture.organisation(&owner, "Portal", &root).await;
+    let admin = fixture.member("admin@example.com", &portal, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &portal, &["user"]).await;
     let application = create(&owner, &root).await.id;
-    add_role(&stage, &application, "chief", false).await;
+    add_role(&fixture, &application, "chief", false).await;
     let request = grant(&application, &portal, &ada, &["chief"]);
     owner.applications().grant_application_access(request).await.unwrap();
-    let in_days = |days| Some(api::timestamp(stage.now() + Duration::days(days)));
+    let in_days = |days| Some(api::timestamp(fixture.now() + Duration::days(days)));
     let later = Membership { valid_from: in_days(2), expires_at: in_days(9), ..Default::default() };
     update(&owner, &portal, &ada, later, &["valid_from", "expires_at"]).await.unwrap();
 

@@ -1,11 +1,11 @@
 use api::organisation::v1::*;
 use kernel::{Duration, fold};
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::*;
 use crate::{
     entity::person,
-    testing::{Stage, reason, violations},
+    testing::{TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -15,14 +15,14 @@ testkit::on_both_databases!(
     everybody_lists_their_own_memberships,
 );
 
-/// Starts a stage with the members Cid, Ada and Bea, and the invited people Bob and Abe.
-async fn set(bench: Bench) -> (Stage, Account, String) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
+/// Starts a fixture with the members Cid, Ada and Bea, and the invited people Bob and Abe.
+async fn set(test_infra: TestInfra) -> (TestService, Account, String) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
     for (name, roles) in [("cid", &["user"][..]), ("ada", &["admin", "user"]), ("bea", &["user"])] {
-        stage.pass(Duration::milliseconds(5));
-        stage.member(&format!("{name}@example.com"), &child, roles).await;
+        fixture.pass(Duration::milliseconds(5));
+        fixture.member(&format!("{name}@example.com"), &child, roles).await;
         if name == "ada" {
             invite(&owner, &child, "Bob").await;
         }
@@ -30,7 +30,7 @@ async fn set(bench: Bench) -> (Stage, Account, String) {
     invite(&owner, &child, "Abe").await;
     // A member with a pending invitation is listed once, as a member.
     invite(&owner, &child, "Cid").await;
-    (stage, owner, child)
+    (fixture, owner, child)
 }
 
 async fn invite(by: &Account, organisation: &str, name: &str) {
@@ -63,8 +63,8 @@ async fn pages(by: &Account, size: i32, request: &ListMembershipsRequest) -> Vec
     }
 }
 
-async fn members_and_invited_people_are_listed_in_one_order(bench: Bench) {
-    let (_stage, owner, child) = set(bench).await;
+async fn members_and_invited_people_are_listed_in_one_order(test_infra: TestInfra) {
+    let (_stage, owner, child) = set(test_infra).await;
     for (order_by, expected) in [
         ("", ["cid", "ada", "bob", "bea", "abe"]),
         ("created_at desc", ["abe", "bea", "bob", "ada", "cid"]),
@@ -82,12 +82,12 @@ async fn members_and_invited_people_are_listed_in_one_order(bench: Bench) {
     }
 }
 
-async fn people_are_found_by_every_word_of_their_name(bench: Bench) {
-    let (stage, owner, child) = set(bench).await;
-    let database = stage.service.database.write();
-    let ada = stage.person("ada@example.com");
+async fn people_are_found_by_every_word_of_their_name(test_infra: TestInfra) {
+    let (fixture, owner, child) = set(test_infra).await;
+    let database = fixture.service.database.write();
+    let ada = fixture.person("ada@example.com");
     let name = "Augusta Ada King-Noël, Countess of Lovelace";
-    person::remember(database, ada.id, &ada.email, name, stage.now()).await.unwrap();
+    person::remember(database, ada.id, &ada.email, name, fixture.now()).await.unwrap();
     let request = CreateInvitationRequest {
         invitation: Some(Invitation {
             organisation_id: child.clone(),
@@ -115,13 +115,13 @@ async fn people_are_found_by_every_word_of_their_name(bench: Bench) {
     }
 }
 
-async fn a_list_is_filtered_by_state_role_and_search_text(bench: Bench) {
+async fn a_list_is_filtered_by_state_role_and_search_text(test_infra: TestInfra) {
     use MembershipState::{Active, Expired, Invited, NotYetValid, Suspended, Unspecified};
-    let (stage, owner, child) = set(bench).await;
-    let bea = stage.person("bea@example.com");
+    let (fixture, owner, child) = set(test_infra).await;
+    let bea = fixture.person("bea@example.com");
     suspend(&owner, &child, &bea).await.unwrap();
-    let dan = stage.member("dan@example.com", &child, &["approver"]).await;
-    let begins = Some(api::timestamp(stage.now() + Duration::days(1)));
+    let dan = fixture.member("dan@example.com", &child, &["approver"]).await;
+    let begins = Some(api::timestamp(fixture.now() + Duration::days(1)));
     let later = Membership { valid_from: begins, ..Default::default() };
     update(&owner, &child, &dan, later, &["valid_from"]).await.unwrap();
     for (state, role, query, expected) in [
@@ -158,8 +158,8 @@ async fn a_list_is_filtered_by_state_role_and_search_text(bench: Bench) {
         }
     }
     // An expired invitation is not listed.
-    stage.pass(Duration::days(3));
-    let owner = stage.person(&owner.email);
+    fixture.pass(Duration::days(3));
+    let owner = fixture.person(&owner.email);
     let request = ListMembershipsRequest {
         organisation_id: child.clone(),
         state: Invited.into(),
@@ -177,11 +177,11 @@ async fn a_list_is_filtered_by_state_role_and_search_text(bench: Bench) {
     assert_eq!(violations(answer), ["order_by", "state", "role"]);
 }
 
-async fn everybody_lists_their_own_memberships(bench: Bench) {
-    let (stage, owner, child) = set(bench).await;
-    let ada = stage.person("ada@example.com");
-    let (_, other) = stage.root("XYZ").await;
-    stage.member("ada@example.com", &other, &["user"]).await;
+async fn everybody_lists_their_own_memberships(test_infra: TestInfra) {
+    let (fixture, owner, child) = set(test_infra).await;
+    let ada = fixture.person("ada@example.com");
+    let (_, other) = fixture.root("XYZ").await;
+    fixture.member("ada@example.com", &other, &["user"]).await;
     suspend(&owner, &child, &ada).await.unwrap();
     let own = async |by: &Account, of: &str, token: &str| {
         let request = ListSubjectMembershipsRequest {
@@ -200,6 +200,6 @@ async fn everybody_lists_their_own_memberships(bench: Bench) {
     assert_eq!(second.next_page_token, "");
     let id = ada.id.to_string();
     assert_eq!(reason(own(&owner, &id, "").await), "PERMISSION_MISSING");
-    let checker = stage.account("checker", "permissions.check");
+    let checker = fixture.account("checker", "permissions.check");
     assert_eq!(own(&checker, &id, "").await.unwrap(), first);
 }

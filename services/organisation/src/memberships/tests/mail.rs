@@ -5,10 +5,10 @@ use std::sync::Arc;
 use api::organisation::v1::*;
 use prost::Message as _;
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::*;
-use crate::testing::{Stage, reason, violations};
+use crate::testing::{TestService, reason, violations};
 
 testkit::on_both_databases!(
     an_added_person_gets_a_mail_and_a_service_account_does_not,
@@ -16,21 +16,21 @@ testkit::on_both_databases!(
     mails_about_additions_count_towards_the_limits_of_invitations,
 );
 
-async fn due(stage: &Stage) -> Vec<MembershipMailDue> {
+async fn due(fixture: &TestService) -> Vec<MembershipMailDue> {
     let rows = db::outbox::Entity::find()
         .filter(db::outbox::Column::RoutingKey.eq("organisation.membership.mail.v1"))
-        .all(stage.service.database.read())
+        .all(fixture.service.database.read())
         .await
         .unwrap();
     rows.into_iter().map(|row| MembershipMailDue::decode(&*row.payload).unwrap()).collect()
 }
 
-async fn an_added_person_gets_a_mail_and_a_service_account_does_not(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let eve = stage.neighbour("eve@example.com", &owner, &root).await;
-    create(&owner, &root, &stage.account("robot", ""), &[]).await.unwrap();
-    assert_eq!(due(&stage).await, []);
+async fn an_added_person_gets_a_mail_and_a_service_account_does_not(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let eve = fixture.neighbour("eve@example.com", &owner, &root).await;
+    create(&owner, &root, &fixture.account("robot", ""), &[]).await.unwrap();
+    assert_eq!(due(&fixture).await, []);
     create(&owner, &root, &eve, &["user"]).await.unwrap();
     assert_eq!(reason(create(&owner, &root, &eve, &["user"]).await), "ALREADY_MEMBER");
     let expected = MembershipMailDue {
@@ -39,18 +39,18 @@ async fn an_added_person_gets_a_mail_and_a_service_account_does_not(bench: Bench
         user_id: eve.id.to_string(),
         added_by_id: owner.id.to_string(),
     };
-    assert_eq!(due(&stage).await, [expected]);
+    assert_eq!(due(&fixture).await, [expected]);
 }
 
-async fn the_mail_is_superseded_unless_the_membership_is_active(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let eve = stage.neighbour("eve@example.com", &owner, &root).await;
+async fn the_mail_is_superseded_unless_the_membership_is_active(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let eve = fixture.neighbour("eve@example.com", &owner, &root).await;
     create(&owner, &root, &eve, &["user"]).await.unwrap();
     let MembershipMailDue { organisation_id, user_id, added_by_id, invitation_id } =
-        due(&stage).await.remove(0);
+        due(&fixture).await.remove(0);
     let request = GetMembershipMailRequest { organisation_id, user_id, added_by_id, invitation_id };
-    let mailer = stage.account("mailer", "members.mail");
+    let mailer = fixture.account("mailer", "members.mail");
     let ask = async || {
         mailer.memberships().get_membership_mail(request.clone()).await.unwrap().into_inner()
     };
@@ -70,7 +70,7 @@ async fn the_mail_is_superseded_unless_the_membership_is_active(bench: Bench) {
     remove(&owner, &root, &eve).await.unwrap();
     assert!(ask().await.superseded);
 
-    for who in [&owner, &eve, &stage.account("other", "invitations.mail")] {
+    for who in [&owner, &eve, &fixture.account("other", "invitations.mail")] {
         let refused = who.memberships().get_membership_mail(request.clone()).await;
         assert_eq!(reason(refused), "SCOPE_MISSING");
     }
@@ -79,11 +79,11 @@ async fn the_mail_is_superseded_unless_the_membership_is_active(bench: Bench) {
     assert_eq!(violations(refused), ["organisation_id", "user_id", "added_by_id"]);
 }
 
-async fn mails_about_additions_count_towards_the_limits_of_invitations(mut bench: Bench) {
-    Arc::make_mut(&mut bench.infra.settings).mails_per_recipient_day = 2;
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let eve = stage.neighbour("eve@example.com", &owner, &root).await;
+async fn mails_about_additions_count_towards_the_limits_of_invitations(mut test_infra: TestInfra) {
+    Arc::make_mut(&mut test_infra.infra.settings).mails_per_recipient_day = 2;
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let eve = fixture.neighbour("eve@example.com", &owner, &root).await;
     for _ in 0..2 {
         create(&owner, &root, &eve, &["user"]).await.unwrap();
         // Nothing is counted if no mail is sent.
@@ -91,5 +91,5 @@ async fn mails_about_additions_count_towards_the_limits_of_invitations(mut bench
         remove(&owner, &root, &eve).await.unwrap();
     }
     assert_eq!(reason(create(&owner, &root, &eve, &["user"]).await), "TOO_MANY_INVITATIONS");
-    assert_eq!(due(&stage).await.len(), 2);
+    assert_eq!(due(&fixture).await.len(), 2);
 }

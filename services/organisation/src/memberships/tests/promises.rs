@@ -2,12 +2,12 @@
 
 use api::organisation::v1::*;
 use kernel::Duration;
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::*;
 use crate::{
     invitations::tests::{accept, get as invitation, invite},
-    testing::{Stage, reason},
+    testing::{TestService, reason},
 };
 
 testkit::on_both_databases!(
@@ -17,15 +17,15 @@ testkit::on_both_databases!(
     a_simultaneous_removal_and_acceptance_leave_no_member,
 );
 
-async fn a_removed_member_cannot_accept_an_earlier_invitation(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    let (_, elsewhere) = stage.root("XYZ").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn a_removed_member_cannot_accept_an_earlier_invitation(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    let (_, elsewhere) = fixture.root("XYZ").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let here = invite(&owner, &root, &ada.email, &["admin"]).await.unwrap().id;
     let below = invite(&owner, &child, &ada.email, &["user"]).await.unwrap().id;
-    let other = stage.platform_owner().await;
+    let other = fixture.platform_owner().await;
     let other = invite(&other, &elsewhere, &ada.email, &["user"]).await.unwrap().id;
     let request = CreateAccessRequestRequest {
         organisation_id: child.clone(),
@@ -38,7 +38,7 @@ async fn a_removed_member_cannot_accept_an_earlier_invitation(bench: Bench) {
     remove(&owner, &root, &ada).await.unwrap();
     for id in [&here, &below] {
         assert_eq!(reason(accept(&ada, id).await), "INVITATION_REVOKED");
-        assert_eq!(stage.history("members.remove", id).await, 1);
+        assert_eq!(fixture.history("members.remove", id).await, 1);
     }
     let id = requested.access_request.unwrap().id;
     let requested = ada.access_requests().get_access_request(GetAccessRequestRequest { id }).await;
@@ -59,10 +59,10 @@ async fn a_removed_member_cannot_accept_an_earlier_invitation(bench: Bench) {
     accept(&ada, &anew).await.unwrap();
 }
 
-async fn a_suspended_member_cannot_leave_and_come_back_by_an_invitation(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn a_suspended_member_cannot_leave_and_come_back_by_an_invitation(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let offered = invite(&owner, &root, &ada.email, &["admin"]).await.unwrap().id;
     suspend(&owner, &root, &ada).await.unwrap();
     let later = invite(&owner, &root, &ada.email, &["admin"]).await.unwrap().id;
@@ -70,28 +70,28 @@ async fn a_suspended_member_cannot_leave_and_come_back_by_an_invitation(bench: B
     for id in [&offered, &later] {
         assert_eq!(reason(accept(&ada, id).await), "INVITATION_REVOKED");
     }
-    assert!(!stage.allows(&ada, &root, "organisations.read").await);
+    assert!(!fixture.allows(&ada, &root, "organisations.read").await);
 }
 
-async fn a_member_whose_membership_ends_keeps_pending_invitations(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let end = Some(api::timestamp(stage.now() + Duration::hours(1)));
+async fn a_member_whose_membership_ends_keeps_pending_invitations(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let end = Some(api::timestamp(fixture.now() + Duration::hours(1)));
     set_end(&owner, &root, &ada, end).await.unwrap();
     let offered = invite(&owner, &root, &ada.email, &["approver"]).await.unwrap().id;
-    stage.pass(Duration::hours(2));
-    while crate::memberships::begin_and_end::begin_and_end(&stage.service).await.unwrap() {}
-    let owner = stage.person(&owner.email);
+    fixture.pass(Duration::hours(2));
+    while crate::memberships::begin_and_end::begin_and_end(&fixture.service).await.unwrap() {}
+    let owner = fixture.person(&owner.email);
     assert_eq!(invitation(&owner, &offered).await.state(), InvitationState::Pending);
-    accept(&stage.person(&ada.email), &offered).await.unwrap();
+    accept(&fixture.person(&ada.email), &offered).await.unwrap();
 }
 
-async fn a_simultaneous_removal_and_acceptance_leave_no_member(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    for round in 0..stage.bench.rounds() {
-        let ada = stage.member(&format!("ada{round}@example.com"), &root, &["user"]).await;
+async fn a_simultaneous_removal_and_acceptance_leave_no_member(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    for round in 0..fixture.test_infra.rounds() {
+        let ada = fixture.member(&format!("ada{round}@example.com"), &root, &["user"]).await;
         let id = invite(&owner, &root, &ada.email, &["admin"]).await.unwrap().id;
         let answers = testkit::race(2, |index| {
             let (owner, ada, root, id) = (owner.clone(), ada.clone(), root.clone(), id.clone());
@@ -102,9 +102,9 @@ async fn a_simultaneous_removal_and_acceptance_leave_no_member(bench: Bench) {
                 }
             }
         });
-        let answers = stage.meet(round, &format!("invitations WHERE id = '{id}'"), answers).await;
+        let answers = fixture.meet(round, &format!("invitations WHERE id = '{id}'"), answers).await;
         assert_eq!(answers[0], "OK", "round {round}");
         assert!(["OK", "INVITATION_REVOKED"].contains(&answers[1].as_str()), "{answers:?}");
-        assert!(!stage.allows(&ada, &root, "organisations.read").await, "round {round}");
+        assert!(!fixture.allows(&ada, &root, "organisations.read").await, "round {round}");
     }
 }

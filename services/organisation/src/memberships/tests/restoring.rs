@@ -2,14 +2,14 @@
 
 use api::organisation::v1::*;
 use kernel::Duration;
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic::Status;
 
 use super::*;
 use crate::{
     entity::application_access,
     invitations::tests::{application, policy},
-    testing::{Stage, reason},
+    testing::{TestService, reason},
 };
 
 testkit::on_both_databases!(
@@ -33,8 +33,13 @@ async fn removed(by: &Account, organisation: &str) -> Vec<String> {
     listed.into_inner().memberships.into_iter().map(|it| it.user_id).collect()
 }
 
-async fn give_access(stage: &Stage, by: &Account, organisation: &str, member: &Account) -> String {
-    let shop = application(stage, organisation, "Shop", false).await;
+async fn give_access(
+    fixture: &TestService,
+    by: &Account,
+    organisation: &str,
+    member: &Account,
+) -> String {
+    let shop = application(fixture, organisation, "Shop", false).await;
     let request = GrantApplicationAccessRequest {
         application_id: shop.clone(),
         organisation_id: organisation.to_owned(),
@@ -45,12 +50,12 @@ async fn give_access(stage: &Stage, by: &Account, organisation: &str, member: &A
     shop
 }
 
-async fn a_removal_is_undone_with_roles_dates_state_and_access(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let ada = stage.member("ada@example.com", &root, &["approver", "user"]).await;
-    let shop = give_access(&stage, &owner, &root, &ada).await;
-    let expires_at = Some(api::timestamp(stage.now() + Duration::days(30)));
+async fn a_removal_is_undone_with_roles_dates_state_and_access(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let ada = fixture.member("ada@example.com", &root, &["approver", "user"]).await;
+    let shop = give_access(&fixture, &owner, &root, &ada).await;
+    let expires_at = Some(api::timestamp(fixture.now() + Duration::days(30)));
     update(&owner, &root, &ada, Membership { expires_at, ..Default::default() }, &["expires_at"])
         .await
         .unwrap();
@@ -58,40 +63,40 @@ async fn a_removal_is_undone_with_roles_dates_state_and_access(bench: Bench) {
     remove(&owner, &root, &ada).await.unwrap();
     assert_eq!(removed(&owner, &root).await, [ada.id.to_string()]);
 
-    stage.pass(Duration::hours(23));
-    let owner = stage.person(&owner.email);
+    fixture.pass(Duration::hours(23));
+    let owner = fixture.person(&owner.email);
     let after = restore(&owner, &root, &ada).await.unwrap();
     assert_eq!(Membership { etag: before.etag.clone(), ..after }, before);
-    let database = stage.service.database.read();
+    let database = fixture.service.database.read();
     let access = application_access::of(ada.id, root.parse().unwrap(), shop.parse().unwrap());
     assert!(access.one(database).await.unwrap().is_some());
     assert_eq!(removed(&owner, &root).await, [""; 0]);
     assert_eq!(reason(restore(&owner, &root, &ada).await), "NOTHING_TO_UNDO");
 }
 
-async fn nobody_is_restored_after_a_day_or_after_leaving_by_themselves(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let ada = stage.member("ada@example.com", &root, &["admin"]).await;
-    let bob = stage.member("bob@example.com", &root, &["user"]).await;
+async fn nobody_is_restored_after_a_day_or_after_leaving_by_themselves(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let ada = fixture.member("ada@example.com", &root, &["admin"]).await;
+    let bob = fixture.member("bob@example.com", &root, &["user"]).await;
     remove(&owner, &root, &ada).await.unwrap();
     remove(&owner, &root, &bob).await.unwrap();
-    stage.grant(&ada, root.parse().unwrap(), &["user"]).await;
+    fixture.grant(&ada, root.parse().unwrap(), &["user"]).await;
     assert_eq!(reason(restore(&owner, &root, &ada).await), "ALREADY_MEMBER");
     remove(&ada, &root, &ada).await.unwrap();
     assert_eq!(reason(restore(&owner, &root, &ada).await), "NOTHING_TO_UNDO");
-    stage.pass(Duration::hours(24));
-    let owner = stage.person(&owner.email);
+    fixture.pass(Duration::hours(24));
+    let owner = fixture.person(&owner.email);
     assert_eq!(reason(restore(&owner, &root, &bob).await), "NOTHING_TO_UNDO");
 }
 
-async fn t06_undoing_a_removal_is_checked_like_giving_its_rights(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
-    let second = stage.member("second@example.com", &root, &["owner"]).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    give_access(&stage, &owner, &root, &ada).await;
+async fn t06_undoing_a_removal_is_checked_like_giving_its_rights(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
+    let second = fixture.member("second@example.com", &root, &["owner"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    give_access(&fixture, &owner, &root, &ada).await;
     let role = CreateRoleRequest {
         organisation_id: root.clone(),
         key: "office".to_owned(),
@@ -100,14 +105,14 @@ async fn t06_undoing_a_removal_is_checked_like_giving_its_rights(bench: Bench) {
         ..Default::default()
     };
     owner.roles().create_role(role).await.unwrap();
-    let office = stage.member("office@example.com", &root, &["office", "user"]).await;
+    let office = fixture.member("office@example.com", &root, &["office", "user"]).await;
     remove(&owner, &root, &second).await.unwrap();
     remove(&owner, &root, &ada).await.unwrap();
 
     assert_eq!(reason(restore(&admin, &root, &second).await), "GRANT_CEILING_EXCEEDED");
     assert_eq!(reason(restore(&office, &root, &ada).await), "PERMISSION_MISSING");
     assert_eq!(reason(get(&owner, &root, &ada).await), "MEMBERSHIP_NOT_FOUND");
-    policy(&stage, &root, |row| row.approval_required = true).await;
+    policy(&fixture, &root, |row| row.approval_required = true).await;
     assert_eq!(reason(restore(&admin, &root, &ada).await), "APPROVAL_REQUIRED");
     restore(&owner, &root, &ada).await.unwrap();
 }

@@ -2,10 +2,10 @@
 
 use api::organisation::v1::*;
 use kernel::Duration;
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::*;
-use crate::testing::{Stage, violations};
+use crate::testing::{TestService, violations};
 
 testkit::on_both_databases!(
     t10_one_search_finds_people_only_where_the_caller_may_read_members,
@@ -13,15 +13,15 @@ testkit::on_both_databases!(
     a_suspended_member_learns_where_and_since_when,
 );
 
-async fn t10_one_search_finds_people_only_where_the_caller_may_read_members(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let (_, other) = stage.root("Others").await;
-    let school = stage.organisation(&owner, "School", &root).await;
-    stage.member("ada@school.example", &school, &["user"]).await;
-    stage.member("ada@others.example", &other, &["user"]).await;
-    stage.invite(&owner, &root, "ada@invited.example").await;
-    stage.grant(&owner, other.parse().unwrap(), &["user"]).await;
+async fn t10_one_search_finds_people_only_where_the_caller_may_read_members(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let (_, other) = fixture.root("Others").await;
+    let school = fixture.organisation(&owner, "School", &root).await;
+    fixture.member("ada@school.example", &school, &["user"]).await;
+    fixture.member("ada@others.example", &other, &["user"]).await;
+    fixture.invite(&owner, &root, "ada@invited.example").await;
+    fixture.grant(&owner, other.parse().unwrap(), &["user"]).await;
 
     let search =
         |query: &str| ListMembershipsRequest { query: query.to_owned(), ..Default::default() };
@@ -31,16 +31,16 @@ async fn t10_one_search_finds_people_only_where_the_caller_may_read_members(benc
     found.sort();
     assert_eq!(found, ["ada@invited.example ABC Holdings", "ada@school.example School"]);
     assert_eq!(violations(list(&owner, search(" ")).await), ["organisation_id"]);
-    let application = stage.application_for(&owner, &root);
+    let application = fixture.application_for(&owner, &root);
     assert_eq!(violations(list(&application, search("ada@")).await), ["organisation_id"]);
 }
 
-async fn t10_the_history_finds_people_who_have_left_and_no_strangers(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let (_, other) = stage.root("Others").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let stranger = stage.member("ada@others.example", &other, &["user"]).await;
+async fn t10_the_history_finds_people_who_have_left_and_no_strangers(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let (_, other) = fixture.root("Others").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let stranger = fixture.member("ada@others.example", &other, &["user"]).await;
     remove(&stranger, &root, &ada).await.unwrap_err();
     remove(&owner, &root, &ada).await.unwrap();
 
@@ -64,17 +64,17 @@ async fn t10_the_history_finds_people_who_have_left_and_no_strangers(bench: Benc
     assert_eq!(Vec::from_iter(records.iter().map(|it| &it.action)), ["members.remove"]);
 }
 
-async fn a_suspended_member_learns_where_and_since_when(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    stage.pass(Duration::hours(1));
-    let owner = stage.person(&owner.email);
-    let ada = stage.person(&ada.email);
+async fn a_suspended_member_learns_where_and_since_when(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    fixture.pass(Duration::hours(1));
+    let owner = fixture.person(&owner.email);
+    let ada = fixture.person(&ada.email);
     suspend(&owner, &root, &ada).await.unwrap();
     let own =
         ada.memberships().list_subject_memberships(ListSubjectMembershipsRequest::default()).await;
     let own = own.unwrap().into_inner().memberships.remove(0);
     assert_eq!(own.organisation_display_name, "ABC Holdings");
-    assert_eq!(own.suspended_at, Some(api::timestamp(stage.now())));
+    assert_eq!(own.suspended_at, Some(api::timestamp(fixture.now())));
 }

@@ -3,12 +3,12 @@
 use api::{identity::v1::SignUp, organisation::v1::*};
 use kernel::Duration;
 use prost_types::FieldMask;
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::{create, remove};
 use crate::{
     applications::tests::new,
-    testing::{Account, Stage, reason},
+    testing::{Account, TestService, reason},
 };
 
 testkit::on_both_databases!(
@@ -19,36 +19,37 @@ testkit::on_both_databases!(
 
 /// An application at which everybody can register, and its service account.
 struct Scene {
-    stage: Stage,
+    fixture: TestService,
     root: String,
     application: String,
     program: Account,
 }
 
 impl Scene {
-    async fn set(bench: Bench) -> Self {
-        let stage = Stage::set(bench).await;
-        let (_, root) = stage.root("Service").await;
+    async fn set(test_infra: TestInfra) -> Self {
+        let fixture = TestService::set(test_infra).await;
+        let (_, root) = fixture.root("Service").await;
         let registration = ApplicationRegistration::Everybody.into();
         let request = CreateApplicationRequest { open: true, registration, ..new(&root) };
-        let created = stage.platform_owner().await.applications().create_application(request).await;
+        let created =
+            fixture.platform_owner().await.applications().create_application(request).await;
         let application = created.unwrap().into_inner().application.unwrap().id;
-        let program = stage.account("program", "");
-        stage.grant(&program, root.parse().unwrap(), &["admin"]).await;
-        Self { stage, root, application, program }
+        let program = fixture.account("program", "");
+        fixture.grant(&program, root.parse().unwrap(), &["admin"]).await;
+        Self { fixture, root, application, program }
     }
 
     fn sign_up(&self, email: &str) -> Account {
-        let who = self.stage.person(email);
-        self.stage.pass(Duration::seconds(1));
-        let created_at = Some(api::timestamp(self.stage.now()));
+        let who = self.fixture.person(email);
+        self.fixture.pass(Duration::seconds(1));
+        let created_at = Some(api::timestamp(self.fixture.now()));
         let sign_up = SignUp { application_id: self.application.clone(), created_at };
-        self.stage.change_account(&who, |user| user.sign_up = Some(sign_up));
+        self.fixture.change_account(&who, |user| user.sign_up = Some(sign_up));
         who
     }
 
     async fn add(&self, who: &Account) -> String {
-        reason(create(&self.stage.renew(&self.program), &self.root, who, &[]).await)
+        reason(create(&self.fixture.renew(&self.program), &self.root, who, &[]).await)
     }
 
     async fn update(&self, paths: &[&str], open: bool, registration: ApplicationRegistration) {
@@ -59,12 +60,18 @@ impl Scene {
             update_mask: Some(FieldMask { paths: super::keys(paths) }),
             request_id: String::new(),
         };
-        self.stage.platform_owner().await.applications().update_application(request).await.unwrap();
+        self.fixture
+            .platform_owner()
+            .await
+            .applications()
+            .update_application(request)
+            .await
+            .unwrap();
     }
 }
 
-async fn the_consent_ends_when_the_person_leaves(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn the_consent_ends_when_the_person_leaves(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let ada = scene.sign_up("ada@example.com");
     assert_eq!(scene.add(&ada).await, "OK");
     remove(&scene.program, &scene.root, &ada).await.unwrap();
@@ -73,8 +80,8 @@ async fn the_consent_ends_when_the_person_leaves(bench: Bench) {
     assert_eq!(scene.add(&ada).await, "INVITATION_REQUIRED");
 }
 
-async fn the_consent_ends_for_good_when_the_registration_closes(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn the_consent_ends_for_good_when_the_registration_closes(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     for path in ["registration", "open"] {
         let early = scene.sign_up(&format!("early-{path}@example.com"));
         scene.update(&[path], false, ApplicationRegistration::Nobody).await;
@@ -87,17 +94,17 @@ async fn the_consent_ends_for_good_when_the_registration_closes(bench: Bench) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_consent_ends_when_only_people_of_a_directory_can_register() {
-    let scene = Scene::set(Bench::postgres().await).await;
+    let scene = Scene::set(TestInfra::postgres().await).await;
     let ada = scene.sign_up("ada@example.com");
     scene.update(&["registration"], true, ApplicationRegistration::Directory).await;
     assert_eq!(scene.add(&ada).await, "INVITATION_REQUIRED");
 }
 
-async fn the_consent_ends_after_30_days(bench: Bench) {
-    let scene = Scene::set(bench).await;
+async fn the_consent_ends_after_30_days(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
     let [ada, bob] = ["ada@example.com", "bob@example.com"].map(|email| scene.sign_up(email));
-    scene.stage.pass(Duration::days(29));
+    scene.fixture.pass(Duration::days(29));
     assert_eq!(scene.add(&ada).await, "OK");
-    scene.stage.pass(Duration::days(1));
+    scene.fixture.pass(Duration::days(1));
     assert_eq!(scene.add(&bob).await, "INVITATION_REQUIRED");
 }

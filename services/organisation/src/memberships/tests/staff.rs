@@ -6,13 +6,13 @@ use api::organisation::v1::{
     ListSubjectMembershipsRequest, Organisation, UpdateOrganisationRequest,
 };
 use prost_types::FieldMask;
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::{create, remove};
 use crate::{
     entity::organisation::PLATFORM,
     invitations::tests::{accept, invite},
-    testing::{Account, Stage, reason, violations},
+    testing::{Account, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -24,15 +24,15 @@ testkit::on_both_databases!(
     managers_of_users_see_their_memberships,
 );
 
-async fn support_staff_are_invited_like_everybody_else(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (_, root) = stage.root("ABC Holdings").await;
-    let (platform, top) = (stage.platform_owner().await, PLATFORM.to_string());
+async fn support_staff_are_invited_like_everybody_else(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_, root) = fixture.root("ABC Holdings").await;
+    let (platform, top) = (fixture.platform_owner().await, PLATFORM.to_string());
     let offered = invite(&platform, &top, "ada@example.com", &["support"]).await.unwrap();
     assert!(offered.acceptable, "{offered:?}");
     let request =
         GetInvitationMailRequest { invitation_id: offered.id.clone(), issue: 1, expired: false };
-    let mut mailer = stage.account("mailer", "invitations.mail").invitations();
+    let mut mailer = fixture.account("mailer", "invitations.mail").invitations();
     let mail = mailer.get_invitation_mail(request).await.unwrap().into_inner();
     assert_eq!(mail.organisation_display_name, "Usher");
     let request = ListInvitationsRequest { organisation_id: top.clone(), ..Default::default() };
@@ -40,21 +40,21 @@ async fn support_staff_are_invited_like_everybody_else(bench: Bench) {
     assert_eq!(listed.invitations[0].role_display_names, ["support"]);
     assert_eq!(listed.invitations[0].id, offered.id);
 
-    let ada = stage.person("ada@example.com");
+    let ada = fixture.person("ada@example.com");
     accept(&ada, &offered.id).await.unwrap();
-    assert!(stage.allows(&ada, &root, "requests.decide").await);
+    assert!(fixture.allows(&ada, &root, "requests.decide").await);
     let request = ListMembershipsRequest { organisation_id: top.clone(), ..Default::default() };
     let members = ada.memberships().list_memberships(request).await.unwrap().into_inner();
     let roles: Vec<_> = members.memberships.iter().map(|it| it.roles.join(" ")).collect();
     assert_eq!(roles, ["owner", "support"]);
     remove(&platform, &top, &ada).await.unwrap();
-    assert!(!stage.allows(&ada, &root, "requests.decide").await);
+    assert!(!fixture.allows(&ada, &root, "requests.decide").await);
 }
 
-async fn every_role_at_the_platform_is_given_on_purpose(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (platform, top) = (stage.platform_owner().await, PLATFORM.to_string());
-    let ada = stage.person("ada@example.com");
+async fn every_role_at_the_platform_is_given_on_purpose(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (platform, top) = (fixture.platform_owner().await, PLATFORM.to_string());
+    let ada = fixture.person("ada@example.com");
     let answer = invite(&platform, &top, "ada@example.com", &[]).await;
     assert_eq!(violations(answer), ["invitation.roles"]);
     assert_eq!(violations(create(&platform, &top, &ada, &[]).await), ["roles"]);
@@ -65,14 +65,14 @@ async fn every_role_at_the_platform_is_given_on_purpose(bench: Bench) {
     }
 }
 
-async fn t11_nobody_invites_to_the_platform_without_rights_there(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, _) = stage.root("ABC Holdings").await;
+async fn t11_nobody_invites_to_the_platform_without_rights_there(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, _) = fixture.root("ABC Holdings").await;
     let top = PLATFORM.to_string();
-    let support = stage.member("support@example.com", &top, &["support"]).await;
-    let admin = stage.member("admin@example.com", &top, &["admin"]).await;
-    let program = stage.account("program", "");
-    stage.grant(&program, PLATFORM, &["owner"]).await;
+    let support = fixture.member("support@example.com", &top, &["support"]).await;
+    let admin = fixture.member("admin@example.com", &top, &["admin"]).await;
+    let program = fixture.account("program", "");
+    fixture.grant(&program, PLATFORM, &["owner"]).await;
     for (who, role, refusal) in [
         (&owner, "support", "ORGANISATION_NOT_FOUND"),
         (&support, "support", "PERMISSION_MISSING"),
@@ -85,21 +85,21 @@ async fn t11_nobody_invites_to_the_platform_without_rights_there(bench: Bench) {
     }
 }
 
-async fn an_offer_to_the_platform_ends_with_the_rights_of_its_inviter(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (platform, top) = (stage.platform_owner().await, PLATFORM.to_string());
-    let admin = stage.member("admin@example.com", &top, &["admin"]).await;
+async fn an_offer_to_the_platform_ends_with_the_rights_of_its_inviter(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (platform, top) = (fixture.platform_owner().await, PLATFORM.to_string());
+    let admin = fixture.member("admin@example.com", &top, &["admin"]).await;
     let offered = invite(&admin, &top, "ada@example.com", &["support"]).await.unwrap();
     remove(&platform, &top, &admin).await.unwrap();
-    let ada = stage.person("ada@example.com");
+    let ada = fixture.person("ada@example.com");
     assert_eq!(reason(accept(&ada, &offered.id).await), "INVITER_LOST_RIGHT");
 }
 
-async fn staff_read_the_platform_like_an_organisation_but_nobody_changes_it(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, _) = stage.root("ABC Holdings").await;
-    let (platform, top) = (stage.platform_owner().await, PLATFORM.to_string());
-    let admin = stage.member("admin@example.com", &top, &["admin"]).await;
+async fn staff_read_the_platform_like_an_organisation_but_nobody_changes_it(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, _) = fixture.root("ABC Holdings").await;
+    let (platform, top) = (fixture.platform_owner().await, PLATFORM.to_string());
+    let admin = fixture.member("admin@example.com", &top, &["admin"]).await;
     let read = async |who: &Account| {
         let request = GetOrganisationRequest { id: top.clone() };
         who.organisations().get_organisation(request).await
@@ -128,11 +128,11 @@ async fn staff_read_the_platform_like_an_organisation_but_nobody_changes_it(benc
     assert_eq!(reason(answer), "ORGANISATION_NOT_FOUND");
 }
 
-async fn managers_of_users_see_their_memberships(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let admin = stage.member("admin@example.com", &PLATFORM.to_string(), &["admin"]).await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+async fn managers_of_users_see_their_memberships(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let admin = fixture.member("admin@example.com", &PLATFORM.to_string(), &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     let list = async |who: &Account| {
         let request =
             ListSubjectMembershipsRequest { user_id: ada.id.to_string(), ..Default::default() };
@@ -141,7 +141,7 @@ async fn managers_of_users_see_their_memberships(bench: Bench) {
     for who in [&owner, &admin] {
         assert_eq!(reason(list(who).await), "PERMISSION_MISSING");
     }
-    let found = list(&stage.platform_owner().await).await.unwrap().into_inner().memberships;
+    let found = list(&fixture.platform_owner().await).await.unwrap().into_inner().memberships;
     let names: Vec<_> = found.iter().map(|it| it.organisation_display_name.as_str()).collect();
     assert_eq!(names, ["ABC Holdings"]);
 }

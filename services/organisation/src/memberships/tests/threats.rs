@@ -1,13 +1,13 @@
 use api::organisation::v1::*;
 use kernel::{Duration, Uuid};
 use sea_orm::{EntityTrait as _, QueryFilter as _, sea_query::Expr};
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::*;
 use crate::{
     domain::{permission::Permissions, role::BuiltIn},
     entity::{membership, organisation},
-    testing::{Stage, reason},
+    testing::{TestService, reason},
 };
 
 testkit::on_both_databases!(
@@ -21,19 +21,19 @@ testkit::on_both_databases!(
 
 const ROLES: [BuiltIn; 4] = [BuiltIn::Owner, BuiltIn::Admin, BuiltIn::Approver, BuiltIn::User];
 
-async fn permissions(stage: &Stage, who: &Account, organisation: &str) -> Permissions {
-    let (database, id) = (stage.service.database.read(), organisation.parse().unwrap());
-    membership::rights(database, who.id, id, stage.now()).await.unwrap().permissions()
+async fn permissions(fixture: &TestService, who: &Account, organisation: &str) -> Permissions {
+    let (database, id) = (fixture.service.database.read(), organisation.parse().unwrap());
+    membership::rights(database, who.id, id, fixture.now()).await.unwrap().permissions()
 }
 
-async fn t10_rights_in_one_organisation_do_not_reach_members_of_another(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (eve, own) = stage.root("Own").await;
-    let (owner, other) = stage.root("Other").await;
-    let bob = stage.member("bob@example.com", &other, &["user"]).await;
+async fn t10_rights_in_one_organisation_do_not_reach_members_of_another(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (eve, own) = fixture.root("Own").await;
+    let (owner, other) = fixture.root("Other").await;
+    let bob = fixture.member("bob@example.com", &other, &["user"]).await;
     suspend(&owner, &other, &bob).await.unwrap();
     let before = get(&owner, &other, &bob).await.unwrap();
-    let later = Some(api::timestamp(stage.now() + Duration::days(1)));
+    let later = Some(api::timestamp(fixture.now() + Duration::days(1)));
     let listed = ListMembershipsRequest { organisation_id: other.clone(), ..Default::default() };
     for (rpc, refused) in [
         ("create", reason(create(&eve, &other, &bob, &["user"]).await)),
@@ -115,15 +115,15 @@ async fn explain(by: &Account, organisation: &str, member: &Account) -> String {
     }
 }
 
-async fn t11_nobody_raises_their_own_rights(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
+async fn t11_nobody_raises_their_own_rights(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
     for has in ROLES {
         let email = format!("{}@example.com", has.key());
         for wanted in ROLES {
-            let who = stage.member(&email, &root, &[has.key()]).await;
-            let before = permissions(&stage, &who, &root).await;
+            let who = fixture.member(&email, &root, &[has.key()]).await;
+            let before = permissions(&fixture, &who, &root).await;
             for answer in [
                 create(&who, &child, &who, &[wanted.key()]).await,
                 create(&who, &root, &who, &[wanted.key()]).await,
@@ -131,9 +131,9 @@ async fn t11_nobody_raises_their_own_rights(bench: Bench) {
                 set_roles(&who, &root, &who, &[wanted.key()]).await,
                 resume(&who, &root, &who).await,
             ] {
-                let now = permissions(&stage, &who, &root).await;
+                let now = permissions(&fixture, &who, &root).await;
                 assert!(now.is_subset_of(before), "{has:?} became {wanted:?}: {answer:?}");
-                let below = permissions(&stage, &who, &child).await;
+                let below = permissions(&fixture, &who, &child).await;
                 assert!(below.is_subset_of(before), "{has:?} became {wanted:?}: {answer:?}");
             }
             remove(&owner, &root, &who).await.unwrap();
@@ -142,12 +142,12 @@ async fn t11_nobody_raises_their_own_rights(bench: Bench) {
 }
 
 /// Even an owner from above cannot resume their own membership below.
-async fn t11_nobody_resumes_themselves(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    let ada = stage.member("ada@example.com", &root, &["owner"]).await;
-    stage.grant(&ada, child.parse().unwrap(), &["user"]).await;
+async fn t11_nobody_resumes_themselves(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    let ada = fixture.member("ada@example.com", &root, &["owner"]).await;
+    fixture.grant(&ada, child.parse().unwrap(), &["user"]).await;
     suspend(&owner, &child, &ada).await.unwrap();
     assert_eq!(reason(resume(&ada, &child, &ada).await), "GRANT_CEILING_EXCEEDED");
     let state = get(&owner, &child, &ada).await.unwrap().state();
@@ -155,15 +155,15 @@ async fn t11_nobody_resumes_themselves(bench: Bench) {
     resume(&owner, &child, &ada).await.unwrap();
 }
 
-async fn t11_nobody_gives_permissions_that_they_lack(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
+async fn t11_nobody_gives_permissions_that_they_lack(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
     for has in ROLES {
-        let giver = stage.member("giver@example.com", &root, &[has.key()]).await;
-        let held = permissions(&stage, &giver, &root).await;
+        let giver = fixture.member("giver@example.com", &root, &[has.key()]).await;
+        let held = permissions(&fixture, &giver, &root).await;
         for of in ROLES {
             for given in ROLES {
-                let ada = stage.member("ada@example.com", &root, &[of.key()]).await;
+                let ada = fixture.member("ada@example.com", &root, &[of.key()]).await;
                 let answer = set_roles(&giver, &root, &ada, &[given.key()]).await;
                 let reaches = [of, given].iter().all(|it| it.permissions().is_subset_of(held));
                 let may = reaches && [BuiltIn::Owner, BuiltIn::Admin].contains(&has);
@@ -175,12 +175,12 @@ async fn t11_nobody_gives_permissions_that_they_lack(bench: Bench) {
     }
 }
 
-async fn t11_a_member_cannot_prolong_their_own_membership(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    let ada = stage.member("ada@example.com", &root, &["admin"]).await;
-    let day = |days| Some(api::timestamp(stage.now() + Duration::days(days)));
+async fn t11_a_member_cannot_prolong_their_own_membership(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    let ada = fixture.member("ada@example.com", &root, &["admin"]).await;
+    let day = |days| Some(api::timestamp(fixture.now() + Duration::days(days)));
     set_end(&owner, &root, &ada, day(2)).await.unwrap();
     for later in [day(3), None] {
         let answer = set_end(&ada, &root, &ada, later).await;
@@ -244,24 +244,24 @@ async fn sights(
     ]
 }
 
-async fn t12_only_an_active_member_sees_the_organisation(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
+async fn t12_only_an_active_member_sees_the_organisation(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
     let roles = ["approver"];
     let mut cases = Vec::new();
     for state in
         ["active", "invited", "not yet valid", "suspended", "expired", "removed", "archived"]
     {
-        let child = stage.organisation(&owner, state, &root).await;
-        stage.grant(&owner, child.parse().unwrap(), &["owner"]).await;
+        let child = fixture.organisation(&owner, state, &root).await;
+        fixture.grant(&owner, child.parse().unwrap(), &["owner"]).await;
         let email = format!("{}@example.com", state.replace(' ', "-"));
         // People can always read their own invitation, so this one is for another person.
-        let invitation = stage.invite(&owner, &child, "eve@example.com").await;
+        let invitation = fixture.invite(&owner, &child, "eve@example.com").await;
         if state == "invited" {
-            stage.invite(&owner, &child, &email).await;
+            fixture.invite(&owner, &child, &email).await;
         } else {
-            let who = stage.member(&email, &child, &roles).await;
-            let at = |hours| Some(api::timestamp(stage.now() + Duration::hours(hours)));
+            let who = fixture.member(&email, &child, &roles).await;
+            let at = |hours| Some(api::timestamp(fixture.now() + Duration::hours(hours)));
             let later = Membership { valid_from: at(12), ..Default::default() };
             match state {
                 "not yet valid" => {
@@ -270,16 +270,16 @@ async fn t12_only_an_active_member_sees_the_organisation(bench: Bench) {
                 "suspended" => drop(suspend(&owner, &child, &who).await.unwrap()),
                 "expired" => drop(set_end(&owner, &child, &who, at(1)).await.unwrap()),
                 "removed" => remove(&owner, &child, &who).await.unwrap(),
-                "archived" => archive(&stage, &child).await,
+                "archived" => archive(&fixture, &child).await,
                 _ => {}
             }
         }
         cases.push((state, email, child, invitation));
     }
-    stage.pass(Duration::hours(1));
-    let owner = stage.person(&owner.email);
+    fixture.pass(Duration::hours(1));
+    let owner = fixture.person(&owner.email);
     for (state, email, child, invitation) in cases {
-        let who = stage.person(&email);
+        let who = fixture.person(&email);
         for (rpc, sees) in sights(&who, &child, &owner, &invitation).await {
             assert_eq!(sees, state == "active", "{state}: {rpc}");
         }
@@ -290,12 +290,12 @@ async fn t12_only_an_active_member_sees_the_organisation(bench: Bench) {
     }
 }
 
-async fn archive(stage: &Stage, organisation: &str) {
+async fn archive(fixture: &TestService, organisation: &str) {
     let id: Uuid = organisation.parse().unwrap();
     organisation::Entity::update_many()
         .col_expr(organisation::Column::ArchivedBy, Expr::value(id))
         .filter(sea_orm::ColumnTrait::eq(&organisation::Column::Id, id))
-        .exec(stage.service.database.write())
+        .exec(fixture.service.database.write())
         .await
         .unwrap();
 }

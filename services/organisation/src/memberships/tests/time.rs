@@ -1,12 +1,12 @@
 use api::organisation::v1::*;
 use kernel::Duration;
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::*;
 use crate::{
     entity::membership,
     memberships::begin_and_end::begin_and_end,
-    testing::{Stage, reason},
+    testing::{TestService, reason},
 };
 
 testkit::on_both_databases!(
@@ -16,8 +16,14 @@ testkit::on_both_databases!(
     a_postponed_end_does_not_happen,
 );
 
-async fn boxed(stage: &Stage, by: &Account, root: &str, member: &Account, days: (i64, i64)) {
-    let at = |days| Some(api::timestamp(stage.now() + Duration::days(days)));
+async fn boxed(
+    fixture: &TestService,
+    by: &Account,
+    root: &str,
+    member: &Account,
+    days: (i64, i64),
+) {
+    let at = |days| Some(api::timestamp(fixture.now() + Duration::days(days)));
     let request = CreateMembershipRequest {
         organisation_id: root.to_owned(),
         user_id: member.id.to_string(),
@@ -29,62 +35,62 @@ async fn boxed(stage: &Stage, by: &Account, root: &str, member: &Account, days: 
     by.memberships().create_membership(request).await.unwrap();
 }
 
-async fn rights_begin_and_end_exactly_on_time(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let ada = stage.neighbour("ada@example.com", &owner, &root).await;
-    boxed(&stage, &owner, &root, &ada, (1, 2)).await;
+async fn rights_begin_and_end_exactly_on_time(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let ada = fixture.neighbour("ada@example.com", &owner, &root).await;
+    boxed(&fixture, &owner, &root, &ada, (1, 2)).await;
     // Access tokens expire sooner, so each check needs a new one.
     let allowed = async || {
-        let ada = stage.person("ada@example.com");
-        stage.allows(&ada, &root, "members.read").await
+        let ada = fixture.person("ada@example.com");
+        fixture.allows(&ada, &root, "members.read").await
     };
     let second = Duration::seconds(1);
     assert!(!allowed().await);
-    stage.pass(Duration::days(1) - second);
+    fixture.pass(Duration::days(1) - second);
     assert!(!allowed().await);
-    stage.pass(second);
+    fixture.pass(second);
     assert!(allowed().await);
-    stage.pass(Duration::days(1) - second);
+    fixture.pass(Duration::days(1) - second);
     assert!(allowed().await);
-    stage.pass(second);
+    fixture.pass(second);
     assert!(!allowed().await);
 }
 
-async fn a_check_does_not_depend_on_the_timer(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let ada = stage.neighbour("ada@example.com", &owner, &root).await;
-    boxed(&stage, &owner, &root, &ada, (1, 2)).await;
+async fn a_check_does_not_depend_on_the_timer(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let ada = fixture.neighbour("ada@example.com", &owner, &root).await;
+    boxed(&fixture, &owner, &root, &ada, (1, 2)).await;
     // The clock stands still, so the timer has stored no beginning and no end.
-    let database = stage.service.database.read();
+    let database = fixture.service.database.read();
     for (hours, counts) in [(23, false), (24, true), (47, true), (48, false)] {
-        let then = stage.now() + Duration::hours(hours);
+        let then = fixture.now() + Duration::hours(hours);
         let rights = membership::rights(database, ada.id, root.parse().unwrap(), then).await;
         assert_eq!(!rights.unwrap().held.is_empty(), counts, "after {hours} hours");
     }
 }
 
-async fn many_instances_announce_a_beginning_and_an_end_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let (received, _another) = (stage.listen(), stage.start_another().await);
+async fn many_instances_announce_a_beginning_and_an_end_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let (received, _another) = (fixture.listen(), fixture.start_another().await);
     let mut people = Vec::new();
     for number in 0..5 {
-        let person = stage.neighbour(&format!("{number}@example.com"), &owner, &root).await;
-        boxed(&stage, &owner, &root, &person, (1, 2)).await;
+        let person = fixture.neighbour(&format!("{number}@example.com"), &owner, &root).await;
+        boxed(&fixture, &owner, &root, &person, (1, 2)).await;
         people.push(person);
     }
     let announced = |key: &str| received.events(key, &root).len();
     for (begun, ended) in [(5, 0), (5, 5)] {
-        stage.pass(Duration::days(1));
+        fixture.pass(Duration::days(1));
         let runs = testkit::race(50, |_| {
-            let service = stage.service.clone();
+            let service = fixture.service.clone();
             async move { begin_and_end(&service).await.map(|_| ()) }
         });
         assert!(runs.await.into_iter().all(|run| run.is_ok()));
         testkit::eventually("the events arrive", async || {
-            stage.wait_for_relay().await;
+            fixture.wait_for_relay().await;
             let announced = announced("organisation.membership.begun.v1")
                 + announced("organisation.membership.ended.v1");
             (announced == begun + ended).then_some(())
@@ -93,21 +99,21 @@ async fn many_instances_announce_a_beginning_and_an_end_once(bench: Bench) {
         assert_eq!(announced("organisation.membership.begun.v1"), begun);
         assert_eq!(announced("organisation.membership.ended.v1"), ended);
     }
-    let owner = stage.person(&owner.email);
+    let owner = fixture.person(&owner.email);
     for person in &people {
-        assert_eq!(stage.history("members.end", &person.id.to_string()).await, 1);
+        assert_eq!(fixture.history("members.end", &person.id.to_string()).await, 1);
         assert_eq!(reason(get(&owner, &root, person).await), "MEMBERSHIP_NOT_FOUND");
     }
 }
 
-async fn a_postponed_end_does_not_happen(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
-    let day = |days| Some(api::timestamp(stage.now() + Duration::days(days)));
+async fn a_postponed_end_does_not_happen(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let day = |days| Some(api::timestamp(fixture.now() + Duration::days(days)));
     set_end(&owner, &root, &ada, day(1)).await.unwrap();
     set_end(&owner, &root, &ada, None).await.unwrap();
-    stage.pass(Duration::days(2));
-    while begin_and_end(&stage.service).await.unwrap() {}
-    assert!(stage.allows(&stage.person("ada@example.com"), &root, "organisations.read").await);
+    fixture.pass(Duration::days(2));
+    while begin_and_end(&fixture.service).await.unwrap() {}
+    assert!(fixture.allows(&fixture.person("ada@example.com"), &root, "organisations.read").await);
 }

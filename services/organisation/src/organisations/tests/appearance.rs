@@ -3,11 +3,11 @@
 use api::organisation::v1::*;
 
 use prost_types::FieldMask;
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic::Status;
 
 use super::*;
-use crate::testing::{Stage, reason, violations};
+use crate::testing::{TestService, reason, violations};
 
 testkit::on_both_databases!(
     each_part_of_the_look_is_inherited_downwards_only,
@@ -46,10 +46,10 @@ async fn set(by: &Account, id: &str, colour: &str, time_zone: &str) -> Result<()
     by.organisations().update_organisation(request).await.map(drop)
 }
 
-async fn each_part_of_the_look_is_inherited_downwards_only(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let school = stage.organisation(&owner, "School", &root).await;
+async fn each_part_of_the_look_is_inherited_downwards_only(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let school = fixture.organisation(&owner, "School", &root).await;
     let earlier = set_logo(&owner, &root, png(1)).await.unwrap();
     let logo_id = set_logo(&owner, &root, png(2)).await.unwrap();
     set(&owner, &root, "#004400", "Europe/Berlin").await.unwrap();
@@ -65,9 +65,9 @@ async fn each_part_of_the_look_is_inherited_downwards_only(bench: Bench) {
     assert_eq!(reason(logo(earlier).await), "LOGO_NOT_FOUND");
 }
 
-async fn only_a_small_png_and_a_dark_colour_are_accepted(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn only_a_small_png_and_a_dark_colour_are_accepted(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let heavy = [png(1), vec![0; 50_000]].concat();
     for wrong in [b"<svg onload='alert(1)'/>".to_vec(), png(2_001), png(500)[..45].to_vec(), heavy]
     {
@@ -75,6 +75,6 @@ async fn only_a_small_png_and_a_dark_colour_are_accepted(bench: Bench) {
     }
     let fields = ["organisation.appearance.colour", "organisation.appearance.time_zone"];
     assert_eq!(violations(set(&owner, &root, "#ffcc00", "Berlin").await), fields);
-    let ada = stage.member("ada@example.com", &root, &["user"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     assert_eq!(reason(set_logo(&ada, &root, png(1)).await), "PERMISSION_MISSING");
 }

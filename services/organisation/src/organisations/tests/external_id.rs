@@ -1,10 +1,10 @@
 use api::organisation::v1::*;
 use prost_types::FieldMask;
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic::Status;
 
 use super::{deep, get, move_organisation, names, preview};
-use crate::testing::{Account, Stage, reason, violations};
+use crate::testing::{Account, TestService, reason, violations};
 
 testkit::on_both_databases!(
     an_organisation_is_found_by_its_external_identifier,
@@ -43,8 +43,8 @@ async fn identify(by: &Account, id: &str, external_id: &str) -> Result<Organisat
     Ok(by.organisations().update_organisation(request).await?.into_inner().organisation.unwrap())
 }
 
-async fn an_organisation_is_found_by_its_external_identifier(bench: Bench) {
-    let (_stage, platform, north, _) = deep(bench).await;
+async fn an_organisation_is_found_by_its_external_identifier(test_infra: TestInfra) {
+    let (_stage, platform, north, _) = deep(test_infra).await;
     let school = create(&platform, "Hillside School", &north, "URN-136742").await.unwrap();
     assert_eq!(school.external_id, "URN-136742");
     assert_eq!(get(&platform, &school.id).await.unwrap().external_id, "URN-136742");
@@ -72,9 +72,9 @@ async fn an_organisation_is_found_by_its_external_identifier(bench: Bench) {
     }
 }
 
-async fn an_external_identifier_is_unique_in_the_tree_of_a_root(bench: Bench) {
-    let (stage, platform, north, south) = deep(bench).await;
-    let trust = stage.organisation(&platform, "Trust", &north).await;
+async fn an_external_identifier_is_unique_in_the_tree_of_a_root(test_infra: TestInfra) {
+    let (fixture, platform, north, south) = deep(test_infra).await;
+    let trust = fixture.organisation(&platform, "Trust", &north).await;
     let school = create(&platform, "School", &trust, "136742").await.unwrap();
     let other = create(&platform, "Other", &north, "A").await.unwrap();
     create(&platform, "Another", &north, "a").await.unwrap();
@@ -88,24 +88,24 @@ async fn an_external_identifier_is_unique_in_the_tree_of_a_root(bench: Bench) {
     create(&platform, "Twin", &south, "136742").await.unwrap();
 }
 
-async fn a_school_cannot_take_the_external_identifier_of_another(bench: Bench) {
-    let (stage, platform, north, _) = deep(bench).await;
-    let school = stage.organisation(&platform, "School", &north).await;
-    let head = stage.member("head@example.com", &school, &["owner"]).await;
+async fn a_school_cannot_take_the_external_identifier_of_another(test_infra: TestInfra) {
+    let (fixture, platform, north, _) = deep(test_infra).await;
+    let school = fixture.organisation(&platform, "School", &north).await;
+    let head = fixture.member("head@example.com", &school, &["owner"]).await;
     assert_eq!(reason(identify(&head, &school, "136742").await), "PERMISSION_MISSING");
     // Nor through an organisation of its own.
     assert_eq!(reason(create(&head, "Annex", &school, "136742").await), "PERMISSION_MISSING");
     let annex = create(&head, "Annex", &school, "").await.unwrap();
     assert_eq!(reason(identify(&head, &annex.id, "136742").await), "PERMISSION_MISSING");
-    let trustee = stage.member("trustee@example.com", &north, &["admin"]).await;
+    let trustee = fixture.member("trustee@example.com", &north, &["admin"]).await;
     for id in [&school, &north] {
         assert_eq!(reason(identify(&trustee, id, id).await), "OK");
     }
 }
 
-async fn a_move_cannot_duplicate_an_external_identifier(bench: Bench) {
-    let (stage, platform, north, south) = deep(bench).await;
-    let trust = stage.organisation(&platform, "Trust", &north).await;
+async fn a_move_cannot_duplicate_an_external_identifier(test_infra: TestInfra) {
+    let (fixture, platform, north, south) = deep(test_infra).await;
+    let trust = fixture.organisation(&platform, "Trust", &north).await;
     let school = create(&platform, "School", &trust, "136742").await.unwrap();
     let twin = create(&platform, "Twin", &south, "136742").await.unwrap();
     let refused = preview(&platform, &trust, &south).await;
@@ -113,17 +113,17 @@ async fn a_move_cannot_duplicate_an_external_identifier(bench: Bench) {
     identify(&platform, &twin.id, "136743").await.unwrap();
     let etag = preview(&platform, &trust, &south).await.unwrap().etag;
     move_organisation(&platform, &trust, &south, &etag).await.unwrap();
-    stage.check_tree().await;
+    fixture.check_tree().await;
     assert_eq!(reason(identify(&platform, &twin.id, "136742").await), "EXTERNAL_ID_EXISTS");
     // Nobody has it in the old tree any more.
     create(&platform, "Next", &north, &school.external_id).await.unwrap();
 }
 
-async fn an_organisation_says_who_may_move_it_and_set_its_identifier(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("Trust").await;
-    let school = stage.organisation(&owner, "School", &root).await;
-    let head = stage.member("head@example.com", &school, &["owner"]).await;
+async fn an_organisation_says_who_may_move_it_and_set_its_identifier(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("Trust").await;
+    let school = fixture.organisation(&owner, "School", &root).await;
+    let head = fixture.member("head@example.com", &school, &["owner"]).await;
     let allowed = async |who: &Account, id: &str| {
         let organisation = get(who, id).await.unwrap();
         [organisation.may_move, organisation.may_set_external_id]

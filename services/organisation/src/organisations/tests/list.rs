@@ -1,12 +1,12 @@
 use api::organisation::v1::*;
 use kernel::{Duration, Time};
 use sea_orm::{entity::prelude::*, sea_query::Expr};
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::{as_listed, deep, get, list, names};
 use crate::{
     entity::membership::{Column, Entity, State},
-    testing::{Account, Stage, reason, violations},
+    testing::{Account, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -34,12 +34,12 @@ async fn pages(who: &Account, request: &ListOrganisationsRequest) -> Vec<String>
     }
 }
 
-async fn the_pages_of_every_list_contain_each_organisation_once_in_order(bench: Bench) {
-    let (stage, platform, north, _) = deep(bench).await;
-    let ada = stage.member("ada@example.com", &north, &["user"]).await;
+async fn the_pages_of_every_list_contain_each_organisation_once_in_order(test_infra: TestInfra) {
+    let (fixture, platform, north, _) = deep(test_infra).await;
+    let ada = fixture.member("ada@example.com", &north, &["user"]).await;
     for name in ["delta", "\u{c9}lan", "Alpha", "echo", "Bravo"] {
-        let child = stage.organisation(&platform, name, &north).await;
-        stage.grant(&ada, child.parse().unwrap(), &["user"]).await;
+        let child = fixture.organisation(&platform, name, &north).await;
+        fixture.grant(&ada, child.parse().unwrap(), &["user"]).await;
     }
     let made = ["delta", "\u{c9}lan", "Alpha", "echo", "Bravo"].as_slice();
     let by_name = ["Alpha", "Bravo", "delta", "echo", "\u{c9}lan"].as_slice();
@@ -70,10 +70,10 @@ async fn the_pages_of_every_list_contain_each_organisation_once_in_order(bench: 
     }
 }
 
-async fn each_word_of_a_query_matches_the_beginning_of_a_word_in_the_name(bench: Bench) {
-    let (stage, platform, north, _) = deep(bench).await;
-    stage.organisation(&platform, "St. Mary's Primary School", &north).await;
-    stage.organisation(&platform, "St. Martin's College", &north).await;
+async fn each_word_of_a_query_matches_the_beginning_of_a_word_in_the_name(test_infra: TestInfra) {
+    let (fixture, platform, north, _) = deep(test_infra).await;
+    fixture.organisation(&platform, "St. Mary's Primary School", &north).await;
+    fixture.organisation(&platform, "St. Martin's College", &north).await;
     for (query, found) in [
         ("mar", 2),
         ("MAR st", 2),
@@ -95,17 +95,17 @@ async fn each_word_of_a_query_matches_the_beginning_of_a_word_in_the_name(bench:
     }
 }
 
-async fn a_caller_sees_their_own_organisations_and_those_below(bench: Bench) {
-    let (stage, platform, north, south) = deep(bench).await;
-    let middle = stage.organisation(&platform, "Middle", &north).await;
-    let bottom = stage.organisation(&platform, "Bottom", &middle).await;
-    stage.organisation(&platform, "Beside", &north).await;
-    let ada = stage.member("ada@example.com", &middle, &["user"]).await;
-    stage.grant(&ada, bottom.parse().unwrap(), &["user"]).await;
-    stage.grant(&ada, south.parse().unwrap(), &["user"]).await;
+async fn a_caller_sees_their_own_organisations_and_those_below(test_infra: TestInfra) {
+    let (fixture, platform, north, south) = deep(test_infra).await;
+    let middle = fixture.organisation(&platform, "Middle", &north).await;
+    let bottom = fixture.organisation(&platform, "Bottom", &middle).await;
+    fixture.organisation(&platform, "Beside", &north).await;
+    let ada = fixture.member("ada@example.com", &middle, &["user"]).await;
+    fixture.grant(&ada, bottom.parse().unwrap(), &["user"]).await;
+    fixture.grant(&ada, south.parse().unwrap(), &["user"]).await;
     let all = |recursive| ListOrganisationsRequest { recursive, ..Default::default() };
     assert_eq!(names(&ada, all(false)).await, ["South", "Middle", "Bottom"]);
-    stage.organisation(&platform, "Leaf", &bottom).await;
+    fixture.organisation(&platform, "Leaf", &bottom).await;
     assert_eq!(names(&ada, all(false)).await, ["South", "Middle", "Bottom"]);
     assert_eq!(names(&ada, all(true)).await, ["South", "Middle", "Bottom", "Leaf"]);
     // The list shows the same as a single read. A parent is shown only if the caller may see it.
@@ -121,12 +121,12 @@ async fn a_caller_sees_their_own_organisations_and_those_below(bench: Bench) {
     assert_eq!(reason(refused), "ORGANISATION_NOT_FOUND");
 }
 
-async fn each_organisation_has_the_path_that_the_caller_may_see(bench: Bench) {
-    let (stage, platform, north, _) = deep(bench).await;
-    let middle = stage.organisation(&platform, "Middle", &north).await;
-    let lower = stage.organisation(&platform, "Lower", &middle).await;
-    stage.organisation(&platform, "Bottom", &lower).await;
-    let ada = stage.member("ada@example.com", &middle, &["user"]).await;
+async fn each_organisation_has_the_path_that_the_caller_may_see(test_infra: TestInfra) {
+    let (fixture, platform, north, _) = deep(test_infra).await;
+    let middle = fixture.organisation(&platform, "Middle", &north).await;
+    let lower = fixture.organisation(&platform, "Lower", &middle).await;
+    fixture.organisation(&platform, "Bottom", &lower).await;
+    let ada = fixture.member("ada@example.com", &middle, &["user"]).await;
     let all = ListOrganisationsRequest { recursive: true, ..Default::default() };
     for (who, expected) in [
         (&platform, &["", "", "North", "North Middle", "North Middle Lower"][..]),
@@ -144,20 +144,20 @@ async fn each_organisation_has_the_path_that_the_caller_may_see(bench: Bench) {
     }
 }
 
-async fn a_permission_leaves_only_organisations_where_the_caller_has_it(bench: Bench) {
-    let (stage, platform, north, south) = deep(bench).await;
-    let ada = stage.member("ada@example.com", &north, &["user"]).await;
+async fn a_permission_leaves_only_organisations_where_the_caller_has_it(test_infra: TestInfra) {
+    let (fixture, platform, north, south) = deep(test_infra).await;
+    let ada = fixture.member("ada@example.com", &north, &["user"]).await;
     for name in ["A", "B", "C", "D", "E"] {
-        let child = stage.organisation(&platform, name, &north).await;
+        let child = fixture.organisation(&platform, name, &north).await;
         if ["B", "D", "E"].contains(&name) {
-            stage.grant(&ada, child.parse().unwrap(), &["admin"]).await;
-            stage.organisation(&platform, &format!("{name} below"), &child).await;
+            fixture.grant(&ada, child.parse().unwrap(), &["admin"]).await;
+            fixture.organisation(&platform, &format!("{name} below"), &child).await;
         }
         if name == "E" {
             super::archive(&platform, &child).await.unwrap();
         }
     }
-    stage.grant(&ada, south.parse().unwrap(), &["user"]).await;
+    fixture.grant(&ada, south.parse().unwrap(), &["user"]).await;
     let request = |parent: &str, recursive, permission: &str| ListOrganisationsRequest {
         parent_id: parent.to_owned(),
         recursive,
@@ -183,25 +183,25 @@ async fn a_permission_leaves_only_organisations_where_the_caller_has_it(bench: B
     assert_eq!(violations(unknown), ["permission"]);
 }
 
-async fn t12_a_membership_that_is_not_active_shows_nothing(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
-    let ada = stage.member("ada@example.com", &root, &["admin"]).await;
+async fn t12_a_membership_that_is_not_active_shows_nothing(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
+    let ada = fixture.member("ada@example.com", &root, &["admin"]).await;
     let lists = [
         ListOrganisationsRequest::default(),
         ListOrganisationsRequest { recursive: true, show_archived: true, ..Default::default() },
     ];
-    let (past, future) = (stage.now() - Duration::hours(1), stage.now() + Duration::hours(1));
+    let (past, future) = (fixture.now() - Duration::hours(1), fixture.now() + Duration::hours(1));
     for (state, from, until, counts) in [
         (State::Active, None, None, true),
         (State::Active, Some(past), Some(future), true),
         (State::Suspended, None, None, false),
         (State::Active, Some(future), None, false),
         (State::Active, None, Some(past), false),
-        (State::Active, None, Some(stage.now()), false),
+        (State::Active, None, Some(fixture.now()), false),
     ] {
-        set(&stage, &ada, state, from, until).await;
+        set(&fixture, &ada, state, from, until).await;
         for request in lists.clone() {
             let listed = names(&ada, request).await;
             assert_eq!(!listed.is_empty(), counts, "{state:?} {from:?} {until:?}: {listed:?}");
@@ -211,28 +211,34 @@ async fn t12_a_membership_that_is_not_active_shows_nothing(bench: Bench) {
         assert_eq!(get(&ada, &child).await.is_ok(), counts);
     }
     // A role without `organisations.read` shows nothing either.
-    set(&stage, &ada, State::Suspended, None, None).await;
+    set(&fixture, &ada, State::Suspended, None, None).await;
     super::create_role(&owner, &root, "blind", &["invitations.create"]).await;
-    stage.grant(&ada, child.parse().unwrap(), &["blind"]).await;
+    fixture.grant(&ada, child.parse().unwrap(), &["blind"]).await;
     for request in lists {
         assert_eq!(names(&ada, request).await, [""; 0]);
     }
 }
 
-async fn set(stage: &Stage, who: &Account, state: State, from: Option<Time>, until: Option<Time>) {
+async fn set(
+    fixture: &TestService,
+    who: &Account,
+    state: State,
+    from: Option<Time>,
+    until: Option<Time>,
+) {
     Entity::update_many()
         .col_expr(Column::State, Expr::value(state))
         .col_expr(Column::ValidFrom, Expr::value(from))
         .col_expr(Column::ExpiresAt, Expr::value(until))
         .filter(Column::SubjectId.eq(who.id))
-        .exec(stage.service.database.write())
+        .exec(fixture.service.database.write())
         .await
         .unwrap();
 }
 
-async fn a_list_request_names_all_wrong_fields_at_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let ada = stage.person("ada@example.com");
+async fn a_list_request_names_all_wrong_fields_at_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let ada = fixture.person("ada@example.com");
     let request = ListOrganisationsRequest {
         parent_id: "7".to_owned(),
         page_size: 101,

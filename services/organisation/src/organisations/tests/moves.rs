@@ -1,13 +1,13 @@
 use api::organisation::v1::*;
 use kernel::Uuid;
 use sea_orm::{IntoActiveModel as _, entity::prelude::*, sea_query::Expr};
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::{archive, as_listed, create_role, deep, get, move_organisation, preview};
 use crate::{
     domain::role::BuiltIn,
     entity::{application, application_access, membership, role},
-    testing::{Account, Stage, application_row, reason, violations},
+    testing::{Account, TestService, application_row, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -21,15 +21,15 @@ testkit::on_both_databases!(
     a_move_ends_access_to_applications_that_are_no_longer_above,
 );
 
-async fn a_preview_lists_exactly_the_access_that_the_move_changes(bench: Bench) {
-    let (stage, platform, north, south) = deep(bench).await;
-    let trust = stage.organisation(&platform, "Trust", &north).await;
-    let school = stage.organisation(&platform, "School", &trust).await;
-    let nora = stage.member("nora@example.com", &north, &["user", "admin"]).await;
-    let sam = stage.member("sam@example.com", &south, &["admin"]).await;
-    let tess = stage.member("tess@example.com", &trust, &["admin"]).await;
-    let away = stage.member("away@example.com", &south, &["admin"]).await;
-    suspend(&stage, &away).await;
+async fn a_preview_lists_exactly_the_access_that_the_move_changes(test_infra: TestInfra) {
+    let (fixture, platform, north, south) = deep(test_infra).await;
+    let trust = fixture.organisation(&platform, "Trust", &north).await;
+    let school = fixture.organisation(&platform, "School", &trust).await;
+    let nora = fixture.member("nora@example.com", &north, &["user", "admin"]).await;
+    let sam = fixture.member("sam@example.com", &south, &["admin"]).await;
+    let tess = fixture.member("tess@example.com", &trust, &["admin"]).await;
+    let away = fixture.member("away@example.com", &south, &["admin"]).await;
+    suspend(&fixture, &away).await;
     let planned = preview(&platform, &trust, &south).await.unwrap();
     let changes: Vec<_> =
         planned.changes.iter().map(|it| (&*it.email, it.roles.join(" "), it.gains)).collect();
@@ -60,49 +60,51 @@ async fn a_preview_lists_exactly_the_access_that_the_move_changes(bench: Bench) 
     let moved = move_organisation(&platform, &trust, &south, &planned.etag).await.unwrap();
     assert_eq!(moved.parent_id, south);
     assert_eq!(as_listed(get(&platform, &trust).await.unwrap()), moved);
-    stage.check_tree().await;
+    fixture.check_tree().await;
     for (who, allowed) in [(&nora, false), (&sam, true), (&tess, true), (&away, false)] {
-        assert_eq!(stage.allows(who, &school, "members.read").await, allowed, "{}", who.email);
+        assert_eq!(fixture.allows(who, &school, "members.read").await, allowed, "{}", who.email);
     }
-    assert!(stage.allows(&nora, &north, "members.read").await);
+    assert!(fixture.allows(&nora, &north, "members.read").await);
 }
 
-async fn suspend(stage: &Stage, who: &Account) {
+async fn suspend(fixture: &TestService, who: &Account) {
     use membership::{Column, Entity, State};
     Entity::update_many()
         .col_expr(Column::State, Expr::value(State::Suspended))
         .filter(Column::SubjectId.eq(who.id))
-        .exec(stage.service.database.write())
+        .exec(fixture.service.database.write())
         .await
         .unwrap();
 }
 
-async fn a_preview_hides_members_that_the_caller_may_not_read(bench: Bench) {
-    let (stage, platform, north, south) = deep(bench).await;
-    let left = stage.organisation(&platform, "Left", &north).await;
-    let right = stage.organisation(&platform, "Right", &south).await;
-    let trust = stage.organisation(&platform, "Trust", &left).await;
-    stage.member("nora@example.com", &north, &["admin"]).await;
-    let mover = stage.member("mover@example.com", &left, &["owner"]).await;
-    stage.grant(&mover, right.parse().unwrap(), &["owner"]).await;
+async fn a_preview_hides_members_that_the_caller_may_not_read(test_infra: TestInfra) {
+    let (fixture, platform, north, south) = deep(test_infra).await;
+    let left = fixture.organisation(&platform, "Left", &north).await;
+    let right = fixture.organisation(&platform, "Right", &south).await;
+    let trust = fixture.organisation(&platform, "Trust", &left).await;
+    fixture.member("nora@example.com", &north, &["admin"]).await;
+    let mover = fixture.member("mover@example.com", &left, &["owner"]).await;
+    fixture.grant(&mover, right.parse().unwrap(), &["owner"]).await;
     let planned = preview(&mover, &trust, &right).await.unwrap();
     let visible: Vec<_> =
         planned.changes.iter().map(|it| (&*it.organisation_id, it.gains)).collect();
     assert_eq!(visible, [(&*left, false), (&*right, true)]);
     move_organisation(&mover, &trust, &right, &planned.etag).await.unwrap();
-    stage.check_tree().await;
+    fixture.check_tree().await;
 }
 
-async fn a_move_needs_the_permission_at_both_parents_and_reveals_no_hidden_one(bench: Bench) {
-    let (stage, platform, north, south) = deep(bench).await;
-    let trust = stage.organisation(&platform, "Trust", &north).await;
+async fn a_move_needs_the_permission_at_both_parents_and_reveals_no_hidden_one(
+    test_infra: TestInfra,
+) {
+    let (fixture, platform, north, south) = deep(test_infra).await;
+    let trust = fixture.organisation(&platform, "Trust", &north).await;
     let etag = preview(&platform, &trust, &south).await.unwrap().etag;
     let nowhere = Uuid::from_u128(7).to_string();
-    let stranger = stage.person("eve@example.com");
-    let inside = stage.member("inside@example.com", &trust, &["owner"]).await;
-    let at_old = stage.member("old@example.com", &north, &["owner"]).await;
-    let sees_new = stage.member("new@example.com", &north, &["owner"]).await;
-    stage.grant(&sees_new, south.parse().unwrap(), &["admin"]).await;
+    let stranger = fixture.person("eve@example.com");
+    let inside = fixture.member("inside@example.com", &trust, &["owner"]).await;
+    let at_old = fixture.member("old@example.com", &north, &["owner"]).await;
+    let sees_new = fixture.member("new@example.com", &north, &["owner"]).await;
+    fixture.grant(&sees_new, south.parse().unwrap(), &["admin"]).await;
     for (who, to, refused) in [
         (&stranger, &*south, "ORGANISATION_NOT_FOUND"),
         (&inside, &south, "PERMISSION_MISSING"),
@@ -127,15 +129,15 @@ async fn a_move_needs_the_permission_at_both_parents_and_reveals_no_hidden_one(b
     assert_eq!(malformed, ["id", "new_parent_id"]);
 }
 
-async fn the_preview_and_the_move_refuse_impossible_moves(bench: Bench) {
-    let stage = Stage::of_depth(bench, 3).await;
-    let platform = stage.platform_owner().await;
-    let north = stage.organisation(&platform, "North", "").await;
-    let south = stage.organisation(&platform, "South", "").await;
-    let trust = stage.organisation(&platform, "Trust", &north).await;
-    let school = stage.organisation(&platform, "School", &trust).await;
-    let other = stage.organisation(&platform, "Other", &south).await;
-    let closed = stage.organisation(&platform, "Closed", &south).await;
+async fn the_preview_and_the_move_refuse_impossible_moves(test_infra: TestInfra) {
+    let fixture = TestService::of_depth(test_infra, 3).await;
+    let platform = fixture.platform_owner().await;
+    let north = fixture.organisation(&platform, "North", "").await;
+    let south = fixture.organisation(&platform, "South", "").await;
+    let trust = fixture.organisation(&platform, "Trust", &north).await;
+    let school = fixture.organisation(&platform, "School", &trust).await;
+    let other = fixture.organisation(&platform, "Other", &south).await;
+    let closed = fixture.organisation(&platform, "Closed", &south).await;
     archive(&platform, &closed).await.unwrap();
     for (id, to, refused) in [
         (&trust, &*trust, "MOVE_POINTLESS"),
@@ -150,17 +152,17 @@ async fn the_preview_and_the_move_refuse_impossible_moves(bench: Bench) {
         assert_eq!(reason(preview(&platform, id, to).await), refused, "{to}");
         assert_eq!(reason(move_organisation(&platform, id, to, "").await), refused, "{to}");
     }
-    stage.check_tree().await;
+    fixture.check_tree().await;
     // A move to the last allowed tier succeeds.
     let etag = preview(&platform, &school, &other).await.unwrap().etag;
     move_organisation(&platform, &school, &other, &etag).await.unwrap();
-    stage.check_tree().await;
+    fixture.check_tree().await;
 }
 
-async fn a_move_is_refused_if_the_tree_has_changed_since_the_preview(bench: Bench) {
-    let (stage, platform, north, south) = deep(bench).await;
-    let trust = stage.organisation(&platform, "Trust", &north).await;
-    let aside = stage.organisation(&platform, "Aside", &south).await;
+async fn a_move_is_refused_if_the_tree_has_changed_since_the_preview(test_infra: TestInfra) {
+    let (fixture, platform, north, south) = deep(test_infra).await;
+    let trust = fixture.organisation(&platform, "Trust", &north).await;
+    let aside = fixture.organisation(&platform, "Aside", &south).await;
     assert_eq!(reason(move_organisation(&platform, &trust, &south, "").await), "ETAG_MISMATCH");
     let before = preview(&platform, &trust, &south).await.unwrap().etag;
     let other_way = preview(&platform, &aside, &north).await.unwrap().etag;
@@ -169,7 +171,7 @@ async fn a_move_is_refused_if_the_tree_has_changed_since_the_preview(bench: Benc
         "ETAG_MISMATCH"
     );
     // One organisation joins the moved ones and another leaves, so their number stays the same.
-    let first = stage.organisation(&platform, "First", &trust).await;
+    let first = fixture.organisation(&platform, "First", &trust).await;
     assert_eq!(
         reason(move_organisation(&platform, &trust, &south, &before).await),
         "ETAG_MISMATCH"
@@ -185,24 +187,24 @@ async fn a_move_is_refused_if_the_tree_has_changed_since_the_preview(bench: Benc
     );
     // A new membership does not change the etag.
     let now = preview(&platform, &trust, &south).await.unwrap().etag;
-    stage.member("ada@example.com", &trust, &["admin"]).await;
+    fixture.member("ada@example.com", &trust, &["admin"]).await;
     move_organisation(&platform, &trust, &south, &now).await.unwrap();
-    stage.check_tree().await;
+    fixture.check_tree().await;
 }
 
-async fn an_organisation_that_uses_custom_roles_cannot_leave_their_root(bench: Bench) {
-    let (stage, platform, north, south) = deep(bench).await;
-    let trust = stage.organisation(&platform, "Trust", &north).await;
-    let school = stage.organisation(&platform, "School", &trust).await;
+async fn an_organisation_that_uses_custom_roles_cannot_leave_their_root(test_infra: TestInfra) {
+    let (fixture, platform, north, south) = deep(test_infra).await;
+    let trust = fixture.organisation(&platform, "Trust", &north).await;
+    let school = fixture.organisation(&platform, "School", &trust).await;
     let unused = create_role(&platform, &north, "unused", &[]).await;
     create_role(&platform, &north, "teacher", &["organisations.read"]).await;
     let refused = |answer: Result<PreviewOrganisationMoveResponse, _>| reason(answer);
 
     // A member has the role.
-    let ada = stage.member("ada@example.com", &school, &["teacher"]).await;
+    let ada = fixture.member("ada@example.com", &school, &["teacher"]).await;
     assert_eq!(refused(preview(&platform, &trust, &south).await), "ROLE_LEFT_BEHIND");
     let row = membership::Entity::delete_many().filter(membership::Column::SubjectId.eq(ada.id));
-    row.exec(stage.service.database.write()).await.unwrap();
+    row.exec(fixture.service.database.write()).await.unwrap();
     assert_eq!(refused(preview(&platform, &trust, &south).await), "OK");
     // An invitation offers the role.
     let request = CreateInvitationRequest {
@@ -246,62 +248,63 @@ async fn an_organisation_that_uses_custom_roles_cannot_leave_their_root(bench: B
     // A root that becomes a sub-organisation loses its custom roles.
     let etag = preview(&platform, &north, &south).await.unwrap().etag;
     move_organisation(&platform, &north, &south, &etag).await.unwrap();
-    stage.check_tree().await;
+    fixture.check_tree().await;
     let gone = platform.roles().get_role(GetRoleRequest { id: unused.id }).await;
     assert_eq!(reason(gone), "ROLE_NOT_FOUND");
 }
 
-async fn only_an_organisation_with_a_permanent_owner_becomes_a_root(bench: Bench) {
-    let (stage, platform, north, _) = deep(bench).await;
-    let trust = stage.organisation(&platform, "Trust", &north).await;
-    let ada = stage.member("ada@example.com", &trust, &["owner"]).await;
+async fn only_an_organisation_with_a_permanent_owner_becomes_a_root(test_infra: TestInfra) {
+    let (fixture, platform, north, _) = deep(test_infra).await;
+    let trust = fixture.organisation(&platform, "Trust", &north).await;
+    let ada = fixture.member("ada@example.com", &trust, &["owner"]).await;
     let ends = |at: Option<kernel::Time>| {
         use membership::{Column, Entity};
         Entity::update_many()
             .col_expr(Column::ExpiresAt, Expr::value(at))
             .filter(Column::SubjectId.eq(ada.id))
-            .exec(stage.service.database.write())
+            .exec(fixture.service.database.write())
     };
-    ends(Some(stage.now() + kernel::Duration::days(1))).await.unwrap();
+    ends(Some(fixture.now() + kernel::Duration::days(1))).await.unwrap();
     assert_eq!(reason(preview(&platform, &trust, "").await), "LAST_OWNER");
     assert_eq!(reason(move_organisation(&platform, &trust, "", "").await), "LAST_OWNER");
     ends(None).await.unwrap();
     let etag = preview(&platform, &trust, "").await.unwrap().etag;
     let moved = move_organisation(&platform, &trust, "", &etag).await.unwrap();
     assert_eq!(moved.parent_id, "");
-    stage.check_tree().await;
+    fixture.check_tree().await;
 }
 
-async fn a_move_ends_access_to_applications_that_are_no_longer_above(bench: Bench) {
-    let (stage, platform, north, south) = deep(bench).await;
-    let trust = stage.organisation(&platform, "Trust", &north).await;
-    let ada = stage.member("ada@example.com", &trust, &["user"]).await;
+async fn a_move_ends_access_to_applications_that_are_no_longer_above(test_infra: TestInfra) {
+    let (fixture, platform, north, south) = deep(test_infra).await;
+    let trust = fixture.organisation(&platform, "Trust", &north).await;
+    let ada = fixture.member("ada@example.com", &trust, &["user"]).await;
     let mut applications = Vec::new();
     for owner in [&north, &trust] {
-        let application = stage_application(&stage, owner).await;
+        let application = stage_application(&fixture, owner).await;
         let trust = trust.parse().unwrap();
-        let database = stage.service.database.write();
+        let database = fixture.service.database.write();
         let row = application_access::Model {
             subject_id: ada.id,
             organisation_id: trust,
             application_id: application,
             role_id: BuiltIn::User.id(),
-            created_at: stage.now(),
+            created_at: fixture.now(),
         };
         application_access::ActiveModel::from(row).insert(database).await.unwrap();
         applications.push(application);
     }
     let etag = preview(&platform, &trust, &south).await.unwrap().etag;
     move_organisation(&platform, &trust, &south, &etag).await.unwrap();
-    let left = application_access::Entity::find().all(stage.service.database.read()).await.unwrap();
+    let left =
+        application_access::Entity::find().all(fixture.service.database.read()).await.unwrap();
     let left: Vec<_> = left.into_iter().map(|row| row.application_id).collect();
     assert_eq!(left, applications[1..]);
 }
 
 /// Inserts an application without checking any rules.
-pub(crate) async fn stage_application(stage: &Stage, organisation: &str) -> Uuid {
+pub(crate) async fn stage_application(fixture: &TestService, organisation: &str) -> Uuid {
     let (id, role_id, now) =
-        (stage.service.clock.new_id(), stage.service.clock.new_id(), stage.now());
+        (fixture.service.clock.new_id(), fixture.service.clock.new_id(), fixture.now());
     let default = role::Model {
         id: role_id,
         owner_id: id,
@@ -321,7 +324,7 @@ pub(crate) async fn stage_application(stage: &Stage, organisation: &str) -> Uuid
         display_name: "Timetable".to_owned(),
         ..application_row(id, organisation.parse().unwrap(), role_id, now)
     };
-    let database = stage.service.database.write();
+    let database = fixture.service.database.write();
     let insert = role::Entity::insert(default.into_active_model());
     insert.exec_without_returning(database).await.unwrap();
     let insert = application::Entity::insert(application.into_active_model());

@@ -1,9 +1,9 @@
 use api::organisation::v1::*;
 use prost_types::FieldMask;
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::{as_listed, create_role, get};
-use crate::testing::{Account, Stage, reason, violations};
+use crate::testing::{Account, TestService, reason, violations};
 
 testkit::on_both_databases!(
     every_wrong_field_of_a_new_organisation_is_named_at_once,
@@ -52,9 +52,9 @@ async fn update(
     Ok(who.organisations().update_organisation(request).await?.into_inner().organisation.unwrap())
 }
 
-async fn every_wrong_field_of_a_new_organisation_is_named_at_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn every_wrong_field_of_a_new_organisation_is_named_at_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let mut wrong = policy(&["example.com", "no domain"], "nobody-knows-it");
     wrong.existing_account = 7;
     let named = violations(create(&owner, &root, "", wrong).await);
@@ -72,16 +72,18 @@ async fn every_wrong_field_of_a_new_organisation_is_named_at_once(bench: Bench) 
     let named = violations(create(&owner, &root, "Child", policy(&many, "")).await);
     assert_eq!(named, ["invitation_policy.allowed_domains"]);
     // The role `support` can be given only at the platform.
-    let platform = stage.platform_owner().await;
+    let platform = fixture.platform_owner().await;
     let named = violations(create(&platform, "", "Root", policy(&[], "support")).await);
     assert_eq!(named, ["invitation_policy.default_role"]);
 }
 
-async fn a_caller_who_may_not_read_the_parent_learns_nothing_about_its_roles(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn a_caller_who_may_not_read_the_parent_learns_nothing_about_its_roles(
+    test_infra: TestInfra,
+) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     create_role(&owner, &root, "team", &[]).await;
-    let stranger = stage.person("eve@example.com");
+    let stranger = fixture.person("eve@example.com");
     for role in ["team", "nobody-knows-it"] {
         let named = violations(create(&stranger, &root, "", policy(&[], role)).await);
         assert_eq!(named, ["display_name"], "{role}");
@@ -90,9 +92,9 @@ async fn a_caller_who_may_not_read_the_parent_learns_nothing_about_its_roles(ben
     }
 }
 
-async fn a_policy_is_stored_normalised_and_changed_field_by_field(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn a_policy_is_stored_normalised_and_changed_field_by_field(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     create_role(&owner, &root, "Team", &[]).await;
     let domains = ["EXAMPLE.com", "b\u{fc}cher.example", "example.com"];
     let child = create(&owner, &root, "Child", policy(&domains, "TEAM")).await.unwrap();
@@ -126,9 +128,9 @@ async fn a_policy_is_stored_normalised_and_changed_field_by_field(bench: Bench) 
     assert_eq!(as_listed(get(&owner, &cleared.id).await.unwrap()), cleared);
 }
 
-async fn the_effective_policy_is_what_invitations_follow(bench: Bench) {
-    let stage = Stage::of_depth(bench, 3).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn the_effective_policy_is_what_invitations_follow(test_infra: TestInfra) {
+    let fixture = TestService::of_depth(test_infra, 3).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     create_role(&owner, &root, "team", &[]).await;
     let effective =
         async |id: &str| get(&owner, id).await.unwrap().effective_invitation_policy.unwrap();
@@ -176,9 +178,9 @@ async fn the_effective_policy_is_what_invitations_follow(bench: Bench) {
     assert_eq!(reason(invite("ada@c.example").await), "DOMAIN_NOT_ALLOWED");
 }
 
-async fn a_renamed_organisation_is_found_only_by_its_new_name(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn a_renamed_organisation_is_found_only_by_its_new_name(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let renamed = Organisation {
         display_name: "Z\u{fc}rich Trust".to_owned(),
         ..get(&owner, &root).await.unwrap()
@@ -192,9 +194,9 @@ async fn a_renamed_organisation_is_found_only_by_its_new_name(bench: Bench) {
     }
 }
 
-async fn an_update_needs_a_valid_mask_and_the_current_etag(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn an_update_needs_a_valid_mask_and_the_current_etag(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let read = get(&owner, &root).await.unwrap();
     for paths in [&[][..], &["parent_id"], &["display_name", "archived"], &["*"]] {
         let named = violations(update(&owner, read.clone(), paths).await);
@@ -204,7 +206,7 @@ async fn an_update_needs_a_valid_mask_and_the_current_etag(bench: Bench) {
     assert_eq!(reason(update(&owner, read.clone(), &["display_name"]).await), "ETAG_MISMATCH");
     let blind = Organisation { etag: String::new(), ..read.clone() };
     update(&owner, blind, &["display_name"]).await.unwrap();
-    let user = stage.member("user@example.com", &root, &["user"]).await;
+    let user = fixture.member("user@example.com", &root, &["user"]).await;
     assert_eq!(reason(update(&user, read.clone(), &["display_name"]).await), "PERMISSION_MISSING");
     // A caller who can read the organisation gets the unknown role among the wrong fields.
     let wrong = Organisation {
@@ -216,12 +218,12 @@ async fn an_update_needs_a_valid_mask_and_the_current_etag(bench: Bench) {
     assert_eq!(named, ["organisation.display_name", "organisation.invitation_policy.default_role"]);
 }
 
-async fn the_tree_can_be_as_deep_as_the_setting_allows(bench: Bench) {
-    let stage = Stage::of_depth(bench, 8).await;
-    let (owner, root) = stage.root("Tier 1").await;
+async fn the_tree_can_be_as_deep_as_the_setting_allows(test_infra: TestInfra) {
+    let fixture = TestService::of_depth(test_infra, 8).await;
+    let (owner, root) = fixture.root("Tier 1").await;
     let mut lowest = root;
     for tier in 2..=8 {
-        lowest = stage.organisation(&owner, &format!("Tier {tier}"), &lowest).await;
+        lowest = fixture.organisation(&owner, &format!("Tier {tier}"), &lowest).await;
     }
     let request = CreateOrganisationRequest {
         display_name: "Tier 9".to_owned(),
@@ -231,5 +233,5 @@ async fn the_tree_can_be_as_deep_as_the_setting_allows(bench: Bench) {
     let refused = owner.organisations().create_organisation(request).await;
     assert_eq!(reason(refused), "DEPTH_EXCEEDED");
     // Rights at the root apply at the lowest tier.
-    assert!(stage.allows(&owner, &lowest, "owners.manage").await);
+    assert!(fixture.allows(&owner, &lowest, "owners.manage").await);
 }

@@ -1,10 +1,10 @@
 use api::organisation::v1::*;
 use prost::Message;
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic::{Response, Status};
 
 use super::{create_role, deep, get, list, names, stage_application};
-use crate::testing::{Account, Stage, reason};
+use crate::testing::{Account, TestService, reason};
 
 testkit::on_both_databases!(
     scenario_a_of_source_002,
@@ -34,18 +34,18 @@ async fn members(who: &Account, organisation: &str) -> Result<Vec<String>, Statu
 
 /// A user in the root organisation can invite new users to it or to any sub-organisation, and sees the users
 /// of all of them.
-async fn scenario_a_of_source_002(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&owner, "ABC Holdings - Child 1", &root).await;
-    let ada = stage.member("ada@example.com", &root, &["admin"]).await;
-    stage.member("carl@example.com", &child, &["user"]).await;
+async fn scenario_a_of_source_002(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "ABC Holdings - Child 1", &root).await;
+    let ada = fixture.member("ada@example.com", &root, &["admin"]).await;
+    fixture.member("carl@example.com", &child, &["user"]).await;
     for (organisation, email) in [(&root, "new@example.com"), (&child, "newer@example.com")] {
         let invitation = invite(&ada, organisation, email).await.unwrap();
-        let invitee = stage.person(email);
+        let invitee = fixture.person(email);
         let request = AcceptInvitationRequest { id: invitation.id, ..Default::default() };
         invitee.invitations().accept_invitation(request).await.unwrap();
-        assert!(stage.allows(&invitee, organisation, "organisations.read").await);
+        assert!(fixture.allows(&invitee, organisation, "organisations.read").await);
         assert!(members(&ada, organisation).await.unwrap().contains(&email.to_owned()));
     }
     assert!(members(&ada, &child).await.unwrap().contains(&"carl@example.com".to_owned()));
@@ -60,12 +60,12 @@ async fn scenario_a_of_source_002(bench: Bench) {
 
 /// A user in a sub-organisation is limited to it: they see neither users nor resources of the root, nor of
 /// other sub-organisations.
-async fn scenario_b_of_source_002(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&owner, "ABC Holdings - Child 1", &root).await;
-    let sibling = stage.organisation(&owner, "ABC Holdings - Child 2", &root).await;
-    let carl = stage.member("carl@example.com", &child, &["admin"]).await;
+async fn scenario_b_of_source_002(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "ABC Holdings - Child 1", &root).await;
+    let sibling = fixture.organisation(&owner, "ABC Holdings - Child 2", &root).await;
+    let carl = fixture.member("carl@example.com", &child, &["admin"]).await;
     invite(&carl, &child, "new@example.com").await.unwrap();
     // The list of members includes invited people.
     assert_eq!(members(&carl, &child).await.unwrap(), ["carl@example.com", "new@example.com"]);
@@ -125,15 +125,15 @@ async fn answers_about(who: &Account, own: &str, id: &str) -> Vec<String> {
     ]
 }
 
-async fn hidden_and_missing_things_get_the_same_answers(bench: Bench) {
-    let (stage, platform, root, other_root) = deep(bench).await;
-    let child = stage.organisation(&platform, "Child 1", &root).await;
-    let sibling = stage.organisation(&platform, "Child 2", &root).await;
-    let nephew = stage.organisation(&platform, "Child 2.1", &sibling).await;
+async fn hidden_and_missing_things_get_the_same_answers(test_infra: TestInfra) {
+    let (fixture, platform, root, other_root) = deep(test_infra).await;
+    let child = fixture.organisation(&platform, "Child 1", &root).await;
+    let sibling = fixture.organisation(&platform, "Child 2", &root).await;
+    let nephew = fixture.organisation(&platform, "Child 2.1", &sibling).await;
     let elsewhere = create_role(&platform, &other_root, "teacher", &[]).await.id;
-    let application = stage_application(&stage, &sibling).await.to_string();
+    let application = stage_application(&fixture, &sibling).await.to_string();
     let platform_node = "00000000-0000-0000-0000-000000000000".to_owned();
-    let closed = stage.organisation(&platform, "Closed", &sibling).await;
+    let closed = fixture.organisation(&platform, "Closed", &sibling).await;
     super::archive(&platform, &closed).await.unwrap();
     let of_application = platform
         .roles()
@@ -154,9 +154,9 @@ async fn hidden_and_missing_things_get_the_same_answers(bench: Bench) {
     for (email, role) in
         [("u@example.com", "user"), ("a@example.com", "admin"), ("o@example.com", "owner")]
     {
-        let member = stage.member(email, &child, &[role]).await;
+        let member = fixture.member(email, &child, &[role]).await;
         let nothing =
-            answers_about(&member, &child, &stage.service.clock.new_id().to_string()).await;
+            answers_about(&member, &child, &fixture.service.clock.new_id().to_string()).await;
         for id in hidden {
             assert_eq!(answers_about(&member, &child, id).await, nothing, "{role} {id}");
         }

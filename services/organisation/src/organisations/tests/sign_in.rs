@@ -4,12 +4,12 @@ use api::organisation::v1::{SignInFactor::*, *};
 use kernel::Strength;
 use prost_types::FieldMask;
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _};
-use testkit::Bench;
+use testkit::TestInfra;
 
 use crate::{
     entity::{audit_record, organisation},
     invitations::tests::policy,
-    testing::{Account, Stage, reason},
+    testing::{Account, TestService, reason},
 };
 
 testkit::on_both_databases!(
@@ -43,43 +43,43 @@ pub(crate) async fn set_factor(by: &Account, id: &str, factor: SignInFactor) -> 
     set_policy(by, id, SignInPolicy { sign_in_factor: factor.into(), ..Default::default() }).await
 }
 
-pub(crate) async fn factor_of(stage: &Stage, who: &Account) -> SignInFactor {
-    stage.sign_in_policy(who.id).await.sign_in_policy.unwrap().sign_in_factor()
+pub(crate) async fn factor_of(fixture: &TestService, who: &Account) -> SignInFactor {
+    fixture.sign_in_policy(who.id).await.sign_in_policy.unwrap().sign_in_factor()
 }
 
 /// Returns the owner of a root, a portal below it, and the portal's administrator.
-async fn portal(stage: &Stage) -> (Account, String, Account) {
-    let (owner, root) = stage.root("Service").await;
-    let portal = stage.organisation(&owner, "Portal", &root).await;
-    let admin = stage.member("admin@example.com", &portal, &["admin"]).await;
+async fn portal(fixture: &TestService) -> (Account, String, Account) {
+    let (owner, root) = fixture.root("Service").await;
+    let portal = fixture.organisation(&owner, "Portal", &root).await;
+    let admin = fixture.member("admin@example.com", &portal, &["admin"]).await;
     (owner, portal, admin)
 }
 
-async fn a_person_needs_the_strength_of_the_policy_to_change_it(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, portal, admin) = portal(&stage).await;
+async fn a_person_needs_the_strength_of_the_policy_to_change_it(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, portal, admin) = portal(&fixture).await;
     assert_eq!(set_factor(&admin, &portal, Strong).await, "OK");
-    for weak in [&admin, &owner, &stage.person_with(&admin.email, Strength::Code)] {
+    for weak in [&admin, &owner, &fixture.person_with(&admin.email, Strength::Code)] {
         assert_eq!(set_factor(weak, &portal, None).await, "SECOND_FACTOR_REQUIRED");
     }
     assert_eq!(set_factor(&admin, &portal, Strong).await, "OK", "nothing changes");
-    assert_eq!(set_factor(&stage.renew(&admin), &portal, Code).await, "OK");
+    assert_eq!(set_factor(&fixture.renew(&admin), &portal, Code).await, "OK");
 
     let records = audit_record::Entity::find()
         .filter(audit_record::Column::Action.eq("organisations.update"))
         .order_by_desc(audit_record::Column::Id);
-    let details = records.one(stage.service.database.read()).await.unwrap().unwrap().details;
+    let details = records.one(fixture.service.database.read()).await.unwrap().unwrap().details;
     assert!(details.ends_with("sign_in_factor_before=strong\nsign_in_factor=code"), "{details}");
 
-    let program = stage.account("program", "");
-    stage.grant(&program, portal.parse().unwrap(), &["admin"]).await;
+    let program = fixture.account("program", "");
+    fixture.grant(&program, portal.parse().unwrap(), &["admin"]).await;
     assert_eq!(set_factor(&program, &portal, None).await, "OK");
 }
 
-async fn a_value_from_above_is_loosened_only_from_above(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, portal, admin) = portal(&stage).await;
-    let [owner, admin] = [&owner, &admin].map(|who| stage.renew(who));
+async fn a_value_from_above_is_loosened_only_from_above(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, portal, admin) = portal(&fixture).await;
+    let [owner, admin] = [&owner, &admin].map(|who| fixture.renew(who));
     assert_eq!(set_factor(&owner, &portal, Code).await, "OK");
     // Saving the value again, or a stricter one, does not make it the administrator's own.
     for allowed in [Code, Strong, Code] {
@@ -99,40 +99,40 @@ async fn a_value_from_above_is_loosened_only_from_above(bench: Bench) {
     }
 }
 
-async fn a_value_of_an_earlier_release_stays_changeable(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (_, portal, admin) = portal(&stage).await;
-    policy(&stage, &portal, |row: &mut organisation::Model| {
+async fn a_value_of_an_earlier_release_stays_changeable(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_, portal, admin) = portal(&fixture).await;
+    policy(&fixture, &portal, |row: &mut organisation::Model| {
         row.sign_in_factor = 2;
         row.is_factor_exception = true;
     })
     .await;
-    assert_eq!(set_factor(&stage.renew(&admin), &portal, None).await, "OK");
+    assert_eq!(set_factor(&fixture.renew(&admin), &portal, None).await, "OK");
 }
 
-async fn an_archived_organisation_binds_only_those_who_can_restore_it(bench: Bench) {
-    let stage = Stage::of_depth(bench, 3).await;
-    let (owner, portal, admin) = portal(&stage).await;
-    let team = stage.organisation(&owner, "Team", &portal).await;
-    let ada = stage.member("ada@example.com", &team, &["user"]).await;
+async fn an_archived_organisation_binds_only_those_who_can_restore_it(test_infra: TestInfra) {
+    let fixture = TestService::of_depth(test_infra, 3).await;
+    let (owner, portal, admin) = portal(&fixture).await;
+    let team = fixture.organisation(&owner, "Team", &portal).await;
+    let ada = fixture.member("ada@example.com", &team, &["user"]).await;
     set_factor(&admin, &portal, Strong).await;
-    assert_eq!(stage.sign_in_policy(ada.id).await.factor_demanded_by, "Team");
+    assert_eq!(fixture.sign_in_policy(ada.id).await.factor_demanded_by, "Team");
 
     let request = ArchiveOrganisationRequest { id: portal.clone(), ..Default::default() };
     owner.organisations().archive_organisation(request).await.unwrap();
-    assert_eq!(factor_of(&stage, &ada).await, None);
-    assert_eq!(factor_of(&stage, &admin).await, Strong);
+    assert_eq!(factor_of(&fixture, &ada).await, None);
+    assert_eq!(factor_of(&fixture, &admin).await, Strong);
 
     let request = RestoreOrganisationRequest { id: portal, ..Default::default() };
     owner.organisations().restore_organisation(request).await.unwrap();
-    assert_eq!(factor_of(&stage, &ada).await, Strong);
+    assert_eq!(factor_of(&fixture, &ada).await, Strong);
 }
 
-async fn a_move_that_loosens_the_policy_needs_its_strength(bench: Bench) {
-    let stage = Stage::of_depth(bench, 3).await;
-    let (owner, root) = stage.root("Service").await;
-    let staff = stage.organisation(&owner, "Staff", &root).await;
-    let team = stage.organisation(&owner, "Team", &root).await;
+async fn a_move_that_loosens_the_policy_needs_its_strength(test_infra: TestInfra) {
+    let fixture = TestService::of_depth(test_infra, 3).await;
+    let (owner, root) = fixture.root("Service").await;
+    let staff = fixture.organisation(&owner, "Staff", &root).await;
+    let team = fixture.organisation(&owner, "Team", &root).await;
     set_factor(&owner, &staff, Strong).await;
     let move_to = async |by: &Account, parent: &str| {
         let etag = super::preview(by, &team, parent).await.unwrap().etag;
@@ -140,5 +140,5 @@ async fn a_move_that_loosens_the_policy_needs_its_strength(bench: Bench) {
     };
     assert_eq!(move_to(&owner, &staff).await, "OK");
     assert_eq!(move_to(&owner, &root).await, "SECOND_FACTOR_REQUIRED");
-    assert_eq!(move_to(&stage.renew(&owner), &root).await, "OK");
+    assert_eq!(move_to(&fixture.renew(&owner), &root).await, "OK");
 }

@@ -1,11 +1,11 @@
 use api::organisation::v1::*;
 use proptest::{prelude::*, strategy::ValueTree as _, test_runner::TestRunner};
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::{create, delete, update};
 use crate::{
     domain::permission::{Permission, Permissions},
-    testing::{Stage, reason},
+    testing::{TestService, reason},
 };
 
 testkit::on_both_databases!(t06_nobody_creates_or_changes_a_role_with_permissions_that_they_lack);
@@ -34,9 +34,11 @@ fn keys(set: Permissions) -> Vec<String> {
 /// An editor needs all permissions of every role that they create, change, delete or name as a replacement.
 ///
 /// The permissions of the editor and of the roles are random.
-async fn t06_nobody_creates_or_changes_a_role_with_permissions_that_they_lack(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn t06_nobody_creates_or_changes_a_role_with_permissions_that_they_lack(
+    test_infra: TestInfra,
+) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let mut runner = TestRunner::deterministic();
     let mut outcomes = [[0; 2]; 3];
     for round in 0..30 {
@@ -45,7 +47,7 @@ async fn t06_nobody_creates_or_changes_a_role_with_permissions_that_they_lack(be
         let texts: Vec<_> = texts.iter().map(String::as_str).collect();
         create(&owner, &root, &format!("editor-{round}"), &texts).await.unwrap();
         let email = format!("editor-{round}@example.com");
-        let editor = stage.member(&email, &root, &[&format!("editor-{round}")]).await;
+        let editor = fixture.member(&email, &root, &[&format!("editor-{round}")]).await;
 
         let request = |key: String, set| CreateRoleRequest {
             organisation_id: root.clone(),

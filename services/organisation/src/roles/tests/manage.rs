@@ -1,12 +1,12 @@
 use api::organisation::v1::*;
 use kernel::Duration;
 use prost_types::FieldMask;
-use testkit::Bench;
+use testkit::TestInfra;
 
 use super::{create, get, keys, update};
 use crate::{
     domain::role::BuiltIn,
-    testing::{Stage, reason, violations},
+    testing::{TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
@@ -23,10 +23,10 @@ testkit::on_both_databases!(
     an_application_has_permissions_of_its_own_words,
 );
 
-async fn the_roles_of_the_sources_can_be_created_and_used(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
+async fn the_roles_of_the_sources_can_be_created_and_used(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
     let inviting = ["organisations.read", "invitations.create"].as_slice();
     for (key, permissions) in [
         ("End-user", &["organisations.read"][..]),
@@ -39,7 +39,7 @@ async fn the_roles_of_the_sources_can_be_created_and_used(bench: Bench) {
             (&*made.key, &*made.display_name, made.permissions),
             (key, key, permissions.iter().map(|it| (*it).to_owned()).collect())
         );
-        let ada = stage.person(&format!("{}@example.com", key.to_lowercase()));
+        let ada = fixture.person(&format!("{}@example.com", key.to_lowercase()));
         // Role keys ignore case.
         invite(&owner, &child, &ada.email, &key.to_uppercase()).await.unwrap();
         let pending =
@@ -50,16 +50,16 @@ async fn the_roles_of_the_sources_can_be_created_and_used(bench: Bench) {
         let request = AcceptInvitationRequest { id: offer.id, ..Default::default() };
         ada.invitations().accept_invitation(request).await.unwrap();
         for permission in permissions {
-            assert!(stage.allows(&ada, &child, permission).await, "{key} {permission}");
+            assert!(fixture.allows(&ada, &child, permission).await, "{key} {permission}");
         }
-        assert!(!stage.allows(&ada, &child, "members.remove").await);
-        assert!(!stage.allows(&ada, &root, "organisations.read").await);
+        assert!(!fixture.allows(&ada, &child, "members.remove").await);
+        assert!(!fixture.allows(&ada, &root, "organisations.read").await);
     }
     assert_eq!(reason(create(&owner, &root, "Owner", &[]).await), "ROLE_EXISTS");
     let offer = invite(&owner, &child, "decider@example.com", "Approver").await.unwrap();
     assert_eq!(offer.roles, ["approver"]);
     // An inviter can offer only roles whose permissions they have.
-    let inviter = stage.person("inviteusers@example.com");
+    let inviter = fixture.person("inviteusers@example.com");
     let offer = invite(&inviter, &child, "next@example.com", "End-user").await.unwrap();
     assert_eq!(offer.roles, ["End-user"]);
     let refused = invite(&inviter, &child, "other@example.com", "team").await;
@@ -84,9 +84,9 @@ async fn invite(
     Ok(who.invitations().create_invitation(request).await?.into_inner().invitation.unwrap())
 }
 
-async fn invitations_memberships_and_requests_have_the_names_of_roles(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn invitations_memberships_and_requests_have_the_names_of_roles(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let request = CreateRoleRequest {
         organisation_id: root.clone(),
         key: "prufer".to_owned(),
@@ -95,7 +95,7 @@ async fn invitations_memberships_and_requests_have_the_names_of_roles(bench: Ben
         ..Default::default()
     };
     owner.roles().create_role(request).await.unwrap();
-    let ada = stage.person("ada@example.com");
+    let ada = fixture.person("ada@example.com");
     let offer = invite(&owner, &root, &ada.email, "prufer").await.unwrap();
     let request = ListOwnInvitationsRequest::default();
     let own = ada.invitations().list_own_invitations(request).await.unwrap().into_inner();
@@ -108,7 +108,7 @@ async fn invitations_memberships_and_requests_have_the_names_of_roles(bench: Ben
     let own = ada.memberships().list_subject_memberships(request).await.unwrap().into_inner();
     assert_eq!(own.memberships[0].role_display_names, ["Prüfer"]);
 
-    let bob = stage.member("bob@example.com", &root, &["user"]).await;
+    let bob = fixture.member("bob@example.com", &root, &["user"]).await;
     let request = CreateAccessRequestRequest {
         organisation_id: root,
         role: "prufer".to_owned(),
@@ -119,9 +119,9 @@ async fn invitations_memberships_and_requests_have_the_names_of_roles(bench: Ben
     assert_eq!(asked.access_request.unwrap().role_display_names, ["Prüfer"]);
 }
 
-async fn everybody_can_read_the_catalogue_and_the_built_in_roles(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    for who in [stage.person("ada@example.com"), stage.account("a-service", "")] {
+async fn everybody_can_read_the_catalogue_and_the_built_in_roles(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    for who in [fixture.person("ada@example.com"), fixture.account("a-service", "")] {
         let catalogue = who.roles().list_permissions(ListPermissionsRequest {}).await;
         let catalogue = catalogue.unwrap().into_inner().permissions;
         assert!(catalogue.iter().any(|it| it.key == "invitations.create"));
@@ -131,17 +131,17 @@ async fn everybody_can_read_the_catalogue_and_the_built_in_roles(bench: Bench) {
     }
 }
 
-async fn a_sub_organisation_can_give_only_the_roles_of_its_root(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let (other, other_root) = stage.root("XYZ").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
+async fn a_sub_organisation_can_give_only_the_roles_of_its_root(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let (other, other_root) = fixture.root("XYZ").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
     let ours = create(&owner, &root, "teacher", &[]).await.unwrap();
     let theirs = create(&other, &other_root, "janitor", &[]).await.unwrap();
     let expected = ["owner", "admin", "approver", "user", "teacher"];
     assert_eq!(keys(&owner, &child).await.unwrap(), expected);
     assert_eq!(keys(&owner, &root).await.unwrap(), expected);
-    let member = stage.member("user@example.com", &child, &["user"]).await;
+    let member = fixture.member("user@example.com", &child, &["user"]).await;
     assert_eq!(keys(&member, &child).await.unwrap(), expected);
     assert_eq!(reason(keys(&member, &root).await), "ORGANISATION_NOT_FOUND");
     // A caller who may not see the root does not get its identifier.
@@ -164,15 +164,15 @@ async fn a_sub_organisation_can_give_only_the_roles_of_its_root(bench: Bench) {
     assert_eq!(paged, expected);
 }
 
-async fn only_roles_that_the_caller_may_give_are_listed_as_grantable(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let admin = stage.member("admin@example.com", &root, &["admin"]).await;
-    let leaving = stage.member("leaving@example.com", &root, &["admin"]).await;
+async fn only_roles_that_the_caller_may_give_are_listed_as_grantable(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
+    let leaving = fixture.member("leaving@example.com", &root, &["admin"]).await;
     let membership = Membership {
         organisation_id: root.clone(),
         user_id: leaving.id.to_string(),
-        expires_at: Some(api::timestamp(stage.now() + Duration::days(30))),
+        expires_at: Some(api::timestamp(fixture.now() + Duration::days(30))),
         ..Default::default()
     };
     let request = UpdateMembershipRequest {
@@ -182,8 +182,8 @@ async fn only_roles_that_the_caller_may_give_are_listed_as_grantable(bench: Benc
     };
     owner.memberships().update_membership(request).await.unwrap();
     let expected = ["owner", "admin", "approver", "user"];
-    let in_a_month = Some(api::timestamp(stage.now() + Duration::days(30)));
-    let later = Some(api::timestamp(stage.now() + Duration::days(31)));
+    let in_a_month = Some(api::timestamp(fixture.now() + Duration::days(30)));
+    let later = Some(api::timestamp(fixture.now() + Duration::days(31)));
     for (who, grantable_until, given) in [
         (&owner, None, &expected[..]),
         (&admin, None, &expected[1..]),
@@ -203,16 +203,16 @@ async fn only_roles_that_the_caller_may_give_are_listed_as_grantable(bench: Benc
     }
 }
 
-async fn only_managers_of_a_root_create_and_change_its_roles(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
+async fn only_managers_of_a_root_create_and_change_its_roles(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
     let named = violations(create(&owner, &child, "teacher", &[]).await);
     assert_eq!(named, ["organisation_id"]);
     let role = create(&owner, &root, "teacher", &[]).await.unwrap();
-    let of_child = stage.member("child@example.com", &child, &["owner"]).await;
-    let user = stage.member("user@example.com", &root, &["user"]).await;
-    let stranger = stage.person("eve@example.com");
+    let of_child = fixture.member("child@example.com", &child, &["owner"]).await;
+    let user = fixture.member("user@example.com", &root, &["user"]).await;
+    let stranger = fixture.person("eve@example.com");
     for (who, hidden, refused) in [
         (&of_child, "ORGANISATION_NOT_FOUND", "PERMISSION_MISSING"),
         (&user, "PERMISSION_MISSING", "PERMISSION_MISSING"),
@@ -224,10 +224,10 @@ async fn only_managers_of_a_root_create_and_change_its_roles(bench: Bench) {
     }
 }
 
-async fn a_new_role_names_all_wrong_fields_at_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
+async fn a_new_role_names_all_wrong_fields_at_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
     let wrong = CreateRoleRequest {
         organisation_id: child.clone(),
         key: "1st".to_owned(),
@@ -240,7 +240,7 @@ async fn a_new_role_names_all_wrong_fields_at_once(bench: Bench) {
     let expected = ["key", "display_name", "permissions[1]", "organisation_id", "request_id"];
     assert_eq!(named, expected);
     // A stranger does not learn if an organisation is a root.
-    let stranger = stage.person("eve@example.com");
+    let stranger = fixture.person("eve@example.com");
     let named = violations(stranger.roles().create_role(wrong.clone()).await);
     assert_eq!(named, ["key", "display_name", "permissions[1]", "request_id"]);
     for application_id in ["", &root] {
@@ -256,10 +256,10 @@ async fn a_new_role_names_all_wrong_fields_at_once(bench: Bench) {
     }
 }
 
-async fn role_keys_are_unique_ignoring_case(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let (other, other_root) = stage.root("XYZ").await;
+async fn role_keys_are_unique_ignoring_case(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let (other, other_root) = fixture.root("XYZ").await;
     create(&owner, &root, "Teacher", &[]).await.unwrap();
     for taken in ["teacher", "TEACHER", "Owner", "admin", "SUPPORT"] {
         assert_eq!(reason(create(&owner, &root, taken, &[]).await), "ROLE_EXISTS", "{taken}");
@@ -267,11 +267,11 @@ async fn role_keys_are_unique_ignoring_case(bench: Bench) {
     create(&other, &other_root, "teacher", &[]).await.unwrap();
 }
 
-async fn an_update_changes_only_named_fields_and_holders_get_it_at_once(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
+async fn an_update_changes_only_named_fields_and_holders_get_it_at_once(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
     let role = create(&owner, &root, "teacher", &["organisations.read"]).await.unwrap();
-    let ada = stage.member("ada@example.com", &root, &["teacher"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["teacher"]).await;
     let wanted = Role {
         display_name: "Teachers".to_owned(),
         permissions: vec!["members.read".to_owned(), "organisations.read".to_owned()],
@@ -281,14 +281,14 @@ async fn an_update_changes_only_named_fields_and_holders_get_it_at_once(bench: B
     let changed = update(&owner, wanted.clone(), &["permissions"]).await.unwrap();
     assert_eq!(changed.permissions, ["organisations.read", "members.read"]);
     assert_eq!((&*changed.display_name, changed.invitable), ("teacher", false));
-    assert!(stage.allows(&ada, &root, "members.read").await);
+    assert!(fixture.allows(&ada, &root, "members.read").await);
     assert_eq!(reason(update(&owner, wanted.clone(), &["invitable"]).await), "ETAG_MISMATCH");
     let fresh = Role { etag: changed.etag, ..wanted };
     let changed = update(&owner, fresh.clone(), &["invitable", "display_name"]).await.unwrap();
     assert_eq!((&*changed.display_name, changed.invitable), ("Teachers", true));
     let none = Role { permissions: Vec::new(), etag: String::new(), ..fresh };
     update(&owner, none.clone(), &["permissions"]).await.unwrap();
-    assert!(!stage.allows(&ada, &root, "organisations.read").await);
+    assert!(!fixture.allows(&ada, &root, "organisations.read").await);
 
     for paths in [&[][..], &["key"], &["permissions", "built_in"]] {
         assert_eq!(violations(update(&owner, none.clone(), paths).await), ["update_mask"]);
@@ -298,19 +298,19 @@ async fn an_update_changes_only_named_fields_and_holders_get_it_at_once(bench: B
     assert_eq!(reason(super::delete(&owner, &built_in.id, "").await), "ROLE_BUILT_IN");
 }
 
-async fn only_managers_of_an_application_create_its_roles(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let child = stage.organisation(&owner, "Child 1", &root).await;
-    let application = crate::organisations::tests::stage_application(&stage, &root).await;
+async fn only_managers_of_an_application_create_its_roles(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let child = fixture.organisation(&owner, "Child 1", &root).await;
+    let application = crate::organisations::tests::stage_application(&fixture, &root).await;
     let request = CreateRoleRequest {
         application_id: application.to_string(),
         // An application can use the keys of built-in roles.
         key: "admin".to_owned(),
         ..Default::default()
     };
-    let member = stage.member("user@example.com", &child, &["user"]).await;
-    let stranger = stage.person("eve@example.com");
+    let member = fixture.member("user@example.com", &child, &["user"]).await;
+    let stranger = fixture.person("eve@example.com");
     for (who, why) in [(&member, "PERMISSION_MISSING"), (&stranger, "APPLICATION_NOT_FOUND")] {
         let refused = who.roles().create_role(request.clone()).await;
         assert_eq!(reason(refused), why);
@@ -324,14 +324,14 @@ async fn only_managers_of_an_application_create_its_roles(bench: Bench) {
     assert_eq!(reason(stranger.roles().list_roles(list).await), "APPLICATION_NOT_FOUND");
 }
 
-async fn an_application_has_permissions_of_its_own_words(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC Holdings").await;
-    let application = crate::organisations::tests::stage_application(&stage, &root).await;
+async fn an_application_has_permissions_of_its_own_words(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let application = crate::organisations::tests::stage_application(&fixture, &root).await;
     // The manager lacks the permission of Usher with this name, but the application means something else.
     let manager = ["organisations.read", "applications.manage"];
     create(&owner, &root, "manager", &manager).await.unwrap();
-    let manager = stage.member("manager@example.com", &root, &["manager"]).await;
+    let manager = fixture.member("manager@example.com", &root, &["manager"]).await;
     let texts = |keys: &[&str]| keys.iter().map(|key| (*key).to_owned()).collect::<Vec<_>>();
     let request = CreateRoleRequest {
         application_id: application.to_string(),
@@ -354,8 +354,8 @@ async fn an_application_has_permissions_of_its_own_words(bench: Bench) {
     assert_eq!(changed.permissions, ["people.update"]);
 
     // A service account could give an invitable role to anybody.
-    let program = stage.account("deployment", "");
-    stage.grant(&program, root.parse().unwrap(), &["admin"]).await;
+    let program = fixture.account("deployment", "");
+    fixture.grant(&program, root.parse().unwrap(), &["admin"]).await;
     let more = Role { permissions: texts(&["people.update", "people.remove"]), ..changed.clone() };
     let refused = update(&program, more, &["permissions"]).await;
     assert_eq!(reason(refused), "ROLE_NOT_INVITABLE");

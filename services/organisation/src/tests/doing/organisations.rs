@@ -31,7 +31,7 @@ impl Life {
         let request = ArchiveOrganisationRequest { id: self.id(node), ..Default::default() };
         let answer = self.who(by).organisations().archive_organisation(request).await;
         let done = self.agree(format!("{by} archives {node}"), expected, answer)?;
-        self.stage.check_tree().await;
+        self.fixture.check_tree().await;
         Ok(done.map(|_| self.model.archive(node)).is_some())
     }
 
@@ -56,7 +56,7 @@ impl Life {
         let expected = self.model.can_move(by, node, to);
         let answer = self.preview_and_move(by, node, to).await;
         let done = self.agree(format!("{by} moves {node} below {to:?}"), expected, answer)?;
-        self.stage.check_tree().await;
+        self.fixture.check_tree().await;
         Ok(done.map(|_| self.model.move_node(node, to)).is_some())
     }
 

@@ -3,14 +3,14 @@
 use kernel::{EmailAddress, Uuid};
 use sea_orm::{ColumnTrait as _, ConnectionTrait as _, EntityTrait as _, QueryFilter as _};
 use service::{Caller, CallerKind, recipient_key};
-use testkit::Bench;
+use testkit::TestInfra;
 use tonic::{Request, Status};
 
 use super::super::*;
 use crate::{
     entity::audit_record,
     invitations::tests::{get, policy, refuse_accounts, request_for, revoke},
-    testing::{Account, Stage, reason},
+    testing::{Account, TestService, reason},
 };
 
 testkit::on_both_databases!(
@@ -20,10 +20,10 @@ testkit::on_both_databases!(
     a_batch_does_not_exceed_a_limit,
 );
 
-fn caller(stage: &Stage, who: &Account) -> Caller {
+fn caller(fixture: &TestService, who: &Account) -> Caller {
     let email = EmailAddress::parse(&who.email).unwrap();
     let kind = CallerKind::Person { email, display_name: format!("Dr {}", who.email) };
-    Caller::absent(who.id, kind, stage.now())
+    Caller::absent(who.id, kind, fixture.now())
 }
 
 /// Returns a call that invites a person. The key 0 stands for none.
@@ -47,14 +47,14 @@ fn describe(outcome: Option<Outcome>) -> String {
     }
 }
 
-async fn each_call_has_its_own_rights_outcome_and_record(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    let strict = stage.organisation(&owner, "Strict", &root).await;
-    policy(&stage, &strict, refuse_accounts).await;
-    let admin = stage.member("grace@example.com", &child, &["admin"]).await;
-    let [by_owner, by_admin] = [&owner, &admin].map(|who| caller(&stage, who));
+async fn each_call_has_its_own_rights_outcome_and_record(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    let strict = fixture.organisation(&owner, "Strict", &root).await;
+    policy(&fixture, &strict, refuse_accounts).await;
+    let admin = fixture.member("grace@example.com", &child, &["admin"]).await;
+    let [by_owner, by_admin] = [&owner, &admin].map(|who| caller(&fixture, who));
     let all = vec![
         creation(&by_owner, &root, "ada", 1),
         creation(&by_admin, &root, "bob", 0),
@@ -63,18 +63,19 @@ async fn each_call_has_its_own_rights_outcome_and_record(bench: Bench) {
         creation(&by_owner, &strict, "zoe", 0),
         creation(&by_owner, &root, "no name", 0),
     ];
-    let outcomes = Creation::together(all, &stage.service).await.unwrap();
+    let outcomes = Creation::run_batch(all, &fixture.service).await.unwrap();
     for (index, inviter) in [(0, &owner), (2, &admin)] {
         let answer = outcomes[index].as_ref().unwrap().as_ref().unwrap();
         let id = &answer.invitation.as_ref().unwrap().id;
         assert_eq!(get(&owner, id).await.inviter_id, inviter.id.to_string());
         let records = audit_record::Entity::find()
             .filter(audit_record::Column::TargetId.eq(id.parse::<Uuid>().unwrap()));
-        let records = records.all(stage.service.database.read()).await.unwrap();
+        let records = records.all(fixture.service.database.read()).await.unwrap();
         let records: Vec<_> = records.iter().map(|it| (&*it.action, it.actor_id)).collect();
         assert_eq!(records, [("invitations.create", Some(inviter.id))]);
-        let known =
-            crate::entity::person::of(stage.service.database.read(), &[inviter.id]).await.unwrap();
+        let known = crate::entity::person::of(fixture.service.database.read(), &[inviter.id])
+            .await
+            .unwrap();
         assert_eq!(known[&inviter.id].display_name, format!("Dr {}", inviter.email));
     }
     let expected = [
@@ -86,14 +87,14 @@ async fn each_call_has_its_own_rights_outcome_and_record(bench: Bench) {
         "InvalidArgument",
     ];
     assert_eq!(outcomes.into_iter().map(describe).collect::<Vec<_>>(), expected);
-    assert_eq!(stage.service.database.published()["organisation.invitation.created.v1"], 2);
+    assert_eq!(fixture.service.database.published()["organisation.invitation.created.v1"], 2);
 }
 
-async fn an_application_does_not_share_the_rights_of_its_person(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    let person = caller(&stage, &owner);
+async fn an_application_does_not_share_the_rights_of_its_person(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    let person = caller(&fixture, &owner);
     let mut application = person.clone();
     application.acts_only_in = child.parse().ok();
     let all = vec![
@@ -101,65 +102,65 @@ async fn an_application_does_not_share_the_rights_of_its_person(bench: Bench) {
         creation(&application, &root, "eve", 0),
         creation(&person, &root, "bob", 0),
     ];
-    let outcomes = Creation::together(all, &stage.service).await.unwrap();
+    let outcomes = Creation::run_batch(all, &fixture.service).await.unwrap();
     let outcomes: Vec<_> = outcomes.into_iter().map(describe).collect();
     assert_eq!(outcomes, ["ada@example.com", "ORGANISATION_NOT_FOUND", "bob@example.com"]);
 }
 
-async fn a_repetition_gets_its_first_answer_and_invites_nobody(bench: Bench) {
-    let stage = Stage::set(bench).await;
-    let service = &stage.service;
-    let (owner, root) = stage.root("ABC").await;
-    let by_owner = caller(&stage, &owner);
+async fn a_repetition_gets_its_first_answer_and_invites_nobody(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let service = &fixture.service;
+    let (owner, root) = fixture.root("ABC").await;
+    let by_owner = caller(&fixture, &owner);
     let ada = || creation(&by_owner, &root, "ada", 1);
-    let mut outcomes = Creation::together(vec![ada(), ada()], service).await.unwrap();
+    let mut outcomes = Creation::run_batch(vec![ada(), ada()], service).await.unwrap();
     assert!(outcomes[1].is_none());
     let first = outcomes.remove(0).unwrap().unwrap();
     let is_repeated =
         |outcome| matches!(outcome, Err(Error::Repeated(it)) if it == first.encode_to_vec());
-    assert!(is_repeated(ada().alone(service).await));
+    assert!(is_repeated(ada().run_one(service).await));
 
     // Now nothing but its key keeps the repetition from inviting her again.
     revoke(&owner, &first.invitation.as_ref().unwrap().id).await.unwrap();
     let eve = creation(&by_owner, &root, "eve", 2);
-    assert!(Creation::together(vec![ada(), eve.clone()], service).await.is_err());
-    assert!(is_repeated(ada().alone(service).await));
-    assert_eq!(describe(Some(eve.alone(service).await)), "eve@example.com");
+    assert!(Creation::run_batch(vec![ada(), eve.clone()], service).await.is_err());
+    assert!(is_repeated(ada().run_one(service).await));
+    assert_eq!(describe(Some(eve.run_one(service).await)), "eve@example.com");
     assert_eq!(service.cache.value(&recipient_key("eve@example.com")).await.unwrap(), 1);
 }
 
-async fn a_batch_does_not_exceed_a_limit(mut bench: Bench) {
-    Arc::make_mut(&mut bench.infra.settings).invitations_per_inviter_hour = 2;
-    let stage = Stage::set(bench).await;
-    let (owner, root) = stage.root("ABC").await;
-    let by_owner = caller(&stage, &owner);
+async fn a_batch_does_not_exceed_a_limit(mut test_infra: TestInfra) {
+    Arc::make_mut(&mut test_infra.infra.settings).invitations_per_inviter_hour = 2;
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let by_owner = caller(&fixture, &owner);
     let all = ["ada", "bob", "eve"].map(|name| creation(&by_owner, &root, name, 0));
-    let outcomes = Creation::together(all.to_vec(), &stage.service).await.unwrap();
+    let outcomes = Creation::run_batch(all.to_vec(), &fixture.service).await.unwrap();
     let mut left_out = all.into_iter().zip(outcomes).filter(|(_, outcome)| outcome.is_none());
     let (third, _) = left_out.next().unwrap();
     assert!(left_out.next().is_none());
-    assert_eq!(describe(Some(third.alone(&stage.service).await)), "TOO_MANY_INVITATIONS");
+    assert_eq!(describe(Some(third.run_one(&fixture.service).await)), "TOO_MANY_INVITATIONS");
 }
 
 /// SQLite has no locks on rows.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_lock_does_not_hold_up_a_batch() {
-    let stage = Stage::set(Bench::postgres().await).await;
-    let (owner, root) = stage.root("ABC").await;
-    let child = stage.organisation(&owner, "Child", &root).await;
-    let by_owner = caller(&stage, &owner);
-    let tx = stage.service.database.begin().await.unwrap();
+    let fixture = TestService::set(TestInfra::postgres().await).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let child = fixture.organisation(&owner, "Child", &root).await;
+    let by_owner = caller(&fixture, &owner);
+    let tx = fixture.service.database.begin().await.unwrap();
     let lock = format!("SELECT 1 FROM organisations WHERE id = '{child}' FOR UPDATE");
     tx.execute_unprepared(&lock).await.unwrap();
     let ada = creation(&by_owner, &root, "ada", 0);
     let all = vec![ada.clone(), creation(&by_owner, &child, "eve", 0)];
-    let error = Creation::together(all, &stage.service).await.unwrap_err();
+    let error = Creation::run_batch(all, &fixture.service).await.unwrap_err();
     assert!(error.to_string().contains("lock timeout"), "{error}");
-    assert_eq!(describe(Some(ada.alone(&stage.service).await)), "ada@example.com");
+    assert_eq!(describe(Some(ada.run_one(&fixture.service).await)), "ada@example.com");
 
     // A refusal does not wait for the lock of the only other call.
     let all = vec![creation(&by_owner, &root, "no name", 0), creation(&by_owner, &child, "eve", 0)];
-    let outcomes = Creation::together(all, &stage.service).await.unwrap();
+    let outcomes = Creation::run_batch(all, &fixture.service).await.unwrap();
     let outcomes: Vec<_> = outcomes.into_iter().map(describe).collect();
     assert_eq!(outcomes, ["InvalidArgument", "alone"]);
 }

@@ -12,7 +12,7 @@ use api::{
 };
 use service::Module;
 use sheet::Content;
-use testkit::{Bench, Served};
+use testkit::{Served, TestInfra};
 use tokio_stream::StreamExt as _;
 use tonic::{Request, Response, Status, Streaming, codegen::BoxStream, service::Routes};
 
@@ -112,7 +112,7 @@ impl Double {
 }
 
 /// Starts the identity service and the organisation service.
-async fn served(bench: &Bench, double: &Double) -> [Served; 2] {
+async fn served(test_infra: &TestInfra, double: &Double) -> [Served; 2] {
     let sessions = Routes::new(SessionServiceServer::new(double.clone()));
     let public = &[
         "/usher.identity.v1.SessionService/CreateSession",
@@ -121,33 +121,33 @@ async fn served(bench: &Bench, double: &Double) -> [Served; 2] {
     let identity = Module { grpc: Some(sessions), public, ..Module::new("identity") };
     let invitations = Routes::new(InvitationServiceServer::new(double.clone()));
     let organisation = Module { grpc: Some(invitations), ..Module::new("organisation") };
-    [bench.serve(identity).await, bench.serve(organisation).await]
+    [test_infra.serve(identity).await, test_infra.serve(organisation).await]
 }
 
 /// Imports a text with a token. Returns the output, the outcome and the file of results.
 async fn import(
-    bench: &Bench,
+    test_infra: &TestInfra,
     double: &Double,
     text: &str,
     output: Output,
     dry_run: bool,
 ) -> (String, Result<(), String>, String) {
-    let token = Credentials::Token(bench.service_token("").into());
-    import_as(token, bench, double, text, output, dry_run).await
+    let token = Credentials::Token(test_infra.service_token("").into());
+    import_as(token, test_infra, double, text, output, dry_run).await
 }
 
 /// Imports a text with these credentials. Returns the output, the outcome and the file of results.
 async fn import_as(
     credentials: Credentials,
-    bench: &Bench,
+    test_infra: &TestInfra,
     double: &Double,
     text: &str,
     output: Output,
     dry_run: bool,
 ) -> (String, Result<(), String>, String) {
-    let [identity, organisation] = served(bench, double).await;
-    let file = bench.folder().join("people.csv");
-    let results = bench.folder().join("results.csv");
+    let [identity, organisation] = served(test_infra, double).await;
+    let file = test_infra.folder().join("people.csv");
+    let results = test_infra.folder().join("results.csv");
     std::fs::write(&file, text).unwrap();
     let urls = [&*identity.url, &organisation.url, &organisation.url];
     let mut session = Session::new(urls, credentials, &Default::default()).unwrap();
@@ -170,10 +170,11 @@ async fn import_as(
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn each_row_is_printed_with_its_line_and_a_refused_row_is_an_error() {
-    let bench = Bench::sqlite().await;
+    let test_infra = TestInfra::sqlite().await;
     let double = Double::default();
     let text = "email,role\nada@example.com,user teacher\n\nagain@example.com,\nrefused@example.com,user\n";
-    let (printed, outcome, results) = import(&bench, &double, text, Output::Table, false).await;
+    let (printed, outcome, results) =
+        import(&test_infra, &double, text, Output::Table, false).await;
     assert_eq!(outcome, Err("rows refused: 1 of 3".to_owned()));
     let expected = "line 2      created  ada@example.com\n\
                     line 4      exists   again@example.com\n\
@@ -197,10 +198,11 @@ async fn each_row_is_printed_with_its_line_and_a_refused_row_is_an_error() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_person_invited_with_other_roles_is_an_error() {
-    let bench = Bench::sqlite().await;
+    let test_infra = TestInfra::sqlite().await;
     let double = Double::default();
     let text = "email\nada@example.com\nother@example.com\n";
-    let (printed, outcome, results) = import(&bench, &double, text, Output::Table, false).await;
+    let (printed, outcome, results) =
+        import(&test_infra, &double, text, Output::Table, false).await;
     let expected = "people already invited to something else: 1 of 2. To change the offer, revoke these \
                     invitations and import the file again";
     assert_eq!(outcome, Err(expected.to_owned()));
@@ -218,10 +220,10 @@ async fn a_person_invited_with_other_roles_is_an_error() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_dry_run_prints_what_would_happen() {
-    let bench = Bench::sqlite().await;
+    let test_infra = TestInfra::sqlite().await;
     let double = Double::default();
     let text = "email\nada@example.com\nagain@example.com\nrefused@example.com\n";
-    let (printed, _, _) = import(&bench, &double, text, Output::Table, true).await;
+    let (printed, _, _) = import(&test_infra, &double, text, Output::Table, true).await;
     let expected = "line 2      would be created  ada@example.com\n\
                     line 3      exists            again@example.com\n\
                     line 4      would be refused  refused@example.com  DOMAIN_NOT_ALLOWED\n\
@@ -232,11 +234,11 @@ async fn a_dry_run_prints_what_would_happen() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_file_with_more_rows_than_one_call_takes_needs_several_calls() {
-    let bench = Bench::sqlite().await;
+    let test_infra = TestInfra::sqlite().await;
     let double = Double::default();
     let rows: String = (0..20_001).map(|n| format!("person-{n}@example.com\n")).collect();
     let text = format!("email\n{rows}");
-    let (_, outcome, results) = import(&bench, &double, &text, Output::Table, false).await;
+    let (_, outcome, results) = import(&test_infra, &double, &text, Output::Table, false).await;
     assert_eq!(outcome, Ok(()));
     assert_eq!(*double.calls.lock().unwrap(), [10_000, 10_000, 1]);
     let last = results.lines().last().unwrap();
@@ -245,12 +247,12 @@ async fn a_file_with_more_rows_than_one_call_takes_needs_several_calls() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_expired_token_is_replaced_and_no_row_is_printed_twice() {
-    let bench = Bench::sqlite().await;
-    let double = Double { token: bench.service_token(""), ..Double::default() };
+    let test_infra = TestInfra::sqlite().await;
+    let double = Double { token: test_infra.service_token(""), ..Double::default() };
     let text = "email\nada@example.com\nlate@example.com\neve@example.com\n";
     let person = Credentials::Person { email: "me@example.com".into(), password: "p".into() };
     let (printed, outcome, _) =
-        import_as(person, &bench, &double, text, Output::Table, false).await;
+        import_as(person, &test_infra, &double, text, Output::Table, false).await;
     assert_eq!(outcome, Ok(()));
     let expected = "line 2      created  ada@example.com\n\
                     line 3      created  late@example.com\n\
@@ -261,18 +263,18 @@ async fn an_expired_token_is_replaced_and_no_row_is_printed_twice() {
 
     // A token from USHER_TOKEN cannot be replaced.
     double.calls.lock().unwrap().clear();
-    let (_, outcome, _) = import(&bench, &double, text, Output::Table, false).await;
+    let (_, outcome, _) = import(&test_infra, &double, text, Output::Table, false).await;
     let why = outcome.unwrap_err();
     assert!(why.starts_with("1 of 3 rows were answered; you can run the import again"), "{why}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn ten_thousand_rows_fit_in_one_call_and_each_has_a_line_of_json() {
-    let bench = Bench::sqlite().await;
+    let test_infra = TestInfra::sqlite().await;
     let double = Double::default();
     let rows: String = (0..10_000).map(|n| format!("person-{n}@example.com\n")).collect();
     let text = format!("email\n{rows}");
-    let (printed, outcome, _) = import(&bench, &double, &text, Output::Json, true).await;
+    let (printed, outcome, _) = import(&test_infra, &double, &text, Output::Json, true).await;
     assert_eq!(outcome, Ok(()));
     let lines: Vec<serde_json::Value> =
         printed.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
@@ -293,10 +295,10 @@ async fn ten_thousand_rows_fit_in_one_call_and_each_has_a_line_of_json() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_next_call_continues_after_a_slow_one() {
-    let bench = Bench::sqlite().await;
+    let test_infra = TestInfra::sqlite().await;
     let double = Double::default();
     let text = "email\nada@example.com\nslow@example.com\neve@example.com\n";
-    let (printed, outcome, _) = import(&bench, &double, text, Output::Table, false).await;
+    let (printed, outcome, _) = import(&test_infra, &double, text, Output::Table, false).await;
     assert_eq!(outcome, Ok(()));
     let expected = "line 2      created  ada@example.com\n\
                     line 3      created  slow@example.com\n\
@@ -306,10 +308,11 @@ async fn the_next_call_continues_after_a_slow_one() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_interrupted_import_prints_how_many_rows_were_answered() {
-    let bench = Bench::sqlite().await;
+    let test_infra = TestInfra::sqlite().await;
     let double = Double::default();
     let text = "email\nada@example.com\nbroken@example.com\neve@example.com\n";
-    let (printed, outcome, results) = import(&bench, &double, text, Output::Table, false).await;
+    let (printed, outcome, results) =
+        import(&test_infra, &double, text, Output::Table, false).await;
     let why = outcome.unwrap_err();
     assert!(why.starts_with("1 of 3 rows were answered; you can run the import again"), "{why}");
     assert!(printed.contains("line 2"), "{printed}");
@@ -318,11 +321,11 @@ async fn an_interrupted_import_prints_how_many_rows_were_answered() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn wrong_rows_are_reported_once_in_their_place_and_the_others_are_invited() {
-    let bench = Bench::sqlite().await;
+    let test_infra = TestInfra::sqlite().await;
     let text =
         "email,name\n=1+1,Al\nada@example.com,Ada\nada@example.com,Bo\nslow@example.com\n,Cy";
     let (_, outcome, results) =
-        import(&bench, &Double::default(), text, Output::Table, false).await;
+        import(&test_infra, &Double::default(), text, Output::Table, false).await;
     assert_eq!(outcome, Err("rows refused: 3 of 5".to_owned()));
     let expected = "line,email,outcome,invitation_id,reason,message\n\
         2,'=1+1,refused,,INVALID,email: expected a mail address such as ada@example.com\n\

@@ -3,7 +3,7 @@ use std::{net::Ipv4Addr, path::PathBuf};
 use db::{Database, migration::Tables};
 use kernel::{Clock, ManualClock, Time, Uuid};
 use prometheus::Registry;
-use service::{Claims, Infra, Listeners, Management, Module, RawSettings, Role, Settings};
+use service::{Claims, Infra, Listeners, Management, Module, ProcessKind, RawSettings, Settings};
 use tempfile::TempDir;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
@@ -24,7 +24,7 @@ use crate::{
 ///
 /// It has a database of its own, a clock that the test moves, and tokens that are signed as the identity
 /// service signs them.
-pub struct Bench {
+pub struct TestInfra {
     /// The infrastructure of the service, as in production but with embedded parts.
     pub infra: Infra,
     /// The clock that the infrastructure uses.
@@ -55,7 +55,7 @@ pub struct Bearer(AsciiMetadataValue);
 /// The secret key of every test service.
 const SECRET: &str = "a secret for tests of more than 32 characters";
 
-impl Bench {
+impl TestInfra {
     /// Creates a test environment on SQLite, in a temporary folder.
     pub async fn sqlite() -> Self {
         let folder = tempfile::tempdir().expect("a temporary folder");
@@ -89,7 +89,7 @@ impl Bench {
             raw.set(name, value);
         }
         raw.set("smtp_url", format!("mailbox:{}", mailbox.display()));
-        let settings = Settings::parse(&raw, Role::AllInOne).expect("settings");
+        let settings = Settings::parse(&raw, ProcessKind::AllInOne).expect("settings");
         let start: Time = "2026-01-01T12:00:00Z".parse().expect("a time");
         let clock = ManualClock::at(start);
         let infra = Infra::open(settings, Clock::Manual(clock.clone()), "test");

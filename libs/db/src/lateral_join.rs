@@ -25,7 +25,7 @@ pub fn by_keys<E: EntityTrait, K: IntoValueTuple + Ord>(
     let equal = (1..).zip(columns).map(|(number, column)| {
         Expr::col(column.as_column_ref()).equals(("keys", format!("column{number}")))
     });
-    probe(connection, rows, E::default(), equal.fold(Condition::all(), Condition::add))
+    lateral_join(connection, rows, E::default(), equal.fold(Condition::all(), Condition::add))
 }
 
 /// Returns a table `keys` that has each key once, in the columns `column1`, `column2` and so on. `None` if there
@@ -50,7 +50,7 @@ pub fn key_table<K: IntoValueTuple + Ord>(keys: impl IntoIterator<Item = K>) -> 
 ///
 /// A lateral subquery with an offset prevents this: PostgreSQL must run it for each row, with the whole
 /// condition. SQLite uses all columns of the index anyway.
-pub fn probe<E: EntityTrait, T: EntityTrait>(
+pub fn lateral_join<E: EntityTrait, T: EntityTrait>(
     connection: &crate::Connection,
     mut rows: Select<E>,
     table: T,
