@@ -15,13 +15,13 @@ tests:
     interval: 1m
     input_series:
       - { series: 'usher_queue_messages{queue="mailer.accounts"}', values: 0x5 3x10 }
-      # UsherInvitationsWait is for these.
+      # UsherInvitationsWait covers this queue.
       - { series: 'usher_queue_messages{queue="mailer.invitations"}', values: 500x15 }
     promql_expr_test:
       - { expr: *firing, eval_time: 9m }
       - { expr: *firing, eval_time: 10m, exp_samples: [{ labels: '{alertname="UsherMailsWait"}', value: 1 }] }
 
-  - name: Greylisted mails cause no alert while others flow
+  - name: Greylisted emails cause no alert while others flow
     interval: 1m
     input_series:
       - { series: usher_invitations_oldest_seconds, values: 0+60x20 }
@@ -38,7 +38,7 @@ tests:
           - { labels: '{alertname="UsherInvitationsWait"}', value: 1 }
           - { labels: '{alertname="UsherMailsWait"}', value: 1 }
 
-  - name: A trickle of mails hides neither a backlog nor a queue without a mailer
+  - name: A trickle of emails hides neither a backlog nor a queue without a mailer
     interval: 1m
     input_series:
       - { series: usher_invitations_oldest_seconds, values: 0+60x10 }
@@ -54,7 +54,7 @@ tests:
     input_series:
       - { series: 'usher_events_total{event="notification.delivery.sent.v1"}', values: 0+40x5 200x10 }
       - { series: 'usher_events_total{event="notification.delivery.failed.v1"}', values: 0x5 20+20x9 }
-      # Some always come back.
+      # A few always bounce.
       - { series: 'usher_events_total{event="notification.delivery.bounced.v1"}', values: 0+2x5 10x10 }
     promql_expr_test:
       - { expr: *firing, eval_time: 5m }
@@ -93,7 +93,7 @@ tests:
       - { series: 'usher_rpc_server_duration_seconds_count{method="identity.v1.A/B", code="Internal"}', values: 0x5 1x10 }
       - { series: 'usher_database_writes_refused_total{reason="read-only"}', values: 0x5 1x10 }
       - { series: 'usher_events_total{event="notification.delivery.failed.v1"}', values: 0x5 3x10 }
-      # Somebody has forgotten their password.
+      # One user has forgotten their password.
       - series: usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession", code="Unauthenticated"}
         values: 0x5 6x10
     promql_expr_test:
@@ -177,7 +177,7 @@ tests:
   - name: UsherCertificateEnds
     interval: 1m
     input_series:
-      # Here, the time begins with 0: first 14 days are left, then 5.
+      # The clock starts at 0: first 14 days are left, then 5.
       - { series: 'usher_certificate_expiry_timestamp_seconds{file="/run/tls/tls.crt"}', values: 1209600x5 432000x10 }
     promql_expr_test:
       - { expr: *firing, eval_time: 5m }

@@ -1,21 +1,21 @@
-# Alerts for Prometheus. deploy/runbooks.md says what to do about each of them.
+# Prometheus alerting rules. docs/operate/runbooks.md has a runbook for each.
 #
-# critical: people notice it now. warning: look at it on the same day.
+# critical: users are affected now. warning: investigate on the same day.
 #
-# Rates look back for three minutes, and must be too high for four. So a single failure causes no alert.
+# Rates cover three minutes and must stay too high for four, so that a single failure fires no alert.
 groups:
   - name: usher
     rules:
-      # The server of one recipient may delay a mail for long (greylisting). So this alert and the next stay quiet while
-      # at least as many mails were sent in five minutes as wait.
+      # Greylisting can defer one email for a long time. This alert and the next therefore stay silent while the
+      # backlog is no larger than the number of emails sent in five minutes.
       - alert: UsherInvitationsWait
         expr: |
           max(usher_invitations_oldest_seconds) > 300
           unless max(usher_invitations_waiting) <= sum(increase(usher_events_total{event="notification.delivery.sent.v1"}[5m]))
         labels: { severity: critical }
         annotations:
-          summary: Invitations do not go out
-          description: The mail of an invitation has waited for {{ humanizeDuration $value }}. Usually it takes less than a second.
+          summary: Invitation emails are not being sent
+          description: An invitation email has been queued for {{ humanizeDuration $value }}. Sending usually takes less than a second.
           runbook_url: https://example.com/usher/runbooks.md#usherinvitationswait
 
       - alert: UsherMailsWait
@@ -28,8 +28,8 @@ groups:
         for: 4m
         labels: { severity: critical }
         annotations:
-          summary: Codes, password links or notices do not go out
-          description: "The queue {{ $labels.queue }} has not been empty for minutes. Mails in it: {{ $value }}."
+          summary: Codes, password reset links or notices are not being sent
+          description: "The queue {{ $labels.queue }} has not been empty for minutes. Queued emails: {{ $value }}."
           runbook_url: https://example.com/usher/runbooks.md#ushermailswait
 
       - alert: UsherMailsFail
@@ -38,8 +38,8 @@ groups:
             > 5 + 0.1 * sum(increase(usher_events_total{event=~"notification.delivery.(sent|failed).v1"}[30m]))
         labels: { severity: critical }
         annotations:
-          summary: Many mails fail or come back
-          description: In half an hour, {{ printf "%.0f" $value }} mails were given up or came back. That is more than a tenth of all.
+          summary: Many emails fail or bounce
+          description: In half an hour, {{ printf "%.0f" $value }} emails failed or bounced, which is more than a tenth of all emails.
           runbook_url: https://example.com/usher/runbooks.md#ushermailsfail
 
       - alert: UsherPagesFail
@@ -49,8 +49,8 @@ groups:
         for: 4m
         labels: { severity: critical }
         annotations:
-          summary: Pages and REST calls fail
-          description: Usher cannot answer {{ humanizePercentage $value }} of the requests to the gateway.
+          summary: The HTTP error rate is high
+          description: The gateway answers {{ humanizePercentage $value }} of page and REST requests with a 5xx status.
           runbook_url: https://example.com/usher/runbooks.md#usherpagesfail
 
       - alert: UsherCallsFail
@@ -63,11 +63,11 @@ groups:
         for: 4m
         labels: { severity: critical }
         annotations:
-          summary: Calls to the {{ $labels.service }} service fail
-          description: The {{ $labels.service }} service cannot answer {{ humanizePercentage $value }} of its calls.
+          summary: The gRPC error rate of the {{ $labels.service }} service is high
+          description: The {{ $labels.service }} service fails {{ humanizePercentage $value }} of its calls.
           runbook_url: https://example.com/usher/runbooks.md#ushercallsfail
 
-      # FailedPrecondition means that the password was right, and that a second factor or a new password comes next.
+      # FailedPrecondition means that the password was right, and that MFA or a password change comes next.
       - alert: UsherSignInsFail
         expr: |
           sum(rate(usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession", code!~"Ok|FailedPrecondition"}[5m]))
@@ -76,8 +76,8 @@ groups:
           sum(increase(usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession"}[5m])) > 10
         labels: { severity: critical }
         annotations:
-          summary: Nearly nobody can sign in
-          description: In five minutes, {{ humanizePercentage $value }} of the sign-ins did not succeed.
+          summary: Almost all sign-ins fail
+          description: In five minutes, {{ humanizePercentage $value }} of sign-ins failed.
           runbook_url: https://example.com/usher/runbooks.md#ushersigninsfail
 
       - alert: UsherServiceGone
@@ -90,8 +90,8 @@ groups:
         for: 4m
         labels: { severity: critical }
         annotations:
-          summary: The {{ $labels.service }} service is gone
-          description: No process of the {{ $labels.service }} service answers Prometheus.
+          summary: The {{ $labels.service }} service is down
+          description: Prometheus cannot scrape any process of the {{ $labels.service }} service.
           runbook_url: https://example.com/usher/runbooks.md#usherservicegone
 
       - alert: UsherDisconnected
@@ -100,7 +100,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: The {{ $labels.service }} service cannot use the {{ $labels.to }}
-          description: The {{ $labels.to }} is away, or turns away at least one process of the {{ $labels.service }} service.
+          description: The {{ $labels.to }} is unavailable, or refuses at least one process of the {{ $labels.service }} service.
           runbook_url: https://example.com/usher/runbooks.md#usherdisconnected
 
       - alert: UsherDatabaseRefusesWrites
@@ -109,23 +109,23 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: The database refuses writes
-          description: "The database answers, but stores nothing. The reason: {{ $labels.reason }}."
+          description: "The database is reachable, but writes fail. Reason: {{ $labels.reason }}."
           runbook_url: https://example.com/usher/runbooks.md#usherdatabaserefuseswrites
 
       - alert: UsherEventsWait
         expr: max by (service) (usher_outbox_oldest_seconds) > 300
         labels: { severity: warning }
         annotations:
-          summary: Events do not leave the {{ $labels.service }} service
-          description: An event has waited for {{ humanizeDuration $value }}. Either RabbitMQ is away, or no queue takes the event.
+          summary: Events are stuck in the outbox of the {{ $labels.service }} service
+          description: An event has waited for {{ humanizeDuration $value }}. Either RabbitMQ is unavailable, or no queue accepts the event.
           runbook_url: https://example.com/usher/runbooks.md#ushereventswait
 
       - alert: UsherDeadLetters
         expr: max(usher_dead_letters_waiting) > 0 or max(usher_outbox_dead) > 0
         labels: { severity: warning }
         annotations:
-          summary: Messages were given up
-          description: "Nothing more happens with them until you decide. Messages: {{ $value }}."
+          summary: Messages were dead-lettered
+          description: "They stay until an operator replays or discards them. Dead letters: {{ $value }}."
           runbook_url: https://example.com/usher/runbooks.md#usherdeadletters
 
       - alert: UsherDatabaseConnectionsUsedUp
@@ -133,14 +133,14 @@ groups:
         for: 4m
         labels: { severity: warning }
         annotations:
-          summary: The {{ $labels.service }} service has too few connections to the database
-          description: It uses {{ humanizePercentage $value }} of them. Soon its calls will wait for each other.
+          summary: The database connection pool of the {{ $labels.service }} service is nearly exhausted
+          description: The service uses {{ humanizePercentage $value }} of its pool. Calls will soon wait for a connection.
           runbook_url: https://example.com/usher/runbooks.md#usherdatabaseconnectionsusedup
 
       - alert: UsherCertificateEnds
         expr: min by (file) (usher_certificate_expiry_timestamp_seconds) - time() < 7 * 86400
         labels: { severity: warning }
         annotations:
-          summary: A certificate between the services ends soon
-          description: The certificate in {{ $labels.file }} ends in {{ humanizeDuration $value }}. Then the services cannot call each other.
+          summary: A TLS certificate between the services expires soon
+          description: The certificate in {{ $labels.file }} expires in {{ humanizeDuration $value }}. After that, the services cannot call each other.
           runbook_url: https://example.com/usher/runbooks.md#ushercertificateends

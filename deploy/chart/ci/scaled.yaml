@@ -16,5 +16,5 @@ monitoring:
   metrics: true
   alerts: true
   dashboards: true
-  runbooks: https://git.example.com/platform/usher/deploy/runbooks.md
+  runbooks: https://git.example.com/platform/usher/docs/operate/runbooks.md
   labels: { release: prometheus }

@@ -16,7 +16,7 @@ helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version }}
 {{ required "set image.repository" .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
 {{- end }}
 
-{{- /* Settings as variables. */}}
+{{- /* Settings as environment variables. */}}
 {{- define "usher.variables" -}}
 {{- range $name, $value := . }}
 {{- if ne (toString $value) "" }}
@@ -25,7 +25,7 @@ helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version }}
 {{- end }}
 {{- end }}
 
-{{- /* Entries of the Secret as variables. services.yaml explains the list. */}}
+{{- /* Entries of the Secret as environment variables. services.yaml explains the list. */}}
 {{- define "usher.secrets" -}}
 {{- range .entries }}
 {{- $pair := trimSuffix "?" . | splitList "=" }}
@@ -34,7 +34,7 @@ helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version }}
 {{- end }}
 {{- end }}
 
-{{- /* What all pods share. */}}
+{{- /* Fields that all pods share. */}}
 {{- define "usher.pod" -}}
 enableServiceLinks: false
 automountServiceAccountToken: false
@@ -55,7 +55,7 @@ imagePullSecrets:
 {{- end }}
 {{- end }}
 
-{{- /* The time for a mailer's shutdown: smtp_shutdown_timeout, the preStop hook, and the rest of the process. */}}
+{{- /* A mailer's termination grace period: smtp_shutdown_timeout, the preStop hook, and the rest of the process. */}}
 {{- define "usher.grace" -}}
 {{- if not (hasKey .root.Values.pod "terminationGracePeriodSeconds") }}
 {{- $span := .settings.smtp_shutdown_timeout | default "60s" | toString -}}

@@ -22,7 +22,7 @@ metadata:
   name: {{ .Release.Name }}-migrate-{{ sha256sum $pod | trunc 10 }}
   labels: {{- include "usher.labels" $about | nindent 4 }}
 spec:
-  # The database may come much later.
+  # The database may become available much later.
   backoffLimit: 1000
   template:
     metadata:

@@ -1,4 +1,4 @@
-{{- /* The folders `alerts` and `dashboards` are links, because Helm reads only files in the chart. */}}
+{{- /* The folders `alerts` and `dashboards` are symbolic links, because Helm reads only files in the chart. */}}
 {{- $about := dict "root" . "component" "monitoring" }}
 {{- $example := "https://example.com/usher/runbooks.md" }}
 ---

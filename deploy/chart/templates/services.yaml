@@ -85,7 +85,7 @@ spec:
             httpGet: { path: /readyz, port: management }
             timeoutSeconds: 3
             periodSeconds: 5
-          # Callers learn that the pod ends before it does.
+          # Gives callers time to notice that the pod is terminating.
           lifecycle: { preStop: { sleep: { seconds: 5 } } }
           resources: {{- $own.resources | default $.Values.resources | toYaml | nindent 12 }}
           volumeMounts:
@@ -117,7 +117,7 @@ metadata:
   labels: {{- include "usher.labels" $about | nindent 4 }}
 spec:
   {{- if $isGrpc }}
-  # Callers see all pods, and call them in turn.
+  # Headless, so that callers balance their calls over all pods (round robin).
   clusterIP: None
   {{- end }}
   selector: {{- include "usher.selector" $about | nindent 4 }}
@@ -180,7 +180,7 @@ metadata:
   labels: {{- include "usher.labels" $about | nindent 4 }}
 spec:
   secretName: {{ $.Release.Name }}-{{ $name }}-tls
-  # Programs in other namespaces use the longer names.
+  # Clients in other namespaces use the longer names.
   dnsNames:
     {{- range list "" (print "." $.Release.Namespace) (print "." $.Release.Namespace ".svc") }}
     - {{ $.Release.Name }}-{{ $name }}{{ . }}
