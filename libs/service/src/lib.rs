@@ -4,63 +4,45 @@
 //! The function `build(&Infra)` of a service returns a [`Module`], and [`run`] serves modules until it is
 //! stopped. The `usher` command, the all-in-one process and the tests all use it.
 
-mod attempts;
+mod auth;
 pub mod batch;
-mod boundary;
-mod caller;
 pub mod deadline;
-mod ended_sessions;
-mod http;
-mod http_boundary;
-mod incoming;
+mod events;
+mod http_client;
 mod infra;
-mod keys;
-mod logins;
 mod mail;
-mod management;
-mod metrics;
-mod module;
-mod outboxes;
 mod peers;
-mod publish;
 mod recipient;
-mod relay;
-mod root_slots;
-mod run;
+mod server;
 mod settings;
 mod sms;
-mod status;
 mod telemetry;
-mod timer;
 mod tls;
-mod token;
-mod vitals;
-mod webhooks;
 
-pub use caller::{Caller, CallerKind};
-pub use http_boundary::HttpMiddleware;
+pub use auth::caller::{Caller, CallerKind};
+pub use auth::keys::Keys;
+pub use auth::token::{Claims, LIFETIME_SECONDS, Signer, VerifyingKey};
+pub use events::publish::{Event, publish, republish};
+pub use events::root_slots::{RootSlot, RootSlots};
+pub use events::timer::Timer;
+pub use http_client::{HttpClient, HttpError, WebhookResponse};
 pub use infra::{ENDED_SESSIONS_KNOWN, Infra, ended_session};
-pub use keys::Keys;
 pub use mail::{
     Dkim, DkimKey, Mail, MailError, MailReply, MailUrl, Mailbox, MailboxEntry, ReturnTag, Smtp,
     SmtpUrl,
 };
-pub use management::Management;
-pub use metrics::{Counter, Gauge, Seconds};
-pub use module::{Check, Consumer, Drain, Module, PeriodicJob, SessionCheck};
 pub use peers::{Auth, Peer, Peers};
-pub use publish::{Event, publish, republish};
 pub use recipient::{RECIPIENT_WINDOW, recipient_key};
-pub use root_slots::{RootSlot, RootSlots};
-pub use run::{Listeners, run, stop_on_signal};
+pub use server::http_middleware::HttpMiddleware;
+pub use server::management::Management;
+pub use server::module::{Check, Consumer, Drain, Module, PeriodicJob, SessionCheck};
+pub use server::run::{Listeners, run, stop_on_signal};
+pub use server::status::{internal, invalid, refusal, unavailable};
 pub use settings::{Environment, LogFormat, ProcessKind, RawSettings, SETTINGS, Setting, Settings};
 pub use sms::{Sms, SmsError, SmsUrl};
-pub use status::{internal, invalid, refusal, unavailable};
+pub use telemetry::dependency_metrics::{MAIL_QUEUES, measure_mail_queues};
+pub use telemetry::metrics::{Counter, Gauge, Seconds};
 pub use telemetry::{Telemetry, current_traceparent};
-pub use timer::Timer;
 pub use tls::{TlsFiles, certificate_end, endpoint, tls_client};
-pub use token::{Claims, LIFETIME_SECONDS, Signer, VerifyingKey};
-pub use vitals::{MAIL_QUEUES, measure_mail_queues};
-pub use webhooks::{HttpClient, HttpError, WebhookResponse};
 
 pub use bus::{HandlerError, Message};

@@ -8,7 +8,7 @@ use percent_encoding::percent_decode_str;
 use url::Url;
 
 use crate::{
-    HttpClient, HttpError, Mail, Mailbox, Settings, WebhookResponse, webhooks::is_this_machine,
+    HttpClient, HttpError, Mail, Mailbox, Settings, WebhookResponse, http_client::is_this_machine,
 };
 
 /// The client errors that are about the account or the moment.

@@ -1,5 +1,8 @@
 //! Logs, traces and metrics. They are the same in every process.
 
+pub(crate) mod dependency_metrics;
+pub(crate) mod metrics;
+
 use std::{
     collections::HashMap,
     io::IsTerminal as _,

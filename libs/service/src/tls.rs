@@ -281,7 +281,7 @@ mod tests {
     use tonic_health::pb::{HealthCheckRequest, health_client::HealthClient};
 
     use super::*;
-    use crate::{Auth, incoming::accept_connections, peers};
+    use crate::{Auth, peers, server::incoming::accept_connections};
 
     impl<T> From<[T; 3]> for TlsFiles<T> {
         /// The order is that of [`testkit::certificates::Certificates::write`].

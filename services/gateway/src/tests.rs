@@ -32,7 +32,7 @@ use axum::{
 };
 use kernel::Clock;
 use serde_json::Value;
-use service::{Infra, RawSettings, Role, Settings};
+use service::{Infra, ProcessKind, RawSettings, Settings};
 use tower::ServiceExt as _;
 
 const SECRET: &str = "0123456789abcdef0123456789abcdef";
@@ -50,7 +50,7 @@ pub(crate) fn settings(pairs: &[(&str, &str)]) -> Settings {
     for (name, value) in ours.iter().chain(pairs) {
         raw.set(name, value);
     }
-    Settings::parse(&raw, Role::Gateway).unwrap()
+    Settings::parse(&raw, ProcessKind::Gateway).unwrap()
 }
 
 fn gateway(pairs: &[(&str, &str)]) -> Router {

@@ -353,7 +353,7 @@ impl TestService {
                     return dead.map_or(Ok(()), |dead| Err(HandlerError::Reject(dead.error)));
                 }
                 Err(bus::PublishError::Refused(_, why)) => return Err(HandlerError::Retry(why)),
-                Err(bus::PublishError::Later(pause, why)) => {
+                Err(bus::PublishError::Defer(pause, why)) => {
                     return Err(HandlerError::Defer(pause, why));
                 }
                 // The consumer does not listen yet.

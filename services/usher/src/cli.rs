@@ -357,7 +357,8 @@ mod tests {
         for process_kind in
             process_kinds.filter(|process_kind| *process_kind != ProcessKind::Keycloak)
         {
-            let (_, part) = template.split_once(&format!("\"{}\" (dict", role.name())).unwrap();
+            let (_, part) =
+                template.split_once(&format!("\"{}\" (dict", process_kind.name())).unwrap();
             let (_, list) = part.split_once("\"secrets\" (list").unwrap();
             let (list, _) = list.split_once(')').unwrap();
             let entries = list.split('"').skip(1).step_by(2);
@@ -366,7 +367,7 @@ mod tests {
             let secrets =
                 SETTINGS.iter().filter(|it| it.secret && it.read_by.contains(&process_kind));
             let needed: BTreeSet<_> = secrets.map(|it| it.name).collect();
-            assert_eq!(given, needed, "{}", role.name());
+            assert_eq!(given, needed, "{}", process_kind.name());
         }
     }
 

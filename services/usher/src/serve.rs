@@ -89,7 +89,7 @@ async fn build(process_kind: ProcessKind, infra: &Infra) -> anyhow::Result<Modul
         ProcessKind::Gateway => gateway::build(infra),
         ProcessKind::Keycloak => keycloak::build(infra),
         ProcessKind::AllInOne | ProcessKind::Migrate => {
-            anyhow::bail!("{} is not one service", role.name())
+            anyhow::bail!("{} is not one service", process_kind.name())
         }
     }
 }

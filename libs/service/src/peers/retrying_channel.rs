@@ -15,7 +15,7 @@ use tower::{Service, ServiceExt as _};
 use tracing::Instrument as _;
 
 use super::instances::Instances;
-use crate::{boundary, telemetry};
+use crate::{server::grpc_middleware, telemetry};
 
 /// The connections to the processes of another service, for calls whose request is one message.
 ///
@@ -44,7 +44,7 @@ impl Service<Request<Body>> for RetryingChannel {
         let instances = self.0.clone();
         let span = tracing::info_span!(
             "call",
-            otel.name = boundary::method_of(request.uri().path()),
+            otel.name = grpc_middleware::method_of(request.uri().path()),
             otel.kind = "client",
         );
         let calling = async move {

@@ -110,7 +110,7 @@ impl Caller {
     /// Returns the caller of a request, who may be an application that acts for a person.
     pub fn or_application<T>(request: &Request<T>) -> Result<Self, Status> {
         let caller = request.extensions().get::<Self>().cloned();
-        caller.ok_or_else(crate::boundary::unauthenticated)
+        caller.ok_or_else(crate::server::grpc_middleware::unauthenticated)
     }
 
     /// Returns true if the caller is a service account with this scope.
@@ -136,7 +136,11 @@ impl Caller {
     /// A long call must check this, so that it does not outlive its token. A person whose sessions have ended
     /// gets no new token.
     pub fn require_token(&self, now: Time) -> Result<(), Status> {
-        if now < self.expires_at { Ok(()) } else { Err(crate::boundary::unauthenticated()) }
+        if now < self.expires_at {
+            Ok(())
+        } else {
+            Err(crate::server::grpc_middleware::unauthenticated())
+        }
     }
 
     /// Returns the authorisation to call other services in the name of this caller.

@@ -9,7 +9,7 @@ use db::{Database, DbErr, outbox};
 use kernel::{Clock, Fields, Uuid, parse_id};
 use tonic::{Code, Request, Response, Status};
 
-use crate::{Caller, Peers, status};
+use crate::{Caller, Peers, server::status};
 
 /// The permission at the platform, or the scope of a service account, that every call needs.
 const MANAGE: &str = "operations.manage";

@@ -15,7 +15,7 @@ use tonic::Status;
 
 use crate::{
     Auth, Claims, Peers, VerifyingKey,
-    token::{ISSUER, TOKEN_TYPE, eddsa},
+    auth::token::{ISSUER, TOKEN_TYPE, eddsa},
 };
 
 /// The keys that verify access tokens.

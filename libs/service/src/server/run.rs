@@ -18,18 +18,18 @@ use tower::{ServiceExt as _, service_fn};
 
 use crate::{
     Check, Drain, Infra, Module, PeriodicJob,
-    attempts::Attempts,
-    boundary::{self, GrpcMiddleware},
-    http,
-    incoming::accept_connections,
-    logins::StartupChecks,
-    management::{Management, Readiness},
-    module::counting_dead_letters,
-    outboxes::Outbox,
-    relay::Relay,
+    events::attempts::Attempts,
+    events::outboxes::Outbox,
+    events::relay::Relay,
+    server::grpc_middleware::{self, GrpcMiddleware},
+    server::http,
+    server::incoming::accept_connections,
+    server::management::{Management, Readiness},
+    server::module::counting_dead_letters,
+    server::startup_checks::StartupChecks,
+    telemetry::dependency_metrics::{self, DependencyMetrics},
     telemetry::{self, Instruments},
     tls,
-    vitals::{self, DependencyMetrics},
 };
 
 /// The time limits for work in progress after the signal to stop. Work at the edges stops first: HTTP
@@ -90,8 +90,8 @@ pub async fn run(
     stop: CancellationToken,
 ) -> anyhow::Result<()> {
     telemetry::record_version(infra.version);
-    vitals::count_refused_writes();
-    vitals::watch_certificates(&infra.settings);
+    dependency_metrics::count_refused_writes();
+    dependency_metrics::watch_certificates(&infra.settings);
     let startup_checks = StartupChecks::new(infra.settings.process_kind);
     let readiness = listeners.management.readiness.clone();
     let checks = modules.iter().flat_map(|module| checks(module, &infra.bus));
@@ -295,7 +295,7 @@ async fn serve_grpc(
             service_fn(|request: axum::extract::Request| REFLECTION.clone().oneshot(request)),
         )
         .with_state(())
-        .layer(middleware::from_fn_with_state(Arc::new(boundary), boundary::guard))
+        .layer(middleware::from_fn_with_state(Arc::new(boundary), grpc_middleware::guard))
         // After a panic the caller gets an error, not a broken connection.
         .layer(tower_http::catch_panic::CatchPanicLayer::custom(panicked));
     let reporting = tokio::spawn(report_health(reporter, readiness));

@@ -10,7 +10,7 @@ use prometheus::Registry;
 use tokio::{net::TcpListener, task::JoinHandle};
 use tokio_util::sync::CancellationToken;
 
-use crate::{Check, Telemetry, http};
+use crate::{Check, Telemetry, server::http};
 
 /// The management port. It answers from the beginning of a process until this is dropped.
 pub struct Management {

@@ -19,7 +19,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::{
     deadline,
-    module::LONG_TIMEOUT as CONSUMER_TIMEOUT,
+    server::module::LONG_TIMEOUT as CONSUMER_TIMEOUT,
     telemetry::{self, Instruments, label},
 };
 
@@ -232,7 +232,7 @@ impl Relay {
                     self.keep_refused(row, pause, &why).await;
                     "refused"
                 }
-                Err(PublishError::Later(pause, why)) => {
+                Err(PublishError::Defer(pause, why)) => {
                     tracing::info!(service = self.service, event_id = %row.id, why, "an event waits");
                     self.postpone(&[row.id], pause).await;
                     "postponed"

@@ -21,9 +21,9 @@ use tracing::Instrument as _;
 
 use crate::{
     Auth, Caller, Infra, Peers, SessionCheck,
+    auth::ended_sessions::HasEnded,
     batch::Batches,
     deadline,
-    ended_sessions::HasEnded,
     telemetry::{self, Instruments, label},
 };
 

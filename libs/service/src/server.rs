@@ -1,0 +1,11 @@
+//! The gRPC, HTTP and management servers of a process, their middleware, and the main loop.
+
+pub(crate) mod grpc_middleware;
+pub(crate) mod http;
+pub(crate) mod http_middleware;
+pub(crate) mod incoming;
+pub(crate) mod management;
+pub(crate) mod module;
+pub(crate) mod run;
+pub(crate) mod startup_checks;
+pub(crate) mod status;
