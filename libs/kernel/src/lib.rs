@@ -6,6 +6,7 @@ mod direction;
 mod email;
 mod fields;
 mod hosts;
+mod http;
 mod link;
 mod locale;
 mod mask;
@@ -25,6 +26,7 @@ pub use direction::{has_right_to_left, isolate, isolate_in_html, without_isolati
 pub use email::{EmailAddress, MailDomain};
 pub use fields::{Fields, Malformed, Violation, ViolationReason};
 pub use hosts::split_hosts;
+pub use http::{is_loopback, parse_retry_after};
 pub use link::{SealKey, Sealed};
 pub use locale::{Locale, in_language};
 pub use mask::Mask;

@@ -4,14 +4,10 @@ use kernel::MailDomain;
 use lettre::transport::smtp::extension::ClientId;
 use url::Url;
 
-use crate::Settings;
-
-pub(super) fn name(settings: &Settings) -> ClientId {
-    match &settings.smtp_hello_name {
+pub(super) fn name(configured: Option<&MailDomain>, public_url: &str) -> ClientId {
+    match configured {
         Some(name) => ClientId::Domain(name.as_str().to_owned()),
-        None => {
-            default(&settings.public_url, &rustix::system::uname().nodename().to_string_lossy())
-        }
+        None => default(public_url, &rustix::system::uname().nodename().to_string_lossy()),
     }
 }
 

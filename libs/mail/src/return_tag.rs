@@ -38,7 +38,7 @@ impl ReturnTag {
     }
 
     /// Parses an address that has room for a tag.
-    pub(crate) fn parse_address(text: &str) -> Result<Address, Malformed> {
+    pub fn parse_address(text: &str) -> Result<Address, Malformed> {
         let address = EmailAddress::parse(text)?.as_str().parse::<Address>().ok();
         let fits = |address: &Address| address.user().len() + 1 + LENGTH <= 64;
         address.filter(fits).ok_or(Malformed("at most 15 characters before the @"))

@@ -1,15 +1,12 @@
-//! Text messages to phones.
+//! SMS, through an HTTP gateway.
 
 use std::{fmt, time::Duration};
 
-use base64::{Engine as _, engine::general_purpose::STANDARD};
-use kernel::{Malformed, Uuid};
-use percent_encoding::percent_decode_str;
+use kernel::{Clock, Malformed, Uuid, is_loopback, parse_retry_after};
+use reqwest::{Client, header::RETRY_AFTER};
 use url::Url;
 
-use crate::{
-    HttpClient, HttpError, Mail, Mailbox, Settings, WebhookResponse, http_client::is_this_machine,
-};
+use crate::{Mail, Mailbox};
 
 /// The client errors that are about the account or the moment.
 const NOT_ABOUT_THE_MESSAGE: [u16; 7] = [401, 402, 403, 408, 409, 425, 429];
@@ -31,7 +28,7 @@ impl SmsUrl {
         }
         let url = Url::parse(text).ok().filter(|url| match url.scheme() {
             "https" => true,
-            "http" => url.host().is_some_and(|host| is_this_machine(&host)),
+            "http" => url.host().is_some_and(|host| is_loopback(&host)),
             _ => false,
         });
         url.map(Self::Gateway).ok_or(Malformed("https://USER:PASSWORD@HOST/PATH or mailbox:"))
@@ -48,17 +45,9 @@ impl fmt::Debug for SmsUrl {
 /// The transport of text messages.
 pub enum Sms {
     /// A gateway for text messages.
-    Gateway(SmsGateway),
+    Gateway(Url, Client),
     /// The mailbox of the embedded mode.
     Mailbox(Mailbox),
-}
-
-/// A gateway that takes text messages as JSON.
-pub struct SmsGateway {
-    url: Url,
-    /// The account in the URL, for the header `Authorization` (RFC 7617).
-    account: Option<String>,
-    client: HttpClient,
 }
 
 /// The reason why a text message was not accepted.
@@ -73,10 +62,12 @@ pub enum SmsError {
 }
 
 impl Sms {
-    /// Opens the transport from the settings. Returns `None` without the setting `sms_url`.
-    pub fn open(settings: &Settings, mail: Option<&Mail>) -> Option<Self> {
-        match (settings.sms_url.clone()?, mail) {
-            (SmsUrl::Gateway(url), _) => Some(Self::Gateway(SmsGateway::new(url))),
+    /// Opens the transport. Returns `None` for the mailbox, if `mail` has none.
+    ///
+    /// `client` must have time limits.
+    pub fn open(url: &SmsUrl, client: Client, mail: Option<&Mail>) -> Option<Self> {
+        match (url, mail) {
+            (SmsUrl::Gateway(url), _) => Some(Self::Gateway(url.clone(), client)),
             (SmsUrl::Mailbox, Some(Mail::Mailbox(mailbox))) => Some(Self::Mailbox(mailbox.clone())),
             (SmsUrl::Mailbox, _) => None,
         }
@@ -87,43 +78,31 @@ impl Sms {
     /// The gateway gets `{"to": "+442079460000", "text": "…"}` and the header `Idempotency-Key`. Any status
     /// 2xx means that it is responsible for the message.
     pub async fn send(&self, id: Uuid, phone: &str, text: &str) -> Result<(), SmsError> {
-        let gateway = match self {
-            Self::Gateway(gateway) => gateway,
+        let (url, client) = match self {
+            Self::Gateway(url, client) => (url, client),
             Self::Mailbox(mailbox) => {
                 return mailbox
                     .keep_text(phone, text)
                     .map_err(|error| SmsError::Delayed(error.to_string(), None));
             }
         };
-        let mut headers = vec![("idempotency-key", id.to_string())];
-        headers.extend(gateway.account.clone().map(|account| ("authorization", account)));
-        let body = serde_json::json!({ "to": phone, "text": text }).to_string();
-        match gateway.client.post(&gateway.url, &headers, body).await {
-            Ok(answer) if answer.status.is_success() => Ok(()),
-            Ok(WebhookResponse { status, retry_after }) => {
-                let why = format!("the gateway answered {status}");
-                if status.is_client_error() && !NOT_ABOUT_THE_MESSAGE.contains(&status.as_u16()) {
-                    return Err(SmsError::Refused(why));
-                }
-                Err(SmsError::Delayed(why, retry_after))
-            }
-            Err(HttpError::Forbidden(why)) => Err(SmsError::Refused(why.to_owned())),
-            Err(HttpError::Unreachable(why)) => Err(SmsError::Delayed(why, None)),
+        // reqwest moves the account from the URL into the header `Authorization` (RFC 7617).
+        let request = client.post(url.clone()).header("idempotency-key", id.to_string());
+        let response = request.json(&serde_json::json!({ "to": phone, "text": text })).send().await;
+        let response = response.map_err(|error| {
+            SmsError::Delayed(format!("{:#}", anyhow::Error::from(error.without_url())), None)
+        })?;
+        let status = response.status();
+        if status.is_success() {
+            return Ok(());
         }
-    }
-}
-
-impl SmsGateway {
-    fn new(mut url: Url) -> Self {
-        let decode = |text: &str| percent_decode_str(text).decode_utf8_lossy().into_owned();
-        let account = (!url.username().is_empty()).then(|| {
-            let (user, password) = (decode(url.username()), decode(url.password().unwrap_or("")));
-            format!("Basic {}", STANDARD.encode(format!("{user}:{password}")))
-        });
-        // These can fail only for URLs without a host.
-        let _ = url.set_username("");
-        let _ = url.set_password(None);
-        Self { url, account, client: HttpClient::trusted() }
+        let why = format!("the gateway answered {status}");
+        if status.is_client_error() && !NOT_ABOUT_THE_MESSAGE.contains(&status.as_u16()) {
+            return Err(SmsError::Refused(why));
+        }
+        let header = response.headers().get(RETRY_AFTER).and_then(|value| value.to_str().ok());
+        let retry_after = header.and_then(|text| parse_retry_after(text, Clock::System.now()));
+        Err(SmsError::Delayed(why, retry_after))
     }
 }
 
@@ -142,8 +121,7 @@ mod tests {
         let address = listener.local_addr().unwrap();
         let url = SmsUrl::parse(&format!("http://us%40er:secret@{address}/send")).unwrap();
         assert_eq!(format!("{url:?}"), "Gateway");
-        let SmsUrl::Gateway(url) = url else { panic!("a gateway") };
-        let sms = Sms::Gateway(SmsGateway::new(url));
+        let sms = Sms::open(&url, testkit::http::client(), None).unwrap();
         for (status, expected) in [
             ("202 Accepted", "Ok"),
             ("400 No", "Refused"),
@@ -165,7 +143,8 @@ mod tests {
                     let count = stream.read(&mut bytes).await.unwrap();
                     request.push_str(std::str::from_utf8(&bytes[..count]).unwrap());
                 }
-                let answer = format!("HTTP/1.1 {status}\r\ncontent-length: 0\r\n\r\n");
+                let answer =
+                    format!("HTTP/1.1 {status}\r\nconnection: close\r\ncontent-length: 0\r\n\r\n");
                 stream.write_all(answer.as_bytes()).await.unwrap();
                 request
             });

@@ -11,14 +11,14 @@ use std::{
     time::Duration,
 };
 
-use kernel::Clock;
+use kernel::{Clock, MailDomain};
 use lettre::{
     Address, Message,
     address::Envelope,
     transport::smtp::{
         self,
         authentication::{Credentials, DEFAULT_MECHANISMS},
-        client::{AsyncSmtpConnection, TlsParameters, TlsParametersBuilder},
+        client::{AsyncSmtpConnection, Certificate, TlsParameters, TlsParametersBuilder},
         commands::{Data, Mail, Rcpt, Rset},
         extension::{ClientId, Extension, MailBodyParameter, MailParameter},
         response::Severity,
@@ -34,7 +34,6 @@ use super::{
     hello,
     url::{Security, SmtpUrl},
 };
-use crate::Settings;
 
 /// The time limit for a connection to one IP address of the server.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(30);
@@ -94,20 +93,35 @@ enum CommandError {
     Unexpected,
 }
 
+/// The settings of an SMTP transport, apart from its URL.
+#[derive(Default)]
+pub struct SmtpOptions {
+    /// A CA that is trusted in addition to the public ones.
+    pub ca: Option<Certificate>,
+    /// The DKIM signer.
+    pub dkim: Option<Arc<Dkim>>,
+    /// The name in EHLO. The default is the host of `public_url`.
+    pub hello_name: Option<MailDomain>,
+    pub public_url: String,
+    /// The address that bounces go to (VERP).
+    pub bounce_address: Option<Address>,
+    /// The maximum number of connections that are kept for later emails.
+    pub max_idle: usize,
+}
+
 impl Smtp {
     /// Opens the transport. It needs a Tokio runtime, which closes unused connections in the background.
-    pub(super) fn open(url: &SmtpUrl, settings: &Settings, clock: &Clock) -> anyhow::Result<Self> {
+    pub(super) fn open(url: &SmtpUrl, options: SmtpOptions, clock: &Clock) -> anyhow::Result<Self> {
+        let SmtpOptions { ca, dkim, hello_name, public_url, bounce_address, max_idle } = options;
         let tls = TlsParameters::builder(url.host.clone());
-        let authorities = settings.smtp_ca.iter().cloned();
         let server = Server {
             url: url.clone(),
-            dkim: settings.dkim(),
+            dkim,
             clock: clock.clone(),
-            tls: authorities.fold(tls, TlsParametersBuilder::add_root_certificate).build()?,
-            name: hello::name(settings),
-            bounce_address: settings.bounce_address.clone(),
+            tls: ca.into_iter().fold(tls, TlsParametersBuilder::add_root_certificate).build()?,
+            name: hello::name(hello_name.as_ref(), &public_url),
+            bounce_address,
         };
-        let max_idle = settings.mails_at_once.into();
         let (idle, stop) = Default::default();
         let smtp = Self { server: Arc::new(server), idle, max_idle, stop };
         tokio::spawn(close_unused(Arc::downgrade(&smtp.idle)));

@@ -1,41 +1,55 @@
-//! An HTTP client for webhooks and directories. It sends one request to the IP address that it has checked.
+//! The HTTP client for webhooks and identity providers, with its guards against SSRF.
 
 mod public_ip;
 
 use std::{
-    io,
-    net::{IpAddr, SocketAddr},
+    collections::HashMap,
+    net::IpAddr,
+    sync::{Arc, Mutex, PoisonError},
     time::Duration,
 };
 
-use http::{HeaderValue, Method, Request, Response, StatusCode, header};
-use http_body_util::{BodyExt as _, Full, Limited};
-use hyper::{
-    body::{Bytes, Incoming},
-    client::conn::http1,
-};
-use hyper_util::rt::TokioIo;
-use kernel::{Clock, Time};
+use http::{Request, Response, StatusCode, header};
+use http_body_util::{BodyExt as _, Limited};
+use kernel::{Clock, is_loopback, parse_retry_after};
 use public_ip::is_public;
-use tokio::{
-    io::{AsyncRead, AsyncWrite},
-    net::TcpStream,
-    time::timeout,
+use reqwest::{
+    Client, ClientBuilder,
+    dns::{Addrs, Name, Resolve, Resolving},
+    redirect,
 };
-use tokio_rustls::{TlsConnector, rustls::pki_types::ServerName};
 use url::{Host, Url};
 
 use crate::{Environment, Settings, tls::tls_client};
 
+/// The time to connect to a webhook, an identity provider or an SMS gateway.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
+/// The time for a whole request to a webhook or an SMS gateway.
+///
 /// Standard Webhooks recommends 15 to 30 seconds.
 const TOTAL_TIMEOUT: Duration = Duration::from_secs(30);
+/// Node.js and Apache close an idle connection after five seconds. A request must not cross that.
+const KEEP_ALIVE: Duration = Duration::from_secs(4);
+/// The size of a response from an identity provider or Keycloak.
+const MAX_BODY_BYTES: usize = 1024 * 1024;
+/// The number of sets of CAs for which connections are kept.
+const KEPT_POOLS: usize = 100;
 
-/// The size limit of an answer that is read.
-const MAX_BODY: usize = 1024 * 1024;
+const NOT_PUBLIC: &str = "the address is not on the public internet; the setting \
+                          USHER_CALLBACK_PRIVATE_NETWORKS allows others";
 
 /// Sends requests to other systems. It follows no redirects, and uses no proxy.
+///
+/// Each client has its own connections, so a tenant's webhook never reuses one of a more trusted client.
 pub struct HttpClient {
+    trust: Trust,
+    /// One connection pool for each set of additional CAs.
+    pools: Mutex<HashMap<String, Client>>,
+}
+
+/// The addresses that a client may call. As a resolver, it hides all others.
+#[derive(Clone, Copy)]
+struct Trust {
     /// True if private and local addresses are allowed.
     private_networks: bool,
     /// True if the addresses of this machine are allowed.
@@ -44,19 +58,16 @@ pub struct HttpClient {
     allows_local_http: bool,
 }
 
-const NOT_PUBLIC: &str = "the address is not on the public internet; the setting \
-                          USHER_CALLBACK_PRIVATE_NETWORKS allows others";
-
-/// The answer of another system.
+/// The response to a webhook.
 #[derive(Debug)]
 pub struct WebhookResponse {
     /// The HTTP status.
     pub status: StatusCode,
-    /// The pause that the header `Retry-After` asks for.
+    /// The delay that the header `Retry-After` asks for.
     pub retry_after: Option<Duration>,
 }
 
-/// The reason why there is no answer.
+/// The reason why there is no response. It never contains the URL, which may have a secret.
 #[derive(Debug, thiserror::Error)]
 pub enum HttpError {
     /// The URL or its address is not allowed. Nothing was sent.
@@ -73,61 +84,78 @@ impl HttpError {
     }
 }
 
-impl From<io::Error> for HttpError {
-    fn from(error: io::Error) -> Self {
-        Self::of(error)
+impl From<reqwest::Error> for HttpError {
+    fn from(error: reqwest::Error) -> Self {
+        if error.is_timeout() {
+            let limit = if error.is_connect() { CONNECT_TIMEOUT } else { TOTAL_TIMEOUT };
+            return Self::of(format!("the server did not answer within {} s", limit.as_secs()));
+        }
+        let error = anyhow::Error::from(error.without_url());
+        match error.root_cause().downcast_ref() {
+            Some(Self::Forbidden(why)) => Self::Forbidden(why),
+            _ => Self::of(error.root_cause()),
+        }
     }
 }
 
+/// Starts a client without a proxy, which trusts the machine's CAs and those of a PEM text. The text may be empty.
+///
+/// It has no guards. For URLs that other people have chosen, use [`HttpClient`].
+pub fn http_client_builder(authorities: &str) -> anyhow::Result<ClientBuilder> {
+    let tls = Arc::unwrap_or_clone(tls_client(authorities)?);
+    Ok(ClientBuilder::new().tls_backend_preconfigured(tls).no_proxy().user_agent("Usher"))
+}
+
 impl HttpClient {
-    /// Creates a client for URLs that other people have chosen.
+    /// Creates a client for URLs that tenants have chosen.
     ///
     /// If people try Usher out on this machine, their applications are on this machine, too.
     pub fn new(settings: &Settings) -> Self {
         let is_development = settings.environment == Environment::Development;
         let public_url = Url::parse(&settings.public_url).ok();
         let host = public_url.as_ref().and_then(Url::host);
-        Self {
+        Self::with(Trust {
             private_networks: settings.callback_private_networks,
-            this_machine: is_development && host.is_some_and(|host| is_this_machine(&host)),
+            this_machine: is_development && host.is_some_and(|host| is_loopback(&host)),
             allows_local_http: is_development,
-        }
+        })
     }
 
-    /// Creates a client for the URLs of directories, which the platform owner chooses. They may be in private networks.
+    /// Creates a client for identity providers, which the platform owner chooses. They may be in private networks.
     pub fn for_directories(settings: &Settings) -> Self {
-        Self { private_networks: true, ..Self::new(settings) }
+        Self::with(Trust { private_networks: true, ..Self::new(settings).trust })
     }
 
-    /// Creates a client for a URL that the operator has chosen.
+    /// Creates a client for URLs that the operator has chosen.
     pub fn trusted() -> Self {
-        Self { private_networks: true, this_machine: true, allows_local_http: true }
+        Self::with(Trust { private_networks: true, this_machine: true, allows_local_http: true })
+    }
+
+    fn with(trust: Trust) -> Self {
+        Self { trust, pools: Mutex::default() }
     }
 
     /// Checks a URL without calling it. Returns the reason if a call would be refused.
     ///
     /// It looks up no name, because a name can get another address later. Each call checks the address again.
     pub fn check(&self, url: &Url) -> Result<(), &'static str> {
+        let trust = self.trust;
         let host = url.host().ok_or("the URL has no host")?;
-        let is_local = is_this_machine(&host);
+        let is_local = is_loopback(&host);
         if url.scheme() != "https"
-            && !(url.scheme() == "http" && self.allows_local_http && is_local)
+            && !(url.scheme() == "http" && trust.allows_local_http && is_local)
         {
             return Err("the URL must use https");
         }
         let is_allowed = match host {
-            Host::Ipv4(address) => self.allows(address.into()),
-            Host::Ipv6(address) => self.allows(address.into()),
-            Host::Domain(_) => !is_local || self.private_networks || self.this_machine,
+            Host::Ipv4(address) => trust.allows(address.into()),
+            Host::Ipv6(address) => trust.allows(address.into()),
+            Host::Domain(_) => !is_local || trust.private_networks || trust.this_machine,
         };
         if is_allowed { Ok(()) } else { Err(NOT_PUBLIC) }
     }
 
-    fn allows(&self, address: IpAddr) -> bool {
-        self.private_networks || self.this_machine && address.is_loopback() || is_public(address)
-    }
-
-    /// Sends JSON and returns the answer. Connecting may take 5 s, and the whole call 30 s.
+    /// Sends JSON. The body of the response is not read.
     pub async fn post(
         &self,
         url: &Url,
@@ -137,7 +165,7 @@ impl HttpClient {
         self.post_as("application/json", url, headers, body).await
     }
 
-    /// Sends a form, which must be encoded, as [`HttpClient::post`] sends JSON.
+    /// Sends a form, which must be encoded. The body of the response is not read.
     pub async fn post_form(&self, url: &Url, body: String) -> Result<WebhookResponse, HttpError> {
         self.post_as("application/x-www-form-urlencoded", url, &[], body).await
     }
@@ -149,182 +177,83 @@ impl HttpClient {
         headers: &[(&'static str, String)],
         body: String,
     ) -> Result<WebhookResponse, HttpError> {
-        let late =
-            || Err(HttpError::Unreachable("the application did not answer within 30 s".to_owned()));
-        let mut request =
-            Request::builder().method(Method::POST).header(header::CONTENT_TYPE, media_type);
+        let mut request = Request::post(url.as_str()).header(header::CONTENT_TYPE, media_type);
         for (name, value) in headers {
             request = request.header(*name, value);
         }
         let request = request.body(body.into_bytes()).map_err(HttpError::of)?;
-        let response = timeout(TOTAL_TIMEOUT, self.exchange(url, request, ""))
-            .await
-            .unwrap_or_else(|_| late())?;
-        let header = response.headers().get(header::RETRY_AFTER);
+        let response = self.send(request, "").await?;
+        let header = response.headers().get(header::RETRY_AFTER).and_then(|it| it.to_str().ok());
         // A date comes from the clock of the other system, which tests cannot move.
-        let retry_after = header.and_then(|value| pause(value.to_str().ok()?, Clock::System.now()));
+        let retry_after = header.and_then(|text| parse_retry_after(text, Clock::System.now()));
         Ok(WebhookResponse { status: response.status(), retry_after })
     }
 
-    /// Sends a request, and reads an answer of at most 1 MiB. The caller must limit the time.
+    /// Sends a request, and reads a response of at most 1 MiB.
     ///
-    /// `authorities` are trusted beside those of the machine. They are in PEM, and may be empty.
+    /// `authorities` are CAs that are trusted beside those of the machine. They are in PEM, and may be empty.
     pub async fn fetch(
         &self,
         request: Request<Vec<u8>>,
         authorities: &str,
     ) -> Result<Response<Vec<u8>>, HttpError> {
-        let url = Url::parse(&request.uri().to_string()).map_err(HttpError::of)?;
-        let (head, body) = self.exchange(&url, request, authorities).await?.into_parts();
-        let body = Limited::new(body, MAX_BODY).collect().await.map_err(HttpError::of)?;
+        let (head, body) = Response::from(self.send(request, authorities).await?).into_parts();
+        let body = Limited::new(body, MAX_BODY_BYTES).collect().await.map_err(HttpError::of)?;
         Ok(Response::from_parts(head, body.to_bytes().into()))
     }
 
-    /// Sends a request to a URL, and returns the answer as soon as its head has arrived.
-    async fn exchange(
+    /// Sends a request, and returns the response as soon as its head has arrived.
+    async fn send(
         &self,
-        url: &Url,
         request: Request<Vec<u8>>,
         authorities: &str,
-    ) -> Result<Response<Incoming>, HttpError> {
-        let (Some(host), Some(port)) = (url.host(), url.port_or_known_default()) else {
-            return Err(HttpError::Forbidden("the URL has no host"));
-        };
-        self.check(url).map_err(HttpError::Forbidden)?;
-        let authority = &url[url::Position::BeforeHost..url::Position::AfterPort];
-        let target = &url[url::Position::BeforePath..url::Position::AfterQuery];
-        let mut request = request.map(Full::from);
-        *request.uri_mut() = target.parse().map_err(HttpError::of)?;
-        request.headers_mut().insert(header::HOST, authority.parse().map_err(HttpError::of)?);
-        request.headers_mut().insert(header::USER_AGENT, HeaderValue::from_static("Usher"));
+    ) -> Result<reqwest::Response, HttpError> {
+        let request = reqwest::Request::try_from(request)?;
+        // A literal address never reaches the resolver.
+        self.check(request.url()).map_err(HttpError::Forbidden)?;
+        Ok(self.pool(authorities).map_err(HttpError::of)?.execute(request).await?)
+    }
 
-        let late = || Err(HttpError::Unreachable("connecting took longer than 5 s".to_owned()));
-        let connecting = self.connect(&host, port);
-        let stream = timeout(CONNECT_TIMEOUT, connecting).await.unwrap_or_else(|_| late())?;
-        if url.scheme() == "http" {
-            return send(stream, request).await;
+    pub(crate) fn pool(&self, authorities: &str) -> anyhow::Result<Client> {
+        let mut pools = self.pools.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some(pool) = pools.get(authorities) {
+            return Ok(pool.clone());
         }
-        let name = host.to_string().trim_matches(['[', ']']).to_owned();
-        let name = ServerName::try_from(name);
-        let name =
-            name.map_err(|_| HttpError::Forbidden("the host name is not valid in a certificate"))?;
-        let tls = TlsConnector::from(tls_client(authorities).map_err(HttpError::of)?);
-        send(tls.connect(name, stream).await?, request).await
-    }
-
-    /// Connects to the host, if its address is allowed.
-    ///
-    /// The name is resolved only once. Otherwise it could point to another address after the check.
-    async fn connect(&self, host: &Host<&str>, port: u16) -> Result<TcpStream, HttpError> {
-        let mut addresses: Vec<SocketAddr> = match host {
-            Host::Ipv4(address) => vec![(*address, port).into()],
-            Host::Ipv6(address) => vec![(*address, port).into()],
-            Host::Domain(name) => tokio::net::lookup_host((*name, port)).await?.collect(),
-        };
-        addresses.retain(|address| self.allows(address.ip()));
-        if addresses.is_empty() {
-            return Err(HttpError::Forbidden(NOT_PUBLIC));
+        let pool = http_client_builder(authorities)?
+            .dns_resolver(self.trust)
+            .redirect(redirect::Policy::none())
+            .connect_timeout(CONNECT_TIMEOUT)
+            .timeout(TOTAL_TIMEOUT)
+            .pool_idle_timeout(KEEP_ALIVE)
+            .build()?;
+        if pools.len() >= KEPT_POOLS {
+            pools.clear();
         }
-        Ok(TcpStream::connect(addresses.as_slice()).await?)
+        pools.insert(authorities.to_owned(), pool.clone());
+        Ok(pool)
     }
 }
 
-/// Returns true for `localhost` and loopback addresses.
-pub(crate) fn is_this_machine(host: &Host<&str>) -> bool {
-    match host {
-        Host::Domain(name) => *name == "localhost",
-        Host::Ipv4(address) => address.is_loopback(),
-        Host::Ipv6(address) => address.is_loopback(),
+impl Trust {
+    fn allows(self, address: IpAddr) -> bool {
+        self.private_networks || self.this_machine && address.is_loopback() || is_public(address)
     }
 }
 
-async fn send<S>(stream: S, request: Request<Full<Bytes>>) -> Result<Response<Incoming>, HttpError>
-where
-    S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
-{
-    let mut connection = http1::Builder::new();
-    connection.max_buf_size(16 * 1024);
-    let (mut sender, connection) =
-        connection.handshake(TokioIo::new(stream)).await.map_err(HttpError::of)?;
-    // This task ends when the sender and the answer are dropped.
-    tokio::spawn(connection);
-    sender.send_request(request).await.map_err(HttpError::of)
-}
-
-/// Reads `Retry-After`: seconds or a date (RFC 9110, section 10.2.3).
-fn pause(text: &str, now: Time) -> Option<Duration> {
-    let until = || (chrono::DateTime::parse_from_rfc2822(text).ok()?.to_utc() - now).to_std().ok();
-    text.parse().ok().map(Duration::from_secs).or_else(until)
+/// The connection goes to an address that was checked here, so DNS rebinding gains nothing.
+impl Resolve for Trust {
+    fn resolve(&self, name: Name) -> Resolving {
+        let trust = *self;
+        Box::pin(async move {
+            let found = tokio::net::lookup_host((name.as_str(), 0)).await?;
+            let allowed: Vec<_> = found.filter(|address| trust.allows(address.ip())).collect();
+            if allowed.is_empty() {
+                return Err(HttpError::Forbidden(NOT_PUBLIC).into());
+            }
+            Ok(Box::new(allowed.into_iter()) as Addrs)
+        })
+    }
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// Returns what a check says about each of these URLs: nothing, or a word of the reason.
-    fn check(webhooks: &HttpClient, urls: [&str; 6]) -> [&'static str; 6] {
-        urls.map(|url| match webhooks.check(&Url::parse(url).unwrap()) {
-            Ok(()) => "",
-            Err(why) if why.contains("https") => "https",
-            Err(why) if why.contains("USHER_CALLBACK_PRIVATE_NETWORKS") => "setting",
-            Err(why) => why,
-        })
-    }
-
-    #[test]
-    fn a_url_is_checked_without_a_call() {
-        let urls = [
-            "https://hooks.example.com/a",
-            "http://hooks.example.com/a",
-            "https://10.0.0.7/a",
-            "https://[::ffff:10.0.0.7]/a",
-            "https://localhost/a",
-            "http://127.0.0.1:8080/a",
-        ];
-        let with = |private_networks, this_machine, allows_local_http| HttpClient {
-            private_networks,
-            this_machine,
-            allows_local_http,
-        };
-        for (webhooks, expected) in [
-            (with(false, false, false), ["", "https", "setting", "setting", "setting", "https"]),
-            (with(false, false, true), ["", "https", "setting", "setting", "setting", "setting"]),
-            (with(false, true, true), ["", "https", "setting", "setting", "", ""]),
-            (with(true, false, false), ["", "https", "", "", "", "https"]),
-        ] {
-            assert_eq!(check(&webhooks, urls), expected);
-        }
-    }
-
-    #[tokio::test]
-    async fn an_answer_may_take_20_seconds() {
-        use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
-        let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let url = format!("http://{}", listener.local_addr().unwrap()).parse().unwrap();
-        let webhooks = HttpClient::trusted();
-        let (answer, _stream) = tokio::join!(webhooks.post(&url, &[], String::new()), async {
-            let (mut stream, _) = listener.accept().await.unwrap();
-            stream.read_u8().await.unwrap();
-            tokio::time::pause();
-            tokio::time::advance(Duration::from_secs(20)).await;
-            tokio::time::resume();
-            stream.write_all(b"HTTP/1.1 204 Done\r\n\r\n").await.unwrap();
-            stream
-        });
-        assert_eq!(answer.unwrap().status, 204);
-    }
-
-    #[test]
-    fn retry_after_is_seconds_or_a_date() {
-        let now = "2026-06-01T12:00:00Z".parse().unwrap();
-        for (text, seconds) in [
-            ("120", Some(120)),
-            ("Mon, 01 Jun 2026 12:05:00 GMT", Some(300)),
-            ("Mon, 01 Jun 2026 11:00:00 GMT", None),
-            ("-1", None),
-            ("soon", None),
-        ] {
-            assert_eq!(pause(text, now), seconds.map(Duration::from_secs), "{text}");
-        }
-    }
-}
+mod tests;

@@ -11,7 +11,8 @@ use db::{
 use kernel::{Clock, SealKey, Uuid};
 use secrecy::{ExposeSecret as _, SecretString};
 
-use crate::{Keys, Mail, MailUrl, Peers, ProcessKind, Settings, Signer, VerifyingKey, telemetry};
+use crate::{HttpClient, Keys, Peers, ProcessKind, Settings, Signer, VerifyingKey, telemetry};
+use mail::{Mail, MailUrl, Sms};
 
 /// The infrastructure of a process: all parts that differ between embedded use and production.
 #[derive(Clone)]
@@ -47,6 +48,7 @@ impl Infra {
         };
         let sends_mail =
             matches!(settings.process_kind, ProcessKind::AllInOne | ProcessKind::Mailer);
+        let open_mail = || Mail::open(&settings.smtp_url, settings.smtp_options(), &clock);
         Ok(Self {
             version,
             bus: Bus::open(
@@ -55,7 +57,7 @@ impl Infra {
                 settings.retry_steps.clone(),
             ),
             cache: Cache::open(&settings.cache_url, settings.cache_ca.as_deref())?,
-            mail: if sends_mail { Some(Mail::open(&settings, &clock)?) } else { None },
+            mail: sends_mail.then(open_mail).transpose()?,
             keys,
             clock,
             settings: Arc::new(settings),
@@ -113,6 +115,12 @@ impl Infra {
         let Settings { secret_key, earlier_secret_keys, .. } = &*self.settings;
         let derive = |key: &SecretString| SealKey::derive(key.expose_secret().as_bytes(), purpose);
         earlier_secret_keys.iter().map(derive).fold(derive(secret_key), SealKey::with_earlier)
+    }
+
+    /// Opens the SMS transport. Returns `None` without the setting `sms_url`.
+    pub fn sms(&self) -> anyhow::Result<Option<Sms>> {
+        let Some(url) = &self.settings.sms_url else { return Ok(None) };
+        Ok(Sms::open(url, HttpClient::trusted().pool("")?, self.mail.as_ref()))
     }
 
     /// Returns true if mails go to a mailbox that a browser can read, and this process has it.

@@ -1,4 +1,4 @@
-//! The common parts of all services: settings, telemetry, verified callers, gRPC errors, peers, mail and the
+//! The common parts of all services: settings, telemetry, verified callers, gRPC errors, peers and the
 //! main loop.
 //!
 //! The function `build(&Infra)` of a service returns a [`Module`], and [`run`] serves modules until it is
@@ -10,12 +10,10 @@ pub mod deadline;
 mod events;
 mod http_client;
 mod infra;
-mod mail;
 mod peers;
 mod recipient;
 mod server;
 mod settings;
-mod sms;
 mod telemetry;
 mod tls;
 
@@ -25,12 +23,8 @@ pub use auth::token::{Claims, LIFETIME_SECONDS, Signer, VerifyingKey};
 pub use events::publish::{Event, publish, republish};
 pub use events::root_slots::{RootSlot, RootSlots};
 pub use events::timer::Timer;
-pub use http_client::{HttpClient, HttpError, WebhookResponse};
+pub use http_client::{HttpClient, HttpError, WebhookResponse, http_client_builder};
 pub use infra::{ENDED_SESSIONS_KNOWN, Infra, ended_session};
-pub use mail::{
-    Dkim, DkimKey, Mail, MailError, MailReply, MailUrl, Mailbox, MailboxEntry, ReturnTag, Smtp,
-    SmtpUrl,
-};
 pub use peers::{Auth, Peer, Peers};
 pub use recipient::{RECIPIENT_WINDOW, recipient_key};
 pub use server::http_middleware::HttpMiddleware;
@@ -39,7 +33,6 @@ pub use server::module::{Check, Consumer, Drain, Module, PeriodicJob, SessionChe
 pub use server::run::{Listeners, run, stop_on_signal};
 pub use server::status::{internal, invalid, refusal, unavailable};
 pub use settings::{Environment, LogFormat, ProcessKind, RawSettings, SETTINGS, Setting, Settings};
-pub use sms::{Sms, SmsError, SmsUrl};
 pub use telemetry::dependency_metrics::{MAIL_QUEUES, measure_mail_queues};
 pub use telemetry::metrics::{Counter, Gauge, Seconds};
 pub use telemetry::{Telemetry, current_traceparent};

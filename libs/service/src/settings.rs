@@ -15,7 +15,7 @@ use cache::CacheUrl;
 use db::DatabaseUrl;
 use kernel::MailDomain;
 
-use crate::{Dkim, MailUrl, SmsUrl};
+use mail::{Dkim, MailUrl, SmsUrl, SmtpOptions};
 pub use raw::RawSettings;
 use reader::Reader;
 pub use table::{SETTINGS, Setting, Settings};
@@ -151,8 +151,20 @@ impl Settings {
         if reader.wrong.is_empty() { Ok(settings) } else { Err(SettingsError(reader.wrong)) }
     }
 
-    /// Returns the signer of mails, or `None` if no key is set.
-    pub fn dkim(&self) -> Option<Arc<Dkim>> {
+    /// Returns the settings of the SMTP transport.
+    pub fn smtp_options(&self) -> SmtpOptions {
+        SmtpOptions {
+            ca: self.smtp_ca.clone(),
+            dkim: self.dkim(),
+            hello_name: self.smtp_hello_name.clone(),
+            public_url: self.public_url.clone(),
+            bounce_address: self.bounce_address.clone(),
+            max_idle: self.mails_at_once.into(),
+        }
+    }
+
+    /// Returns the DKIM signer, or `None` if no key is set.
+    fn dkim(&self) -> Option<Arc<Dkim>> {
         let domain = self.dkim_domain.clone().or_else(|| self.mail_domain())?;
         let (key, selector) = (self.dkim_key.clone()?, self.dkim_selector.clone()?);
         Some(Arc::new(Dkim::new(key, selector, domain)))
@@ -294,7 +306,7 @@ mod tests {
 
     #[test]
     fn mails_are_signed_if_there_is_a_key_and_a_name_for_it() {
-        let key = include_str!("mail/dkim/tests/ed25519.pem");
+        let key = include_str!("../../mail/src/dkim/tests/ed25519.pem");
         let mailer = |pairs: &[(&str, &str)]| {
             let basis = [
                 ("BUS_URL", "memory:"),

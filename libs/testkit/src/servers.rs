@@ -80,7 +80,7 @@ impl Servers {
     pub async fn rabbitmq(&self) -> VirtualHost {
         let name = unique();
         let resource = format!("{}/api/vhosts/{name}", self.management);
-        let created = reqwest::Client::new().put(&resource).send().await;
+        let created = crate::http::client().put(&resource).send().await;
         let status = created.expect("reach RabbitMQ's management").status();
         assert!(status.is_success(), "creating a virtual host answered {status}");
         let url = |server: &str| format!("{}/{name}", server.trim_end_matches('/'));
@@ -92,7 +92,7 @@ impl Servers {
     pub async fn empty_rabbitmq(&self, rabbitmq_url: &str) {
         let (_, vhost) = rabbitmq_url.rsplit_once('/').expect("a virtual host in the URL");
         let (client, resource) =
-            (reqwest::Client::new(), format!("{}/api/vhosts/{vhost}", self.management));
+            (crate::http::client(), format!("{}/api/vhosts/{vhost}", self.management));
         for request in [client.delete(&resource), client.put(&resource)] {
             request.send().await.and_then(reqwest::Response::error_for_status).expect("a new host");
         }
@@ -119,7 +119,7 @@ impl Servers {
     /// `exchanges` or `bindings`.
     pub async fn management(&self, rabbitmq_url: &str, kind: &str) -> Option<serde_json::Value> {
         let (_, vhost) = rabbitmq_url.rsplit_once('/').expect("a virtual host in the URL");
-        let answer = reqwest::get(format!("{}/api/{kind}/{vhost}", self.management)).await;
+        let answer = crate::http::get(format!("{}/api/{kind}/{vhost}", self.management)).await;
         let answer = answer.ok()?.error_for_status().ok()?;
         serde_json::from_str(&answer.text().await.ok()?).ok()
     }
@@ -183,7 +183,7 @@ pub struct VirtualHost {
 
 impl Drop for VirtualHost {
     fn drop(&mut self) {
-        let request = reqwest::Client::new().delete(&self.resource);
+        let request = crate::http::client().delete(&self.resource);
         clean_up(async move { request.send().await });
     }
 }

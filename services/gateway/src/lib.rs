@@ -29,7 +29,8 @@ use axum::{
     middleware::{from_fn, from_fn_with_state},
 };
 use kernel::Clock;
-use service::{Environment, HttpMiddleware, Infra, Mail, Module, Settings};
+use mail::Mail;
+use service::{Environment, HttpMiddleware, Infra, Module, Settings};
 
 use crate::{
     http::{bounds, clients::Gateway, fallback, headers},

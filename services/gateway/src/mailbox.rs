@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 use axum::{middleware, routing::get};
 use kernel::EmailAddress;
-use service::Mailbox;
+use mail::Mailbox;
 
 use crate::{api::openapi::Routes, http::clients::Gateway};
 

@@ -57,13 +57,14 @@ struct Token {
 pub(crate) struct Realm {
     pub settings: Arc<Settings>,
     clock: Clock,
+    http: HttpClient,
     /// The access token of the client, and the time until which it is used.
     token: Mutex<Option<(String, Time)>>,
 }
 
 impl Realm {
     pub(crate) fn new(settings: Arc<Settings>, clock: Clock) -> Self {
-        Self { settings, clock, token: Mutex::default() }
+        Self { settings, clock, http: HttpClient::trusted(), token: Mutex::default() }
     }
 
     pub(crate) async fn get<T: DeserializeOwned>(
@@ -165,7 +166,7 @@ impl Realm {
 
     async fn fetch(&self, request: Request<Vec<u8>>) -> anyhow::Result<Response<Vec<u8>>> {
         let authorities = self.settings.keycloak_ca.as_deref().unwrap_or_default();
-        let answer = timeout(TIMEOUT, HttpClient::trusted().fetch(request, authorities)).await;
+        let answer = timeout(TIMEOUT, self.http.fetch(request, authorities)).await;
         answer
             .context("Keycloak does not answer")?
             .context("Keycloak cannot be reached at keycloak_url")

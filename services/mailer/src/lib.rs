@@ -31,7 +31,8 @@ use std::sync::{
 use anyhow::Context as _;
 use bus::RetrySteps;
 use kernel::{Clock, EmailAddress};
-use service::{Drain, Gauge, Infra, Mail, Module, Peers, Sms};
+use mail::{Mail, Sms};
+use service::{Drain, Gauge, Infra, Module, Peers};
 
 use crate::{groups::Groups, pause::Pause};
 
@@ -86,7 +87,7 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
         groups: Groups::new(),
         message_bytes: infra.settings.message_bytes,
         mail: mail.stopped_by(drain.stopping.clone()),
-        sms: Sms::open(&infra.settings, infra.mail.as_ref()),
+        sms: infra.sms()?,
         clock: infra.clock.clone(),
         from: infra.settings.mail_from.clone(),
         retry_steps: infra.settings.retry_steps.clone(),

@@ -8,7 +8,8 @@ use std::{
 use api::notification::v1::{
     RetryDeliveriesRequest, delivery_service_client::DeliveryServiceClient,
 };
-use service::{Mail, PeriodicJob};
+use mail::Mail;
+use service::PeriodicJob;
 use tokio::sync::Mutex;
 use tonic::Status;
 

@@ -1,7 +1,7 @@
 //! Hands a mail to the mail server, and notes what its answer says about the server.
 
 use kernel::EmailAddress;
-use service::{MailError, MailReply};
+use mail::{MailError, MailReply};
 use tracing::Instrument as _;
 
 use crate::Mailer;

@@ -153,7 +153,7 @@ pub async fn start(
     let mut gateway = gateway::build(&infra)?;
     if infra.settings.environment == Environment::Development {
         let server = format!("http://{}", connectable(addresses.http));
-        let example = example::routes(&infra.settings.public_url, &server);
+        let example = example::routes(&infra.settings.public_url, &server)?;
         gateway.http = gateway.http.map(|routes| routes.merge(example));
     }
     let modules = vec![
@@ -181,10 +181,11 @@ impl Running {
     /// Waits until every service is ready.
     pub async fn ready(&self) -> anyhow::Result<()> {
         let url = format!("http://{}/readyz", connectable(self.addresses.management));
+        let http = service::http_client_builder("")?.build()?;
         let begun = Instant::now();
         let mut last = String::new();
         while begun.elapsed() < Duration::from_secs(30) && !self.done.is_finished() {
-            match reqwest::get(&url).await {
+            match http.get(&url).send().await {
                 Ok(answer) if answer.status().is_success() => return Ok(()),
                 Ok(answer) => last = answer.text().await.unwrap_or_default(),
                 Err(error) => last = error.to_string(),

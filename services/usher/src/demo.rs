@@ -35,7 +35,8 @@ pub async fn demo() -> anyhow::Result<()> {
     progress.step("Usher starts all services in this process", &running.url());
     let grpc = Endpoint::from_shared(format!("http://{}", running.addresses.grpc[1]))?;
     let organisation = grpc.connect_lazy();
-    let story = Story { running: &running, http: reqwest::Client::new(), organisation };
+    let story =
+        Story { running: &running, http: service::http_client_builder("")?.build()?, organisation };
     let outcome = story.play(&mut progress).await;
     running.stop().await?;
     match outcome {

@@ -73,13 +73,13 @@ struct Outcome {
 }
 
 /// Builds the pages of the example. `issuer` is the URL of Usher for browsers, `server` that for this process.
-pub(crate) fn routes(issuer: &str, server: &str) -> Router {
-    let http = reqwest::Client::new();
-    Router::new()
+pub(crate) fn routes(issuer: &str, server: &str) -> anyhow::Result<Router> {
+    let http = service::http_client_builder("")?.build()?;
+    Ok(Router::new()
         .route("/example", get(show))
         .route("/example/sign-in", get(sign_in))
         .route("/example/callback", get(finish))
-        .with_state(Example { http, issuer: issuer.into(), server: server.into() })
+        .with_state(Example { http, issuer: issuer.into(), server: server.into() }))
 }
 
 /// `GET /example`: shows the form that begins a sign-in.

@@ -5,8 +5,9 @@ use std::{net::SocketAddr, path::Path, time::Instant};
 use anyhow::Context as _;
 use db::DatabaseUrl;
 use kernel::Clock;
+use mail::MailUrl;
 use secrecy::ExposeSecret as _;
-use service::{Environment, MailUrl, RawSettings, Telemetry};
+use service::{Environment, RawSettings, Telemetry};
 
 use crate::{
     all_in_one::{self, Addresses, Running},

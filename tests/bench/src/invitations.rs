@@ -77,7 +77,7 @@ struct Load<'a> {
 impl Load<'_> {
     /// Invites people, and waits for their mails. Returns their number in a second.
     async fn run(&self) -> Result<f64> {
-        let http = reqwest::Client::new();
+        let http = testkit::http::client();
         let mails = self.sink.taken() + self.count;
         let begun = Instant::now();
         let invite = async |_| {

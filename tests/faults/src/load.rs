@@ -197,7 +197,7 @@ impl Inviter {
     /// Signs in as the platform owner, to invite people into an organisation.
     pub async fn new(gateway: &str, organisation: &str) -> Self {
         let this = Self {
-            http: reqwest::Client::builder().timeout(RESPONSE_TIMEOUT).build().expect("a client"),
+            http: testkit::http::builder().timeout(RESPONSE_TIMEOUT).build().expect("a client"),
             gateway: gateway.to_owned(),
             token: Arc::default(),
             organisation: organisation.to_owned(),

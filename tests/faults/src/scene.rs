@@ -205,8 +205,12 @@ impl Scene {
     ) {
         let management = self.platform.management_of(service);
         eventually(&format!("{counter} of {service} is {count}"), async || {
-            let page =
-                reqwest::get(format!("{management}/metrics")).await.ok()?.text().await.ok()?;
+            let page = testkit::http::get(format!("{management}/metrics"))
+                .await
+                .ok()?
+                .text()
+                .await
+                .ok()?;
             let lines = page.lines().filter(|line| line.starts_with(counter) && counts(line));
             let counted = lines.filter_map(|line| line.rsplit(' ').next()?.parse::<usize>().ok());
             (counted.sum::<usize>() >= count).then_some(())

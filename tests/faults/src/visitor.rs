@@ -33,7 +33,7 @@ impl Visitor {
     /// Starts the visits, which may fail. Invitees whose mail has arrived enrol.
     pub fn start(scene: &Scene) -> Self {
         let visit = Visit {
-            http: reqwest::Client::builder().timeout(RESPONSE_TIMEOUT).build().expect("a client"),
+            http: testkit::http::builder().timeout(RESPONSE_TIMEOUT).build().expect("a client"),
             gateway: scene.platform.http.clone(),
             notification: scene.platform.notification(),
             organisation: scene.organisation.clone(),

@@ -52,7 +52,7 @@ impl Client {
     /// Returns a client that has not signed in.
     pub fn anonymous(base: &str) -> Self {
         // The gateway closes a connection after ten idle seconds. A request that comes just then would fail.
-        let http = reqwest::Client::builder().pool_idle_timeout(Duration::from_secs(5));
+        let http = testkit::http::builder().pool_idle_timeout(Duration::from_secs(5));
         Self { base: base.to_owned(), http: http.build().expect("a client"), token: None }
     }
 
@@ -185,7 +185,7 @@ impl Client {
         form: &[(&str, &str)],
         cookie: &str,
     ) -> FormResponse {
-        let browser = reqwest::Client::builder().redirect(reqwest::redirect::Policy::none());
+        let browser = testkit::http::builder().redirect(reqwest::redirect::Policy::none());
         let browser = browser.build().expect("a browser");
         let request = browser.post(url).form(&form).header("sec-fetch-site", "same-origin");
         let request = request.header("accept", "text/html").header("cookie", cookie);

@@ -365,7 +365,7 @@ impl Platform {
             let process = Mutex::new(self.process(service));
             eventually(&format!("{service} is ready"), async || {
                 process.lock().expect("the process").expect_running();
-                let answer = reqwest::get(format!("{management}/readyz")).await.ok()?;
+                let answer = testkit::http::get(format!("{management}/readyz")).await.ok()?;
                 answer.status().is_success().then_some(())
             })
             .await;
@@ -414,7 +414,7 @@ impl Platform {
         let process =
             self.process(service).another(&binary(), &folder, &format!("{service}-2"), &variables);
         eventually("the second process is ready", async || {
-            let answer = reqwest::get(format!("http://{management}/readyz")).await.ok()?;
+            let answer = testkit::http::get(format!("http://{management}/readyz")).await.ok()?;
             answer.status().is_success().then_some(())
         })
         .await;

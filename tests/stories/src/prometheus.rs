@@ -48,7 +48,7 @@ impl Prometheus {
     /// Returns the rows of the answer to a query.
     pub async fn ask(&self, query: &str) -> Option<Vec<Value>> {
         let url = Url::parse_with_params(&format!("{}/api/v1/query", self.url), [("query", query)]);
-        let answer = reqwest::get(url.expect("a URL")).await.ok()?.text().await.ok()?;
+        let answer = testkit::http::get(url.expect("a URL")).await.ok()?.text().await.ok()?;
         let answer: Value = serde_json::from_str(&answer).ok()?;
         assert_eq!(answer["status"], "success", "{query}: {answer}");
         answer["data"]["result"].as_array().cloned()

@@ -22,7 +22,7 @@ fn signed(dkim: &Dkim, author: &str) -> String {
 }
 
 /// Verifies the signature of a mail as a receiver does (RFC 6376, section 6.1).
-pub(in crate::mail) fn verify(dkim: &Dkim, mail: &str) -> Result<(), &'static str> {
+pub(crate) fn verify(dkim: &Dkim, mail: &str) -> Result<(), &'static str> {
     let (head, body) = mail.split_once("\r\n\r\n").ok_or("no body")?;
     let mut fields: Vec<String> = Vec::new();
     for line in head.split("\r\n") {

@@ -16,7 +16,7 @@ use tokio_rustls::{
 };
 
 use super::*;
-use crate::{ProcessKind, RawSettings, mail::dkim};
+use crate::{DkimKey, dkim};
 
 const MESSAGE_ID: &str = "<00000000-0000-0000-0000-000000000007.secret@platform.example>";
 
@@ -31,23 +31,17 @@ fn mail(to: &str) -> Message {
 }
 
 fn open(address: std::net::SocketAddr) -> Smtp {
-    open_with(&format!("smtp://{address}"), &[])
+    open_with(&format!("smtp://{address}"), SmtpOptions::default())
 }
 
-fn open_with(url: &str, settings: &[(&str, &str)]) -> Smtp {
-    let mut raw = RawSettings::default();
-    let usual = [
-        ("environment", "development"),
-        ("bus_url", "memory:"),
-        ("cache_url", "memory:"),
-        ("service_secret", "0123456789abcdef0123456789abcdef"),
-        ("mail_from", "usher@platform.example"),
-        ("mails_at_once", "12"),
-        ("smtp_url", url),
-    ];
-    usual.iter().chain(settings).for_each(|(name, value)| raw.set(name, *value));
-    let settings = Settings::parse(&raw, ProcessKind::Mailer).unwrap();
-    Smtp::open(&SmtpUrl::parse(url).unwrap(), &settings, &Clock::System).unwrap()
+fn open_with(url: &str, options: SmtpOptions) -> Smtp {
+    let options = SmtpOptions { max_idle: 12, ..options };
+    Smtp::open(&SmtpUrl::parse(url).unwrap(), options, &Clock::System).unwrap()
+}
+
+fn trusting(ca: &str) -> SmtpOptions {
+    let ca = (!ca.is_empty()).then(|| Certificate::from_pem(ca.as_bytes()).unwrap());
+    SmtpOptions { ca, ..Default::default() }
 }
 
 /// Starts a TLS server before the sink, with or without STARTTLS. Its certificate is for 127.0.0.1.
@@ -261,7 +255,7 @@ async fn a_mail_is_only_delayed_if_the_server_refuses_the_connection() {
         format!("smtp://{}?tls=required", sink.address()),
         format!("smtp://ada:secret@{}", sink.address()),
     ] {
-        let delayed = open_with(&url, &[]).send(&mail("ada@example.com")).await;
+        let delayed = open_with(&url, SmtpOptions::default()).send(&mail("ada@example.com")).await;
         assert!(matches!(delayed, Err(MailError::Delayed(_))), "{url}: {delayed:?}");
     }
     assert!(
@@ -289,12 +283,12 @@ async fn an_encrypted_mail_goes_only_to_a_server_with_a_trusted_certificate() {
         let sink = SmtpSink::start().await;
         let port = encrypted(&sink, has_starttls).await;
         for (host, ca) in [("127.0.0.1", ""), ("localhost", ca)] {
-            let smtp = open_with(&format!("{scheme}://{host}:{port}{tls}"), &[("smtp_ca", ca)]);
+            let smtp = open_with(&format!("{scheme}://{host}:{port}{tls}"), trusting(ca));
             let delayed = smtp.send(&mail("ada@example.com")).await;
             assert!(matches!(delayed, Err(MailError::Delayed(_))), "{scheme}{tls}: {delayed:?}");
         }
         assert_eq!(sink.commands(), [""; 0], "{scheme}{tls}");
-        let smtp = open_with(&format!("{scheme}://127.0.0.1:{port}{tls}"), &[("smtp_ca", ca)]);
+        let smtp = open_with(&format!("{scheme}://127.0.0.1:{port}{tls}"), trusting(ca));
         for _ in 0..2 {
             smtp.send(&mail("ada@example.com")).await.unwrap();
         }
@@ -331,10 +325,14 @@ async fn a_receiver_can_verify_the_signature_of_a_sent_mail() {
     let sink = SmtpSink::start().await;
     let key = include_str!("../dkim/tests/rsa-2048.pem");
     // The author decides about the signature, not the address for returned mails.
-    let settings =
-        [("dkim_key", key), ("dkim_selector", "mails"), ("bounce_address", "b@other.example")];
-    let smtp = open_with(&format!("smtp://{}", sink.address()), &settings);
-    let dkim = smtp.server.dkim.clone().unwrap();
+    let domain = MailDomain::parse("platform.example").unwrap();
+    let dkim = Arc::new(Dkim::new(DkimKey::parse(key).unwrap().into(), "mails".to_owned(), domain));
+    let options = SmtpOptions {
+        dkim: Some(dkim.clone()),
+        bounce_address: "b@other.example".parse().ok(),
+        ..Default::default()
+    };
+    let smtp = open_with(&format!("smtp://{}", sink.address()), options);
     let part = |kind, text: &str| SinglePart::builder().header(kind).body(text.to_owned());
     let parts = MultiPart::alternative()
         .singlepart(part(ContentType::TEXT_PLAIN, ".\r\nGr\u{fc}\u{df}e,  Ada \r\n\r\n"))
@@ -360,12 +358,15 @@ async fn a_receiver_can_verify_the_signature_of_a_sent_mail() {
 async fn settings_choose_the_greeting_and_the_address_for_returned_mails() {
     let sink = SmtpSink::start().await;
     let url = format!("smtp://{}", sink.address());
-    let settings =
-        [("smtp_hello_name", "mx.platform.example"), ("bounce_address", "b@platform.example")];
-    open_with(&url, &settings).send(&mail("ada@example.com")).await.unwrap();
+    let options = SmtpOptions {
+        hello_name: MailDomain::parse("mx.platform.example").ok(),
+        bounce_address: "b@platform.example".parse().ok(),
+        ..Default::default()
+    };
+    open_with(&url, options).send(&mail("ada@example.com")).await.unwrap();
     let sender =
         format!("MAIL FROM:<b+{}@platform.example>\r\n", ReturnTag::of(MESSAGE_ID).unwrap());
     assert_eq!(sink.commands()[..2], ["EHLO mx.platform.example\r\n", &sender]);
-    open_with(&url, &[]).send(&mail("ada@example.com")).await.unwrap();
+    open_with(&url, SmtpOptions::default()).send(&mail("ada@example.com")).await.unwrap();
     assert!(sink.commands().contains(&"MAIL FROM:<usher@platform.example>\r\n".to_owned()));
 }

@@ -15,8 +15,8 @@ use lettre::{Address, transport::smtp::client::Certificate};
 use secrecy::SecretString;
 
 use super::{Environment, LogFormat, ProcessKind, parse::*, reader::Reader};
-use crate::{DkimKey, MailUrl, ReturnTag, SmsUrl};
 use ProcessKind::{Gateway, Identity, Keycloak, Mailer, Notification, Organisation};
+use mail::{DkimKey, MailUrl, ReturnTag, SmsUrl};
 
 const ALL: &[ProcessKind] = &[Identity, Organisation, Notification, Mailer, Gateway, Keycloak];
 const CACHING: &[ProcessKind] = &[Identity, Organisation, Notification, Mailer, Gateway];

@@ -1,6 +1,6 @@
 use axum::{Json, extract::State};
+use mail::{Mailbox, MailboxEntry};
 use serde::Serialize;
-use service::{Mailbox, MailboxEntry};
 use utoipa::ToSchema;
 
 use super::{read::mails, recipient};

@@ -1,6 +1,6 @@
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
-use service::{Mailbox, MailboxEntry};
+use mail::{Mailbox, MailboxEntry};
 
 use super::{read::mails, recipient};
 use crate::{

@@ -1,6 +1,6 @@
 use std::io;
 
-use service::{Mailbox, MailboxEntry};
+use mail::{Mailbox, MailboxEntry};
 use tokio::task::{JoinError, spawn_blocking};
 
 use super::LIMIT;

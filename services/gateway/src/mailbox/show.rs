@@ -1,7 +1,7 @@
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
 use kernel::parse_id;
-use service::{Mailbox, MailboxEntry};
+use mail::{Mailbox, MailboxEntry};
 
 use super::read::mail;
 use crate::{

@@ -1,4 +1,4 @@
-use service::{Mail, MailUrl};
+use mail::{Mail, MailUrl};
 
 use super::{double::Double, invite::browse_signed_in, *};
 
@@ -24,7 +24,7 @@ fn embedded_with(directory: &std::path::Path, more: &[(&str, &str)]) -> Infra {
     {
         raw.set(name, *value);
     }
-    let settings = Settings::parse(&raw, Role::AllInOne).unwrap();
+    let settings = Settings::parse(&raw, ProcessKind::AllInOne).unwrap();
     Infra::open(settings, Clock::System, "test").unwrap()
 }
 

@@ -32,7 +32,7 @@ const PHONE: &str = "+442079460000";
 async fn fixture(mut test_infra: TestInfra) -> TestService {
     let settings = Arc::make_mut(&mut test_infra.infra.settings);
     settings.public_url = ORIGIN.to_owned();
-    settings.sms_url = Some(service::SmsUrl::Mailbox);
+    settings.sms_url = Some(mail::SmsUrl::Mailbox);
     TestService::set(test_infra).await
 }
 

@@ -127,7 +127,7 @@ async fn t17_of_fifty_right_codes_one_succeeds(test_infra: TestInfra) {
 
 async fn a_phone_gets_its_code_by_text_message(mut test_infra: TestInfra) {
     let settings = std::sync::Arc::make_mut(&mut test_infra.infra.settings);
-    settings.sms_url = Some(service::SmsUrl::Mailbox);
+    settings.sms_url = Some(mail::SmsUrl::Mailbox);
     let fixture = TestService::set(test_infra).await;
     let portal = fixture.account("verifications.create");
     send(&portal, "", "+44 20 7946 0000").await.unwrap();

@@ -10,8 +10,9 @@ use api::{
     },
 };
 use kernel::{EmailAddress, Uuid};
+use mail::SmsError;
 use prost::Message as _;
-use service::{Auth, HandlerError, Message, SmsError};
+use service::{Auth, HandlerError, Message};
 
 use crate::{
     Mailer,

@@ -6,8 +6,8 @@
 //! Anybody can send such a mail. The parts are found by their boundary alone, one level deep and in one pass.
 //! A parser for whole mails would follow any depth of nesting.
 
+use mail::ReturnTag;
 use mail_parser::{ContentType, Message, MessageParser, MimeHeaders as _};
-use service::ReturnTag;
 
 use crate::domain::bounce::{Kind, Report, parse_feedback, parse_status};
 

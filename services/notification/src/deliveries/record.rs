@@ -4,7 +4,8 @@ use api::notification::v1::{
 };
 use db::{DbErr, Transaction};
 use kernel::{Fields, Malformed, Time, Uuid, parse_id};
-use service::{Caller, ReturnTag, batch};
+use mail::ReturnTag;
+use service::{Caller, batch};
 
 use super::{event, require_worker, retry::next_attempt, to_api};
 use crate::{

@@ -1,7 +1,8 @@
 use api::notification::v1::{BounceOutcome, ReportBounceRequest, ReportBounceResponse};
 use db::DbErr;
 use kernel::Fields;
-use service::{Caller, ReturnTag};
+use mail::ReturnTag;
+use service::Caller;
 
 use super::{
     bounce_report::{self, MOST_BYTES},

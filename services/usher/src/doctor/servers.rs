@@ -5,7 +5,8 @@ use std::{iter, net::SocketAddr, time::Duration};
 use bus::{Bus, BusUrl};
 use cache::CacheUrl;
 use kernel::EmailAddress;
-use service::{Auth, Infra, MAIL_QUEUES, Mail, MailError, Peer, Peers, ProcessKind};
+use mail::{Mail, MailError};
+use service::{Auth, Infra, MAIL_QUEUES, Peer, Peers, ProcessKind};
 use tokio::time::timeout;
 use tonic_health::pb::{
     HealthCheckRequest, health_check_response::ServingStatus, health_client::HealthClient,
@@ -223,8 +224,9 @@ async fn service(name: &str, peer: Peer) -> Finding {
 /// Asks the process itself whether it is ready. It may not have started yet, unless `should_run` is true.
 pub(super) async fn process(management: Option<SocketAddr>, should_run: bool) -> Option<Finding> {
     let address = connectable(management?);
+    let client = service::http_client_builder("").ok()?;
     let ask = async {
-        let client = reqwest::Client::builder().no_proxy().build()?;
+        let client = client.build()?;
         let answer = client.get(format!("http://{address}/readyz")).send().await?;
         Ok::<_, reqwest::Error>((answer.status().is_success(), answer.text().await?))
     };

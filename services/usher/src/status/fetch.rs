@@ -54,7 +54,7 @@ impl Target {
 ///
 /// Errors: none answers.
 pub(super) async fn metrics(targets: &[Target]) -> anyhow::Result<Metrics> {
-    let client = reqwest::Client::builder().no_proxy().timeout(FETCH_TIMEOUT).build()?;
+    let client = service::http_client_builder("")?.timeout(FETCH_TIMEOUT).build()?;
     let mut groups = Vec::new();
     for target in targets {
         groups.push(target.addresses().await);

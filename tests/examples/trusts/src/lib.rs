@@ -53,6 +53,8 @@ type Shared = axum::extract::State<Arc<Service>>;
 
 /// Returns all pages of the service.
 pub fn routes(settings: Settings, database: DatabaseConnection) -> Router {
+    let _ = tokio_rustls::rustls::crypto::ring::default_provider().install_default();
+    let http = reqwest::Client::default();
     Router::new()
         .route("/", get(page::home))
         .route("/sign-in", get(sign_in::begin))
@@ -63,5 +65,5 @@ pub fn routes(settings: Settings, database: DatabaseConnection) -> Router {
         .route("/placements/{id}/end", post(people::end_placement))
         .route("/posts", get(posts::list))
         .route("/posts/{id}", get(posts::show).post(posts::save))
-        .with_state(Arc::new(Service { settings, database, http: reqwest::Client::new() }))
+        .with_state(Arc::new(Service { settings, database, http }))
 }

@@ -36,7 +36,7 @@ pub async fn switch_patroni_over(per_second: u32) -> Outcome {
     let node_with = async |role: &str| {
         eventually(&format!("a node is {role}"), async || {
             for (node, api) in api.iter().enumerate() {
-                let answer = reqwest::get(format!("http://{api}/{role}")).await;
+                let answer = testkit::http::get(format!("http://{api}/{role}")).await;
                 if answer.is_ok_and(|it| it.status().is_success()) {
                     return Some(node);
                 }
@@ -70,7 +70,7 @@ pub async fn switch_patroni_over(per_second: u32) -> Outcome {
     let start = Instant::now();
     let nodes =
         json!({ "leader": format!("node{primary}"), "candidate": format!("node{standby}") });
-    let request = reqwest::Client::new().post(format!("http://{}/switchover", api[primary]));
+    let request = testkit::http::client().post(format!("http://{}/switchover", api[primary]));
     let answer = request.json(&nodes).timeout(Duration::from_secs(60)).send().await;
     answer.and_then(reqwest::Response::error_for_status).expect("a switchover");
     let recovery = load.recovery(start, 3, Duration::from_secs(90)).await;

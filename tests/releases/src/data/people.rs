@@ -193,7 +193,7 @@ pub async fn invite_grace(owner: &Client, organisation: &str) -> reqwest::Result
         "email": "grace@example.com",
         "role": "teacher",
     });
-    let request = reqwest::Client::new().post(owner.url("/api/organisation-invitations"));
+    let request = testkit::http::client().post(owner.url("/api/organisation-invitations"));
     let request = request.header("idempotency-key", "01890a5d-ac96-774b-bcce-b302099a8057");
     let answer = request.bearer_auth(owner.token()).json(&grace).send().await?;
     Ok(answer.status().as_u16())

@@ -58,7 +58,7 @@ impl Keycloak {
         let issuer = format!("http://localhost:{port}/realms/staff");
         let ready = async {
             let mut ticks = interval(Duration::from_millis(500));
-            while !reqwest::get(&issuer).await.is_ok_and(|it| it.status().is_success()) {
+            while !testkit::http::get(&issuer).await.is_ok_and(|it| it.status().is_success()) {
                 assert_eq!(process.try_wait().expect("its state"), None, "Keycloak has ended");
                 ticks.tick().await;
             }

@@ -8,7 +8,7 @@ use testkit::{certificates::FIRST, eventually};
 async fn invite_in_vain(owner: &Client, organisation: &str) -> u16 {
     let invitation =
         json!({ "organisation_id": organisation, "email": "eve@example.com", "roles": ["user"] });
-    let request = reqwest::Client::new()
+    let request = testkit::http::client()
         .post(owner.url("/api/organisation-invitations"))
         .bearer_auth(owner.token())
         .header("content-type", "application/json")

@@ -335,7 +335,7 @@ async fn lists_are_paged_and_filtered_by_state(platform: Platform) {
 
 async fn t15_the_link_uses_the_configured_host(platform: Platform) {
     let (owner, root) = organisation(&platform).await;
-    let request = reqwest::Client::new()
+    let request = testkit::http::client()
         .post(format!("{}/api/organisation-invitations?organisation_id={root}", platform.http))
         .header("host", "evil.example")
         .header("x-forwarded-host", "evil.example")
@@ -346,7 +346,7 @@ async fn t15_the_link_uses_the_configured_host(platform: Platform) {
     let link = platform.link_mailed_to("ada@example.com").await;
     assert!(link.starts_with(&platform.http), "{link}");
 
-    let request = reqwest::Client::new()
+    let request = testkit::http::client()
         .post(format!("{}/api/forgotten-password", platform.http))
         .header("host", "evil.example")
         .header("x-forwarded-host", "evil.example")

@@ -145,7 +145,8 @@ async fn metrics_report_what_happened(platform: &Platform) {
         let (_, url) =
             platform.management.iter().find(|(name, _)| *name == service).expect(service);
         eventually(&format!("{service} reports {metric}"), async || {
-            let page = reqwest::get(format!("{url}/metrics")).await.ok()?.text().await.ok()?;
+            let page =
+                testkit::http::get(format!("{url}/metrics")).await.ok()?.text().await.ok()?;
             page.contains(metric).then_some(())
         })
         .await;

@@ -158,7 +158,7 @@ async fn behind_a_proxy() -> Platform {
 
 /// Tries to sign in from an IP address. Returns the status and the device token.
 async fn sign_in_from(url: &str, ip: &str, body: &serde_json::Value) -> (u16, String) {
-    let request = reqwest::Client::new().post(url).header("x-forwarded-for", ip).json(body);
+    let request = testkit::http::client().post(url).header("x-forwarded-for", ip).json(body);
     let answer = request.send().await.expect("an answer");
     let status = answer.status().as_u16();
     let body: serde_json::Value = answer.json().await.expect("JSON");

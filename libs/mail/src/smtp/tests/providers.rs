@@ -124,7 +124,13 @@ impl Provider {
                 }
             }
         });
-        open_with(&url, &[("public_url", "https://people.example.com")])
+        open_with(
+            &url,
+            SmtpOptions {
+                public_url: "https://people.example.com".to_owned(),
+                ..Default::default()
+            },
+        )
     }
 
     /// Sends a mail that gets this answer.

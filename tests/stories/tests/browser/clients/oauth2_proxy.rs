@@ -108,7 +108,7 @@ impl Proxy {
             .spawn()
             .expect("oauth2-proxy");
         let ping = format!("http://{address}/ping");
-        eventually("oauth2-proxy answers", async || reqwest::get(&ping).await.ok()).await;
+        eventually("oauth2-proxy answers", async || testkit::http::get(&ping).await.ok()).await;
         Self { id, url, _process: process }
     }
 

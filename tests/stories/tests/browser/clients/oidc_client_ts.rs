@@ -28,7 +28,7 @@ async fn an_api_reads_the_roles_from_the_access_token_of_its_page() {
 
     // The ID token names the same person, and has a signature of the same issuer.
     let id_token = known["tokens"]["id_token"].as_str().expect("an ID token");
-    let answer = reqwest::Client::new().get(&api.url).bearer_auth(id_token).send().await;
+    let answer = testkit::http::client().get(&api.url).bearer_auth(id_token).send().await;
     let answer: Value = answer.expect("an answer").json().await.expect("JSON");
     assert_eq!(answer, json!({ "refused": "typ" }));
 

@@ -91,7 +91,7 @@ async fn start_service(hee: &Hee, keycloak: &Keycloak, listen: &str) -> Process 
 impl Keycloak {
     async fn token(&self, client: &str, form: &[(&str, &str)]) -> String {
         let request =
-            reqwest::Client::new().post(format!("{}/protocol/openid-connect/token", self.issuer));
+            testkit::http::client().post(format!("{}/protocol/openid-connect/token", self.issuer));
         let answer =
             request.basic_auth(client, Some(SECRET)).form(form).send().await.expect("an answer");
         let answer: Value = answer.json().await.expect("JSON");

@@ -23,7 +23,7 @@ fn header(answer: &Response, name: &str) -> String {
 
 impl Visitor {
     async fn sign_in(tis: &Tis, email: &str) -> Self {
-        let http = reqwest::Client::builder().redirect(Policy::none()).build().expect("a client");
+        let http = testkit::http::builder().redirect(Policy::none()).build().expect("a client");
         let open = async |url: String, cookie: &str| {
             http.get(url).header("cookie", cookie).send().await.expect("an answer")
         };

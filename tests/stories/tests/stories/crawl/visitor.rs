@@ -28,7 +28,7 @@ const RUBBISH: &str = "\u{0}\u{7}\u{202e}\r\n<script>'\"%00{{7*7}}\u{fffd}🙂";
 
 impl Visitor {
     pub fn new(base: &str, language: &'static str) -> Self {
-        let http = reqwest::Client::builder().redirect(Policy::none()).build().expect("a client");
+        let http = testkit::http::builder().redirect(Policy::none()).build().expect("a client");
         Self { base: base.to_owned(), http, cookies: BTreeMap::new(), language }
     }
 

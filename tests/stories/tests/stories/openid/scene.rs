@@ -52,7 +52,7 @@ impl Scene {
         let ada = platform.member(&owner, &school, ADA, "user").await;
         let ada = text(&ada.get("/api/me").await.expect(200)["id"]);
         let cookie = platform.anonymous().sign_in_at_the_page(ADA, PASSWORD).await;
-        let http = reqwest::Client::builder().redirect(Policy::none()).pool_max_idle_per_host(0);
+        let http = testkit::http::builder().redirect(Policy::none()).pool_max_idle_per_host(0);
         let http = http.build().expect("a client");
         let scene = Self { platform, owner, trust, school, ada, cookie, http };
         scene.add_member(&scene.trust).await;

@@ -1,0 +1,41 @@
+//! Rules of HTTP that the clients for webhooks and SMS share.
+
+use std::time::Duration;
+
+use url::Host;
+
+use crate::Time;
+
+/// Returns true for `localhost` and loopback addresses.
+pub fn is_loopback(host: &Host<&str>) -> bool {
+    match host {
+        Host::Domain(name) => *name == "localhost",
+        Host::Ipv4(address) => address.is_loopback(),
+        Host::Ipv6(address) => address.is_loopback(),
+    }
+}
+
+/// Parses `Retry-After`: seconds or a date (RFC 9110, section 10.2.3).
+pub fn parse_retry_after(text: &str, now: Time) -> Option<Duration> {
+    let until = || (chrono::DateTime::parse_from_rfc2822(text).ok()?.to_utc() - now).to_std().ok();
+    text.parse().ok().map(Duration::from_secs).or_else(until)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn retry_after_is_seconds_or_a_date() {
+        let now = "2026-06-01T12:00:00Z".parse().unwrap();
+        for (text, seconds) in [
+            ("120", Some(120)),
+            ("Mon, 01 Jun 2026 12:05:00 GMT", Some(300)),
+            ("Mon, 01 Jun 2026 11:00:00 GMT", None),
+            ("-1", None),
+            ("soon", None),
+        ] {
+            assert_eq!(parse_retry_after(text, now), seconds.map(Duration::from_secs), "{text}");
+        }
+    }
+}
