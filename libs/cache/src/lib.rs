@@ -5,9 +5,10 @@
 //! Both adapters keep one contract (`tests/contract.rs`).
 
 mod connection;
+mod counters;
 mod memory;
 mod primary;
-mod rate_limits;
+mod rate_limit;
 
 use std::{
     sync::{Arc, atomic::AtomicBool},
@@ -17,7 +18,11 @@ use std::{
 use redis::{InfoDict, RedisError, RedisResult};
 
 use crate::{connection::Connection, primary::Primary};
-pub use crate::{memory::MemoryCache, rate_limits::RateLimits};
+pub use crate::{
+    counters::Counters,
+    memory::MemoryCache,
+    rate_limit::{Outage, RateLimit, RateLimited},
+};
 
 /// The URL of the cache.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -104,8 +109,8 @@ impl Cache {
     }
 
     /// Returns the counters for rate limits, which go on counting while Redis fails.
-    pub fn rate_limits(&self) -> RateLimits<'_> {
-        RateLimits(self)
+    pub fn counters(&self) -> Counters<'_> {
+        Counters(self)
     }
 
     fn fallback(&self) -> Option<&MemoryCache> {
@@ -180,7 +185,7 @@ impl Cache {
         Ok(())
     }
 
-    /// Adds one to a counter and returns its new value. For a rate limit, use [`Self::rate_limits`].
+    /// Adds one to a counter and returns its new value. For a rate limit, use [`RateLimit`].
     ///
     /// The first call sets the lifetime of the counter. Later calls do not extend it.
     pub async fn count(&self, key: &str, lifetime: Duration) -> Result<u64, Unavailable> {

@@ -28,13 +28,14 @@ use sea_orm::{
 
 use crate::{
     Identity,
+    backoff::Backoff,
     entity::{
         challenge::{self, Purpose},
         user,
     },
     error::Error,
+    rate_limits::{MESSAGES_PER_ADDRESS, MESSAGES_PER_REQUESTER, MESSAGES_PER_SHARED_NETWORK},
     source::Source,
-    throttle::Throttle,
     users::publish_change,
 };
 
@@ -42,7 +43,6 @@ use crate::{
 const GENERATION: i32 = 1;
 
 const HOUR: Duration = Duration::from_secs(3_600);
-const DAY: Duration = Duration::from_secs(24 * 3_600);
 
 /// Returns the token at the end of a challenge's link.
 pub(crate) fn link_token(identity: &Identity, challenge: Uuid) -> String {
@@ -143,13 +143,13 @@ pub(crate) async fn admit(
         _ => format!("{purpose:?} to {address} by {by}"),
     };
     let longest = purpose.life().to_std().unwrap_or(HOUR);
-    let address = Throttle::new(&of, 3, DAY).with_longest_pause(longest);
+    let address = Backoff::new(MESSAGES_PER_ADDRESS, &of).with_longest_pause(longest);
     let is_service = [Purpose::Code, Purpose::Registration].contains(&purpose);
     let is_shared =
         by.parse::<IpAddr>().is_ok_and(|ip| Source::from(ip).is_in(&identity.unlimited_networks));
     if !is_service {
-        let allowed = if is_shared { 1_000 } else { 30 };
-        Throttle::new(&format!("messages by {by}"), allowed, HOUR).require(&identity.cache).await?;
+        let limit = if is_shared { MESSAGES_PER_SHARED_NETWORK } else { MESSAGES_PER_REQUESTER };
+        Backoff::new(limit, by).require(&identity.cache).await?;
     }
     Ok(address.enter(&identity.cache).await.1)
 }

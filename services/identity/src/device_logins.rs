@@ -6,7 +6,6 @@ pub(crate) mod finish;
 pub(crate) mod get;
 pub(crate) mod start;
 
-use std::time::Duration;
 
 use kernel::{Sealed, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
@@ -14,21 +13,19 @@ use service::Caller;
 
 use crate::{
     Identity,
+    backoff::Backoff,
     domain::user_code::UserCode,
     entity::{
         device_login::{self, Column, Entity},
         session,
     },
     error::Error,
+    rate_limits::DEVICE_CODES,
     sessions::own_session,
-    throttle::Throttle,
 };
 
 /// How often the program may ask for its tokens.
 const INTERVAL: kernel::Duration = kernel::Duration::seconds(5);
-
-const HOUR: Duration = Duration::from_secs(3_600);
-const DAY: Duration = Duration::from_secs(24 * 3_600);
 
 /// Returns the input of the keyed hash of a code.
 fn hashed(code: UserCode) -> Sealed {
@@ -46,7 +43,7 @@ async fn find(
 ) -> Result<(device_login::Model, UserCode), Error> {
     let session = own_session(caller)?;
     let code = UserCode::parse(typed).ok_or(Error::CodeWrong)?;
-    let guesses = Throttle::new(&format!("device codes by {}", caller.subject), 10, DAY);
+    let guesses = Backoff::new(DEVICE_CODES, &caller.subject.to_string());
     guesses.require(&identity.cache).await?;
     let hashes = identity.user_code_key.secrets(hashed(code)).map(|hash| hash.to_vec());
     let found = Entity::find()
@@ -57,7 +54,7 @@ async fn find(
     let found = found.filter(|it| it.session_id.is_none_or(|decided_in| decided_in == session));
     let login = found.ok_or(Error::CodeWrong)?;
     // A right code is no guess. The earlier guesses still count, because everybody can get a right code.
-    let (limits, pause) = (identity.cache.rate_limits(), guesses.pause());
+    let (limits, pause) = (identity.cache.counters(), guesses.pause());
     tokio::join!(limits.lower(&guesses.key), limits.clear(&pause));
     Ok((login, code))
 }

@@ -14,6 +14,7 @@
 //! - `keys/`: the keys that verify access tokens.
 //! - `owner/`: the platform owner, created at the first start.
 
+mod backoff;
 mod challenges;
 mod consumers;
 mod device;
@@ -32,12 +33,12 @@ mod keys;
 mod migration;
 mod openid;
 mod owner;
+mod rate_limits;
 mod service_accounts;
 mod sessions;
 mod source;
 #[cfg(test)]
 mod testing;
-mod throttle;
 mod tokens;
 mod users;
 mod verifications;

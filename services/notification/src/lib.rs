@@ -21,6 +21,7 @@ mod error;
 mod grpc;
 mod instruments;
 mod migration;
+mod rate_limits;
 mod rights;
 mod senders;
 mod suppressions;
@@ -84,7 +85,7 @@ struct Notification {
     /// The domain in the `Message-ID` of every mail.
     mail_domain: String,
     /// The daily limit of mails to one address. It counts the mails that people ask for.
-    mails_per_recipient_day: u64,
+    emails_per_recipient: cache::RateLimit,
 }
 
 impl Notification {
@@ -102,7 +103,7 @@ impl Notification {
             unsubscribe_key: infra.seal_key("unsubscribe"),
             public_url: infra.settings.public_url.clone(),
             mail_domain: infra.settings.mail_from.domain().to_owned(),
-            mails_per_recipient_day: infra.settings.mails_per_recipient_day,
+            emails_per_recipient: service::rate_limits::emails_per_recipient(&infra.settings),
         })
     }
 

@@ -10,7 +10,7 @@ mod organisations;
 mod permissions;
 mod roles;
 
-use std::{future::Future, time::Duration};
+use std::future::Future;
 
 use api::organisation::v1::{
     access_request_service_server::AccessRequestServiceServer,
@@ -26,7 +26,7 @@ use tonic::{Response, Status, service::Routes};
 
 use crate::{
     Organisations, audit::write::record_refusal, call::Call, error::Error,
-    invitation_imports::MAX_REQUEST_BYTES,
+    invitation_imports::MAX_REQUEST_BYTES, rate_limits::AUDITED_REFUSALS,
 };
 
 type Answer<T> = Result<Response<T>, Status>;
@@ -84,12 +84,9 @@ impl Organisations {
 
     /// Writes a refusal into the history.
     ///
-    /// Only the first 600 refusals of a subject in a minute are written, so that nobody can flood the
-    /// history.
+    /// A rate limit keeps a caller from flooding it.
     pub(crate) async fn note_refusal(&self, call: &Call, reason: &str) {
-        const MOST: u64 = 600;
-        let key = format!("usher:refusals:{}", call.subject);
-        if self.cache.rate_limits().count(&key, Duration::from_secs(60)).await > MOST {
+        if AUDITED_REFUSALS.check(&self.cache, call.subject).await.is_err() {
             return;
         }
         if let Err(error) = record_refusal(self, call, reason).await {

@@ -36,6 +36,7 @@ mod memberships;
 mod migration;
 mod organisations;
 mod permissions;
+mod rate_limits;
 mod roles;
 #[cfg(test)]
 mod testing;
@@ -57,7 +58,7 @@ use crate::{
     call::Call,
     domain::{access_request::RequestPeriods, rights::Rights},
     entity::membership,
-    invitations::limits::Limits,
+    rate_limits::InvitationLimits,
 };
 
 pub use migration::TABLES;
@@ -89,7 +90,7 @@ struct Organisations {
     request_periods: RequestPeriods,
     /// How long before the end of an invitation its invitee is reminded. Zero turns reminders off.
     reminder: Duration,
-    limits: Limits,
+    limits: InvitationLimits,
     /// The time limit for one batch of rows in an import.
     rpc_timeout: std::time::Duration,
     webhooks: Arc<HttpClient>,
@@ -120,7 +121,7 @@ impl Organisations {
                 expiry: Duration::days(infra.settings.access_request_expiry_days),
             },
             reminder: infra.settings.invitation_reminder,
-            limits: Limits::of(&infra.settings),
+            limits: InvitationLimits::of(&infra.settings),
             rpc_timeout: infra.settings.rpc_timeout,
             webhooks: Arc::new(HttpClient::new(&infra.settings)),
             retry_steps: infra.settings.retry_steps.clone(),

@@ -28,7 +28,7 @@ async fn a_demoted_or_silent_primary_is_left_for_the_new_one() {
 async fn only_rate_limits_count_in_memory_while_redis_refuses_writes() {
     let redis = OwnRedis::start("").await;
     let cache = open(&redis.url(), None);
-    let limits = cache.rate_limits();
+    let limits = cache.counters();
     assert_eq!(limits.count("before", LONG).await, 1);
     // A full Redis keeps its connections, and answers reads.
     redis.ask("CONFIG SET maxmemory 1").await;

@@ -4,14 +4,15 @@ use api::identity::v1::{StartDeviceLoginRequest, StartDeviceLoginResponse};
 use kernel::{DisplayName, Fields, Sealed};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 
-use super::{HOUR, INTERVAL, hashed};
+use super::{INTERVAL, hashed};
 use crate::{
     Identity,
+    backoff::Backoff,
     domain::user_code::UserCode,
     entity::device_login::{self, Column, Entity},
     error::Error,
+    rate_limits::DEVICE_LOGINS,
     source::Source,
-    throttle::Throttle,
 };
 
 /// How long the codes work.
@@ -78,7 +79,7 @@ pub(crate) async fn start(
 /// Bounds the number of rows, because everybody can create them.
 async fn admit(identity: &Identity, from: Source) -> Result<(), Error> {
     // Many people may share one IP address, so the pauses are short.
-    let started = Throttle::new(&format!("device logins from {from}"), 100, HOUR);
+    let started = Backoff::new(DEVICE_LOGINS, &from.to_string());
     started.with_longest_pause(MINUTE).require(&identity.cache).await?;
     let waiting = Entity::find().filter(Column::ExpiresAt.gt(identity.clock.now()));
     if waiting.count(identity.database.read()).await? >= MOST {

@@ -7,9 +7,9 @@ use service::Caller;
 
 use super::{provider::Provider, visit::Visit};
 use crate::{
-    Identity, challenges::parse_token, device::Device, entity::directory, error::Error,
-    gate::strengthening::require_recent_factor, sessions::own_session, throttle::count_anonymous,
-    users::invitee,
+    Identity, backoff::count_anonymous, challenges::parse_token, device::Device, entity::directory,
+    error::Error, gate::strengthening::require_recent_factor, rate_limits::SSO_SIGN_INS,
+    sessions::own_session, users::invitee,
 };
 
 /// The length of the secret that ties a sign-in to its browser.
@@ -92,7 +92,7 @@ pub(crate) async fn begin_sign_in(
         identity.require_recent_sign_in(&caller).await?;
         require_recent_factor(identity, &caller).await?;
     }
-    count_anonymous(identity, "directories", device.from).await?;
+    count_anonymous(identity, SSO_SIGN_INS, device.from).await?;
 
     visit.directory = row.id;
     let provider = Provider::discover(identity, &row).await;

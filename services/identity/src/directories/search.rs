@@ -1,17 +1,19 @@
-use std::time::Duration;
 
 use api::identity::v1::{SearchDirectoriesRequest, SearchDirectoriesResponse};
+use cache::RateLimited;
 use futures::future::join_all;
 use kernel::{Fields, fold, parse_id};
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter};
 use service::Caller;
 
 use super::ldap::{self, MAX_PEOPLE};
-use crate::{Identity, domain::search_query::SearchQuery, entity::directory, error::Error};
-
-/// The most searches of one caller in an hour, and in a day.
-const LIMITS: [(u64, Duration); 2] =
-    [(60, Duration::from_secs(3_600)), (200, Duration::from_secs(86_400))];
+use crate::{
+    Identity,
+    domain::search_query::SearchQuery,
+    entity::directory,
+    error::Error,
+    rate_limits::{SEARCHES_DAILY, SEARCHES_HOURLY},
+};
 
 /// Finds people in the directories that an organisation may search. Needs `invitations.create` there.
 ///
@@ -60,17 +62,14 @@ pub(crate) async fn search(
 
 /// Counts a search. If the cache is down, nobody searches: whole addresses can still be invited.
 async fn count(identity: &Identity, caller: &Caller) -> Result<(), Error> {
-    let unavailable = |error: cache::Unavailable| {
-        tracing::warn!(%error, "searches in directories cannot be counted");
-        Error::DirectoryUnavailable
-    };
-    for (limit, window) in LIMITS {
-        let key = format!("usher:searches:{}:{}", window.as_secs(), caller.subject);
-        if identity.cache.count(&key, window).await.map_err(unavailable)? > limit {
-            return Err(Error::TooManyAttempts {
-                retry_after: identity.cache.remaining(&key).await.map_err(unavailable)?,
-            });
-        }
+    for limit in [SEARCHES_HOURLY, SEARCHES_DAILY] {
+        limit.check(&identity.cache, caller.subject).await.map_err(|limited| match limited {
+            RateLimited::Exceeded(retry_after) => Error::TooManyAttempts { retry_after },
+            RateLimited::Unavailable(error) => {
+                tracing::warn!(%error, "LDAP searches cannot be counted");
+                Error::DirectoryUnavailable
+            }
+        })?;
     }
     Ok(())
 }

@@ -3,11 +3,12 @@ use api::identity::v1::{PreparePasskeyRequest, PreparePasskeyResponse};
 use super::passkey;
 use crate::{
     Identity,
+    backoff::count_anonymous,
     device::Device,
     entity::factor,
     error::Error,
     gate::{Challenge, Progress, Step},
-    throttle::count_anonymous,
+    rate_limits::PASSKEY_SIGN_INS,
 };
 
 /// Returns the options with which a browser uses or creates a passkey. Without a challenge, it begins a sign-in.
@@ -41,7 +42,7 @@ async fn begin_sign_in(
     device: &Device,
 ) -> Result<PreparePasskeyResponse, Error> {
     let (ceremony, options) = passkey::begin_use(identity, &[])?;
-    count_anonymous(identity, "passkeys", device.from).await?;
+    count_anonymous(identity, PASSKEY_SIGN_INS, device.from).await?;
     let mut row = Challenge::new_row(identity);
     let progress = Progress { ceremony: Some(ceremony), ..Progress::default() };
     let tx = identity.database.begin().await?;

@@ -4,11 +4,13 @@ use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, QueryOrder};
 
 use super::{codes, view::describe};
 use crate::{
-    Identity, challenges,
+    Identity,
+    backoff::Backoff,
+    challenges,
     entity::challenge::{self, Column, Purpose},
     error::Error,
     gate::{Challenge, Step},
-    throttle::Throttle,
+    rate_limits::CODES_PER_NEW_NUMBER,
 };
 
 /// The most codes that an account gets in the period. Text messages cost money.
@@ -66,6 +68,5 @@ async fn limit_new_number(identity: &Identity, challenge: &Challenge) -> Result<
         .as_ref()
         .filter(|_| challenge.step(identity) == Step::ConfirmPhone);
     let Some(number) = number else { return Ok(()) };
-    let day = std::time::Duration::from_secs(24 * 3_600);
-    Throttle::new(&format!("codes to {number}"), 5, day).require(&identity.cache).await
+    Backoff::new(CODES_PER_NEW_NUMBER, number).require(&identity.cache).await
 }

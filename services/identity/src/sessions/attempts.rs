@@ -1,13 +1,7 @@
-//! Limits on guessing passwords.
+//! The login lockout: limits on guessing passwords.
 //!
-//! | Wrong passwords | Allowed | Within |
-//! |---|--:|---|
-//! | for an account, on a device that has signed in to it before | 10 | a day |
-//! | for an account, from one source | 10 | a day |
-//! | for an account, from all sources together | 100 | a day |
-//! | from one source, for accounts to which it has not signed in since | 30 accounts | an hour |
-//!
-//! After that, the next attempt must wait 30 s, the one after it a minute, and so on, up to an hour. A device
+//! `rate_limits.rs` has the four limits.
+//! Above one, the next attempt must wait 30 s, the one after it a minute, and so on, up to an hour. A device
 //! that has signed in before has its own count: other people's wrong passwords never delay it.
 //!
 //! Many people may share a source. So its pause does not apply to accounts that have signed in from there. An account
@@ -18,11 +12,18 @@ use std::time::Duration;
 use cache::Cache;
 use ipnet::IpNet;
 use kernel::EmailAddress;
+use service::rate_limits::hashed;
 
-use crate::{error::Error, source::Source, throttle::Throttle};
+use crate::{
+    backoff::Backoff,
+    error::Error,
+    rate_limits::{
+        ACCOUNTS_PER_NETWORK, PASSWORDS_PER_ACCOUNT, PASSWORDS_PER_ACCOUNT_AND_NETWORK,
+        PASSWORDS_PER_DEVICE,
+    },
+    source::Source,
+};
 
-const HOUR: Duration = Duration::from_secs(3_600);
-const DAY: Duration = Duration::from_secs(24 * 3_600);
 const FAMILIAR: Duration = Duration::from_secs(30 * 24 * 3_600);
 /// The most sources that an account becomes known at within that time.
 const MAX_SOURCES: u64 = 20;
@@ -31,9 +32,9 @@ const MAX_SOURCES: u64 = 20;
 pub(crate) struct Attempt<'a> {
     cache: &'a Cache,
     /// Failures of the device, or of the account from this source.
-    own: Throttle,
+    own: Backoff,
     /// Failures of the account and of the source. `None` if the device is known.
-    others: Option<[Throttle; 2]>,
+    others: Option<[Backoff; 2]>,
     /// The number of failures in `own`, this attempt included.
     count: u64,
     /// The key that says that the account has signed in from this source.
@@ -56,19 +57,24 @@ impl<'a> Attempt<'a> {
         unlimited: &[IpNet],
     ) -> Result<Self, Error> {
         let email = email.as_str();
-        let per_source = if from.is_in(unlimited) { u64::MAX } else { 30 };
+        let mut per_network = ACCOUNTS_PER_NETWORK;
+        if from.is_in(unlimited) {
+            per_network.maximum = u64::MAX;
+        }
         let (own, others) = match device {
-            Some(device) => (Throttle::new(&format!("{email} by {device}"), 10, DAY), None),
+            Some(device) => {
+                (Backoff::new(PASSWORDS_PER_DEVICE, &format!("{email} by {device}")), None)
+            }
             None => (
-                Throttle::new(&format!("{email} from {from}"), 10, DAY),
+                Backoff::new(PASSWORDS_PER_ACCOUNT_AND_NETWORK, &format!("{email} from {from}")),
                 Some([
-                    Throttle::new(email, 100, DAY),
-                    Throttle::new(&from.to_string(), per_source, HOUR),
+                    Backoff::new(PASSWORDS_PER_ACCOUNT, email),
+                    Backoff::new(per_network, &from.to_string()),
                 ]),
             ),
         };
-        let familiar = Throttle::new(&format!("{email} known at {from}"), 0, FAMILIAR).key;
-        let sources = Throttle::new(&format!("sources of {email}"), 0, FAMILIAR).key;
+        let familiar = per_network.key(hashed(&format!("{email} known at {from}")));
+        let sources = per_network.key(hashed(&format!("sources of {email}")));
         let mut attempt =
             Self { cache, own, others, count: 0, familiar, sources, skipped_pause: Duration::ZERO };
         match attempt.admit().await {
@@ -85,7 +91,7 @@ impl<'a> Attempt<'a> {
             *count = counted;
             return left;
         };
-        let limits = cache.rate_limits();
+        let limits = cache.counters();
         let pauses = [own.pause(), account.pause(), source.pause()];
         let [first, second, third] = pauses.each_ref().map(|pause| limits.remaining(pause));
         let (first, second, third) = tokio::join!(first, second, third);
@@ -98,13 +104,13 @@ impl<'a> Attempt<'a> {
         if !left.is_zero() {
             return left;
         }
-        *count = limits.count(&own.key, own.lifetime).await;
+        *count = limits.count(&own.key, own.limit.window).await;
         let left = own.admit(cache, *count).await;
         if !left.is_zero() {
             return left;
         }
         // An attempt that was refused above is no guess at the account's password.
-        let all = limits.count(&account.key, account.lifetime).await;
+        let all = limits.count(&account.key, account.limit.window).await;
         account.admit(cache, all).await
     }
 
@@ -115,7 +121,7 @@ impl<'a> Attempt<'a> {
     /// IP address, and each mistypes a password now and then.
     pub(crate) async fn fail(self) -> Error {
         if let Some([_, source]) = self.others.as_ref().filter(|_| self.count == 1) {
-            let count = self.cache.rate_limits().count(&source.key, source.lifetime).await;
+            let count = self.cache.counters().count(&source.key, source.limit.window).await;
             source.admit(self.cache, count).await;
         }
         match self.skipped_pause {
@@ -126,7 +132,7 @@ impl<'a> Attempt<'a> {
 
     /// Takes the attempt back: the password was not checked, so this was no guess.
     pub(crate) async fn take_back(self) {
-        let limits = self.cache.rate_limits();
+        let limits = self.cache.counters();
         limits.lower(&self.own.key).await;
         if let Some([account, _]) = &self.others {
             limits.lower(&account.key).await;
@@ -140,7 +146,7 @@ impl<'a> Attempt<'a> {
     pub(crate) async fn succeed(self) {
         tokio::join!(self.own.clear(self.cache), self.become_familiar());
         let Some([account, source]) = &self.others else { return };
-        let limits = self.cache.rate_limits();
+        let limits = self.cache.counters();
         limits.lower(&account.key).await;
         if self.count > 1 {
             limits.lower(&source.key).await;
@@ -150,7 +156,7 @@ impl<'a> Attempt<'a> {
     /// Remembers the source for the account. These are counters, because marks must keep their room in the cache.
     async fn become_familiar(&self) {
         let Self { cache, familiar, sources, .. } = self;
-        let limits = cache.rate_limits();
+        let limits = cache.counters();
         if limits.value(familiar).await == 0 && limits.count(sources, FAMILIAR).await <= MAX_SOURCES
         {
             limits.count(familiar, FAMILIAR).await;

@@ -1,4 +1,3 @@
-use std::time::Duration;
 
 use api::{
     notification::v1::{ResendDeliveryRequest, ResendDeliveryResponse},
@@ -6,8 +5,9 @@ use api::{
         GetInvitationMailRequest, invitation_service_client::InvitationServiceClient,
     },
 };
+use cache::RateLimit;
 use kernel::{Fields, parse_id};
-use service::{Caller, RECIPIENT_WINDOW, recipient_key};
+use service::{Caller, rate_limits::hashed};
 
 use super::{find_to_resend, may_see_all, new_message_id, publish, to_api};
 use crate::{
@@ -75,11 +75,11 @@ pub(crate) async fn resend_delivery(
 /// The limit counts invitations, added members and resends, because people ask for them. It does not count
 /// mails that Usher sends by itself, such as reminders, or further attempts.
 async fn count_mail(notification: &Notification, recipient: &str) -> Result<(), Error> {
-    let (limits, key) = (notification.cache.rate_limits(), recipient_key(recipient));
-    if limits.count(&key, RECIPIENT_WINDOW).await <= notification.mails_per_recipient_day {
-        return Ok(());
+    let limit = [(notification.emails_per_recipient, hashed(recipient))];
+    match RateLimit::first_exceeded(&notification.cache, limit).await {
+        None => Ok(()),
+        Some((_, retry_after)) => Err(Error::TooManyMails(retry_after)),
     }
-    Err(Error::TooManyMails(limits.remaining(&key).await.max(Duration::from_secs(1))))
 }
 
 async fn require_resendable(
@@ -170,8 +170,8 @@ mod tests {
         let mail = fixture.new_mail();
         let sent = fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
         // The organisation service has counted an invitation.
-        let key = service::recipient_key(&sent.recipient);
-        cache.count(&key, service::RECIPIENT_WINDOW).await.unwrap();
+        let key = format!("usher:mails:recipient:{}", hashed(&sent.recipient));
+        cache.count(&key, RateLimit::DAY).await.unwrap();
         for _ in 0..2 {
             resend(&fixture, &sent.id, true).await.unwrap();
             // A resend that is refused because of the delivery's state does not count.

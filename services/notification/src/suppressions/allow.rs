@@ -1,18 +1,17 @@
-use std::time::Duration;
 
 use api::notification::v1::{AllowMailsRequest, AllowMailsResponse};
+use cache::RateLimited;
 use kernel::{Fields, Malformed, parse_id};
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
-use service::{Caller, CallerKind, recipient_key};
+use service::{Caller, CallerKind, rate_limits::hashed};
 
 use crate::{
     Notification,
     deliveries::find_to_resend,
     entity::suppression::{self, Column, Entity, Model, Reason},
     error::Error,
+    rate_limits::LIFTED_SUPPRESSIONS,
 };
-
-const DAY: Duration = Duration::from_secs(24 * 3_600);
 
 /// Lets mails go to an address again.
 ///
@@ -43,7 +42,11 @@ pub(crate) async fn allow_mails(
         return Ok(AllowMailsResponse {});
     };
     remaining_reason(&found, is_own)?;
-    count(notification, &email).await?;
+    let counted = LIFTED_SUPPRESSIONS.check(&notification.cache, hashed(&email)).await;
+    counted.map_err(|limited| match limited {
+        RateLimited::Exceeded(retry_after) => Error::AllowedTooOften(retry_after),
+        RateLimited::Unavailable(_) => Error::PeerUnavailable(tonic::Code::Unavailable),
+    })?;
 
     let tx = notification.database.begin().await?;
     // A complaint may have arrived in the meantime.
@@ -69,17 +72,6 @@ fn remaining_reason(found: &Model, is_own: bool) -> Result<Option<Reason>, Error
         _ if is_own => Ok(None),
         (Reason::Bounced, further @ (None | Some(Reason::Unsubscribed))) => Ok(further),
         _ => Err(Error::SuppressionKept),
-    }
-}
-
-/// Counts the call for its address. If the cache is down, the address stays suppressed.
-async fn count(notification: &Notification, email: &str) -> Result<(), Error> {
-    let cache = &notification.cache;
-    let key = format!("{}:allowed", recipient_key(email));
-    match cache.count(&key, DAY).await {
-        Ok(1) => Ok(()),
-        Ok(_) => Err(Error::AllowedTooOften(cache.remaining(&key).await.unwrap_or(DAY))),
-        Err(_) => Err(Error::PeerUnavailable(tonic::Code::Unavailable)),
     }
 }
 

@@ -2,56 +2,20 @@
 
 use std::time::Duration;
 
+use cache::RateLimit;
 use kernel::Uuid;
-use service::{RECIPIENT_WINDOW, Settings, recipient_key};
+use service::rate_limits::hashed;
 
-use crate::{Organisations, call::Call, entity::invitation, error::Error};
-
-const HOUR: Duration = Duration::from_secs(3_600);
-const DAY: Duration = Duration::from_secs(86_400);
-/// The number of results within an hour that tell one inviter if an address has an account.
-const MAX_ACCOUNTS_TOLD: u64 = 200;
-/// The number of times in a day that one expired link can ask for a new one.
-const MAX_RENEWALS: u64 = 3;
-
-/// The number of invitations, reissues and direct additions that are allowed in a period.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Limits {
-    /// Invitations by one inviter in an hour.
-    inviter: u64,
-    /// Invitations into one organisation in a day.
-    organisation: u64,
-    /// Mails to one address in a day, from all inviters and organisations together. This protects mailboxes
-    /// from floods. Mails that are sent again also count ([`recipient_key`]).
-    recipient: u64,
-}
-
-impl Limits {
-    pub(crate) fn of(settings: &Settings) -> Self {
-        Self {
-            inviter: settings.invitations_per_inviter_hour,
-            organisation: settings.invitations_per_organisation_day,
-            recipient: settings.mails_per_recipient_day,
-        }
-    }
-}
+use crate::{
+    Organisations,
+    call::Call,
+    entity::invitation,
+    error::Error,
+    rate_limits::{ACCOUNT_LOOKUPS, LINK_RENEWALS},
+};
 
 /// The name of a limit, and the time until its period ends.
 pub(crate) type ExceededLimit = (&'static str, Duration);
-
-/// One counter with its limit.
-struct Counted {
-    limit: &'static str,
-    key: String,
-    window: Duration,
-    most: u64,
-}
-
-impl Counted {
-    fn new(limit: &'static str, whose: &str, window: Duration, most: u64) -> Self {
-        Self { limit, key: format!("usher:invitations:{limit}:{whose}"), window, most }
-    }
-}
 
 impl Organisations {
     /// Counts an invitation or a reissue, and refuses it with [`Error::TooManyInvitations`] if a limit is
@@ -76,19 +40,11 @@ impl Organisations {
     ///
     /// Refused calls count too, and they need no account. So a link gets only a few of them in a day.
     pub(crate) async fn count_renewal(&self, found: &invitation::Model) -> Option<ExceededLimit> {
-        let own = [Counted::new(
-            "recipient",
-            &format!("{}:{}", found.id, found.issue),
-            DAY,
-            MAX_RENEWALS,
-        )];
-        match self.first_over(&own).await {
-            None => {
-                self.count_against_limits(found.inviter_id, found.organisation_id, &found.email)
-                    .await
-            }
-            exceeded => exceeded,
+        let own = [(LINK_RENEWALS, format!("{}:{}", found.id, found.issue))];
+        if let Some((_, retry_after)) = RateLimit::first_exceeded(&self.cache, own).await {
+            return Some(("recipient", retry_after));
         }
+        self.count_against_limits(found.inviter_id, found.organisation_id, &found.email).await
     }
 
     /// Does the counting of [`Self::count_invitation`]. Returns the first limit that is exceeded.
@@ -98,26 +54,13 @@ impl Organisations {
         organisation: Uuid,
         email: &str,
     ) -> Option<ExceededLimit> {
-        let limits = self.limits;
-        let counted = [
-            Counted::new("inviter", &inviter.to_string(), HOUR, limits.inviter),
-            Counted::new("organisation", &organisation.to_string(), DAY, limits.organisation),
-            Counted {
-                limit: "recipient",
-                key: recipient_key(email),
-                window: RECIPIENT_WINDOW,
-                most: limits.recipient,
-            },
+        let limits = [
+            (self.limits.inviter, inviter.to_string()),
+            (self.limits.organisation, organisation.to_string()),
+            (self.limits.recipient, hashed(email)),
         ];
-        self.first_over(&counted).await
-    }
-
-    /// Increases all counters. Returns the first limit that is exceeded, and the time until its period ends.
-    async fn first_over<const N: usize>(&self, counted: &[Counted; N]) -> Option<ExceededLimit> {
-        let counters = self.cache.rate_limits();
-        let counts = counters.count_each(counted.each_ref().map(|it| (&*it.key, it.window))).await;
-        let (over, _) = counted.iter().zip(counts).find(|(it, count)| *count > it.most)?;
-        Some((over.limit, counters.remaining(&over.key).await.max(Duration::from_secs(1))))
+        let (index, retry_after) = RateLimit::first_exceeded(&self.cache, limits).await?;
+        Some((["inviter", "organisation", "recipient"][index], retry_after))
     }
 
     /// Refuses a call that has exceeded a limit, unless it is a repetition.
@@ -135,17 +78,14 @@ impl Organisations {
 
     /// Counts a result of a dry run that tells the caller whether an address has an account. Returns false if the
     /// caller has had too many of them within an hour.
-    ///
-    /// Otherwise a dry run with thousands of addresses would reveal who has an account, without a single mail. If
-    /// the cache is down, the answer is false. That prevents no invitation.
     pub(crate) async fn may_tell_account(&self, call: &Call) -> bool {
-        let key = format!("usher:invitations:accounts:{}", call.subject);
-        self.cache.count(&key, HOUR).await.is_ok_and(|count| count <= MAX_ACCOUNTS_TOLD)
+        ACCOUNT_LOOKUPS.check(&self.cache, call.subject).await.is_ok()
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use service::Settings;
     use std::sync::Arc;
 
     use api::organisation::v1::{
@@ -190,7 +130,7 @@ mod tests {
     fn limit(status: &Status) -> String {
         assert_eq!(status.code(), Code::ResourceExhausted, "{status:?}");
         let wait = status.get_details_retry_info().unwrap().retry_delay.unwrap();
-        assert!(wait > Duration::ZERO && wait <= DAY, "{wait:?}");
+        assert!(wait > Duration::ZERO && wait <= RateLimit::DAY, "{wait:?}");
         status.get_details_error_info().unwrap().metadata["limit"].clone()
     }
 

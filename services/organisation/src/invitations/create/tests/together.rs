@@ -2,7 +2,7 @@
 
 use kernel::{EmailAddress, Uuid};
 use sea_orm::{ColumnTrait as _, ConnectionTrait as _, EntityTrait as _, QueryFilter as _};
-use service::{Caller, CallerKind, recipient_key};
+use service::{Caller, CallerKind, rate_limits::hashed};
 use testkit::TestInfra;
 use tonic::{Request, Status};
 
@@ -126,7 +126,14 @@ async fn a_repetition_gets_its_first_answer_and_invites_nobody(test_infra: TestI
     assert!(Creation::run_batch(vec![ada(), eve.clone()], service).await.is_err());
     assert!(is_repeated(ada().run_one(service).await));
     assert_eq!(describe(Some(eve.run_one(service).await)), "eve@example.com");
-    assert_eq!(service.cache.value(&recipient_key("eve@example.com")).await.unwrap(), 1);
+    assert_eq!(
+        service
+            .cache
+            .value(&service.limits.recipient.key(hashed("eve@example.com")))
+            .await
+            .unwrap(),
+        1
+    );
 }
 
 async fn a_batch_does_not_exceed_a_limit(mut test_infra: TestInfra) {

@@ -9,9 +9,9 @@ use crate::{Cache, Unavailable};
 /// A counter is the sum of its parts in Redis and in this process. So it also holds if Redis answers reads and
 /// refuses writes.
 #[derive(Clone, Copy)]
-pub struct RateLimits<'a>(pub(crate) &'a Cache);
+pub struct Counters<'a>(pub(crate) &'a Cache);
 
-impl RateLimits<'_> {
+impl Counters<'_> {
     /// Adds one to a counter and returns its new value. Only the first call sets its lifetime.
     pub async fn count(self, key: &str, lifetime: Duration) -> u64 {
         let [count] = self.count_each([(key, lifetime)]).await;

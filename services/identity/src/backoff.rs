@@ -1,50 +1,41 @@
+//! Exponential backoff after a rate limit is reached.
+
 use std::time::Duration;
 
-use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
-use cache::Cache;
-use kernel::sha256;
+use cache::{Cache, RateLimit};
+use service::rate_limits::hashed;
 
 use crate::{Identity, error::Error, source::Source};
 
 const FIRST_PAUSE: Duration = Duration::from_secs(30);
 const LONGEST_PAUSE: Duration = Duration::from_secs(3_600);
 
-/// Counts a sign-in that anybody can begin, and that stores a row. A source gets 2,000 of each kind in an hour.
+/// Counts a sign-in that anybody can begin, and that stores a row.
 pub(crate) async fn count_anonymous(
     identity: &Identity,
-    kind: &str,
+    limit: RateLimit,
     from: Source,
 ) -> Result<(), Error> {
     if from.is_in(&identity.unlimited_networks) {
         return Ok(());
     }
-    let throttle = Throttle::new(&format!("{kind} from {from}"), 2_000, Duration::from_secs(3_600));
-    throttle.require(&identity.cache).await
+    Backoff::new(limit, &from.to_string()).require(&identity.cache).await
 }
 
 /// A counter of attempts in the cache, and the pauses that follow too many of them.
 ///
 /// The first pause lasts 30 seconds. Each further one is twice as long, up to an hour.
-pub(crate) struct Throttle {
+pub(crate) struct Backoff {
     /// The key in the cache.
     pub(crate) key: String,
-    /// How many attempts are allowed before the first pause.
-    allowed: u64,
-    pub(crate) lifetime: Duration,
+    pub(crate) limit: RateLimit,
     longest_pause: Duration,
 }
 
-impl Throttle {
+impl Backoff {
     /// Creates the counter of a subject, such as a mail address.
-    pub(crate) fn new(of: &str, allowed: u64, lifetime: Duration) -> Self {
-        // Hashed, because a mail address is personal data.
-        let digest = URL_SAFE_NO_PAD.encode(sha256(of.as_bytes()));
-        Self {
-            key: format!("usher:attempts:{digest}"),
-            allowed,
-            lifetime,
-            longest_pause: LONGEST_PAUSE,
-        }
+    pub(crate) fn new(limit: RateLimit, subject: &str) -> Self {
+        Self { key: limit.key(hashed(subject)), limit, longest_pause: LONGEST_PAUSE }
     }
 
     /// Shortens the longest pause.
@@ -71,11 +62,11 @@ impl Throttle {
 
     /// Counts an attempt, unless there is a pause. Returns the count, and how long this attempt must wait.
     pub(crate) async fn enter(&self, cache: &Cache) -> (u64, Duration) {
-        let left = cache.rate_limits().remaining(&self.pause()).await;
+        let left = cache.counters().remaining(&self.pause()).await;
         if !left.is_zero() {
             return (0, left);
         }
-        let count = cache.rate_limits().count(&self.key, self.lifetime).await;
+        let count = cache.counters().count(&self.key, self.limit.window).await;
         (count, self.admit(cache, count).await)
     }
 
@@ -83,22 +74,22 @@ impl Throttle {
     ///
     /// Of many attempts at once, only one may go on.
     pub(crate) async fn admit(&self, cache: &Cache, count: u64) -> Duration {
-        if count < self.allowed {
+        if count < self.limit.maximum {
             return Duration::ZERO;
         }
-        let limits = cache.rate_limits();
+        let limits = cache.counters();
         let before = limits.value(&self.pauses()).await.min(7);
         let pause = (FIRST_PAUSE * (1 << before)).min(self.longest_pause);
         if limits.count(&self.pause(), pause).await > 1 {
             return limits.remaining(&self.pause()).await;
         }
-        limits.count(&self.pauses(), self.lifetime).await;
+        limits.count(&self.pauses(), self.limit.window).await;
         Duration::ZERO
     }
 
     /// Forgets all attempts and pauses.
     pub(crate) async fn clear(&self, cache: &Cache) {
-        let (limits, pause, pauses) = (cache.rate_limits(), self.pause(), self.pauses());
+        let (limits, pause, pauses) = (cache.counters(), self.pause(), self.pauses());
         tokio::join!(limits.clear(&self.key), limits.clear(&pause), limits.clear(&pauses));
     }
 }

@@ -1,0 +1,45 @@
+//! The rate limits of this service.
+
+use cache::{
+    Outage::{CountLocally, Refuse},
+    RateLimit,
+};
+use service::Settings;
+
+/// Refused calls of one caller that are written to the audit log.
+pub(crate) const AUDITED_REFUSALS: RateLimit =
+    RateLimit::new("refusals", 600, RateLimit::MINUTE, CountLocally);
+/// Addresses for which one inviter's dry runs tell whether they have an account.
+///
+/// Otherwise a dry run would reveal who has an account, without a single email.
+pub(crate) const ACCOUNT_LOOKUPS: RateLimit =
+    RateLimit::new("invitations:accounts", 200, RateLimit::HOUR, Refuse);
+/// Requests for a new link with one expired invitation link.
+pub(crate) const LINK_RENEWALS: RateLimit =
+    RateLimit::new("invitations:recipient", 3, RateLimit::DAY, CountLocally);
+
+/// The configured limits on invitations, reissues and direct additions.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct InvitationLimits {
+    pub(crate) inviter: RateLimit,
+    pub(crate) organisation: RateLimit,
+    /// Emails to one address, from all inviters together. This protects mailboxes from floods.
+    pub(crate) recipient: RateLimit,
+}
+
+impl InvitationLimits {
+    pub(crate) fn of(settings: &Settings) -> Self {
+        let hourly = settings.invitations_per_inviter_hour;
+        let daily = settings.invitations_per_organisation_day;
+        Self {
+            inviter: RateLimit::new("invitations:inviter", hourly, RateLimit::HOUR, CountLocally),
+            organisation: RateLimit::new(
+                "invitations:organisation",
+                daily,
+                RateLimit::DAY,
+                CountLocally,
+            ),
+            recipient: service::rate_limits::emails_per_recipient(settings),
+        }
+    }
+}
