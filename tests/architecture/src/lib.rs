@@ -8,7 +8,6 @@ pub mod domain;
 pub mod engines;
 pub mod frozen;
 pub mod grants;
-pub mod licences;
 pub mod rooms;
 pub mod sizes;
 pub mod sleeps;

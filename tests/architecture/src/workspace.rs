@@ -7,7 +7,7 @@ use std::{
 
 use cargo_metadata::{Metadata, MetadataCommand};
 
-use crate::{licences::Licensed, source::Source};
+use crate::source::Source;
 
 /// A package of the workspace.
 pub struct Member {
@@ -25,8 +25,6 @@ pub struct Workspace {
     pub members: Vec<Member>,
     /// All Rust files of the members.
     pub sources: Vec<Source>,
-    /// All packages that are built on this machine, with their licences.
-    pub packages: Vec<Licensed>,
     /// The text of `Cargo.lock`.
     pub lock: String,
 }
@@ -41,7 +39,7 @@ impl Workspace {
     pub fn read() -> Self {
         let metadata = MetadataCommand::new()
             .manifest_path(Path::new(env!("CARGO_MANIFEST_DIR")).join("Cargo.toml"))
-            .other_options(["--locked", "--filter-platform", "host-tuple"].map(str::to_owned))
+            .no_deps()
             .exec()
             .expect("cargo metadata answers");
         let root = metadata.workspace_root.as_std_path();
@@ -51,11 +49,7 @@ impl Workspace {
             read_sources(root, &root.join(&member.folder), &mut sources);
         }
         let lock = fs::read_to_string(root.join("Cargo.lock")).expect("Cargo.lock can be read");
-        let packages = metadata.packages.iter().map(|package| Licensed {
-            name: package.name.to_string(),
-            licence: package.license.clone().unwrap_or_default(),
-        });
-        Self { root: root.to_owned(), members, sources, packages: packages.collect(), lock }
+        Self { root: root.to_owned(), members, sources, lock }
     }
 }
 

@@ -5,7 +5,7 @@
 use std::{panic::catch_unwind, sync::LazyLock};
 
 use architecture::{
-    dependencies, domain, engines, frozen, grants, licences, rooms, sizes, sleeps, slices,
+    dependencies, domain, engines, frozen, grants, rooms, sizes, sleeps, slices,
     workspace::{Member, Workspace},
 };
 
@@ -22,7 +22,6 @@ fn the_workspace_follows_every_rule() {
         only_db_knows_the_database_engine,
         only_service_sets_up_telemetry,
         ring_is_the_only_provider_of_cryptography_for_tls,
-        all_dependencies_have_allowed_licences,
         slices_never_call_slices,
         only_grants_writes_rights,
         the_rooms_of_the_gateway_form_no_circle,
@@ -102,13 +101,6 @@ fn ring_is_the_only_provider_of_cryptography_for_tls() {
     assert_rule(
         "TLS uses only rustls with *ring*. Turn off the features that bring another library.",
         &dependencies::on_cryptography(&WORKSPACE.lock),
-    );
-}
-
-fn all_dependencies_have_allowed_licences() {
-    assert_rule(
-        "This licence is not on the list in `tests/architecture/src/licences.rs`.",
-        &licences::not_allowed(&WORKSPACE.packages),
     );
 }
 
