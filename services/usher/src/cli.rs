@@ -402,7 +402,7 @@ mod tests {
     fn the_example_settings_are_valid_for_every_service() {
         let text = include_str!("../../../deploy/usher.toml");
         let file = tempfile::NamedTempFile::new().unwrap();
-        // The optional Keycloak service has its own example in `deploy/keycloak.md`.
+        // The optional Keycloak service has its own example in `docs/integrate/keycloak-sync.md`.
         for service in
             Service::value_variants().iter().filter(|it| !matches!(it, Service::Keycloak))
         {

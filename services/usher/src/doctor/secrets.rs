@@ -31,7 +31,7 @@ pub(super) fn check(raw: &RawSettings, settings: &Settings) -> Vec<Finding> {
     if faults.is_empty() {
         return vec![Finding::good("secrets", "none is an example, short or shared")];
     }
-    let hint = "change it as deploy/secrets.md says; `openssl rand -hex 32` makes a new one";
+    let hint = "change it as docs/operate/secrets.md says; `openssl rand -hex 32` makes a new one";
     faults.into_iter().map(|fault| Finding::bad("secrets", fault, hint)).collect()
 }
 
@@ -167,8 +167,8 @@ mod tests {
     fn the_examples_are_those_of_the_documentation() {
         let pages = [
             include_str!("../../../../README.md"),
-            include_str!("../../../../proto/README.md"),
-            include_str!("../../../../deploy/chart/README.md"),
+            include_str!("../../../../docs/tutorial.md"),
+            include_str!("../../../../docs/setup/kubernetes.md"),
         ];
         for example in &EXAMPLES[..3] {
             assert!(

@@ -1,4 +1,4 @@
-//! The example application of `usher up`, with which the tour in `proto/README.md` ends.
+//! The example application of `usher up`, with which `docs/tutorial.md` ends.
 
 use serde_json::json;
 use stories::Platform;

@@ -13,7 +13,7 @@ use crate::{
 const VET: &str = "vet@example.com";
 const ADMINISTRATOR: &str = "administrator@example.com";
 
-/// The tree of `deploy/services.md`, with the applications of a portal and of the public.
+/// The tree of `docs/admin/portals.md`, with the applications of a portal and of the public.
 struct Service {
     platform: Platform,
     root: String,

@@ -88,7 +88,7 @@ async fn a_new_secret_key_makes_new_keys(test_infra: TestInfra) {
     assert_eq!(signing(&scene.identity, Algorithm::Es256).await.unwrap().id, before);
 }
 
-/// The steps are those in `deploy/README.md`.
+/// The steps are those in `docs/operate/secrets.md`.
 async fn nobody_notices_that_the_secret_key_changes(mut test_infra: TestInfra) {
     let next = "another secret of more than 32 characters";
     Arc::make_mut(&mut test_infra.infra.settings).earlier_secret_keys = vec![next.into()];

@@ -1,4 +1,4 @@
-//! The rules that hold after every step. `docs/rights.md` states them, with their exceptions.
+//! The rules that hold after every step. `docs/concepts.md` states them, with their exceptions.
 
 use api::organisation::v1::{
     BatchCheckPermissionsRequest, CheckPermissionRequest, ExplainPermissionRequest,

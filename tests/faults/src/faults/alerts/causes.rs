@@ -38,9 +38,9 @@ pub(super) struct Panel {
 
 /// The first panel says "Late" or "No".
 const VERDICT: Panel = Panel { title: "Do invitations go out?", symptom: ">= 30" };
-const DEAD_LETTERS: Panel = Panel { title: "Messages given up", symptom: "> 0" };
+const DEAD_LETTERS: Panel = Panel { title: "Dead letters", symptom: "> 0" };
 const SIGN_INS: Panel = Panel { title: "Refused or failed", symptom: "> 10" };
-const CERTIFICATES: Panel = Panel { title: "Certificates end in", symptom: "< 7 * 86400" };
+const CERTIFICATES: Panel = Panel { title: "Certificate expiry", symptom: "< 7 * 86400" };
 
 /// All faults. Together they fire each alert.
 pub const CAUSES: [Cause; 11] = [

@@ -18,7 +18,7 @@ use crate::{
 
 const ROLE_CLIENT: &str = "7c1f1d5e-0b7a-4c55-9d5e-2f4f1b0c6a11";
 
-/// Returns the realm as `deploy/keycloak.md` describes it, with a privileged group and two users of its own.
+/// Returns the realm as `docs/integrate/keycloak-sync.md` describes it, with a privileged group and two users of its own.
 fn realm(hee: &Hee, tis: &str, linked: &str) -> Value {
     let usher = hee.owner.url("");
     let writer = |name: &str| json!({"clientId": name, "secret": SECRET, "serviceAccountsEnabled": true, "standardFlowEnabled": false});
