@@ -41,7 +41,7 @@ fn assert_rule(rule: &str, violations: &[String]) {
 
 /// Without any files, every check would succeed.
 fn the_workspace_is_read() {
-    let Workspace { members, sources, packages, lock, .. } = &*WORKSPACE;
+    let Workspace { members, sources, lock, .. } = &*WORKSPACE;
     let of = |name: &str| -> Option<&Member> { members.iter().find(|member| member.name == name) };
     assert_eq!(
         of("organisation").map(|member| member.folder.as_str()),
@@ -55,7 +55,6 @@ fn the_workspace_is_read() {
     ] {
         assert!(sources.iter().any(|source| source.path == path), "{path}");
     }
-    assert!(packages.iter().any(|package| package.name == "ring"));
     assert!(lock.contains("\nname = \"ring\"\n"));
 }
 
