@@ -1,6 +1,7 @@
 //! Tests of the contract that both caches keep.
 
 mod failover;
+mod rate_limit;
 
 use std::{fs, net::TcpListener, process::Stdio, time::Duration};
 
