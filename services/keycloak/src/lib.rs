@@ -1,21 +1,21 @@
 //! The Keycloak service: it gives each person with access to one application a user in a realm of Keycloak.
 //!
-//! - [`call`]: the calls that Usher makes at the application's access URL.
+//! - [`webhook`]: the calls that Usher makes at the application's access URL.
 //! - [`signature`]: the proof that a call comes from Usher.
-//! - [`wanted`]: the users that Keycloak should have, as Usher describes them.
+//! - [`desired`]: the users that Keycloak should have, as Usher describes them.
 //! - [`realm`]: the Admin API of Keycloak.
-//! - [`mend`]: brings the user of one person in step.
-//! - [`comparison`]: does that for everybody.
+//! - [`reconcile`]: brings the user of one person in step.
+//! - [`full_sync`]: does that for everybody.
 //!
 //! It has no tables and no queue. It answers a call with 2xx only when Keycloak has the change, so Usher repeats
 //! the calls that have failed.
 
-mod call;
-mod comparison;
-mod mend;
+mod desired;
+mod full_sync;
 mod realm;
+mod reconcile;
 mod signature;
-mod wanted;
+mod webhook;
 
 use std::sync::Arc;
 
@@ -24,7 +24,7 @@ use kernel::{Clock, Uuid};
 use service::{Infra, Module};
 
 use crate::{
-    comparison::Comparisons, mend::Mender, realm::Realm, signature::Secret, wanted::Usher,
+    desired::Usher, full_sync::FullSyncs, realm::Realm, reconcile::Reconciler, signature::Secret,
 };
 
 const NAME: &str = "keycloak";
@@ -33,7 +33,7 @@ const NAME: &str = "keycloak";
 struct Service {
     usher: Usher,
     realm: Realm,
-    comparisons: Comparisons,
+    full_syncs: FullSyncs,
     secret: Secret,
     clock: Clock,
 }
@@ -44,7 +44,7 @@ impl Service {
         Ok(Self {
             usher: Usher { peers: infra.peers(NAME)?, application: settings.keycloak_application },
             realm: Realm::new(settings.clone(), infra.clock.clone()),
-            comparisons: Comparisons::default(),
+            full_syncs: FullSyncs::default(),
             secret: Secret::parse(&settings.keycloak_callback_secret)?,
             clock: infra.clock.clone(),
         })
@@ -54,8 +54,8 @@ impl Service {
 /// Reads from Keycloak and from Usher as the service does, and changes nothing.
 pub async fn check(infra: &Infra) -> anyhow::Result<()> {
     let service = Service::new(infra)?;
-    Mender::prepare(&service).await?;
-    let nobody = service.usher.wanted(Uuid::nil()).await;
+    Reconciler::prepare(&service).await?;
+    let nobody = service.usher.desired(Uuid::nil()).await;
     nobody.map(drop).context(
         "the account keycloak needs members.read at the organisation of keycloak_application",
     )
@@ -65,6 +65,6 @@ pub async fn check(infra: &Infra) -> anyhow::Result<()> {
 pub fn build(infra: &Infra) -> anyhow::Result<Module> {
     let service = Arc::new(Service::new(infra)?);
     // A comparison can be interrupted at any point, so it just ends with the process.
-    tokio::spawn(comparison::repeat(service.clone()));
-    Ok(Module { http: Some(call::routes(service)), ..Module::new(NAME) })
+    tokio::spawn(full_sync::run(service.clone()));
+    Ok(Module { http: Some(webhook::routes(service)), ..Module::new(NAME) })
 }

@@ -10,8 +10,8 @@ use service::{HttpClient, Settings};
 use tokio::{sync::Mutex, time::timeout};
 use url::{Url, form_urlencoded};
 
-const TIMEOUT: Duration = Duration::from_secs(10);
-const PAGE: usize = 200;
+const KEYCLOAK_TIMEOUT: Duration = Duration::from_secs(10);
+const PAGE_SIZE: usize = 200;
 
 /// The fields of a user that come from Usher.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -72,9 +72,9 @@ impl Realm {
         path: &[&str],
         query: &[(&str, &str)],
     ) -> anyhow::Result<T> {
-        let answer = self.send(Method::GET, path, query, None).await?;
-        check(&answer, path)?;
-        serde_json::from_slice(answer.body())
+        let response = self.send(Method::GET, path, query, None).await?;
+        check(&response, path)?;
+        serde_json::from_slice(response.body())
             .ok()
             .with_context(|| format!("Keycloak's answer for {} is malformed", path.join("/")))
     }
@@ -87,10 +87,10 @@ impl Realm {
     ) -> anyhow::Result<Vec<T>> {
         let mut all = Vec::new();
         loop {
-            let [first, max] = [all.len(), PAGE].map(|number| number.to_string());
+            let [first, max] = [all.len(), PAGE_SIZE].map(|number| number.to_string());
             let page: Vec<T> =
                 self.get(path, &[query, &[("first", &first), ("max", &max)]].concat()).await?;
-            let is_last = page.len() < PAGE;
+            let is_last = page.len() < PAGE_SIZE;
             all.extend(page);
             if is_last {
                 return Ok(all);
@@ -109,8 +109,8 @@ impl Realm {
 
     /// Creates something, unless its name is taken. The caller looks it up afterwards.
     pub(crate) async fn create(&self, path: &[&str], body: Value) -> anyhow::Result<()> {
-        let answer = self.send(Method::POST, path, &[], Some(body)).await?;
-        if answer.status() == StatusCode::CONFLICT { Ok(()) } else { check(&answer, path) }
+        let response = self.send(Method::POST, path, &[], Some(body)).await?;
+        if response.status() == StatusCode::CONFLICT { Ok(()) } else { check(&response, path) }
     }
 
     async fn send(
@@ -130,13 +130,13 @@ impl Realm {
             .uri(url.as_str())
             .header(header::AUTHORIZATION, format!("Bearer {}", self.token().await?))
             .header(header::CONTENT_TYPE, "application/json");
-        let answer = self
+        let response = self
             .fetch(request.body(body.map(|it| it.to_string()).unwrap_or_default().into())?)
             .await?;
-        if answer.status() == StatusCode::UNAUTHORIZED {
+        if response.status() == StatusCode::UNAUTHORIZED {
             *self.token.lock().await = None;
         }
-        Ok(answer)
+        Ok(response)
     }
 
     async fn token(&self) -> anyhow::Result<String> {
@@ -153,9 +153,9 @@ impl Realm {
         let request =
             Request::post(format!("{}/protocol/openid-connect/token", self.settings.keycloak_url))
                 .header(header::CONTENT_TYPE, "application/x-www-form-urlencoded");
-        let answer = self.fetch(request.body(form.into())?).await?;
-        let token = serde_json::from_slice::<Token>(answer.body()).ok().with_context(|| {
-            format!("Keycloak answers {} for a token: check keycloak_url, keycloak_client_id and keycloak_client_secret", answer.status())
+        let response = self.fetch(request.body(form.into())?).await?;
+        let token = serde_json::from_slice::<Token>(response.body()).ok().with_context(|| {
+            format!("Keycloak answers {} for a token: check keycloak_url, keycloak_client_id and keycloak_client_secret", response.status())
         })?;
         *known = Some((
             token.access_token.clone(),
@@ -165,20 +165,20 @@ impl Realm {
     }
 
     async fn fetch(&self, request: Request<Vec<u8>>) -> anyhow::Result<Response<Vec<u8>>> {
-        let authorities = self.settings.keycloak_ca.as_deref().unwrap_or_default();
-        let answer = timeout(TIMEOUT, self.http.fetch(request, authorities)).await;
-        answer
+        let ca_certificates = self.settings.keycloak_ca.as_deref().unwrap_or_default();
+        let response = timeout(KEYCLOAK_TIMEOUT, self.http.fetch(request, ca_certificates)).await;
+        response
             .context("Keycloak does not answer")?
             .context("Keycloak cannot be reached at keycloak_url")
     }
 }
 
 /// Turns a refusal into an error. It leaves the body out, which can repeat personal data.
-fn check(answer: &Response<Vec<u8>>, path: &[&str]) -> anyhow::Result<()> {
+fn check(response: &Response<Vec<u8>>, path: &[&str]) -> anyhow::Result<()> {
     ensure!(
-        answer.status().is_success(),
+        response.status().is_success(),
         "Keycloak answers {} for {}",
-        answer.status(),
+        response.status(),
         path.join("/")
     );
     Ok(())

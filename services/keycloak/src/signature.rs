@@ -64,7 +64,7 @@ mod tests {
     }
 
     #[test]
-    fn only_a_recent_call_with_the_right_signature_counts() {
+    fn only_a_recent_webhook_with_the_right_signature_counts() {
         assert!(verifies(b"key", "body", 300));
         assert!(!verifies(b"key", "body", 301));
         assert!(!verifies(b"key", "body", -301));

@@ -7,12 +7,12 @@ use serde_json::json;
 
 use crate::{
     Service,
+    desired::{DesiredUser, Usher},
     realm::{Group, Realm, Role, User},
-    wanted::{Usher, Wanted},
 };
 
 /// Brings users in step. It changes only the groups below one group, and the roles of one client.
-pub(crate) struct Mender<'a> {
+pub(crate) struct Reconciler<'a> {
     usher: &'a Usher,
     realm: &'a Realm,
     parent: Group,
@@ -25,7 +25,7 @@ pub(crate) struct Mender<'a> {
     roles: Vec<Role>,
 }
 
-impl<'a> Mender<'a> {
+impl<'a> Reconciler<'a> {
     /// Reads the parent group and the roles.
     pub(crate) async fn prepare(service: &'a Service) -> anyhow::Result<Self> {
         let Service { usher, realm, .. } = service;
@@ -39,7 +39,7 @@ impl<'a> Mender<'a> {
         let name = format!("service-account-{}", settings.keycloak_client_id);
         let own =
             named(realm, &name).await?.with_context(|| format!("Keycloak has no user {name}"))?;
-        let mut mender = Self {
+        let mut reconciler = Self {
             usher,
             realm,
             parent,
@@ -47,11 +47,11 @@ impl<'a> Mender<'a> {
             client: settings.keycloak_role_client.to_string(),
             roles: Vec::new(),
         };
-        mender.roles = mender
+        reconciler.roles = reconciler
             .roles_lacking(&own)
             .await
             .context("reading the roles of keycloak_role_client")?;
-        Ok(mender)
+        Ok(reconciler)
     }
 
     /// Returns the people who have a user from this service.
@@ -67,21 +67,21 @@ impl<'a> Mender<'a> {
     /// Brings the user of a person in step with Usher. Logs the differences, and returns true if there were any.
     ///
     /// It asks Usher again after it has written. So if two calls overlap, the older state never stays.
-    pub(crate) async fn mend(&self, person: Uuid) -> anyhow::Result<bool> {
-        let mut wanted = self.usher.wanted(person).await?;
+    pub(crate) async fn reconcile(&self, person: Uuid) -> anyhow::Result<bool> {
+        let mut desired = self.usher.desired(person).await?;
         for round in 0..5 {
-            let mut mended = Vec::new();
-            let outcome = self.apply(person, &wanted, &mut mended).await;
-            if mended.is_empty() {
+            let mut changed = Vec::new();
+            let outcome = self.apply(person, &desired, &mut changed).await;
+            if changed.is_empty() {
                 return outcome.map(|()| round > 0);
             }
-            tracing::info!(user = %person, differences = mended.join(", "), "a user in Keycloak was mended");
+            tracing::info!(user = %person, differences = changed.join(", "), "a user in Keycloak was mended");
             outcome?;
-            let newer = self.usher.wanted(person).await?;
-            if newer == wanted {
+            let newer = self.usher.desired(person).await?;
+            if newer == desired {
                 return Ok(true);
             }
-            wanted = newer;
+            desired = newer;
         }
         bail!("the access of the person keeps changing")
     }
@@ -90,31 +90,31 @@ impl<'a> Mender<'a> {
     async fn apply(
         &self,
         person: Uuid,
-        wanted: &Wanted,
-        mended: &mut Vec<String>,
+        desired: &DesiredUser,
+        changed: &mut Vec<String>,
     ) -> anyhow::Result<()> {
         let name = format!("{}{person}", self.prefix);
         let mut linked = self.linked_to(person).await?;
-        if linked.is_empty() && wanted.profile.enabled {
-            self.create(person, &name, wanted).await?;
+        if linked.is_empty() && desired.profile.enabled {
+            self.create(person, &name, desired).await?;
             linked = self.linked_to(person).await?;
-            mended.extend(linked.first().map(|_| "created".to_owned()));
+            changed.extend(linked.first().map(|_| "created".to_owned()));
         }
         if let Some(user) = linked.iter().find(|user| user.username == name) {
-            return self.align(user, wanted, mended).await;
+            return self.align(user, desired, changed).await;
         }
         // A user can lose its link, for example by hand. It then proves nothing, and must not keep any rights.
         if let Some(user) = named(self.realm, &name).await? {
-            self.align(&user, &Wanted::default(), mended).await?;
+            self.align(&user, &DesiredUser::default(), changed).await?;
             ensure!(
-                !wanted.profile.enabled,
+                !desired.profile.enabled,
                 "the user {name} has lost its link to Usher: delete it"
             );
         }
         let conflict =
             if linked.is_empty() { "has the address" } else { "is linked to the person" };
         ensure!(
-            !wanted.profile.enabled,
+            !desired.profile.enabled,
             "a user of Keycloak that this service has not made {conflict}"
         );
         Ok(())
@@ -124,47 +124,47 @@ impl<'a> Mender<'a> {
     async fn align(
         &self,
         user: &User,
-        wanted: &Wanted,
-        mended: &mut Vec<String>,
+        desired: &DesiredUser,
+        changed: &mut Vec<String>,
     ) -> anyhow::Result<()> {
         let groups: Vec<Group> = self.realm.list(&["users", &user.id, "groups"], &[]).await?;
         let below = format!("{}/", self.parent.path);
         let (kept, lost): (Vec<_>, Vec<_>) =
             groups.iter().filter(|group| group.path.starts_with(&below)).partition(|group| {
                 group.parent_id.as_ref() == Some(&self.parent.id)
-                    && wanted.groups.contains(&group.name)
+                    && desired.groups.contains(&group.name)
             });
         let lacking = self.roles_lacking(user).await?;
         let surplus: Vec<_> = self
             .roles
             .iter()
-            .filter(|role| !lacking.contains(role) && !wanted.roles.contains(&role.name))
+            .filter(|role| !lacking.contains(role) && !desired.roles.contains(&role.name))
             .collect();
         if !lost.is_empty()
             || !surplus.is_empty()
-            || user.profile.enabled && !wanted.profile.enabled
+            || user.profile.enabled && !desired.profile.enabled
         {
-            self.take(user, &lost, &surplus, mended).await?;
+            self.take(user, &lost, &surplus, changed).await?;
         }
 
         for name in
-            wanted.groups.iter().filter(|name| !kept.iter().any(|group| group.name == **name))
+            desired.groups.iter().filter(|name| !kept.iter().any(|group| group.name == **name))
         {
             let group = self.group(name).await?;
             self.realm.change(Method::PUT, &["users", &user.id, "groups", &group.id], None).await?;
-            mended.push(format!("+group {}", group.path));
+            changed.push(format!("+group {}", group.path));
         }
-        for role in lacking.iter().filter(|role| wanted.roles.contains(&role.name)) {
+        for role in lacking.iter().filter(|role| desired.roles.contains(&role.name)) {
             self.realm.change(Method::POST, &self.role_path(user), Some(json!([role]))).await?;
-            mended.push(format!("+role {}", role.name));
+            changed.push(format!("+role {}", role.name));
         }
-        if user.profile != wanted.profile {
+        if user.profile != desired.profile {
             self.realm
-                .change(Method::PUT, &["users", &user.id], Some(json!(wanted.profile)))
+                .change(Method::PUT, &["users", &user.id], Some(json!(desired.profile)))
                 .await?;
-            mended.push(if wanted.profile.enabled { "profile" } else { "disabled" }.to_owned());
+            changed.push(if desired.profile.enabled { "profile" } else { "disabled" }.to_owned());
         }
-        let unknown: Vec<_> = wanted
+        let unknown: Vec<_> = desired
             .roles
             .iter()
             .filter(|key| !self.roles.iter().any(|role| role.name == **key))
@@ -182,7 +182,7 @@ impl<'a> Mender<'a> {
         user: &User,
         groups: &[&Group],
         roles: &[&Role],
-        mended: &mut Vec<String>,
+        changed: &mut Vec<String>,
     ) -> anyhow::Result<()> {
         let logout = ["users", &user.id, "logout"];
         // After a crash, the repeated call could find nothing to take, and would leave the sessions.
@@ -191,11 +191,11 @@ impl<'a> Mender<'a> {
             self.realm
                 .change(Method::DELETE, &["users", &user.id, "groups", &group.id], None)
                 .await?;
-            mended.push(format!("-group {}", group.path));
+            changed.push(format!("-group {}", group.path));
         }
         for role in roles {
             self.realm.change(Method::DELETE, &self.role_path(user), Some(json!([role]))).await?;
-            mended.push(format!("-role {}", role.name));
+            changed.push(format!("-role {}", role.name));
         }
         // The person may have signed in meanwhile.
         self.realm.change(Method::POST, &logout, None).await
@@ -209,8 +209,8 @@ impl<'a> Mender<'a> {
         self.realm.get(&["users"], &query).await
     }
 
-    async fn create(&self, person: Uuid, name: &str, wanted: &Wanted) -> anyhow::Result<()> {
-        let mut user = json!(wanted.profile);
+    async fn create(&self, person: Uuid, name: &str, desired: &DesiredUser) -> anyhow::Result<()> {
+        let mut user = json!(desired.profile);
         user["username"] = name.into();
         user["federatedIdentities"] = json!([{"identityProvider": self.realm.settings.keycloak_provider, "userId": person, "userName": person}]);
         self.realm.create(&["users"], user).await

@@ -14,46 +14,46 @@ use tokio::{
     time::timeout,
 };
 
-use crate::{Service, mend::Mender};
+use crate::{Service, reconcile::Reconciler};
 
 /// The pause between comparisons that no call has asked for.
-const PAUSE: Duration = Duration::from_secs(3600);
-const PAUSE_AFTER_FAILURE: Duration = Duration::from_secs(300);
-const PEOPLE_AT_ONCE: usize = 4;
-const REMEMBERED_CALLS: usize = 1000;
+const INTERVAL: Duration = Duration::from_secs(3600);
+const RETRY_INTERVAL: Duration = Duration::from_secs(300);
+const CONCURRENCY: usize = 4;
+const REMEMBERED_WEBHOOKS: usize = 1000;
 
 /// The comparisons of everybody, numbered from 1. They run one after the other.
 ///
 /// One can take longer than Usher waits for an answer. It then goes on, and the repeated call finds it done.
 #[derive(Default)]
-pub(crate) struct Comparisons {
-    begun: AtomicU64,
-    last: watch::Sender<Last>,
-    asked: Notify,
+pub(crate) struct FullSyncs {
+    started: AtomicU64,
+    last: watch::Sender<LastSync>,
+    requested: Notify,
     /// The identifiers of recent calls, each with the number of the first comparison that began after it.
-    calls: Mutex<VecDeque<(String, u64)>>,
+    webhooks: Mutex<VecDeque<(String, u64)>>,
 }
 
 /// The numbers of the last comparison that has ended, and of the last that has left no difference.
 #[derive(Clone, Copy, Default)]
-struct Last {
+struct LastSync {
     ended: u64,
     succeeded: u64,
 }
 
-impl Comparisons {
+impl FullSyncs {
     /// Waits for a comparison that has begun after the first attempt of a call. Fails if that one fails.
-    pub(crate) async fn wait_for(&self, call: &str) -> anyhow::Result<()> {
-        let needed = self.needed_by(call);
+    pub(crate) async fn wait_for(&self, webhook: &str) -> anyhow::Result<()> {
+        let needed = self.needed_by(webhook);
         let mut last = self.last.subscribe();
         let before = *last.borrow();
         if before.succeeded >= needed {
             return Ok(());
         }
         // A repeated call waits for the comparison that is running for it.
-        let begun = self.begun.load(Ordering::SeqCst);
-        if begun < needed || begun == before.ended {
-            self.asked.notify_one();
+        let started = self.started.load(Ordering::SeqCst);
+        if started < needed || started == before.ended {
+            self.requested.notify_one();
         }
         let now = *last.wait_for(|it| it.ended > before.ended && it.ended >= needed).await?;
         ensure!(now.succeeded >= needed, "the comparison is incomplete");
@@ -69,61 +69,61 @@ impl Comparisons {
         });
     }
 
-    fn needed_by(&self, call: &str) -> u64 {
-        let mut calls = self.calls.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some((_, needed)) = calls.iter().find(|(id, _)| id == call) {
+    fn needed_by(&self, webhook: &str) -> u64 {
+        let mut webhooks = self.webhooks.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((_, needed)) = webhooks.iter().find(|(id, _)| id == webhook) {
             return *needed;
         }
-        let needed = self.begun.load(Ordering::SeqCst) + 1;
-        calls.push_front((call.to_owned(), needed));
-        calls.truncate(REMEMBERED_CALLS);
+        let needed = self.started.load(Ordering::SeqCst) + 1;
+        webhooks.push_front((webhook.to_owned(), needed));
+        webhooks.truncate(REMEMBERED_WEBHOOKS);
         needed
     }
 }
 
 /// Compares everybody at once, then whenever a call asks for it, and at least every hour.
-pub(crate) async fn repeat(service: Arc<Service>) {
-    let comparisons = &service.comparisons;
+pub(crate) async fn run(service: Arc<Service>) {
+    let full_syncs = &service.full_syncs;
     loop {
-        let number = comparisons.begun.fetch_add(1, Ordering::SeqCst) + 1;
-        let outcome = compare(&service).await;
-        comparisons.end(number, outcome.is_ok());
-        let pause = match outcome {
-            Ok(()) => PAUSE,
+        let number = full_syncs.started.fetch_add(1, Ordering::SeqCst) + 1;
+        let outcome = sync_all(&service).await;
+        full_syncs.end(number, outcome.is_ok());
+        let interval = match outcome {
+            Ok(()) => INTERVAL,
             Err(error) => {
                 tracing::warn!(
                     error = format!("{error:#}"),
                     "the comparison with Keycloak is incomplete"
                 );
-                PAUSE_AFTER_FAILURE
+                RETRY_INTERVAL
             }
         };
-        let _ = timeout(pause, comparisons.asked.notified()).await;
+        let _ = timeout(interval, full_syncs.requested.notified()).await;
     }
 }
 
 /// Mends the people whom either side knows. A failure for one does not stop the others.
-async fn compare(service: &Service) -> anyhow::Result<()> {
-    let mender = &Mender::prepare(service).await?;
-    let mut people = mender.people().await?;
+async fn sync_all(service: &Service) -> anyhow::Result<()> {
+    let reconciler = &Reconciler::prepare(service).await?;
+    let mut people = reconciler.people().await?;
     // Usher lists nobody while the application's organisation is archived, but it answers for each person.
     let listed = service.usher.people().await.map(|listed| people.extend(listed));
     let compared = people.len();
     let mut outcomes = stream::iter(people)
-        .map(|person| async move { (person, mender.mend(person).await) })
-        .buffer_unordered(PEOPLE_AT_ONCE);
-    let mut mended = 0;
+        .map(|person| async move { (person, reconciler.reconcile(person).await) })
+        .buffer_unordered(CONCURRENCY);
+    let mut changed = 0;
     let mut failed = 0;
     while let Some((person, outcome)) = outcomes.next().await {
         match outcome {
-            Ok(has_differed) => mended += usize::from(has_differed),
+            Ok(has_changed) => changed += usize::from(has_changed),
             Err(error) => {
                 failed += 1;
                 tracing::warn!(user = %person, error = format!("{error:#}"), "a user in Keycloak was not mended");
             }
         }
     }
-    tracing::info!(compared, mended, failed, "everybody was compared with Keycloak");
+    tracing::info!(compared, changed, failed, "everybody was compared with Keycloak");
     ensure!(failed == 0, "{failed} users were not mended");
     listed
 }
@@ -135,33 +135,33 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_repeated_call_asks_for_another_comparison_only_after_a_failure() {
-        let comparisons = Comparisons::default();
+    fn a_retried_webhook_requests_another_full_sync_only_after_a_failure() {
+        let full_syncs = FullSyncs::default();
         let asks = || {
-            assert!(comparisons.wait_for("call").now_or_never().is_none());
-            comparisons.asked.notified().now_or_never().is_some()
+            assert!(full_syncs.wait_for("call").now_or_never().is_none());
+            full_syncs.requested.notified().now_or_never().is_some()
         };
         assert!(asks());
-        comparisons.begun.store(1, Ordering::SeqCst);
+        full_syncs.started.store(1, Ordering::SeqCst);
         assert!(!asks());
-        comparisons.end(1, false);
+        full_syncs.end(1, false);
         assert!(asks());
     }
 
     #[test]
-    fn a_call_needs_a_comparison_that_began_after_its_first_attempt() {
-        let comparisons = Comparisons::default();
-        let is_answered = |call| comparisons.wait_for(call).now_or_never().is_some();
-        comparisons.begun.store(1, Ordering::SeqCst);
+    fn a_webhook_needs_a_full_sync_that_began_after_its_first_attempt() {
+        let full_syncs = FullSyncs::default();
+        let is_answered = |webhook| full_syncs.wait_for(webhook).now_or_never().is_some();
+        full_syncs.started.store(1, Ordering::SeqCst);
         assert!(!is_answered("first"));
-        comparisons.end(1, true);
+        full_syncs.end(1, true);
         assert!(!is_answered("first"), "that one may have read before the change");
-        let mut waiting = Box::pin(comparisons.wait_for("first"));
+        let mut waiting = Box::pin(full_syncs.wait_for("first"));
         assert!((&mut waiting).now_or_never().is_none());
-        comparisons.end(2, false);
+        full_syncs.end(2, false);
         assert!(waiting.now_or_never().unwrap().is_err());
-        comparisons.begun.store(3, Ordering::SeqCst);
-        comparisons.end(3, true);
+        full_syncs.started.store(3, Ordering::SeqCst);
+        full_syncs.end(3, true);
         assert!(is_answered("first"));
         assert!(!is_answered("second"));
     }

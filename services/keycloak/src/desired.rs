@@ -17,7 +17,7 @@ const FORBIDDEN: &str = r#"<>&"$%!#?§;*~/\|^=[]{}()"#;
 
 /// The user that Keycloak should have for a person. The default is that of a person without access.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(crate) struct Wanted {
+pub(crate) struct DesiredUser {
     pub profile: Profile,
     /// The external identifiers of the person's organisations.
     pub groups: BTreeSet<String>,
@@ -25,7 +25,7 @@ pub(crate) struct Wanted {
     pub roles: BTreeSet<String>,
 }
 
-impl Wanted {
+impl DesiredUser {
     fn add(&mut self, page: GetPersonAccessResponse) {
         let name: String = page.display_name.replace(|c| FORBIDDEN.contains(c), " ");
         let name = name.split_whitespace().collect::<Vec<_>>().join(" ");
@@ -63,26 +63,26 @@ impl Usher {
     }
 
     /// Reads all pages of a person's access. An incomplete answer is an error, so it never removes anything.
-    pub(crate) async fn wanted(&self, person: Uuid) -> anyhow::Result<Wanted> {
+    pub(crate) async fn desired(&self, person: Uuid) -> anyhow::Result<DesiredUser> {
         let mut request = GetPersonAccessRequest {
             application_id: self.application.to_string(),
             user_id: person.to_string(),
             page_size: 1000,
             page_token: String::new(),
         };
-        let mut wanted = Wanted::default();
+        let mut desired = DesiredUser::default();
         loop {
             let page = match self.applications().await?.get_person_access(request.clone()).await {
                 Ok(page) => page.into_inner(),
                 Err(status) if has_reason(&status, "ACCESS_NOT_FOUND") => {
-                    return Ok(Wanted::default());
+                    return Ok(DesiredUser::default());
                 }
                 Err(status) => return Err(explain(status)),
             };
             request.page_token.clone_from(&page.next_page_token);
-            wanted.add(page);
+            desired.add(page);
             if request.page_token.is_empty() {
-                return Ok(wanted);
+                return Ok(desired);
             }
         }
     }
@@ -95,7 +95,7 @@ impl Usher {
             Ok(found) => found,
             // For a removed application, Usher still answers that a person has no access. For an unknown one, it fails.
             Err(status) if has_reason(&status, "APPLICATION_NOT_FOUND") => {
-                return self.wanted(Uuid::nil()).await.map(|_| BTreeSet::new());
+                return self.desired(Uuid::nil()).await.map(|_| BTreeSet::new());
             }
             Err(status) => return Err(explain(status)),
         };
@@ -148,12 +148,12 @@ mod tests {
             ("李明", ["李明", "-"]),
             ("<>", ["-", "-"]),
         ] {
-            let mut wanted = Wanted::default();
-            wanted.add(GetPersonAccessResponse {
+            let mut desired = DesiredUser::default();
+            desired.add(GetPersonAccessResponse {
                 display_name: name.to_owned(),
                 ..Default::default()
             });
-            assert_eq!([wanted.profile.first_name, wanted.profile.last_name], expected);
+            assert_eq!([desired.profile.first_name, desired.profile.last_name], expected);
         }
     }
 
@@ -163,11 +163,11 @@ mod tests {
             organisation_external_id: id.to_owned(),
             ..Default::default()
         };
-        let mut wanted = Wanted::default();
-        wanted.add(GetPersonAccessResponse {
+        let mut desired = DesiredUser::default();
+        desired.add(GetPersonAccessResponse {
             organisations: ["", "RF4", "RF4/admins", "../admins"].map(at).into(),
             ..Default::default()
         });
-        assert_eq!(Vec::from_iter(wanted.groups), ["RF4"]);
+        assert_eq!(Vec::from_iter(desired.groups), ["RF4"]);
     }
 }

@@ -10,25 +10,25 @@ use kernel::Uuid;
 use serde::Deserialize;
 use tokio::time::timeout;
 
-use crate::{Service, mend::Mender};
+use crate::{Service, reconcile::Reconciler};
 
 /// Usher waits 30 s for an answer.
 const WEBHOOK_TIMEOUT: Duration = Duration::from_secs(25);
 
 pub(crate) fn routes(service: Arc<Service>) -> Router {
     Router::new()
-        .route("/access", post(answer))
+        .route("/access", post(receive))
         .layer(DefaultBodyLimit::max(4096))
         .with_state(service)
 }
 
 #[derive(Deserialize)]
-struct Call {
-    data: Changed,
+struct Webhook {
+    data: AccessChange,
 }
 
 #[derive(Deserialize)]
-struct Changed {
+struct AccessChange {
     application_id: Uuid,
     /// `None` asks for a comparison of everybody.
     user_id: Option<Uuid>,
@@ -37,7 +37,7 @@ struct Changed {
 /// `POST /access` → 204: Keycloak has the change.
 ///
 /// Errors: 401 without a valid signature; 400 for another kind of call; 503 if Keycloak does not have the change yet.
-async fn answer(
+async fn receive(
     State(service): State<Arc<Service>>,
     headers: HeaderMap,
     body: String,
@@ -46,16 +46,17 @@ async fn answer(
         tracing::warn!("a call has a wrong signature, or is older than five minutes");
         return StatusCode::UNAUTHORIZED;
     };
-    let call = serde_json::from_str::<Call>(&body).ok();
-    let Some(Call { data }) = call.filter(|it| it.data.application_id == service.usher.application)
+    let webhook = serde_json::from_str::<Webhook>(&body).ok();
+    let Some(Webhook { data }) =
+        webhook.filter(|it| it.data.application_id == service.usher.application)
     else {
         tracing::warn!("a call is not about the access to the application of keycloak_application");
         return StatusCode::BAD_REQUEST;
     };
     let work = async {
         match data.user_id {
-            Some(person) => Mender::prepare(&service).await?.mend(person).await.map(drop),
-            None => service.comparisons.wait_for(id).await,
+            Some(person) => Reconciler::prepare(&service).await?.reconcile(person).await.map(drop),
+            None => service.full_syncs.wait_for(id).await,
         }
     };
     match timeout(WEBHOOK_TIMEOUT, work).await.unwrap_or_else(|late| Err(late.into())) {
