@@ -3,7 +3,7 @@
 //! An RPC without an implementation answers UNIMPLEMENTED. So a fake service in a test implements only the
 //! RPCs that the test needs, and a new RPC does not break it.
 //!
-//! For the same reason, the compiler does not notice that one of our services lacks an RPC. The story
+//! For the same reason, the compiler does not notice that one of our services lacks an RPC. The end-to-end test
 //! `every_rpc` does: it calls every RPC of the descriptor set, and fails if one answers UNIMPLEMENTED.
 
 use std::{env, fs, path::PathBuf};

@@ -18,8 +18,8 @@ pub mod identity {
     }
 }
 
-/// The API of the organisation service: organisations, memberships, roles, invitations, applications, access
-/// requests and the audit.
+/// The API of the organisation service: organisations, memberships, roles, invitations, applications, access requests
+/// and the audit log.
 pub mod organisation {
     #[allow(missing_docs, clippy::all)]
     pub mod v1 {
@@ -82,7 +82,7 @@ impl organisation::v1::SignInPolicy {
         self.phone_number() == organisation::v1::PhoneNumberPolicy::Required
     }
 
-    /// Returns true if only people of a directory can be invited or added.
+    /// Returns true if only SSO users can be invited or added.
     pub fn refuses_password_accounts(&self) -> bool {
         self.password_accounts() == organisation::v1::PasswordAccountPolicy::Refused
     }

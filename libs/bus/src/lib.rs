@@ -1,5 +1,5 @@
-//! Carries events from the outbox of a service to every queue that is bound to their routing key, at least
-//! once.
+//! The message bus. It carries events from a service's outbox to every queue that is bound to their routing key, at
+//! least once.
 //!
 //! Both adapters keep one contract (`tests/contract.rs`): a message is confirmed only when a crash of this
 //! process can no longer lose it. RabbitMQ confirms a message once its quorum queues have stored it. The
@@ -56,8 +56,7 @@ impl BusUrl {
 pub struct Unreachable(lapin::Error);
 
 impl Unreachable {
-    /// Returns true if the broker refuses the login, or has no such virtual host. The same settings will not help
-    /// later.
+    /// Returns true if the broker refuses the login, or has no such virtual host. A retry will not help.
     pub fn is_refused(&self) -> bool {
         use lapin::{
             ErrorKind,
@@ -95,7 +94,7 @@ pub enum Bus {
 impl Bus {
     /// Opens the bus. The broker is connected on first use, and again after every lost connection.
     ///
-    /// `authorities` are certificates in PEM that the broker may use with TLS, in addition to the public ones.
+    /// `authorities` are CA certificates in PEM that are trusted for the broker, in addition to the public ones.
     pub fn open(url: &BusUrl, authorities: Option<&str>, steps: RetrySteps) -> Self {
         match url {
             BusUrl::Memory => Self::Memory(MemoryBus::new(steps)),
@@ -146,8 +145,8 @@ impl Bus {
 
     /// Passes every dead letter to `handler` until `stop` is cancelled.
     ///
-    /// If `handler` returns an error, the dead letter comes again. The in-process bus sets the handler before
-    /// this function returns, and keeps it after `stop`: consumers that stop may still give up messages.
+    /// If `handler` returns an error, the dead letter is redelivered. The in-process bus sets the handler before this
+    /// function returns, and keeps it after `stop`: consumers that stop may still dead-letter messages.
     pub fn keep_dead_letters(
         &self,
         handler: DeadLetterHandler,
@@ -177,7 +176,7 @@ impl Bus {
         }
     }
 
-    /// Returns true if the broker answers a question.
+    /// Returns true if the broker responds to a request.
     pub async fn answers(&self) -> bool {
         match self {
             Self::Memory(_) => true,
@@ -187,7 +186,7 @@ impl Bus {
 
     /// Returns how many messages wait in a queue, also for their next attempt, and how many consumers it has.
     ///
-    /// Returns `None` if nobody can tell: the broker does not answer, the queue is missing, or the bus is in this
+    /// Returns `None` if that is unknown: the broker is unavailable, the queue is missing, or the bus is in this
     /// process.
     pub async fn depth(&self, queue: &str) -> Option<QueueDepth> {
         match self {

@@ -1,3 +1,5 @@
+//! The in-process bus of the embedded mode.
+
 use std::{
     panic::AssertUnwindSafe,
     sync::{Arc, Mutex, MutexGuard, PoisonError},
@@ -149,8 +151,8 @@ impl Drop for Binding {
     }
 }
 
-/// The longest time that a message waits for a busy consumer. Then the sender puts it off, so that messages for
-/// other queues get their turn.
+/// The longest time that a message waits for a busy consumer. Then it is deferred, so that messages for other queues
+/// get their turn.
 const LONGEST_WAIT: Duration = Duration::from_secs(1);
 
 impl Consumer {
@@ -161,7 +163,7 @@ impl Consumer {
             return Err(HandlerError::Defer(Duration::ZERO, why));
         };
         let (queue, event_id) = (self.queue.name, message.id);
-        // A panic does not end the process here, so this code must count the attempt and return a refusal.
+        // A panic does not end the process here, so this code must count the attempt and return an error.
         let handling = AssertUnwindSafe(async { (self.handler)(message).await }).catch_unwind();
         self.running.track_future(handling).await.unwrap_or_else(|_| {
             // The panic message is not logged: it could contain data of the message.

@@ -1,3 +1,5 @@
+//! Messages, queues, dead letters and the retry backoff.
+
 use std::{fmt, sync::Arc, time::Duration};
 
 use futures::future::BoxFuture;
@@ -50,9 +52,9 @@ pub struct Queue {
 /// The reason why a consumer did not handle a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HandlerError {
-    /// A temporary failure: the message is tried again after the next retry step.
+    /// A temporary failure: the message is retried after the next retry step.
     Retry(String),
-    /// A temporary failure of the attempt with this number, and the shortest pause before the next one.
+    /// A temporary failure of the attempt with this number, and the shortest backoff before the next one.
     ///
     /// It is for consumers that count their attempts themselves, or that a server has asked to wait.
     /// [`Message::attempt`] is ignored.
@@ -72,7 +74,7 @@ impl HandlerError {
         Self::Reject("the event cannot be read".to_owned())
     }
 
-    /// Asks for another attempt, not before the pause that a server has asked for.
+    /// Asks for a retry, not before the delay that a server has asked for.
     pub fn retry(message: &Message, min_pause: Option<Duration>, why: String) -> Self {
         match min_pause {
             Some(pause) => Self::RetryAttempt(message.attempt, pause, why),
@@ -80,12 +82,12 @@ impl HandlerError {
         }
     }
 
-    /// Returns the shortest pause before the next attempt.
+    /// Returns the shortest backoff before the next attempt.
     pub fn min_pause(&self) -> Duration {
         if let Self::RetryAttempt(_, pause, _) = self { *pause } else { Duration::ZERO }
     }
 
-    /// Returns the number of the attempt that was refused.
+    /// Returns the number of the attempt that failed.
     pub(crate) fn attempt(&self, message: &Message) -> u32 {
         match self {
             Self::RetryAttempt(attempt, ..) => *attempt,
@@ -106,10 +108,10 @@ impl fmt::Display for HandlerError {
     }
 }
 
-/// A message that its consumer gave up, for an operator to look at.
+/// A dead-lettered message, for an operator to inspect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeadLetter {
-    /// The queue whose consumer gave it up.
+    /// The queue from which it was dead-lettered.
     pub queue: String,
     /// The kind of failure.
     pub reason: FailureReason,
@@ -119,7 +121,7 @@ pub struct DeadLetter {
     pub message: Result<Message, Vec<u8>>,
 }
 
-/// The reason why a consumer gave up a message.
+/// The reason why a message was dead-lettered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FailureReason {
     /// The consumer rejected the message, because it can never succeed.
@@ -166,7 +168,7 @@ pub enum PublishError {
     /// The broker did not confirm the message, or the in-process bus could not store a dead letter.
     #[error("the bus is unavailable: {0}")]
     Unavailable(String),
-    /// A consumer of the in-process bus failed and asks for a retry, not before this pause.
+    /// A consumer of the in-process bus failed and asks for a retry, not before this delay.
     #[error("failed, may be retried: {1}")]
     Refused(Duration, String),
     /// A consumer of the in-process bus postponed the message by this duration, without using an attempt.
@@ -174,9 +176,9 @@ pub enum PublishError {
     Defer(Duration, String),
 }
 
-/// The pauses before each further attempt to handle a refused message.
+/// The retry backoff: the delay before each further attempt to handle a message.
 ///
-/// If the attempt after the last pause fails too, the message becomes a dead letter.
+/// If the attempt after the last step fails too, the message is dead-lettered.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RetrySteps(pub Vec<Duration>);
 
@@ -215,12 +217,12 @@ impl RetrySteps {
         fitting.or(self.0.iter().max()).copied().unwrap_or_default()
     }
 
-    /// Returns the pause after the attempt with this number (from 1); the last step if there are no more.
+    /// Returns the backoff after the attempt with this number (from 1); the last step if there are no more.
     pub fn after_or_last(&self, attempt: u32) -> Duration {
         self.after(attempt).or(self.0.last().copied()).unwrap_or_default()
     }
 
-    /// Returns the pause after the attempt with this number (from 1), or `None` if it was the last attempt.
+    /// Returns the backoff after the attempt with this number (from 1), or `None` if it was the last attempt.
     pub fn after(&self, attempt: u32) -> Option<Duration> {
         let index = usize::try_from(attempt.saturating_sub(1)).ok()?;
         self.0.get(index).copied()

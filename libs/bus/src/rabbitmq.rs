@@ -1,4 +1,4 @@
-//! The bus on RabbitMQ.
+//! The bus on RabbitMQ (AMQP).
 //!
 //! There is one topic exchange. Each consumer queue is a quorum queue, and has one delay queue for each retry
 //! step. One more queue holds all dead letters. Consumers declare them at every connection.
@@ -37,7 +37,7 @@ const REFUSED_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// The time limit for a connection to a node, while others are left to try.
 const NODE_TIMEOUT: Duration = Duration::from_secs(3);
-/// The heartbeat interval in seconds. Both sides give a silent connection up after two of them.
+/// The heartbeat interval in seconds. Both sides close a silent connection after two of them.
 const HEARTBEAT: u16 = 15;
 
 /// The size of a frame in bytes. lapin keeps buffers for 64 frames, which would be 8 MiB for each connection
@@ -52,7 +52,7 @@ pub struct RabbitMq {
     nodes: Arc<[AMQPUri]>,
     /// The index of the node that accepted the last connection. It is tried first.
     last_node: Arc<AtomicUsize>,
-    /// Certificates in PEM.
+    /// Additional CA certificates in PEM.
     authorities: Option<String>,
     steps: RetrySteps,
     /// Publishes the events of services.
@@ -61,7 +61,7 @@ pub struct RabbitMq {
     /// memory or disk stops reading from connections that publish. If consumers published over their own
     /// connections, their acknowledgements would stop as well.
     refused: Arc<Publisher>,
-    /// Asks questions. They must not delay the events.
+    /// The connection for health and queue depth queries, which must not delay the events.
     questions: Arc<Publisher>,
     /// The names of exchanges and queues that another version declared with other arguments. The key is the
     /// queue or the publisher whose declaration failed.

@@ -1,6 +1,6 @@
-//! Short-lived marks and counters that all instances of a service share.
+//! The cache, in Redis or in memory: short-lived marks and counters that all instances of a service share.
 //!
-//! The cache holds no lasting data. If its contents are lost, all limits count from zero again.
+//! The cache holds no lasting data. If its contents are lost, all rate limits count from zero again.
 //!
 //! Both adapters keep one contract (`tests/contract.rs`).
 
@@ -96,7 +96,7 @@ pub struct Redis {
 impl Cache {
     /// Opens the cache. The server is connected on first use, and again after a loss or a failover.
     ///
-    /// `authorities` are certificates in PEM that the server may use with TLS, instead of the public ones.
+    /// `authorities` are CA certificates in PEM that are trusted for the server, instead of the public ones.
     pub fn open(url: &CacheUrl, authorities: Option<&str>) -> Result<Self, Unavailable> {
         Ok(match url {
             CacheUrl::Memory => Self::Memory(MemoryCache::default()),

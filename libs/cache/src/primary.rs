@@ -9,14 +9,14 @@ use url::Url;
 /// The port of a Sentinel whose URL names none.
 const SENTINEL_PORT: u16 = 26_379;
 
-/// The way to the primary.
+/// The source of the primary's address.
 pub(crate) enum Primary {
     Fixed(Box<Client>),
     Sentinel(Box<SentinelClient>),
 }
 
 impl Primary {
-    /// Parses `cache_url`. `authorities` are certificates in PEM that replace the public ones.
+    /// Parses `cache_url`. `authorities` are CA certificates in PEM that replace the public ones.
     pub(crate) fn parse(url: &str, authorities: Option<&str>) -> RedisResult<Self> {
         let certificates = authorities.filter(|_| url.starts_with("rediss")).map(|pem| {
             TlsCertificates { client_tls: None, root_cert: Some(pem.as_bytes().to_vec()) }

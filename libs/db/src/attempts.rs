@@ -1,9 +1,9 @@
-//! The attempts: how often a consumer has refused an event.
+//! The retry counter: how often a consumer has failed to handle an event.
 //!
 //! The count is in the consumer's own database, so it does not depend on what the broker knows. A copy that
 //! seems to arrive for the first time does not reset it.
 //!
-//! Only refused events have rows. They are removed like those of the inbox.
+//! Only failed events have rows. They are pruned like those of the inbox.
 
 use kernel::{Time, Uuid};
 use sea_orm::{
@@ -15,7 +15,7 @@ use sea_orm::{
 
 use crate::Database;
 
-/// An event that a consumer has refused.
+/// An event that a consumer has failed to handle.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "attempts")]
 pub struct Model {
@@ -25,15 +25,15 @@ pub struct Model {
     /// The event's identifier.
     #[sea_orm(primary_key, auto_increment = false)]
     pub event_id: Uuid,
-    /// How often the event was refused. The count starts again when an event that was given up is replayed.
+    /// The number of failed attempts. The count starts again when a dead-lettered event is replayed.
     pub attempts: i32,
-    /// True if the event was given up.
+    /// True if the event was dead-lettered.
     pub is_given_up: bool,
-    /// The reason of the last refusal.
+    /// The error of the last attempt.
     pub last_error: String,
-    /// The time of the first refusal.
+    /// The time of the first failure.
     pub created_at: DateTimeUtc,
-    /// The time of the last refusal.
+    /// The time of the last failure.
     pub updated_at: DateTimeUtc,
 }
 
@@ -50,9 +50,9 @@ pub struct FailedAttempt<'a> {
     pub consumer: &'a str,
     /// The event's identifier.
     pub event_id: Uuid,
-    /// True if no further attempt can help.
+    /// True if the failure is permanent, so that no retry can help.
     pub for_good: bool,
-    /// True if an operator has replayed the event. Then the count of an event that was given up starts again.
+    /// True if an operator has replayed the event. Then the count of a dead-lettered event starts again.
     pub is_replayed: bool,
     /// The reason, in words for an operator.
     pub why: &'a str,
@@ -100,8 +100,8 @@ pub async fn count(
     Ok(attempts)
 }
 
-/// Forgets events that were last refused before `until`. That time must be so long ago that no retry can
-/// bring such an event back.
+/// Prunes events that last failed before `until`. That time must be so long ago that no retry can bring such an event
+/// back.
 pub async fn prune(database: &Database, until: Time) -> Result<(), DbErr> {
     Entity::delete_many().filter(Column::UpdatedAt.lt(until)).exec(database.write()).await?;
     Ok(())

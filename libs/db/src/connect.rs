@@ -1,3 +1,5 @@
+//! Connects to the database of a service, on PostgreSQL or SQLite.
+
 use std::{
     collections::BTreeMap,
     path::{Path, PathBuf},

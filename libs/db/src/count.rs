@@ -1,3 +1,5 @@
+//! Bounded row counts for lists, and time buckets for statistics.
+
 use kernel::Time;
 use sea_orm::{
     ColumnTrait, ConnectionTrait, DbErr, EntityTrait, QuerySelect as _, QueryTrait as _, Select,

@@ -1,4 +1,4 @@
-//! Opens connections to PostgreSQL. Among several hosts, it finds the primary.
+//! Opens connections to PostgreSQL. Among several hosts, it finds the primary, also after a failover.
 
 use std::{
     io::ErrorKind,
@@ -11,7 +11,7 @@ use sea_orm::{ConnAcquireErr, DbErr, RuntimeErr};
 use sqlx::{ConnectOptions as _, Connection as _, PgConnection, postgres::PgConnectOptions};
 use tokio::time::{Instant, sleep, timeout_at};
 
-/// The head start of each host over the next one, and the pause before a host is tried again.
+/// The head start of each host over the next one, and the delay before a host is retried.
 const PAUSE: Duration = Duration::from_millis(250);
 
 /// The hosts in `database_url`.

@@ -1,8 +1,7 @@
-//! Requests that callers may repeat (AIP-155).
+//! Idempotency keys: requests that callers may safely retry (AIP-155).
 //!
-//! A caller who did not receive the answer sends the request again with the same identifier, and gets the
-//! answer of the first one. The identifier is stored in the transaction of the request's effect, so neither
-//! exists without the other.
+//! A caller who did not receive the response retries with the same identifier, and gets the first response. The
+//! identifier is stored in the transaction of the request's effect, so neither exists without the other.
 
 use kernel::{Duration, Time, Uuid};
 use sea_orm::{
@@ -19,7 +18,7 @@ pub const REMEMBERED: Duration = Duration::hours(24);
 /// The most rows that one statement removes. It locks these rows, and on SQLite the whole database.
 const BATCH: u64 = 1_000;
 
-/// A request that was carried out.
+/// A request that was executed.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "requests")]
 pub struct Model {
@@ -33,9 +32,9 @@ pub struct Model {
     pub method: String,
     /// SHA-256 of the encoded request.
     pub fingerprint: Vec<u8>,
-    /// The encoded answer. It is missing only inside the transaction that carries out the request.
+    /// The encoded response. It is missing only inside the transaction that executes the request.
     pub answer: Option<Vec<u8>>,
-    /// When it was carried out.
+    /// When it was executed.
     pub created_at: DateTimeUtc,
 }
 
@@ -45,7 +44,7 @@ pub enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
 
-/// A request that its caller may repeat.
+/// The idempotency key of a request, with its fingerprint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Key {
     /// The verified caller.
@@ -61,20 +60,18 @@ pub struct Key {
 /// The status of a request that has arrived.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RequestStatus {
-    /// The request is new. Carry it out, and pass its answer to [`answer`] before the commit.
+    /// The request is new. Execute it, and pass its response to [`answer`] before the commit.
     First,
-    /// The request was carried out before, and this is its encoded answer. Change nothing.
+    /// An idempotent replay, with the encoded response of the first request. Change nothing.
     Repeated(Vec<u8>),
     /// The caller used the identifier for another request. Change nothing.
     Conflict,
 }
 
-/// Stores a request in the transaction that carries it out. Call this before any other change in the
-/// transaction.
+/// Stores a request in the transaction that executes it. Call this before any other change in the transaction.
 ///
-/// A repetition waits until the first request has ended: on PostgreSQL here, on SQLite already in
-/// [`Database::begin`]. This fails if the first request was committed without its answer, which is a bug in
-/// Usher.
+/// A retry waits until the first request has ended: on PostgreSQL here, on SQLite already in [`Database::begin`]. This
+/// fails if the first request was committed without its response, which is a bug in Usher.
 pub async fn begin(tx: &Transaction, key: &Key, now: Time) -> Result<RequestStatus, DbErr> {
     let row = row(key, None, now);
     // One statement writes the row, or replaces one that is too old. It also locks a row that it does not
@@ -95,7 +92,7 @@ pub async fn begin(tx: &Transaction, key: &Key, now: Time) -> Result<RequestStat
     row.answer.map(RequestStatus::Repeated).ok_or_else(|| lost("was committed without its answer"))
 }
 
-/// Stores the encoded answer of a request that was [`RequestStatus::First`], in the same transaction.
+/// Stores the encoded response of a request that was [`RequestStatus::First`], in the same transaction.
 pub async fn answer(tx: &Transaction, key: &Key, bytes: Vec<u8>) -> Result<(), DbErr> {
     let noted = Entity::update_many()
         .col_expr(Column::Answer, Expr::value(bytes))
@@ -106,9 +103,9 @@ pub async fn answer(tx: &Transaction, key: &Key, bytes: Vec<u8>) -> Result<(), D
     if noted.rows_affected == 1 { Ok(()) } else { Err(DbErr::RecordNotUpdated) }
 }
 
-/// Stores new requests with their encoded answers, at the end of the transaction that has carried them out.
+/// Stores new requests with their encoded responses, at the end of the transaction that has executed them.
 ///
-/// It fails if one of the identifiers is known. Then each request must go the way of [`begin`].
+/// It fails if one of the identifiers is known. Then each request must go through [`begin`].
 pub async fn insert_answered(
     tx: &Transaction,
     mut answered: Vec<(&Key, Vec<u8>)>,
@@ -131,7 +128,7 @@ fn row(key: &Key, answer: Option<Vec<u8>>, now: Time) -> ActiveModel {
     }
 }
 
-/// Forgets requests that were carried out before `until`, which must be at least [`REMEMBERED`] ago.
+/// Prunes requests that were executed before `until`, which must be at least [`REMEMBERED`] ago.
 ///
 /// Several instances may do so at once: on PostgreSQL they skip each other's rows.
 pub async fn prune(database: &Database, until: Time) -> Result<(), DbErr> {

@@ -1,4 +1,4 @@
-//! The inbox: the events that a consumer has handled.
+//! The inbox, which deduplicates events: it lists those that a consumer has handled.
 //!
 //! A consumer notes each event in the transaction of its effect, so that an event that arrives twice has one
 //! effect.
@@ -78,8 +78,8 @@ pub async fn is_handled(
     Ok(Entity::find_by_id(key).one(database.read()).await?.is_some())
 }
 
-/// Forgets events that were handled before `until`. That time must be so long ago that no retry can bring
-/// such an event back.
+/// Prunes events that were handled before `until`. That time must be so long ago that no retry can bring such an event
+/// back.
 pub async fn prune(database: &Database, until: Time) -> Result<(), DbErr> {
     Entity::delete_many().filter(Column::HandledAt.lt(until)).exec(database.write()).await?;
     Ok(())

@@ -1,7 +1,7 @@
-//! The database layer: connections, transactions, pages, and the tables that every service has.
+//! The database layer: connections, transactions, pagination, and the tables that every service has.
 //!
-//! The outbox, the inbox and the attempts make sure that each message has its effect exactly once. The
-//! requests let callers repeat a request.
+//! The outbox, the inbox and the attempts make sure that each message has its effect exactly once. Idempotency keys let
+//! callers retry a request.
 //!
 //! The differences between PostgreSQL and SQLite live in this crate alone. Every service has its own tables:
 //! a schema named after it on PostgreSQL, a file named after it on SQLite.

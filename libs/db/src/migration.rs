@@ -1,19 +1,18 @@
-//! The tables of a service, from the first format to the newest.
+//! Schema migrations: the tables of a service, from the first format to the newest.
 //!
-//! The numbers of formats are the same for all services. Format 1 is what Usher 0.1.0 created. Its SQL never
-//! changes. Each later format is a [`Step`] of SQL. The database stores the steps that were applied, so that a
-//! program knows whether it can work on the data.
+//! The numbers of formats are the same for all services. Format 1 is what Usher 0.1.0 created. Its SQL never changes.
+//! Each later format is a [`Step`] of SQL. The database stores the steps that were applied, so that a process knows
+//! whether it can work on the data.
 //!
 //! # How to change tables
 //!
 //! Add a step to the service, or to [`SHARED_STEPS`] for the tables of every service. Until it is released,
 //! rewrite it in place. After that, it never changes.
 //!
-//! During an upgrade, programs of the last release work on the new tables. So a step only adds: a column with
-//! a default, a table, an index. It may also relax a rule, or drop an index that only made things faster. What
-//! the last release cannot read, such as a new state or a new kind of event, belongs in a new column or table.
-//! The old column keeps the nearest old value. Remove what nothing uses one release later, and set
-//! [`Step::oldest_reader`].
+//! During a rolling upgrade, processes of the last release work on the new tables. So a step only adds: a column with a
+//! default, a table, an index. It may also relax a rule, or drop an index that only made things faster. What the last
+//! release cannot read, such as a new state or a new kind of event, belongs in a new column or table. The old column
+//! keeps the nearest old value. Remove what nothing uses one release later, and set [`Step::oldest_reader`].
 //!
 //! The SQL is written for PostgreSQL, and SQLite understands it too: it accepts any name for a type. On
 //! PostgreSQL, create indexes without `CONCURRENTLY`, which cannot run in a transaction.
@@ -48,7 +47,7 @@ pub struct Tables {
     pub first: &'static str,
     /// The steps to the later formats, oldest first. A service without a change has no step for a format.
     pub steps: &'static [Step],
-    /// The way from format 0, if the service had tables then.
+    /// The conversion from format 0, if the service had tables then.
     pub format_0: Option<Format0>,
 }
 
@@ -57,7 +56,7 @@ pub struct Tables {
 pub struct Step {
     /// The format that the step leads to, from 2 on.
     pub format: i32,
-    /// The oldest format whose programs can still work on the tables.
+    /// The oldest format whose releases can still work on the tables.
     pub oldest_reader: i32,
     /// The SQL for both engines.
     pub sql: &'static str,
@@ -88,7 +87,7 @@ impl Tables {
         Self { service, first, steps: &[], format_0: None }
     }
 
-    /// Returns the newest format that this program knows.
+    /// Returns the newest format that this version knows.
     pub fn newest(&self) -> i32 {
         SHARED_STEPS.iter().chain(self.steps).map(|step| step.format).max().unwrap_or(1)
     }

@@ -1,10 +1,10 @@
-//! The outbox: events on their way to the bus.
+//! The transactional outbox: events on their way to the bus.
 //!
 //! An event is written in the transaction of the change that it reports, and sent after the commit. It is
 //! removed when the bus has confirmed it, so every event is sent at least once.
 //!
-//! The events of one subject are sent in the order of writing, one at a time. A refused event does not hold
-//! up the events behind it: it is tried again separately.
+//! The events of one subject are sent in the order of writing, one at a time. A refused event does not hold up the
+//! events behind it: it is retried separately.
 
 use kernel::{Duration, Time, Uuid};
 use sea_orm::{
@@ -40,7 +40,7 @@ pub struct Model {
     pub available_at: DateTimeUtc,
     /// How often the event was refused, by a consumer in this process or because no queue was bound.
     pub attempts: i32,
-    /// The reason why the event was given up. Such rows stay for an operator.
+    /// The reason why the event was dead-lettered. Such rows stay for an operator.
     pub dead: Option<String>,
     /// True if the event stays here until a queue has it.
     pub must_arrive: bool,
@@ -175,7 +175,7 @@ pub const THROUGH_INDEXES: &str = "SET LOCAL enable_seqscan = off; SET LOCAL ena
 
 /// Selects the events that can be sent now.
 ///
-/// An event waits for the earlier events of its subject, except those that were refused or given up.
+/// An event waits for the earlier events of its subject, except those that were refused or dead-lettered.
 pub fn due(database: &Database, now: Time) -> Select<Entity> {
     let ahead = Alias::new("ahead");
     let of = |column: Column| Expr::col((ahead.clone(), column));
@@ -243,7 +243,7 @@ pub async fn finish(database: &Database, ids: &[Uuid], now: Time) -> Result<bool
     rows.first().map_or(Ok(true), |row| row.try_get_by_index(0))
 }
 
-/// Postpones events that the bus did not take: they are tried again at `at`.
+/// Postpones events that the bus did not take: they are retried at `at`.
 pub async fn postpone(database: &Database, ids: &[Uuid], at: Time) -> Result<(), DbErr> {
     if ids.is_empty() {
         return Ok(());
@@ -256,7 +256,7 @@ pub async fn postpone(database: &Database, ids: &[Uuid], at: Time) -> Result<(),
     Ok(())
 }
 
-/// Counts a refusal of an event, which is tried again at `at`. The event no longer holds up those behind it.
+/// Counts a refusal of an event, which is retried at `at`. The event no longer holds up those behind it.
 pub async fn refuse(database: &Database, id: Uuid, at: Time, why: &str) -> Result<(), DbErr> {
     Entity::update_many()
         .col_expr(Column::AvailableAt, Expr::value(at))
@@ -268,7 +268,7 @@ pub async fn refuse(database: &Database, id: Uuid, at: Time, why: &str) -> Resul
     Ok(())
 }
 
-/// Gives an event up. Its row stays, with the reason, for an operator.
+/// Dead-letters an event. Its row stays, with the reason, for an operator.
 pub async fn bury(database: &Database, id: Uuid, why: &str) -> Result<(), DbErr> {
     Entity::update_many()
         .col_expr(Column::Dead, Expr::value(why))
@@ -278,7 +278,7 @@ pub async fn bury(database: &Database, id: Uuid, why: &str) -> Result<(), DbErr>
     Ok(())
 }
 
-/// The oldest events that were refused or given up.
+/// The oldest events that were refused or dead-lettered.
 pub async fn stuck(database: &Database, limit: u64) -> Result<Vec<Model>, DbErr> {
     let stuck = Condition::any().add(Column::Attempts.gt(0)).add(Column::Dead.is_not_null());
     let rows = Entity::find().filter(stuck).order_by_asc(Column::CreatedAt);
@@ -311,7 +311,7 @@ pub struct Backlog {
     pub waiting: u64,
     /// Those of the waiting events that were refused before.
     pub refused: u64,
-    /// Events that were given up.
+    /// Events that were dead-lettered.
     pub dead: u64,
     /// When the oldest waiting event happened.
     pub oldest: Option<Time>,

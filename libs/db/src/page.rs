@@ -1,4 +1,4 @@
-//! Pages of a list, in the order that the caller asks for.
+//! Keyset pagination of lists, in the order that the caller asks for.
 
 mod order;
 mod token;

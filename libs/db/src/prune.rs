@@ -1,3 +1,5 @@
+//! Prunes expired rows in batches.
+
 use sea_orm::{
     ColumnTrait as _, DbErr, EntityTrait, QueryFilter as _, QuerySelect as _, QueryTrait as _,
     Select,

@@ -1,3 +1,5 @@
+//! Write transactions, which wake the outbox relay when they commit.
+
 use std::{
     collections::BTreeMap,
     ops::Deref,
@@ -12,7 +14,7 @@ use tokio::sync::Notify;
 
 use crate::Connection;
 
-/// What the transactions of a database have published.
+/// The events that the transactions of a database have published.
 #[derive(Default)]
 pub(crate) struct Published {
     /// Wakes the relay.

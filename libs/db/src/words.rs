@@ -1,4 +1,4 @@
-//! Tables that find rows by the beginnings of the words in their names.
+//! The index for prefix search: tables that find rows by the beginnings of the words in their names.
 
 use kernel::{Uuid, words};
 use sea_orm::{

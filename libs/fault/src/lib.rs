@@ -1,9 +1,9 @@
-//! Faults for tests inside a process: a crash at a given point, a guard that is off, and leases that end
-//! early. They exist only in debug builds.
+//! Fault injection for tests: a crash at a given point, a guard that is off, and leases that expire early. It exists
+//! only in debug builds.
 //!
 //! `FAULT_ABORT=after-publish:3` aborts the process when it reaches that point for the third time.
 //! `FAULT_OFF=inbox,lease` switches those guards off, to show that a test would notice. `FAULT_HASTE=4` makes
-//! leases a quarter as long, for tests that wait for their end.
+//! leases a quarter as long, for tests that wait for them to expire.
 
 #[cfg(debug_assertions)]
 mod armed {

@@ -1,3 +1,5 @@
+//! The injectable clock, which also creates UUIDv7 identifiers.
+
 use std::{
     fmt,
     sync::{

@@ -1,3 +1,5 @@
+//! The branding colour of an organisation, with its WCAG contrast check.
+
 use std::fmt;
 
 use crate::Malformed;

@@ -1,4 +1,4 @@
-//! Isolation of values that are written from right to left (Unicode Standard Annex 9).
+//! Bidi isolation of right-to-left (RTL) values (Unicode Standard Annex 9).
 //!
 //! Without it, such a name changes places with the numbers, punctuation and names next to it.
 
@@ -22,7 +22,7 @@ pub fn isolate(value: &str) -> Cow<'_, str> {
     if has_right_to_left(value) { format!("{OPEN}{value}{CLOSE}").into() } else { value.into() }
 }
 
-/// Removes the marks of [`isolate`], for a text that programs read.
+/// Removes the marks of [`isolate`], for machine-readable text.
 pub fn without_isolation(text: &str) -> String {
     text.replace([OPEN, CLOSE], "")
 }

@@ -1,10 +1,12 @@
+//! Email addresses and domains: validation and normalisation.
+
 use std::fmt;
 
 use unicode_normalization::{UnicodeNormalization as _, char::is_combining_mark};
 
 use crate::{Malformed, visible};
 
-/// A mail address in its normal form, so that two spellings of one address are equal.
+/// An email address in its normal form, so that two spellings of one address are equal.
 ///
 /// Rule: Unicode NFKC, lower case, and the domain in ASCII (IDNA, UTS 46). The part before the `@` is a
 /// dot-atom of RFC 5322, which may also contain letters and marks of any script (RFC 6531). Quoting, comments
@@ -16,7 +18,7 @@ pub struct EmailAddress(String);
 const EXPECTED: Malformed = Malformed("a mail address such as ada@example.com");
 
 impl EmailAddress {
-    /// Parses a mail address and normalises it.
+    /// Parses an email address and normalises it.
     pub fn parse(text: &str) -> Result<Self, Malformed> {
         if text.len() > 1_000 {
             return Err(EXPECTED);
@@ -45,7 +47,7 @@ impl EmailAddress {
     }
 }
 
-/// The domain of mail addresses in its normal form: ASCII (IDNA, UTS 46) and lower case.
+/// The domain of email addresses in its normal form: ASCII (IDNA, UTS 46) and lower case.
 ///
 /// Rule: at least two labels of letters, digits and hyphens. Each label has 1 to 63 bytes, and the domain at
 /// most 253. An IP address is refused.
@@ -53,7 +55,7 @@ impl EmailAddress {
 pub struct MailDomain(String);
 
 impl MailDomain {
-    /// Parses a mail domain and normalises it.
+    /// Parses an email domain and normalises it.
     pub fn parse(text: &str) -> Result<Self, Malformed> {
         let expected = Malformed("a mail domain such as example.com");
         if text.len() > 1_000 {

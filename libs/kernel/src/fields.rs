@@ -1,3 +1,5 @@
+//! Request validation: field violations and their reasons.
+
 use std::fmt;
 
 /// The error of a parser whose text does not have the expected form. It holds that form as a phrase ("a
@@ -13,7 +15,7 @@ impl fmt::Display for Malformed {
 
 impl std::error::Error for Malformed {}
 
-/// The error of a parser, with a reason that programs can rely on. Its text is for people, and can change.
+/// The error of a parser, with a reason that clients can rely on. Its text is for people, and can change.
 pub trait ViolationReason: fmt::Display {
     /// Returns the reason, in UPPER_SNAKE. Its meaning never changes.
     fn reason(&self) -> &'static str {
@@ -33,7 +35,7 @@ pub struct Violation {
     pub field: String,
     /// What is wrong with it, as a sentence fragment: `expected a UUID`.
     pub description: String,
-    /// The reason for programs, see [`ViolationReason`].
+    /// The reason for clients, see [`ViolationReason`].
     pub reason: String,
 }
 

@@ -41,10 +41,10 @@ pub use time_zone::TimeZone;
 pub use uuid::Uuid;
 pub use wording::{role_name, role_names, write_date, write_date_and_time, write_time};
 
-/// A time span, of the type that arithmetic with [`Time`] uses.
+/// A duration, of the type that arithmetic with [`Time`] uses.
 pub use chrono::Duration;
 
-/// Parses a time span: a whole number and `s`, `m`, `h` or `d`, such as `90m`.
+/// Parses a duration: a whole number and `s`, `m`, `h` or `d`, such as `90m`.
 pub fn parse_duration(text: &str) -> Option<Duration> {
     let (number, unit) = text.split_at_checked(text.len().checked_sub(1)?)?;
     let seconds = match unit {
@@ -82,8 +82,7 @@ pub fn random_id() -> Option<Uuid> {
     Some(uuid::Builder::from_random_bytes(bytes).into_uuid())
 }
 
-/// A secret for a program: 256 random bits as 43 URL-safe characters. `None` if the machine has no random
-/// bytes.
+/// A random secret: 256 bits as 43 URL-safe characters. `None` if the machine has no random bytes.
 pub fn random_secret() -> Option<String> {
     use base64::Engine as _;
     use ring::rand::SecureRandom as _;

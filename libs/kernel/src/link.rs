@@ -1,3 +1,5 @@
+//! Sealed (HMAC-signed) tokens for links, and key derivation with rotation.
+
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use ring::hmac;
 use uuid::Uuid;
@@ -5,7 +7,7 @@ use uuid::Uuid;
 /// A key that seals tokens.
 ///
 /// A token contains a keyed hash, which proves that it is genuine. So no token is stored. Sealing the same
-/// contents again gives the same token: a mail that is sent twice has one link.
+/// contents again gives the same token: an email that is sent twice has one link.
 ///
 /// A key can replace earlier ones. It then opens their tokens, too.
 #[derive(Clone)]

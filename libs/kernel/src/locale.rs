@@ -1,3 +1,5 @@
+//! Locales: language tags (BCP 47).
+
 use crate::Malformed;
 
 /// A language tag (BCP 47), or no language.
@@ -36,7 +38,7 @@ impl From<Locale> for String {
     }
 }
 
-/// Adds the language of a mail to the URL of a page, so that the page continues in it.
+/// Adds the language of an email to the URL of a page, so that the page continues in it.
 pub fn in_language(url: String, locale: &str) -> String {
     if locale.is_empty() { url } else { format!("{url}?language={locale}") }
 }

@@ -1,3 +1,5 @@
+//! Field masks: `update_mask` (AIP-134).
+
 use crate::Fields;
 
 /// The fields that a request changes (AIP-134).
@@ -28,7 +30,7 @@ impl Mask {
     }
 }
 
-/// Writes the paths with spaces between them, for the history.
+/// Writes the paths with spaces between them, for the audit log.
 impl std::fmt::Display for Mask {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.write_str(&self.0.join(" "))

@@ -1,3 +1,5 @@
+//! Display names, and the invisible and misleading characters that they must not have.
+
 use std::fmt;
 
 use unicode_normalization::UnicodeNormalization as _;
@@ -7,7 +9,7 @@ use crate::Malformed;
 /// The name of a person or an organisation, as people read it.
 ///
 /// Rule: Unicode NFC, trimmed, 1 to 200 characters. Control characters are refused, because they could change
-/// what a page or a mail says. Invisible characters are dropped. A text in which every character
+/// what a page or an email says. Invisible characters are dropped. A text in which every character
 /// [`is_blank`] is no name.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DisplayName(String);
@@ -80,7 +82,7 @@ pub fn is_blank(c: char) -> bool {
         || matches!(c, '\u{1d173}'..='\u{1d17a}' | '\u{e0000}'..='\u{e0fff}')
 }
 
-/// True if the character can make a page or a mail seem to say something else.
+/// True if the character can make a page or an email seem to say something else.
 ///
 /// Such characters are control characters, marks that change the direction of the text, unusual line breaks,
 /// and the byte order mark.

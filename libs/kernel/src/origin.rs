@@ -1,3 +1,5 @@
+//! Web origins: scheme, host and port.
+
 use url::Url;
 
 use crate::Malformed;

@@ -1,3 +1,5 @@
+//! Password normalisation and strength estimation.
+
 use unicode_normalization::UnicodeNormalization as _;
 use zxcvbn::{Score, zxcvbn};
 
@@ -21,7 +23,7 @@ fn is_space(c: char) -> bool {
 const ESTIMATED: usize = 24;
 
 /// Returns true if a password is easily guessed, for example because it is well known. `about` are texts that
-/// others know about the person, such as the mail address.
+/// others know about the person, such as the email address.
 ///
 /// Spaces and other separators do not save a weak password: "password password" is as guessable as
 /// "passwordpassword".

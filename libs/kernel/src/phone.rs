@@ -1,3 +1,5 @@
+//! Phone numbers (E.164).
+
 use crate::{Malformed, is_blank};
 
 /// Parses a phone number and returns it in the form of E.164: a plus sign and 7 to 15 digits.

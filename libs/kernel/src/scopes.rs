@@ -1,3 +1,5 @@
+//! The scopes of service accounts and of OpenID Connect clients.
+
 /// All scopes that a service account can have, in the order in which pages offer them.
 pub const SCOPES: [&str; 17] = [
     "users.read",

@@ -1,3 +1,5 @@
+//! Text folding and tokenisation, for search and sorting.
+
 use unicode_normalization::{UnicodeNormalization as _, char::is_combining_mark};
 
 /// The most words that are taken from one text.

@@ -1,12 +1,14 @@
-/// How well a person has proved who they are. A greater value is enough wherever a smaller one is wanted.
+//! Authentication strength: the MFA level of a sign-in, in the claim `acr`.
+
+/// The authentication strength of a sign-in. A greater value satisfies every smaller requirement.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Strength {
     /// A password alone.
     #[default]
     Password,
-    /// A password, and a code by mail or text message.
+    /// A password, and a code by email or SMS.
     Code,
-    /// A passkey, or a password and the code of an authenticator app.
+    /// A passkey, or a password and the code of an authenticator app (TOTP).
     Strong,
 }
 

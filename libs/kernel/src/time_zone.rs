@@ -1,3 +1,5 @@
+//! IANA time zones.
+
 use chrono::{DateTime, Datelike as _, Days, NaiveDate, NaiveTime};
 use chrono_tz::{TZ_VARIANTS, Tz};
 

@@ -1,4 +1,4 @@
-//! Words and forms that pages, mails and spreadsheets share.
+//! Localised role names and date formats that pages, emails and spreadsheets share.
 
 use crate::{Time, TimeZone};
 

@@ -1,11 +1,11 @@
-//! The answers of mail providers that are about the sender's account, not about one mail.
+//! Recognises SMTP replies of email providers that are about the sender's account, not about one email.
 
 use super::MailReply;
 
 /// A reply code, and words of the answer in lower case. A code alone decides nothing: Google also refuses spam with
 /// `550 5.7.1`.
 ///
-/// Limits for a second or for connections are left out. They pass at once, so they must not pause all mails.
+/// Rate limits for a second or for connections are left out. They pass at once, so they must not pause all emails.
 const ANSWERS: &[(u16, &str)] = &[
     // Every server: the login is refused (RFC 4954).
     (535, ""),
@@ -29,7 +29,7 @@ const ANSWERS: &[(u16, &str)] = &[
 ];
 
 /// Answers of Amazon and Microsoft that the account may not use one address. Organisations have their own senders,
-/// so these must not pause the mails of others.
+/// so these must not pause the emails of others.
 const ABOUT_ONE_ADDRESS: &[(u16, &str)] = &[
     (554, "is not authorized to perform"),
     (554, "email address is not verified"),
@@ -38,12 +38,12 @@ const ABOUT_ONE_ADDRESS: &[(u16, &str)] = &[
 ];
 
 impl MailReply {
-    /// Returns true if the answer is about the account, so that the next mail would get it, too.
+    /// Returns true if the answer is about the account, so that the next email would get it, too.
     pub fn is_about_account(&self) -> bool {
         self.is_among(ANSWERS)
     }
 
-    /// Returns true if the mail can go out when the operator has repaired the account, whatever the code says.
+    /// Returns true if the email can go out when the operator has repaired the account, whatever the code says.
     pub(super) fn can_be_repaired(&self) -> bool {
         self.is_about_account() || self.is_among(ABOUT_ONE_ADDRESS)
     }

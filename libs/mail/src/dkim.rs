@@ -1,6 +1,6 @@
-//! DKIM signatures, which prove the domain that a mail comes from (RFC 6376, RFC 8463).
+//! DKIM signatures, which prove the domain that an email comes from (RFC 6376, RFC 8463).
 //!
-//! The signature covers the mail exactly as it is sent. So it also covers the headers of the body, such as
+//! The signature covers the email exactly as it is sent. So it also covers the headers of the body, such as
 //! `Content-Type`, which the signatures of lettre leave out.
 
 use std::{fmt, sync::Arc};
@@ -31,7 +31,7 @@ const SIGNED_HEADERS: [&str; 11] = [
     "list-unsubscribe-post",
 ];
 
-/// A signer of mails for one domain.
+/// A signer of emails for one domain.
 pub struct Dkim {
     key: Arc<DkimKey>,
     selector: String,
@@ -86,9 +86,9 @@ impl Dkim {
         Self { key, selector, domain }
     }
 
-    /// Adds the signature to the beginning of a mail.
+    /// Adds the signature to the beginning of an email.
     ///
-    /// A mail stays unsigned unless its author belongs to this domain or to one below it. Otherwise the
+    /// An email stays unsigned unless its author belongs to this domain or to one below it. Otherwise the
     /// signature would prove nothing about the author (RFC 7489, section 3.1.1), and Usher has no key for the
     /// other domain.
     pub(super) fn sign(&self, raw: Vec<u8>, author: &str, now: Time) -> Vec<u8> {

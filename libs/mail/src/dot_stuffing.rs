@@ -1,8 +1,10 @@
+//! SMTP dot-stuffing.
+
 use std::fmt;
 
-/// A mail in the form that follows DATA (RFC 5321, section 4.5.2).
+/// An email in the form that follows DATA (RFC 5321, section 4.5.2).
 ///
-/// A dot at the beginning of a line is doubled, and a single dot ends the mail. Everything is sent in one
+/// A dot at the beginning of a line is doubled, and a single dot ends the email. Everything is sent in one
 /// write. Otherwise the last packet would wait for the acknowledgement of the one before, which a server may
 /// delay by 40 ms.
 pub(super) struct DotStuffed<'a>(pub &'a [u8]);

@@ -1,4 +1,4 @@
-//! The name with which Usher greets a mail server. Google's relay closes the connection after `EHLO [127.0.0.1]`.
+//! The EHLO name with which Usher greets a mail server. Google's relay closes the connection after `[127.0.0.1]`.
 
 use kernel::MailDomain;
 use lettre::transport::smtp::extension::ClientId;

@@ -23,12 +23,12 @@ pub use sms::{Sms, SmsError, SmsUrl};
 pub use smtp::{Smtp, SmtpOptions};
 pub use url::SmtpUrl;
 
-/// The destination of mails.
+/// The destination of emails.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MailUrl {
     /// `smtp://` or `smtps://`, a mail server.
     Smtp(SmtpUrl),
-    /// `mailbox:DIRECTORY`, a folder whose mails people can read in a browser, for embedded use.
+    /// `mailbox:DIRECTORY`, a folder whose emails people can read in a browser, for embedded use.
     Mailbox(PathBuf),
 }
 
@@ -47,23 +47,23 @@ impl MailUrl {
 pub enum Mail {
     /// A mail server.
     Smtp(Smtp),
-    /// A folder whose mails a browser can show.
+    /// A folder whose emails a browser can show.
     Mailbox(Mailbox),
 }
 
-/// The reason why a mail was not accepted.
+/// The reason why an email was not accepted.
 #[derive(Debug, thiserror::Error)]
 pub enum MailError {
-    /// The mail can be sent later: the server is unreachable, refuses the connection or the account, or answers 4xx.
+    /// The email can be sent later: the server is unreachable, refuses the connection or the account, or answers 4xx.
     #[error("delayed: {0}")]
     Delayed(MailReply),
     /// The server did not answer in time.
     #[error("late: the mail server did not answer in time ({0})")]
     Late(&'static str),
-    /// The mail can never be sent: the server refuses it (5xx), or SMTP or the server does not support it.
+    /// The email can never be sent: the server refuses it (5xx), or SMTP or the server does not support it.
     #[error("refused: {0}")]
     Refused(MailReply),
-    /// The process shuts down, and the server has not received the mail.
+    /// The process shuts down, and the server has not received the email.
     #[error("stopped: the process shuts down")]
     Stopped,
 }
@@ -90,7 +90,7 @@ impl From<io::Error> for MailReply {
 }
 
 impl Mail {
-    /// Opens the mail transport. It connects to the server when there is a mail to send.
+    /// Opens the mail transport. It connects to the server when there is an email to send.
     pub fn open(url: &MailUrl, options: SmtpOptions, clock: &Clock) -> anyhow::Result<Self> {
         Ok(match url {
             MailUrl::Smtp(url) => Self::Smtp(Smtp::open(url, options, clock)?),
@@ -98,7 +98,7 @@ impl Mail {
         })
     }
 
-    /// Returns a transport that gives mails up when `stop` is cancelled, unless they are past DATA.
+    /// Returns a transport that aborts emails when `stop` is cancelled, unless they are past DATA.
     pub fn stopped_by(self, stop: CancellationToken) -> Self {
         match self {
             Self::Smtp(smtp) => Self::Smtp(smtp.stopped_by(stop)),
@@ -114,7 +114,7 @@ impl Mail {
         }
     }
 
-    /// Connects to the mail server and signs in, as for a mail, and leaves again.
+    /// Connects to the mail server and signs in, as for an email, and leaves again.
     pub async fn log_in(&self) -> Result<(), MailError> {
         match self {
             Self::Smtp(smtp) => smtp.log_in().await,
@@ -122,7 +122,7 @@ impl Mail {
         }
     }
 
-    /// Sends a mail that only says that mails arrive.
+    /// Sends a test email.
     pub async fn send_trial(
         &self,
         from: &EmailAddress,
@@ -142,7 +142,7 @@ impl Mail {
         self.send(mail.map_err(impossible)?).await
     }
 
-    /// Sends a mail. `Ok` means that the server is now responsible for it.
+    /// Sends an email. `Ok` means that the server is now responsible for it.
     pub async fn send(&self, mail: Message) -> Result<(), MailError> {
         match self {
             Self::Smtp(smtp) => Box::pin(smtp.send(&mail)).await,

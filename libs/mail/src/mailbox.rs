@@ -12,7 +12,7 @@ use lettre::{Address, Message, message::header::ContentType};
 use mail_parser::{MessageParser, MimeHeaders as _};
 use serde::Serialize;
 
-/// A mailbox of files in a folder, which the first mail creates. It keeps the newest thousand mails.
+/// A mailbox of files in a folder, which the first email creates. It keeps only the newest emails.
 #[derive(Clone)]
 pub struct Mailbox {
     pub(crate) directory: PathBuf,
@@ -22,10 +22,10 @@ pub struct Mailbox {
 
 const MAX_MAILS: usize = 1_000;
 
-/// A mail as a reader of the mailbox sees it.
+/// An email as a reader of the mailbox sees it.
 #[derive(Clone, Debug, Serialize)]
 pub struct MailboxEntry {
-    /// The identifier of the mail in this mailbox.
+    /// The identifier of the email in this mailbox.
     pub id: String,
     /// The recipient's address.
     pub to: String,
@@ -37,7 +37,7 @@ pub struct MailboxEntry {
     pub text: String,
     /// The HTML part.
     pub html: String,
-    /// The time at which the mail arrived in the mailbox.
+    /// The time at which the email arrived in the mailbox.
     pub received_at: Time,
 }
 
@@ -50,7 +50,7 @@ impl Mailbox {
         let _writing = self.writing.lock().unwrap_or_else(PoisonError::into_inner);
         std::fs::create_dir_all(&self.directory)?;
         let id = self.clock.new_id();
-        // The file is written under another name and then renamed, so that a reader never sees half a mail.
+        // The file is written under another name and then renamed, so that a reader never sees half an email.
         let partial = self.directory.join(format!("{id}.half"));
         std::fs::write(&partial, mail.formatted())?;
         std::fs::rename(partial, self.directory.join(format!("{id}.eml")))?;
@@ -61,7 +61,7 @@ impl Mailbox {
         Ok(())
     }
 
-    /// Keeps a text message to a phone as a mail, so that people see it with the others.
+    /// Stores an SMS as an email, so that people see it with the others.
     pub(crate) fn keep_text(&self, phone: &str, text: &str) -> std::io::Result<()> {
         let address = |user: &str| {
             lettre::message::Mailbox::new(None, Address::new_dangerous(user, "phone.localhost"))
@@ -76,14 +76,14 @@ impl Mailbox {
         self.keep(&message)
     }
 
-    /// Returns at most `limit` mails, newest first, of one recipient or of all.
+    /// Returns at most `limit` emails, newest first, of one recipient or of all.
     pub fn list(&self, to: Option<&str>, limit: usize) -> std::io::Result<Vec<MailboxEntry>> {
         let mails = self.mails()?;
         let entries = mails.iter().rev().filter_map(|id| self.read(*id));
         Ok(entries.filter(|mail| to.is_none_or(|to| mail.to == to)).take(limit).collect())
     }
 
-    /// Returns one mail, or `None` if it does not exist or cannot be read.
+    /// Returns one email, or `None` if it does not exist or cannot be read.
     pub fn read(&self, id: Uuid) -> Option<MailboxEntry> {
         let raw = std::fs::read(self.directory.join(format!("{id}.eml"))).ok()?;
         let mail = MessageParser::default().parse(&raw)?;
@@ -93,7 +93,7 @@ impl Mailbox {
         };
         let (seconds, nanoseconds) = id.get_timestamp()?.to_unix();
         let mut html = mail.body_html(0).unwrap_or_default().replace("\r\n", "\n");
-        // A browser cannot load a picture from another part of the mail.
+        // A browser cannot load a picture from another part of the email.
         for part in mail.attachments() {
             if let Some(id) = part.content_id() {
                 let url =
@@ -106,14 +106,14 @@ impl Mailbox {
             to: address(mail.to()),
             from: address(mail.from()),
             subject: mail.subject().unwrap_or_default().to_owned(),
-            // The lines of a mail end with CRLF. The readers of this function expect LF.
+            // The lines of an email end with CRLF. The readers of this function expect LF.
             text: mail.body_text(0).unwrap_or_default().replace("\r\n", "\n"),
             html,
             received_at: Time::from_timestamp(i64::try_from(seconds).ok()?, nanoseconds)?,
         })
     }
 
-    /// Returns the identifiers of all mails, oldest first (they are UUIDv7).
+    /// Returns the identifiers of all emails, oldest first (they are UUIDv7).
     fn mails(&self) -> std::io::Result<Vec<Uuid>> {
         let mut ids = Vec::new();
         let entries = match std::fs::read_dir(&self.directory) {

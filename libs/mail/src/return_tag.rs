@@ -1,6 +1,6 @@
-//! Puts the delivery into the address to which a mail is returned (VERP), as in `bounces+TAG@example.com`.
+//! VERP: puts the delivery into the bounce address, as in `bounces+TAG@example.com`.
 //!
-//! Some providers replace the `Message-ID`. Then only this address tells which mail has come back.
+//! Some providers replace the `Message-ID`. Then only this address tells which email has bounced.
 
 use std::fmt;
 
@@ -14,7 +14,7 @@ const LENGTH: usize = 48;
 /// A short form of a `Message-ID`, and as secret: an address has at most 64 characters before the `@`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReturnTag {
-    /// The delivery that the mail belongs to.
+    /// The delivery that the email belongs to.
     pub delivery: Uuid,
     secret: u64,
 }
@@ -27,7 +27,7 @@ impl ReturnTag {
         Some(Self { delivery: Uuid::parse_str(delivery).ok()?, secret })
     }
 
-    /// Finds the first address with a tag in a mail. Servers name it in various headers, and may change its case.
+    /// Finds the first address with a tag in an email. Servers name it in various headers, and may change its case.
     pub fn find(mail: &[u8]) -> Option<Self> {
         mail.split(|byte| *byte == b'+').skip(1).find_map(|rest| {
             let digits = rest.get(..=LENGTH)?.strip_suffix(b"@")?;

@@ -11,12 +11,12 @@ use crate::{Mail, Mailbox};
 /// The client errors that are about the account or the moment.
 const NOT_ABOUT_THE_MESSAGE: [u16; 7] = [401, 402, 403, 408, 409, 425, 429];
 
-/// The destination of text messages.
+/// The destination of SMS.
 #[derive(Clone, PartialEq, Eq)]
 pub enum SmsUrl {
-    /// `https://`, a gateway for text messages, or `http://` on this machine.
+    /// `https://`, an SMS gateway, or `http://` on this machine.
     Gateway(Url),
-    /// `mailbox:`, the mailbox that also gets the mails, for embedded use.
+    /// `mailbox:`, the mailbox that also gets the emails, for embedded use.
     Mailbox,
 }
 
@@ -42,18 +42,18 @@ impl fmt::Debug for SmsUrl {
     }
 }
 
-/// The transport of text messages.
+/// The SMS transport.
 pub enum Sms {
-    /// A gateway for text messages.
+    /// An SMS gateway.
     Gateway(Url, Client),
     /// The mailbox of the embedded mode.
     Mailbox(Mailbox),
 }
 
-/// The reason why a text message was not accepted.
+/// The reason why an SMS was not accepted.
 #[derive(Debug, thiserror::Error)]
 pub enum SmsError {
-    /// The message can be sent later, after the pause that the gateway has asked for.
+    /// The message can be retried, after the delay that the gateway has asked for.
     #[error("delayed: {0}")]
     Delayed(String, Option<Duration>),
     /// The message can never be sent.
@@ -73,7 +73,7 @@ impl Sms {
         }
     }
 
-    /// Sends a text message. The gateway can recognise a repetition by the `id`.
+    /// Sends an SMS. The gateway can recognise a retry by the `id`.
     ///
     /// The gateway gets `{"to": "+442079460000", "text": "…"}` and the header `Idempotency-Key`. Any status
     /// 2xx means that it is responsible for the message.

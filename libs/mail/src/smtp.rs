@@ -1,7 +1,7 @@
-//! Sends mails over SMTP. Sessions are reused for later mails, and every answer has a time limit.
+//! Sends emails over SMTP. Sessions are reused for later emails, and every answer has a time limit.
 //!
 //! This module uses lettre for the protocol, but not its asynchronous transport. That one limits only the
-//! time to connect. It also puts the connection of a cancelled mail back into its pool. The next mail would
+//! time to connect. It also puts the connection of a cancelled email back into its pool. The next email would
 //! then read the late answers to the cancelled one, and could count as sent by mistake. So this module keeps
 //! the sessions itself, and drops each one that may still owe an answer.
 
@@ -50,7 +50,7 @@ mod timeouts {
     pub(super) const MAIL: Duration = Duration::from_secs(5 * MINUTE);
     pub(super) const RCPT: Duration = Duration::from_secs(5 * MINUTE);
     pub(super) const DATA: Duration = Duration::from_secs(2 * MINUTE);
-    /// The time to send the mail in one block (3 min) and to get the answer to the final dot (10 min).
+    /// The time to send the email in one block (3 min) and to get the answer to the final dot (10 min).
     pub(super) const MESSAGE: Duration = Duration::from_secs(13 * MINUTE);
 }
 
@@ -132,17 +132,17 @@ impl Smtp {
         Self { stop, ..self }
     }
 
-    /// Connects and signs in, as for a mail, and leaves again.
+    /// Connects and signs in, as for an email, and leaves again.
     pub(super) async fn log_in(&self) -> Result<(), MailError> {
         close(self.connect().await.map_err(CommandError::about_the_server)?).await;
         Ok(())
     }
 
-    /// Sends a mail over an unused connection or a new one. `Ok` means that the server is now responsible for
-    /// the mail.
+    /// Sends an email over an unused connection or a new one. `Ok` means that the server is now responsible for
+    /// the email.
     ///
-    /// A permanent error (5xx) to MAIL, RCPT, DATA or the mail itself refuses this mail. An error in the
-    /// greeting, to STARTTLS or to AUTH, code 530 and an answer about the account only delay the mail.
+    /// A permanent error (5xx) to MAIL, RCPT, DATA or the email itself refuses this email. An error in the
+    /// greeting, to STARTTLS or to AUTH, code 530 and an answer about the account only delay the email.
     pub(super) async fn send(&self, mail: &Message) -> Result<(), MailError> {
         let envelope = &self.envelope(mail);
         let raw = self.signed(mail);
@@ -153,7 +153,7 @@ impl Smtp {
                 Err(failure) => Err(self.give_up(session, failure).await),
             }
         };
-        // Until the mail itself is sent, closing the connection leaves nothing at the server.
+        // Until the email itself is sent, closing the connection leaves nothing at the server.
         let prepared = self.stop.run_until_cancelled(Box::pin(preparing)).await;
         let mut session = prepared.ok_or(MailError::Stopped)??;
         match transmit(&mut session, &raw).await {
@@ -187,7 +187,7 @@ impl Smtp {
         }
     }
 
-    /// Resets the session for the next mail if it can continue, and returns the error about this mail.
+    /// Resets the session for the next email if it can continue, and returns the error about this email.
     async fn give_up(&self, mut session: AsyncSmtpConnection, failure: CommandError) -> MailError {
         if can_continue(&failure)
             && ask(timeouts::MAIL, "RSET", session.command(Rset)).await.is_ok()
@@ -206,7 +206,7 @@ impl Smtp {
         with_tag.unwrap_or_else(|| mail.envelope().clone())
     }
 
-    /// Returns the mail as it is sent, with a signature if there is a key. The author is the sender in the
+    /// Returns the email as it is sent, with a signature if there is a key. The author is the sender in the
     /// envelope.
     fn signed(&self, mail: &Message) -> Vec<u8> {
         let Server { dkim, clock, .. } = &*self.server;
@@ -259,7 +259,7 @@ impl Smtp {
     }
 }
 
-/// Sends MAIL. The outer `Err` means that the server does not support such a mail at all.
+/// Sends MAIL. The outer `Err` means that the server does not support such an email at all.
 async fn start_mail(
     session: &mut AsyncSmtpConnection,
     envelope: &Envelope,
@@ -307,7 +307,7 @@ async fn start_data(
     if go_on.has_code(354) { Ok(()) } else { Err(CommandError::Unexpected) }
 }
 
-/// Sends the mail itself.
+/// Sends the email itself.
 async fn transmit(session: &mut AsyncSmtpConnection, raw: &[u8]) -> Result<(), CommandError> {
     let taken = ask(timeouts::MESSAGE, "the mail", session.command(DotStuffed(raw))).await?;
     let is_taken = taken.code().severity == Severity::PositiveCompletion;
@@ -347,7 +347,7 @@ impl CommandError {
     fn about_the_mail(self) -> MailError {
         match self {
             // A client error comes from Usher itself, such as an address that SMTP cannot express, and a
-            // retry cannot help. Code 530 asks for TLS or an account: it is not about the mail.
+            // retry cannot help. Code 530 asks for TLS or an account: it is not about the email.
             Self::Answered(error)
                 if (error.is_permanent() && code(&error) != Some(530)) || error.is_client() =>
             {
@@ -362,7 +362,7 @@ impl CommandError {
         }
     }
 
-    /// Returns an error that only delays the mail, because the failure is not about the mail itself.
+    /// Returns an error that only delays the email, because the failure is not about the email itself.
     fn about_the_server(self) -> MailError {
         match self {
             Self::Answered(error) => {

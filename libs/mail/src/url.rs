@@ -26,7 +26,7 @@ pub struct SmtpUrl {
 pub(super) enum Security {
     /// `smtps://`: TLS from the first byte (RFC 8314). The default port is 465.
     Tls,
-    /// `?tls=required`: STARTTLS (RFC 3207); without it, no mail is sent. The default port is 587.
+    /// `?tls=required`: STARTTLS (RFC 3207); without it, no email is sent. The default port is 587.
     StartTls,
     /// `?tls=opportunistic`: STARTTLS if the server offers it. The default port is 587.
     Opportunistic,

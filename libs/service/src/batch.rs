@@ -1,4 +1,4 @@
-//! Calls of one kind that arrive together share their round trips and commits.
+//! Batching: concurrent calls of one kind share their round trips and commits.
 //!
 //! The next batch gathers while the last one runs. So a call that comes alone does not wait, and a read is
 //! exact: a batch begins after its last call has arrived.
@@ -29,10 +29,10 @@ pub trait Batched: Clone + Send + 'static {
     /// The most calls in one batch.
     const MAX_CALLS: usize = MAX_REQUESTS;
 
-    /// Carries out one call.
+    /// Runs one call.
     fn run_one(self, context: &Self::Context) -> impl Future<Output = Self::Answer> + Send;
 
-    /// Carries out two or more calls, and returns their answers in the same order.
+    /// Runs two or more calls, and returns their answers in the same order.
     ///
     /// A call without an answer runs alone afterwards. After an error all of them do, so that one call cannot
     /// make the others fail. The error is logged, so it must not contain personal data.
@@ -68,7 +68,7 @@ impl<T: Batched> Default for Batches<T> {
 }
 
 impl<T: Batched> Batches<T> {
-    /// Carries out a call in the next batch, and returns its answer.
+    /// Runs a call in the next batch, and returns its answer.
     ///
     /// A call that is dropped before its batch begins has no effect. Afterwards only its answer is lost.
     pub async fn run(&self, call: T, context: &T::Context) -> T::Answer {
@@ -113,7 +113,7 @@ impl<T: Batched> Batches<T> {
     }
 }
 
-/// Carries out a batch in the trace of its first call. It ends with the last deadline of its calls.
+/// Runs a batch in the trace of its first call, until the latest deadline of its calls.
 async fn execute<T: Batched>(batch: Vec<(T, Waiter<T::Answer>)>, context: Arc<T::Context>) {
     let (calls, waiters): (Vec<_>, Vec<_>) = batch.into_iter().unzip();
     let span = waiters.first().map_or_else(Span::none, |first| first.span.clone());
@@ -160,7 +160,7 @@ pub fn require_at_most<T>(requests: &[T], max: usize) -> Result<(), Fields> {
     Err(fields)
 }
 
-/// Parses the requests of a batch RPC. Returns those that are good, and the index of each.
+/// Parses the requests of a batch RPC. Returns the valid ones, and the index of each.
 pub fn parse<R, T, E>(requests: Vec<R>, parse: impl Fn(R) -> Result<T, E>) -> (Vec<u32>, Vec<T>) {
     (0..).zip(requests).filter_map(|(index, request)| Some((index, parse(request).ok()?))).unzip()
 }

@@ -1,4 +1,4 @@
-//! Deadlines that are passed on: the calls within a call get only its remaining time.
+//! Deadline propagation: a nested call gets only the remaining time of its caller.
 
 use std::{future::Future, time::Duration};
 

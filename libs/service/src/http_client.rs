@@ -191,7 +191,7 @@ impl HttpClient {
 
     /// Sends a request, and reads a response of at most 1 MiB.
     ///
-    /// `authorities` are CAs that are trusted beside those of the machine. They are in PEM, and may be empty.
+    /// `authorities` are CAs that are trusted in addition to the machine's. They are in PEM, and may be empty.
     pub async fn fetch(
         &self,
         request: Request<Vec<u8>>,

@@ -1,4 +1,4 @@
-//! The infrastructure of a process: clock, bus, cache, mail, keys and databases.
+//! The infrastructure of a process: clock, bus, cache, email, keys and databases.
 
 use std::{iter, sync::Arc};
 
@@ -17,7 +17,7 @@ use mail::{Mail, MailUrl, Sms};
 /// The infrastructure of a process: all parts that differ between embedded use and production.
 #[derive(Clone)]
 pub struct Infra {
-    /// The version of the program, with its commit.
+    /// Usher's version, with its commit.
     pub version: &'static str,
     /// The settings.
     pub settings: Arc<Settings>,
@@ -36,7 +36,7 @@ pub struct Infra {
 impl Infra {
     /// Opens the infrastructure that the settings describe. Servers are connected on first use.
     ///
-    /// `version` is the version of the program. The database and the metrics record it.
+    /// `version` is Usher's version. The database and the metrics record it.
     pub fn open(settings: Settings, clock: Clock, version: &'static str) -> anyhow::Result<Self> {
         let has_signing_key =
             matches!(settings.process_kind, ProcessKind::AllInOne | ProcessKind::Identity);
@@ -103,14 +103,14 @@ impl Infra {
         signer(&self.settings.secret_key)
     }
 
-    /// Returns the keys that verify access tokens, also those from before a change of the secret key. Only the
+    /// Returns the keys that verify access tokens, including those from before a rotation of the secret key. Only the
     /// identity service uses them.
     pub fn verifying_keys(&self) -> Vec<VerifyingKey> {
         verifying_keys(&self.settings)
     }
 
-    /// Returns the key that seals the tokens of one purpose. It also opens those from before a change of the
-    /// secret key.
+    /// Returns the key that seals the tokens of one purpose. It also opens those from before a rotation of the secret
+    /// key.
     pub fn seal_key(&self, purpose: &str) -> SealKey {
         let Settings { secret_key, earlier_secret_keys, .. } = &*self.settings;
         let derive = |key: &SecretString| SealKey::derive(key.expose_secret().as_bytes(), purpose);
@@ -123,7 +123,7 @@ impl Infra {
         Ok(Sms::open(url, HttpClient::trusted().pool("")?, self.mail.as_ref()))
     }
 
-    /// Returns true if mails go to a mailbox that a browser can read, and this process has it.
+    /// Returns true if emails go to a mailbox that a browser can read, and this process has it.
     pub fn has_mailbox(&self) -> bool {
         matches!(self.settings.smtp_url, MailUrl::Mailbox(_)) && self.mail.is_some()
     }

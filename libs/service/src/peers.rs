@@ -1,3 +1,5 @@
+//! gRPC clients for the other services, and the token of this service's own account.
+
 mod instances;
 mod retrying_channel;
 
@@ -55,8 +57,7 @@ struct Token {
     auth: Auth,
     /// The time from which the token is renewed: four fifths of its lifetime.
     fresh_until: Time,
-    /// The time from which the token is no longer used: shortly before its end, because a call takes a
-    /// moment.
+    /// The time from which the token is no longer used: shortly before it expires, because a call takes a moment.
     good_until: Time,
 }
 
@@ -225,7 +226,7 @@ fn peer(channel: &RetryingChannel, auth: Auth) -> Peer {
     InterceptedService::new(channel.clone(), CallContext(auth))
 }
 
-/// Returns a connection of its own to a service.
+/// Returns a separate connection to a service.
 #[cfg(test)]
 pub(crate) fn connect(url: &str, files: &TlsFiles, auth: Auth) -> anyhow::Result<Peer> {
     Ok(peer(&channel(url, files)?, auth))

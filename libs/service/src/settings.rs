@@ -1,4 +1,4 @@
-//! The settings of a process. Each has the same name in the file, the environment and the flags.
+//! The settings (configuration) of a process. Each has the same name in the file, the environment and the flags.
 //!
 //! A process starts only if all its settings are valid. The error names every wrong one with its expected
 //! form.
@@ -20,7 +20,7 @@ pub use raw::RawSettings;
 use reader::Reader;
 pub use table::{SETTINGS, Setting, Settings};
 
-/// Which process the settings are for.
+/// The kind of process that the settings are for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProcessKind {
     /// `usher up`: everything in one process.
@@ -86,16 +86,16 @@ impl ProcessKind {
 pub enum Environment {
     /// Refuses the secrets of the example file, and embedded parts that `allow_embedded` does not name.
     Production,
-    /// Takes whatever is configured.
+    /// Accepts any configuration.
     Development,
 }
 
-/// How log lines look.
+/// The format of log lines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LogFormat {
-    /// For people.
+    /// Human-readable text.
     Pretty,
-    /// For programs.
+    /// One JSON object for each line.
     Json,
 }
 
@@ -113,8 +113,8 @@ impl fmt::Display for SettingsError {
 impl std::error::Error for SettingsError {}
 
 impl Settings {
-    /// Parses the settings of one role. Those of other roles may be present, because one file can serve a
-    /// whole platform.
+    /// Parses the settings of one kind of process. Those of others may be present, because one file can serve a whole
+    /// platform.
     pub fn parse(raw: &RawSettings, process_kind: ProcessKind) -> Result<Self, SettingsError> {
         let mut reader = Reader { raw, process_kind, wrong: Vec::new() };
         reader.reject_unknown();
@@ -135,7 +135,7 @@ impl Settings {
         }
         let has_mailbox = matches!(settings.smtp_url, MailUrl::Mailbox(_));
         if reader.reads("smtp_url") && settings.sms_url == Some(SmsUrl::Mailbox) && !has_mailbox {
-            // The mailbox for text messages is that of the mails.
+            // SMS share the mailbox of the emails.
             reader.reject("sms_url");
         }
         if settings.access_request_overdue_days >= settings.access_request_expiry_days {
@@ -170,14 +170,14 @@ impl Settings {
         Some(Arc::new(Dkim::new(key, selector, domain)))
     }
 
-    /// The domain of the address that mails come from.
+    /// The domain of the default sender address.
     fn mail_domain(&self) -> Option<MailDomain> {
         MailDomain::parse(self.mail_from.domain()).ok()
     }
 
     /// Refuses embedded parts in production, unless `allow_embedded` names them.
     ///
-    /// Otherwise mails could end in a mailbox that nobody reads, and data in a place that nobody backs up.
+    /// Otherwise emails could end in a mailbox that nobody reads, and data in a place that nobody backs up.
     fn refuse_embedded(&self, reader: &mut Reader<'_>) {
         if self.environment == Environment::Development {
             return;

@@ -1,4 +1,4 @@
-//! Logs, traces and metrics. They are the same in every process.
+//! Logs, OpenTelemetry traces and Prometheus metrics. They are the same in every process.
 
 pub(crate) mod dependency_metrics;
 pub(crate) mod metrics;
@@ -189,7 +189,7 @@ pub(crate) struct Instruments {
     pub outbox_oldest: Gauge<f64>,
 }
 
-/// Adds the version of this program to the metrics, as `usher_build_info{version}`.
+/// Adds Usher's version to the metrics, as `usher_build_info{version}`.
 pub(crate) fn record_version(version: &'static str) {
     global::meter("usher")
         .u64_gauge("usher_build_info")
@@ -198,7 +198,7 @@ pub(crate) fn record_version(version: &'static str) {
         .record(1, &[label("version", version)]);
 }
 
-/// Adds what the system knows about this process, such as its memory. Only Linux tells it.
+/// Adds the process metrics, such as its memory use. Only Linux provides them.
 fn register_process(registry: &Registry) {
     #[cfg(target_os = "linux")]
     let _ =

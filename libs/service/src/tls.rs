@@ -1,4 +1,4 @@
-//! TLS between services. The certificates come from files, which may change while the process runs.
+//! TLS and mutual TLS (mTLS) between services. Certificates are reloaded when their files change.
 
 use std::{
     fs,
@@ -24,14 +24,14 @@ use crate::Settings;
 /// The time limit for a handshake.
 pub(crate) const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// The certificate of one side, its key, and the authorities of the other side: by default, the paths of their files.
+/// The certificate of one side, its key, and the CAs of the other side: by default, the paths of their files.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TlsFiles<T = PathBuf> {
-    /// The certificate. Those of the authorities in between follow it.
+    /// The certificate, followed by those of intermediate CAs.
     pub certificate: Option<T>,
     /// The private key of the certificate.
     pub key: Option<T>,
-    /// The authorities that the other side may use.
+    /// The CAs that are trusted for the other side.
     pub authorities: Option<T>,
 }
 
@@ -55,7 +55,7 @@ impl TlsFiles {
         Ok(Pem { certificate, key, authorities })
     }
 
-    /// Returns what to say before the reason of an error.
+    /// Returns the context of an error about these files.
     fn cannot_be_used(&self) -> String {
         let files = [&self.certificate, &self.key, &self.authorities].into_iter().flatten();
         let paths: Vec<_> = files.map(|file| file.display().to_string()).collect();
@@ -63,18 +63,18 @@ impl TlsFiles {
     }
 }
 
-/// The machine's authorities, loaded at the first call. `SSL_CERT_FILE` and `SSL_CERT_DIR` can name others.
+/// The machine's CAs, loaded at the first call. `SSL_CERT_FILE` and `SSL_CERT_DIR` can name others.
 static MACHINE_ROOTS: LazyLock<RootCertStore> = LazyLock::new(|| {
     let mut roots = RootCertStore::empty();
     roots.add_parsable_certificates(rustls_native_certs::load_native_certs().certs);
     roots
 });
 
-/// The client that trusts only the machine's authorities. Calls share it, so that they can resume TLS sessions.
+/// The client that trusts only the machine's CAs. Calls share it, so that they can resume TLS sessions.
 static MACHINE_CLIENT: LazyLock<Arc<ClientConfig>> =
     LazyLock::new(|| client_trusting(MACHINE_ROOTS.clone()));
 
-/// Returns a client that trusts the machine's authorities and those of a PEM text. The text may be empty.
+/// Returns a client that trusts the machine's CAs and those of a PEM text. The text may be empty.
 pub fn tls_client(authorities: &str) -> anyhow::Result<Arc<ClientConfig>> {
     if authorities.is_empty() {
         return Ok(MACHINE_CLIENT.clone());
@@ -91,7 +91,7 @@ fn client_trusting(authorities: RootCertStore) -> Arc<ClientConfig> {
     Arc::new(config.with_root_certificates(authorities).with_no_client_auth())
 }
 
-/// Returns the certificates of authorities.
+/// Parses CA certificates.
 fn roots(pem: &[u8]) -> anyhow::Result<RootCertStore> {
     let mut roots = RootCertStore::empty();
     for authority in certificates(pem)? {
@@ -107,7 +107,7 @@ fn certificates(pem: &[u8]) -> anyhow::Result<Vec<CertificateDer<'static>>> {
     read.map_err(|_| anyhow!("a certificate is not in PEM"))
 }
 
-/// Returns when the first of the certificates in a PEM text ends.
+/// Returns the earliest expiry of the certificates in a PEM text.
 pub fn certificate_end(pem: &[u8]) -> anyhow::Result<Time> {
     validities(pem)?.iter().map(|validity| *validity.end()).min().context("it has no certificate")
 }
@@ -124,7 +124,7 @@ fn validities(pem: &[u8]) -> anyhow::Result<Vec<RangeInclusive<Time>>> {
     certificates(pem)?.into_iter().map(validity).collect()
 }
 
-/// Fails unless the whole chain and one of the authorities are valid at this time.
+/// Fails unless the whole chain and one of the CAs are valid at this time.
 fn require_valid(pem: &Pem, now: Time) -> anyhow::Result<()> {
     for validity in validities(pem.certificate.as_deref().unwrap_or_default())? {
         ensure!(now <= *validity.end(), "a certificate expired at {}", validity.end());
@@ -137,7 +137,7 @@ fn require_valid(pem: &Pem, now: Time) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Something that is made of certificates, and made again when their files have changed.
+/// A value that is built from certificates, and rebuilt when their files change.
 pub(crate) struct FromFiles<T> {
     files: TlsFiles,
     make: Make<T>,
@@ -155,7 +155,7 @@ struct Last<T> {
     warning: String,
 }
 
-/// How long the files are not read again.
+/// The shortest interval between two reads of the files.
 const FRESH: Duration = Duration::from_secs(1);
 
 impl<T> FromFiles<T> {
@@ -169,7 +169,7 @@ impl<T> FromFiles<T> {
         Ok(Self { files, make: Box::new(make), last })
     }
 
-    /// Returns the newest one. While the files do not fit together or are expired, the last good one stays in use.
+    /// Returns the newest value. While the files do not match or are expired, the last valid one stays in use.
     pub fn get(&self) -> Arc<T> {
         let mut last = self.last.lock().unwrap_or_else(PoisonError::into_inner);
         if last.read.elapsed() < FRESH {
@@ -237,12 +237,12 @@ fn server_config(pem: &Pem) -> anyhow::Result<ServerConfig> {
     Ok(config)
 }
 
-/// Returns the way to a service. `files` count only if the URL begins with `https`.
+/// Returns the endpoint of a service. `files` count only if the URL begins with `https`.
 pub fn endpoint(url: &str, files: &TlsFiles) -> anyhow::Result<Endpoint> {
     client_endpoint(url, &files.read()?)
 }
 
-/// Returns the way to a service, and renews it when the files change.
+/// Returns the endpoint of a service, which is rebuilt when the files change.
 pub(crate) fn peer(url: &str, files: &TlsFiles) -> anyhow::Result<FromFiles<Endpoint>> {
     let url = url.to_owned();
     FromFiles::new(files.clone(), move |pem| client_endpoint(&url, pem))
@@ -351,7 +351,7 @@ mod tests {
     async fn the_last_good_certificates_stay_in_use() {
         let [before, now] = change(|files| drop(SECOND.write(files[0].parent().unwrap())));
         assert!(!Arc::ptr_eq(&before, &now));
-        // The key is there before its certificate, or the authority is missing.
+        // The key is there before its certificate, or the CA is missing.
         for (file, text) in [(1, SECOND.key), (2, "")] {
             let [before, now] = change(|files| fs::write(&files[file], text).unwrap());
             assert!(Arc::ptr_eq(&before, &now), "{file}");
@@ -366,7 +366,7 @@ mod tests {
         let expired = pem([EXPIRED.certificate, EXPIRED.key, EXPIRED.authority]);
         server_config(&expired).expect("nothing but its time is wrong");
         let good = [FIRST.certificate, FIRST.key];
-        // While authorities are replaced, the file has the old one, too.
+        // While a CA is rotated, the file has the old one, too.
         let both = [EXPIRED.certificate, FIRST.authority].concat();
         let now = Clock::System.now();
         require_valid(&pem([good[0], good[1], &both]), now).unwrap();

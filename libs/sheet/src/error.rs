@@ -49,13 +49,13 @@ pub enum SheetError {
         /// The number of the second column.
         second: usize,
     },
-    /// No column has the mail addresses.
+    /// No column has the email addresses.
     #[error("there is no column `email`. The file has these columns: {found}")]
     NoAddresses {
         /// The headers of the file.
         found: String,
     },
-    /// Several columns could have the mail addresses.
+    /// Several columns could have the email addresses.
     #[error("several columns could have the mail addresses")]
     SeveralAddresses {
         /// The columns to choose from.
@@ -68,7 +68,7 @@ pub enum SheetError {
 pub struct WrongRow {
     /// The line in the file, from 1.
     pub line: u64,
-    /// The text in the column of the mail addresses.
+    /// The text in the column of the email addresses.
     pub email: String,
     /// The name of the person, if it could be read.
     pub name: String,
@@ -99,7 +99,7 @@ pub struct RowError {
 }
 
 impl WrongRow {
-    /// Returns the reason for programs: `REPEATED` or `INVALID`.
+    /// Returns the reason for clients: `REPEATED` or `INVALID`.
     pub fn reason(&self) -> &'static str {
         if self.repeats.is_some() { "REPEATED" } else { "INVALID" }
     }

@@ -1,4 +1,4 @@
-//! Decides which column of a file is read as which of ours.
+//! Column mapping: decides which column of a file is read as which of ours.
 
 use crate::{
     SheetError,

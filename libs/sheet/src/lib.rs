@@ -1,4 +1,4 @@
-//! Lists of people to invite, as spreadsheets and other systems save them.
+//! Parses bulk imports: CSV and Excel (`.xlsx`) lists of people to invite.
 //!
 //! The command line and the organisation service read such files. A wrong row never affects another row.
 

@@ -57,7 +57,7 @@ fn by_words(text: &str, all_words: &[String]) -> Option<&'static str> {
         return None;
     }
     let core = without(&main, &[MARKS, FILLERS]);
-    // A guess must not give rights, or mail an internal note.
+    // A guess must not grant roles, or email an internal note.
     let is_for_invitees = main.iter().any(|it| it == "invitation");
     let harmless = Column::called(&core)
         .filter(|it| !is_in("role organisation application_id application_roles", it.name))

@@ -1,4 +1,4 @@
-//! The facts that a person should see before anybody is invited.
+//! The summary of an import, for its preview.
 
 use std::collections::BTreeSet;
 

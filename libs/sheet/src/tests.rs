@@ -1,3 +1,5 @@
+//! Tests of reading import files.
+
 mod cost;
 mod layouts;
 mod traps;

@@ -1,3 +1,5 @@
+//! RabbitMQ consumers: acknowledgements, retries, dead-lettering and reconnects.
+
 use std::{fmt, sync::Arc, time::Duration};
 
 use futures::{FutureExt as _, StreamExt as _, stream};
@@ -28,7 +30,7 @@ use crate::{
 
 /// The number of dead letters that are stored at once.
 const DEAD_LETTER_CONCURRENCY: u16 = 4;
-/// The first pause before another try. Each further pause is twice as long, up to `LONGEST_PAUSE`.
+/// The first backoff before a retry. Each further one is twice as long, up to `LONGEST_PAUSE`.
 const FIRST_PAUSE: Duration = Duration::from_millis(100);
 const LONGEST_PAUSE: Duration = Duration::from_secs(15);
 /// The time after which a message returns to its queue if it still cannot be stored elsewhere. It counts from
@@ -100,7 +102,7 @@ impl RabbitMq {
     /// Receives messages from the broker until `stop` is cancelled. Returns the connection that is open then,
     /// if there is one.
     ///
-    /// After every lost connection it connects again, with growing and jittered pauses.
+    /// After every lost connection it reconnects, with exponential backoff and jitter.
     async fn receive(
         &self,
         subscription: &Subscription,

@@ -1,3 +1,5 @@
+//! Publishes to RabbitMQ with publisher confirms, and maps messages to CloudEvents headers.
+
 use std::{collections::HashSet, slice, time::Duration};
 
 use futures::FutureExt as _;
@@ -53,7 +55,7 @@ impl RabbitMq {
         timeout(ANSWER_TIMEOUT, asking).await.ok()?.ok()
     }
 
-    /// Opens a channel for questions. The broker closes it if one fails. It also closes when it is dropped.
+    /// Opens a channel for queries. The broker closes it if one fails. It also closes when it is dropped.
     pub(crate) async fn side_channel(&self) -> Option<Channel> {
         let mut link = timeout(ANSWER_TIMEOUT, self.questions.link.lock()).await.ok()?;
         let link = self.open(&self.questions, &mut link).await.ok()?;
@@ -236,7 +238,7 @@ impl Outgoing {
     }
 }
 
-/// The reason why a consumer gave up a message, and the queue where it happened.
+/// The reason why a message was dead-lettered, and the queue where it happened.
 pub(super) struct Failure {
     pub(super) queue: String,
     pub(super) reason: FailureReason,
@@ -259,8 +261,8 @@ fn with_failure(properties: BasicProperties, failure: &Failure) -> BasicProperti
 
 /// Reads the failure from the headers of a dead letter.
 ///
-/// A consumer that gives up a message writes the headers `usher-…`. If they are missing, the broker gave it
-/// up. Then the first entry of `x-death`, which is the newest, names the queue.
+/// A consumer that dead-letters a message writes the headers `usher-…`. If they are missing, the broker did it. Then
+/// the first entry of `x-death`, which is the newest, names the queue.
 pub(super) fn failure(properties: &BasicProperties) -> Failure {
     let none = FieldTable::default();
     let headers = properties.headers().as_ref().unwrap_or(&none);

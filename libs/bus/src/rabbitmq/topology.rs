@@ -1,3 +1,5 @@
+//! The RabbitMQ topology: the exchange, quorum queues, delay queues and the dead-letter queue.
+
 use std::{collections::BTreeSet, time::Duration};
 
 use lapin::{

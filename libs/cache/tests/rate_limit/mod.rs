@@ -1,3 +1,5 @@
+//! Tests of rate limits.
+
 use cache::{Cache, CacheUrl, Outage, RateLimit, RateLimited};
 
 #[tokio::test]

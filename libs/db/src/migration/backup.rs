@@ -1,4 +1,4 @@
-//! The copy of an SQLite file that is made before its tables change.
+//! The backup of an SQLite file that is made before a migration.
 
 use std::{
     fs,

@@ -1,12 +1,12 @@
-//! Data of the first program that people used. Its tables were made in another way, so they are not changed:
-//! they are set aside, and their rows are copied into new tables.
+//! The conversion of format 0, from before the first release. Its tables were made in another way, so they are not
+//! altered: they are moved away, and their rows are copied into new tables.
 
 use sea_orm::{ConnectionTrait, DbErr, Statement};
 
 use super::{MigrationError, Tables, stored};
 use crate::{Database, Engine};
 
-/// Makes sure that no old program writes to the tables meanwhile.
+/// Makes sure that no old process writes to the tables meanwhile.
 pub(super) async fn lock_out_others(
     database: &Database,
     tables: &Tables,
@@ -48,7 +48,7 @@ pub(super) async fn set_aside(
 ) -> Result<(), DbErr> {
     let (service, aside) = (tables.service, tables.schema_of_format_0());
     let sql = match engine {
-        // An old program may have started since the check. It must not write to a table that was copied.
+        // An old process may have started since the check. It must not write to a table that was copied.
         Engine::Postgres => {
             let names = stored::names(tx, engine, service).await?;
             let names: Vec<_> =

@@ -1,4 +1,4 @@
-//! The login at PostgreSQL, and the reasons why it fails for good.
+//! Checks the login at PostgreSQL, and explains permanent failures.
 
 use std::io::ErrorKind;
 

@@ -1,10 +1,10 @@
-//! What a migration did, and why it could not.
+//! The plans, results and errors of migrations.
 
 use std::{fmt, path::PathBuf};
 
 use sea_orm::{DbErr, RuntimeErr};
 
-/// What a migration would do.
+/// The result of a dry run of a migration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Plan {
     /// The service whose tables they are.
@@ -24,11 +24,11 @@ pub struct Migration {
     pub from: Option<i32>,
     /// The format after the migration.
     pub to: i32,
-    /// The data from before, if they were kept.
+    /// The backup from before the migration, if there is one.
     pub kept: Option<Kept>,
 }
 
-/// The place of the data from before a migration.
+/// The location of the backup from before a migration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Kept {
     /// A copy of the SQLite file.
@@ -65,7 +65,7 @@ pub enum MigrationError {
         /// The version that made the tables, or a description of it.
         version: String,
     },
-    /// Data of format 0 cannot be converted while an old program may write to them.
+    /// Data of format 0 cannot be converted while an old process may write to them.
     #[error(
         "the tables of the {service} service must be converted, but other programs use them{programs}: stop \
          all processes of Usher first"
@@ -81,7 +81,7 @@ pub enum MigrationError {
     Copy {
         /// The copy.
         path: PathBuf,
-        /// What went wrong.
+        /// The cause.
         cause: String,
     },
     /// A row refers to another one that does not exist.
@@ -97,7 +97,7 @@ pub enum MigrationError {
     File {
         /// The file.
         path: PathBuf,
-        /// What went wrong.
+        /// The cause.
         cause: String,
     },
     /// PostgreSQL cannot be used with these settings. The text says why, and what to do.

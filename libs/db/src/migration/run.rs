@@ -1,3 +1,5 @@
+//! Runs, plans and checks the schema migrations of a service.
+
 use std::time::Duration;
 
 use sea_orm::{ConnectionTrait, DbErr, Statement};
@@ -14,16 +16,16 @@ use crate::{Database, DatabaseUrl, Engine, reported};
 const LOCK_TIMEOUT: &str = "2s";
 /// The number of times that a migration begins again because it did not get a lock.
 const MAX_ATTEMPTS: u32 = 100;
-/// The pause before the next attempt.
+/// The delay before the next attempt.
 const PAUSE: Duration = Duration::from_secs(1);
 
-/// Creates the tables of a service, or brings them to the newest format. `version` is that of this program.
+/// Creates the tables of a service, or migrates them to the newest format. `version` is Usher's version.
 ///
 /// All steps run in one transaction, under a lock of the database. So many processes may call this at once.
 /// SQLite databases are copied first.
 ///
-/// On PostgreSQL, a statement waits for a lock for two seconds at most. Then the migration lets the others
-/// go on, and begins again.
+/// On PostgreSQL, a statement waits for a lock for two seconds at most. Then the migration lets the others go on, and
+/// retries.
 pub async fn migrate(
     url: &DatabaseUrl,
     tables: &Tables,
@@ -75,7 +77,7 @@ async fn open_existing(
     connected.map(Some).map_err(|error| MigrationError::from(error).naming(url.file(service)))
 }
 
-/// Begins again when another program holds a lock for too long.
+/// Retries when another process holds a lock for too long.
 async fn migrate_patiently(
     url: &DatabaseUrl,
     tables: &Tables,
@@ -112,7 +114,7 @@ async fn connect_patiently(url: &DatabaseUrl, service: &str) -> Result<Database,
     Database::connect_to_migrate(url, service).await
 }
 
-/// Checks that this program can work on the tables. Changes nothing.
+/// Checks that this version can work on the tables. Changes nothing.
 pub async fn check(database: &Database, tables: &Tables) -> Result<(), MigrationError> {
     let stored = Stored::read(database.read(), database.engine(), tables).await?;
     let is_current = stored.format().is_some_and(|format| format >= tables.newest());

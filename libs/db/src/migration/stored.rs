@@ -1,4 +1,4 @@
-//! What the database says about the format of its tables.
+//! The schema version (format) that a database has recorded.
 
 use std::collections::HashSet;
 
@@ -20,7 +20,7 @@ struct AppliedStep {
 }
 
 impl Stored {
-    /// Reads the format of a service's tables, and refuses those that this program cannot work on.
+    /// Reads the format of a service's tables, and refuses those that this version cannot work on.
     pub(super) async fn read(
         connection: &crate::Connection,
         engine: Engine,

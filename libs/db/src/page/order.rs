@@ -1,3 +1,5 @@
+//! The sort order of a list: `order_by` (AIP-132).
+
 use std::fmt;
 
 use kernel::ViolationReason;

@@ -1,3 +1,5 @@
+//! The page token (cursor) of keyset pagination.
+
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use kernel::{Malformed, Uuid};
 

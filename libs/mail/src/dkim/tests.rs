@@ -1,3 +1,5 @@
+//! Tests of DKIM signatures.
+
 use ring::signature::{ED25519, KeyPair as _, RSA_PKCS1_2048_8192_SHA256, UnparsedPublicKey};
 
 use super::*;
@@ -21,7 +23,7 @@ fn signed(dkim: &Dkim, author: &str) -> String {
     String::from_utf8(dkim.sign(MAIL.into(), author, now)).unwrap()
 }
 
-/// Verifies the signature of a mail as a receiver does (RFC 6376, section 6.1).
+/// Verifies the signature of an email as a receiver does (RFC 6376, section 6.1).
 pub(crate) fn verify(dkim: &Dkim, mail: &str) -> Result<(), &'static str> {
     let (head, body) = mail.split_once("\r\n\r\n").ok_or("no body")?;
     let mut fields: Vec<String> = Vec::new();

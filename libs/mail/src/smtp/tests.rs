@@ -1,3 +1,5 @@
+//! Tests of the SMTP transport.
+
 mod providers;
 
 use lettre::message::{MultiPart, SinglePart, header::ContentType};
@@ -82,7 +84,7 @@ async fn encrypted(sink: &SmtpSink, has_starttls: bool) -> u16 {
     port
 }
 
-/// Starts a server with a fixed answer to each command. `CONN` stands for the greeting, and `.` for the mail.
+/// Starts a server with a fixed answer to each command. `CONN` stands for the greeting, and `.` for the email.
 ///
 /// A command without a line never gets an answer.
 async fn server(lines: &'static [(&'static str, &'static str)]) -> Smtp {
@@ -226,7 +228,7 @@ async fn a_closed_connection_is_replaced() {
     let sink = SmtpSink::start().await;
     let smtp = open(sink.address());
     smtp.send(&mail("ada@example.com")).await.unwrap();
-    // The server closes the connection after its next answer, and the client notices only at the next mail.
+    // The server closes the connection after its next answer, and the client notices only at the next email.
     sink.reply(&[Reply::Reset]);
     let _ = smtp.send(&mail("ada@example.com")).await;
     smtp.send(&mail("eve@example.com")).await.unwrap();
@@ -262,7 +264,7 @@ async fn a_mail_is_only_delayed_if_the_server_refuses_the_connection() {
         sink.commands().iter().all(|line| line.starts_with("EHLO") || line.starts_with("QUIT"))
     );
 
-    // An error about the mail itself is permanent.
+    // An error about the email itself is permanent.
     for lines in [
         &[GREETED, KNOWN, ("MAIL", "552 too large")][..],
         &[GREETED, KNOWN, ("MAIL", OK), ("RCPT", "550 5.1.1 nobody")],
@@ -324,7 +326,7 @@ fn a_dot_at_the_beginning_of_a_line_does_not_end_the_mail() {
 async fn a_receiver_can_verify_the_signature_of_a_sent_mail() {
     let sink = SmtpSink::start().await;
     let key = include_str!("../dkim/tests/rsa-2048.pem");
-    // The author decides about the signature, not the address for returned mails.
+    // The author decides about the signature, not the address for bounces.
     let domain = MailDomain::parse("platform.example").unwrap();
     let dkim = Arc::new(Dkim::new(DkimKey::parse(key).unwrap().into(), "mails".to_owned(), domain));
     let options = SmtpOptions {

@@ -1,3 +1,5 @@
+//! The authenticated caller of an RPC: a user, a service account, or an application acting for a user.
+
 use std::sync::Arc;
 
 use kernel::{EmailAddress, Strength, Time, Uuid};
@@ -14,12 +16,12 @@ pub struct Caller {
     pub kind: CallerKind,
     /// The session that the token belongs to. Every person has one, but not Usher's own services.
     pub session: Option<Uuid>,
-    /// The organisation in which an application acts for this person. It has no rights in any other. `None`
-    /// if the caller is not an application.
+    /// The only organisation in which an application may act for this person. `None` if the caller is not an
+    /// application.
     pub acts_only_in: Option<Uuid>,
     /// The application that acts for this person.
     pub application: Option<Uuid>,
-    /// How well the person has proved who they are.
+    /// The authentication strength (`acr`) of the person's sign-in.
     pub strength: Strength,
     /// The token, for further calls in the name of the caller.
     token: Arc<str>,
@@ -32,7 +34,7 @@ pub struct Caller {
 pub enum CallerKind {
     /// A signed-in person.
     Person {
-        /// The mail address, which was verified at enrolment.
+        /// The email address, which was verified at enrolment.
         email: EmailAddress,
         /// The name as the person wrote it.
         display_name: String,
@@ -73,8 +75,8 @@ impl Caller {
 
     /// Returns a caller whose work goes on in the background, such as an import.
     ///
-    /// They have no token, so no other service can be called in their name. `as_of` is the time from which
-    /// the data of `kind` is.
+    /// The caller has no token, so no other service can be called in their name. `as_of` is the time at which the data
+    /// in `kind` was read.
     pub fn absent(subject: Uuid, kind: CallerKind, as_of: Time) -> Self {
         let expires_at = as_of + kernel::Duration::seconds(LIFETIME_SECONDS);
         Self {
@@ -126,7 +128,7 @@ impl Caller {
         self.acts_only_in.is_none() && matches!(self.kind, CallerKind::Person { .. })
     }
 
-    /// Returns when the token was issued. Its data is from that time.
+    /// Returns when the token was issued, and so when its claims were current.
     pub fn issued_at(&self) -> Time {
         self.expires_at - kernel::Duration::seconds(LIFETIME_SECONDS)
     }

@@ -1,4 +1,4 @@
-//! Asks the cache which sessions have ended, with one request for all calls that wait.
+//! The check for revoked sessions: one cache lookup serves all waiting calls.
 
 use std::{
     collections::{BTreeSet, HashMap},
@@ -10,7 +10,7 @@ use kernel::Uuid;
 
 use crate::{ENDED_SESSIONS_KNOWN, batch::Batched, ended_session};
 
-/// The question whether a session has ended.
+/// A query whether a session has ended.
 #[derive(Clone)]
 pub(crate) struct HasEnded(pub Uuid);
 

@@ -1,3 +1,5 @@
+//! Verification of access tokens (JWT) against the identity service's key set (JWKS).
+
 use std::{
     collections::HashMap,
     sync::{Arc, RwLock},
@@ -26,7 +28,7 @@ pub struct Keys(Arc<Inner>);
 
 struct Inner {
     known: RwLock<Vec<(String, DecodingKey)>>,
-    /// The tokens with a good signature, by their SHA-256, each with the identifier of its key.
+    /// The cache of verified tokens by their SHA-256, each with its key ID.
     verified: RwLock<HashMap<[u8; 32], (String, Claims)>>,
     source: Option<Peers>,
     last_fetch: Mutex<Option<Instant>>,
@@ -79,12 +81,11 @@ impl Keys {
             None => self.verify_signature(token, hash).await?,
         };
         let now = clock.now().timestamp();
-        // The clocks of instances may differ by up to 5 s. This is allowed at the beginning of the lifetime,
-        // but not at the end.
+        // Allow 5 s of clock skew at the start of the lifetime, but none at its end.
         Ok(claims.filter(|claims| now < claims.exp && claims.nbf <= now + 5))
     }
 
-    /// Returns the claims of a token that was verified before, unless its key has gone since.
+    /// Returns the cached claims of a verified token, unless its key was removed since.
     fn remembered(&self, hash: &[u8; 32]) -> Option<Claims> {
         let verified = self.0.verified.read().ok()?;
         let (key_id, claims) = verified.get(hash)?;
@@ -92,7 +93,7 @@ impl Keys {
         known.iter().any(|(id, _)| id == key_id).then(|| claims.clone())
     }
 
-    /// Checks everything but the times, and remembers a good token.
+    /// Checks everything but the times, and caches a valid token.
     async fn verify_signature(
         &self,
         token: &str,

@@ -1,3 +1,5 @@
+//! Access tokens (JWT): their claims and their signing key.
+
 pub(crate) mod eddsa;
 
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
@@ -33,7 +35,7 @@ pub struct Claims {
     /// The only organisation where an application may act for the person. Other tokens have none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub organisation: Option<Uuid>,
-    /// The mail address of the person; empty for a service account.
+    /// The email address of the person; empty for a service account.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub email: String,
     /// The name of the person or service account.
@@ -42,7 +44,7 @@ pub struct Claims {
     /// The scopes of a service account, separated by spaces (RFC 8693).
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub scope: String,
-    /// The [`kernel::Strength`] of a person's sign-in. Empty for a service account.
+    /// The authentication [`kernel::Strength`] of a person's sign-in. Empty for a service account.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub acr: String,
     /// The time of issue, in seconds since 1970.

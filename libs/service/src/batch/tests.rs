@@ -1,3 +1,5 @@
+//! Tests of batching.
+
 use futures::future::join_all;
 use tokio::{sync::Semaphore, task::yield_now};
 

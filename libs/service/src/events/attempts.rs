@@ -1,3 +1,5 @@
+//! Counts the retries of consumers in the service's database.
+
 use std::{sync::Arc, time::Duration};
 
 use bus::{Handler, HandlerError, Queue, RetrySteps};
@@ -12,7 +14,7 @@ use crate::deadline;
 /// The time limit for the counting of one attempt, including the time to reconnect.
 const COUNT_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// The counter of attempts of the consumers of a module. It is stored in the database of the module.
+/// The attempt counter of a module's consumers, stored in its database.
 #[derive(Clone)]
 pub(crate) struct Attempts {
     pub(crate) database: Database,
@@ -21,7 +23,7 @@ pub(crate) struct Attempts {
 }
 
 impl Attempts {
-    /// Wraps a handler so that its refusals carry the attempt number from the database.
+    /// Wraps a handler so that its errors carry the attempt number from the database.
     ///
     /// That number replaces the one of the bus. While the database is down, the number of the bus counts.
     pub(crate) fn counting(self, queue: Queue, handler: Handler) -> Handler {

@@ -1,4 +1,4 @@
-//! The RPCs with which operators look at the outbox of a service. They are the same in every service.
+//! The RPCs with which operators inspect and retry a service's outbox. They are the same in every service.
 
 use api::operations::v1::{
     GetOutboxStatusRequest, GetOutboxStatusResponse, RetryOutboxRequest, RetryOutboxResponse,

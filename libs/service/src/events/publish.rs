@@ -1,3 +1,5 @@
+//! Publishes events through the transactional outbox.
+
 use db::{DbErr, Transaction, outbox};
 use kernel::{Clock, Uuid};
 use prost::Message;

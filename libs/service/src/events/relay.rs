@@ -1,4 +1,4 @@
-//! The relay, which publishes the events in the outbox of a service.
+//! The outbox relay, which publishes a service's events to the bus.
 
 use std::{
     mem,
@@ -49,24 +49,24 @@ const LEASE: kernel::Duration = kernel::Duration::seconds(60);
 /// releases the claims of a crashed process when it starts.
 const LEASE_IN_PROCESS: kernel::Duration = kernel::Duration::seconds(1_800);
 const _: () = assert!(CONSUMER_TIMEOUT.as_secs() < 1_800);
-/// The pause before the relay looks into the outbox again, if no commit wakes it earlier.
+/// The interval between two polls of the outbox, if no commit wakes the relay earlier.
 const POLL: Duration = Duration::from_secs(1);
-/// The longest pause, before jitter, between two checks whether the bus is available again.
+/// The longest backoff, before jitter, while the bus is unavailable.
 const LONGEST_PAUSE: Duration = Duration::from_secs(5);
 /// The number of batches in progress at once.
 const MAX_BATCHES: usize = 8;
-/// The number of batches in progress at once on the in-process bus. There, each batch is one event, and it is
-/// in progress until its consumer has handled it. An event whose consumer is busy is put off after a second.
+/// The number of batches in progress at once on the in-process bus. There, each batch is one event, and it is in
+/// progress until its consumer has handled it. An event whose consumer is busy is deferred after a second.
 const MAX_BATCHES_IN_PROCESS: usize = 128;
 /// The longest time that a claimed batch may wait for its turn, so that it is published within its lease. A
 /// broker may take four times 10 s for it, from the wait for the connection to the last confirmation.
 const LONGEST_WAIT: Duration = Duration::from_secs(20);
 const _: () = assert!(LONGEST_WAIT.as_secs() + 40 <= LEASE.num_seconds().unsigned_abs());
-/// The pauses before the outcome of an event is written again after a failure. They apply only on the
-/// in-process bus, where the lease is long.
+/// The backoff for retries of a failed write of an event's outcome. It applies only on the in-process bus, where the
+/// lease is long.
 const WRITE_PAUSES: [Duration; 3] =
     [Duration::from_secs(1), Duration::from_secs(5), Duration::from_secs(25)];
-/// The pause between two measurements of the backlog.
+/// The interval between two measurements of the backlog.
 const MEASURE_INTERVAL: Duration = Duration::from_secs(15);
 /// The time limit for a database query, including the time to reconnect.
 const QUERY_TIMEOUT: Duration = Duration::from_secs(15);
@@ -154,7 +154,7 @@ impl Relay {
         }
     }
 
-    /// Waits until the bus is available again, and checks with growing pauses.
+    /// Waits until the bus is available again, with exponential backoff.
     async fn wait_for_bus(&self, stop: &CancellationToken) {
         let mut pause = POLL / 10;
         pause_for(pause, stop).await;
@@ -282,7 +282,7 @@ impl Relay {
         self.write_outcome(|| outbox::postpone(&self.database, ids, at)).await;
     }
 
-    /// Keeps a refused event in the outbox for a later try. The events after it can leave meanwhile.
+    /// Keeps a refused event in the outbox for a retry. The events after it can leave meanwhile.
     async fn keep_refused(&self, row: &outbox::Model, pause: Duration, why: &str) {
         let attempt = attempt_of(row);
         tracing::warn!(service = self.service, event_id = %row.id, event = row.routing_key,
@@ -293,9 +293,8 @@ impl Relay {
 
     /// Writes the outcome of events.
     ///
-    /// If that fails, the events stay claimed and are sent again after their lease has expired; the inboxes
-    /// of the consumers recognise them. On the in-process bus the lease is long, so the write is repeated
-    /// first.
+    /// If that fails, the events stay claimed and are sent again after their lease has expired; the consumers' inboxes
+    /// deduplicate them. On the in-process bus the lease is long, so the write is retried first.
     async fn write_outcome<T, W: Future<Output = Result<T, DbErr>>>(
         &self,
         write: impl Fn() -> W,
@@ -356,15 +355,15 @@ fn attempt_of(row: &outbox::Model) -> u32 {
     u32::try_from(row.attempts).unwrap_or(0) + 1
 }
 
-/// Returns the pause before an unroutable event is tried again.
+/// Returns the backoff before an unroutable event is retried.
 ///
 /// Its consumer may not have declared the queue yet, or an operator may have to repair it.
 fn unroutable_pause(attempt: u32) -> Duration {
     (POLL * 2_u32.saturating_pow(attempt.saturating_sub(1).min(6))).min(Duration::from_secs(60))
 }
 
-/// Waits for about `pause` or until `stop`. The time is random, so that relays that lost the broker together
-/// do not all return at once.
+/// Waits for about `pause` or until `stop`. Jitter keeps relays that lost the broker together from all returning at
+/// once.
 async fn pause_for(pause: Duration, stop: &CancellationToken) {
     tokio::select! {
         () = sleep(pause.mul_f64(rand::random_range(0.5..1.5))) => {}

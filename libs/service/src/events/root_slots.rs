@@ -1,4 +1,4 @@
-//! Shares the slots of a consumer between tenants.
+//! Fairness between tenants: a concurrency limit for each root organisation within a consumer.
 
 use std::{
     collections::HashMap,
@@ -41,7 +41,7 @@ impl RootSlots {
     ///
     /// # Errors
     ///
-    /// The root has its share already. The refusal defers the message without using an attempt. Waiting here instead
+    /// The root has its share already. The error defers the message without using an attempt. Waiting here instead
     /// would keep its place at the bus from other roots.
     pub fn take(&self, root: Uuid) -> Result<RootSlot<'_>, HandlerError> {
         let mut taken = self.taken();

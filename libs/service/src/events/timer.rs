@@ -1,3 +1,5 @@
+//! Timers: scheduled background work that polls for due rows.
+
 use std::{future::Future, sync::Arc, time::Duration};
 
 use db::DbErr;
@@ -9,9 +11,9 @@ use crate::{
     telemetry::{Instruments, label},
 };
 
-/// The pause before a timer looks again when nothing is due.
+/// The default interval between two polls when nothing is due.
 const POLL: Duration = Duration::from_secs(1);
-/// The longest pause after several failures in a row, before jitter.
+/// The longest backoff after consecutive failures, before jitter.
 const LONGEST_PAUSE: Duration = Duration::from_secs(30);
 /// The time limit for one run, including the time to reconnect to the database.
 const RUN_TIMEOUT: Duration = Duration::from_secs(45);
@@ -39,15 +41,15 @@ impl Timer {
         Self { name, work: Arc::new(work), poll: POLL }
     }
 
-    /// Sets the pause when nothing is due, instead of one second.
+    /// Sets the poll interval, instead of one second.
     pub fn every(self, poll: Duration) -> Self {
         Self { poll, ..self }
     }
 
     /// Runs the work until `stop` is cancelled, and finishes a run that has begun.
     ///
-    /// The next run follows at once while there is more to do, otherwise after the pause. After several failures in
-    /// a row, the pauses grow to about 30 s.
+    /// The next run follows at once while there is more to do, otherwise after the poll interval. After consecutive
+    /// failures, the backoff grows to about 30 s.
     pub(crate) async fn run(self, instruments: Instruments, stop: CancellationToken) {
         let failed = [label("timer", self.name), label("outcome", "failed")];
         instruments.timer_runs.add(0, &failed);
@@ -67,8 +69,7 @@ impl Timer {
                     if more { Duration::ZERO } else { self.poll }
                 }
                 Err(error) => {
-                    // Pauses are random, so that instances that lost the database together do not all return
-                    // at once.
+                    // Jitter keeps instances that lost the database together from all returning at once.
                     let pause = pause_after(failures).mul_f64(rand::random_range(0.5..1.5));
                     failures += 1;
                     tracing::warn!(timer = self.name, %error, ?pause, "a timer's run failed");
@@ -80,8 +81,7 @@ impl Timer {
     }
 }
 
-/// Returns the pause after a failure: 1 s, 2 s, 4 s, … 30 s. `failures` is the number of earlier failures in
-/// a row.
+/// Returns the backoff after a failure: 1 s, 2 s, 4 s, … 30 s. `failures` counts the earlier consecutive ones.
 fn pause_after(failures: u32) -> Duration {
     POLL.saturating_mul(2_u32.saturating_pow(failures)).min(LONGEST_PAUSE)
 }

@@ -1,3 +1,5 @@
+//! The SSRF guard that tells public IP addresses from private and reserved ones.
+
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 
 /// Returns true if an IP address belongs to the public internet.

@@ -1,3 +1,5 @@
+//! Tests of the HTTP client and its SSRF guards.
+
 use std::sync::atomic::{AtomicUsize, Ordering};
 
 use tokio::{

@@ -1,4 +1,4 @@
-//! The processes of a service. They share a name, and each has an address of its own.
+//! Service discovery and round-robin load balancing: the instances of a service share a DNS name.
 
 use std::{
     io,
@@ -26,7 +26,7 @@ use crate::tls::{self, FromFiles, TlsFiles};
 const FRESH: Duration = Duration::from_secs(20);
 /// The shortest time between two lookups.
 const SOON: Duration = Duration::from_secs(1);
-/// How long a process that cannot be connected is asked last.
+/// How long an unreachable instance is tried last.
 const REST: Duration = Duration::from_secs(5);
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 
@@ -39,7 +39,7 @@ pub(super) struct Instances {
     known: Mutex<Vec<Arc<Instance>>>,
     /// The end of the last lookup. This is locked while one is in progress.
     looked_up: AsyncMutex<Option<Instant>>,
-    /// The number of calls so far. It says whose turn it is.
+    /// The number of calls so far, for round robin.
     turn: AtomicUsize,
 }
 
@@ -74,7 +74,7 @@ impl Instance {
         end.is_some_and(|end| end > Instant::now())
     }
 
-    /// Notes that the process cannot be connected. Others are asked first for a while.
+    /// Notes that the instance is unreachable. Others are tried first for a while.
     pub fn rest(&self, error: &ConnectError) {
         if !self.is_resting() {
             tracing::warn!(address = %self.address, %error, "a process cannot be connected");
@@ -110,7 +110,7 @@ impl Instances {
         self.known.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Returns all processes, in the order in which a call asks them: another one is first for each call.
+    /// Returns all instances in the order in which a call tries them (round robin).
     pub async fn in_turn(self: &Arc<Self>) -> Vec<Arc<Instance>> {
         let mut instances = self.lock().clone();
         if instances.is_empty() {
@@ -138,7 +138,7 @@ impl Instances {
         looked_up.is_ok_and(|at| at.is_none_or(|at| at + FRESH <= Instant::now()))
     }
 
-    /// Looks the name up, but at most once a second. If it has no address for a moment, the known ones stay.
+    /// Resolves the name, at most once a second. If it has no address for a moment, the known ones stay.
     async fn look_up(&self) {
         let mut looked_up = self.looked_up.lock().await;
         if looked_up.is_some_and(|at| at + SOON > Instant::now()) {

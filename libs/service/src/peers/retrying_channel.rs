@@ -1,3 +1,5 @@
+//! The gRPC channel with failover between instances, and retries of calls that were not handled.
+
 use std::{
     collections::VecDeque,
     error::Error,
@@ -19,16 +21,16 @@ use crate::{server::grpc_middleware, telemetry};
 
 /// The connections to the processes of another service, for calls whose request is one message.
 ///
-/// The processes get calls in turn. If one cannot be connected, the next one gets the call. If none can, their name
-/// is looked up again, because others may have replaced them.
+/// Calls are spread by round robin. If an instance is unreachable, the next one gets the call. If all are, their name
+/// is resolved again, because others may have replaced them.
 ///
-/// A server asks its clients to leave when a connection is old or when the server stops. It does not handle calls
-/// that come just then. They are repeated. A call that may have been handled is never repeated: it fails with
-/// `UNAVAILABLE`, and its caller decides.
+/// A server sends GOAWAY when a connection is old or when it stops. Calls that arrive just then are not handled, and
+/// are retried. A call that may have been handled is never retried: it fails with `UNAVAILABLE`, and its caller
+/// decides.
 #[derive(Clone)]
 pub struct RetryingChannel(pub(super) Arc<Instances>);
 
-/// How often a call is repeated that no process has handled. The next connection may close just then, too.
+/// The number of retries of a call that no instance has handled. The next connection may close just then, too.
 const REPETITIONS: u8 = 3;
 
 impl Service<Request<Body>> for RetryingChannel {
@@ -97,7 +99,7 @@ impl Service<Request<Body>> for RetryingChannel {
     }
 }
 
-/// Returns true for an answer without gRPC. Proxies give such answers while they cannot reach the service.
+/// Returns true for a response that is not gRPC. Proxies send those while they cannot reach the service.
 fn is_foreign(answer: &Response<Body>) -> bool {
     let is_grpc = |kind: &HeaderValue| kind.as_bytes().starts_with(b"application/grpc");
     !answer.headers().get(CONTENT_TYPE).is_some_and(is_grpc)
@@ -147,8 +149,8 @@ fn status(error: transport::Error) -> Status {
 
 /// Returns the status of a call whose connection broke, before or during the answer.
 ///
-/// tonic reports `UNKNOWN` if a peer disappears during a call. A caller would take that for an internal
-/// error. But the peer is only unavailable, and the same request may be repeated.
+/// tonic reports `UNKNOWN` if a peer disappears during a call. A caller would take that for an internal error. But the
+/// peer is only unavailable, and the request may be retried.
 fn broken(status: Status) -> Status {
     match status.code() {
         Code::Unknown => Status::unavailable("the connection broke"),

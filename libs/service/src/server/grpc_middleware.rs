@@ -39,7 +39,7 @@ pub(crate) struct GrpcMiddleware {
     pub has_ended: Option<SessionCheck>,
     /// The calls that wait for the cache to say whether their session has ended.
     pub sessions: Batches<HasEnded>,
-    /// The way to the identity service. Calls have the token of the caller.
+    /// The client of the identity service. Calls have the token of the caller.
     pub identity: Peers,
     /// The time until which the identity service is not asked, because it has not answered.
     pub silent_until: Mutex<Option<Instant>>,
@@ -47,7 +47,7 @@ pub(crate) struct GrpcMiddleware {
 
 /// How long the identity service may take to say whether a session has ended.
 const SESSION_CHECK_TIMEOUT: Duration = Duration::from_secs(1);
-/// How long it is not asked after it has not answered. Otherwise every call would wait for it.
+/// The backoff after a session check has failed. Otherwise every call would wait for the identity service.
 const SILENCE: Duration = Duration::from_secs(5);
 
 /// Checks the caller of an RPC, limits its time, measures it and logs it.

@@ -1,4 +1,4 @@
-//! Limits the number of connections to a gRPC port, and how long each of them lasts. Does the handshakes of TLS.
+//! Limits the number and the age of connections to a gRPC port, and does their TLS handshakes.
 //!
 //! tonic does not limit the number. Its `max_connection_age_grace` limits the time, but it cuts an old connection
 //! with the calls in it, instead of asking the client to leave first.

@@ -1,4 +1,4 @@
-//! The management port: `/livez`, `/readyz` and `/metrics` in plain HTTP.
+//! The management port: the health probes `/livez` and `/readyz`, and Prometheus `/metrics`, in plain HTTP.
 
 use std::{
     sync::{Arc, Mutex, MutexGuard, PoisonError},
@@ -104,7 +104,7 @@ impl Readiness {
 
     /// Logs what is missing if that has changed. Kubernetes shows only the status of an answer.
     ///
-    /// This is a warning if somebody should look: not while the services start for the first time, and not at the end.
+    /// This is a warning, except during the first start and the shutdown.
     fn note(&self, missing: Vec<String>) {
         let mut inner = self.lock();
         if inner.missing == missing {

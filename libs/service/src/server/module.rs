@@ -1,3 +1,5 @@
+//! The parts of a service that the main loop runs: servers, consumers, timers and periodic jobs.
+
 use std::{future::Future, sync::Arc, time::Duration};
 
 use bus::{DeadLetterHandler, Handler, HandlerError, Message, Queue};
@@ -14,10 +16,10 @@ use crate::{
     telemetry::{self, Instruments, label},
 };
 
-/// A check of readiness. `Err` says what is missing.
+/// A readiness check. `Err` says what is missing.
 pub type Check = Arc<dyn Fn() -> BoxFuture<'static, Result<(), String>> + Send + Sync>;
 
-/// Work that is done again and again, such as the deletion of old rows.
+/// A periodic job, such as the pruning of old rows.
 pub type PeriodicJob = Arc<dyn Fn() -> BoxFuture<'static, Result<(), DbErr>> + Send + Sync>;
 
 /// A check that returns true if a session has ended.
@@ -43,9 +45,9 @@ pub struct Module {
     pub dead_letters: Option<DeadLetterHandler>,
     /// The database of the service. The relay publishes the events in its outbox.
     pub database: Option<Database>,
-    /// Further checks of readiness, in addition to those of the bus and the database.
+    /// Further readiness checks, in addition to those of the bus and the database.
     pub ready: Vec<Check>,
-    /// Further hourly work, in addition to the cleanup of the inbox and of the attempts.
+    /// Further hourly jobs, in addition to the pruning of the inbox and of the attempts.
     pub jobs: Vec<PeriodicJob>,
     /// The timers, for work that is done when it is due.
     pub timers: Vec<Timer>,
@@ -55,7 +57,8 @@ pub struct Module {
     pub drain: Option<Drain>,
 }
 
-/// Work that would be done twice if a shutdown cut it off, such as a mail that the mail server has received.
+/// Work that a graceful shutdown waits for, because it would be done twice: an email that the mail server has received,
+/// for example.
 #[derive(Clone)]
 pub struct Drain {
     /// Is cancelled when the shutdown begins. Then no more such work may start.

@@ -1,4 +1,4 @@
-//! The main loop, which runs the servers, consumers, timers and relays of all modules until it is stopped.
+//! The main loop, which runs the servers, consumers, timers and relays of all modules, and their graceful shutdown.
 
 use std::{
     net::SocketAddr,
@@ -198,7 +198,7 @@ pub async fn run(
     outcome
 }
 
-/// Checks the readiness every second. Each change is logged, also if nobody asks.
+/// Checks the readiness every second. Each change is logged, even if no probe asks.
 async fn watch_readiness(readiness: Readiness, stop: CancellationToken) {
     while !stop.is_cancelled() {
         readiness.missing().await;
@@ -214,7 +214,7 @@ async fn finish<T: 'static>(what: &str, tasks: &mut JoinSet<T>, grace: Duration)
     }
 }
 
-/// Deletes old rows and does the other hourly work of a module. Several instances may do so at once.
+/// Prunes old rows and runs the other hourly jobs of a module. Several instances may do so at once.
 async fn do_chores(
     service: &'static str,
     counts: bool,

@@ -1,7 +1,7 @@
-//! The first login at the broker, at the cache and at the identity service.
+//! Startup checks: the first login at the broker, the cache and the identity service.
 //!
-//! Until then, the process is not ready. So a new version with a wrong password replaces no process that works.
-//! People can do without the cache, so an absent one delays nothing.
+//! Until then, the process is not ready. So a new version with a wrong password replaces no process that works. Usher
+//! works without the cache, so an unavailable one delays nothing.
 
 use std::{
     collections::BTreeMap,
@@ -46,7 +46,7 @@ impl StartupChecks {
         })
     }
 
-    /// Logs in at all servers, and then waits until `stop` is cancelled. A server that is absent is tried again.
+    /// Logs in at all servers, and then waits until `stop` is cancelled. An unavailable server is retried.
     ///
     /// Errors: a server refuses the login.
     pub(crate) async fn complete(
@@ -87,7 +87,7 @@ impl StartupChecks {
     }
 }
 
-/// Logs in once. An error says whether the server has refused it: then only a new start with other settings can help.
+/// Logs in once. An error says whether the server has refused the login, which no retry can fix.
 async fn attempt(infra: &Infra, peers: &Peers, server: &str) -> Result<(), (bool, String)> {
     match server {
         BROKER => {

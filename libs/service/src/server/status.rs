@@ -1,3 +1,5 @@
+//! gRPC status errors with their details: reasons, field violations and retry delays.
+
 use std::{collections::HashMap, fmt, time::Duration};
 
 use kernel::{Fields, Violation};

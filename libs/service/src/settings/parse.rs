@@ -1,4 +1,4 @@
-//! The forms of settings.
+//! Parsers for the values of settings.
 
 use std::{fs, net::IpAddr, path::PathBuf, time::Duration};
 
@@ -45,7 +45,7 @@ pub(super) fn parse_networks(text: &str) -> Result<Vec<IpNet>, ()> {
     text.split(',').map(|text| network(text.trim())).collect()
 }
 
-/// Certificates of authorities in PEM, at least one.
+/// CA certificates in PEM, at least one.
 pub(super) fn parse_certificates(text: &str) -> Result<String, ()> {
     let mut authorities = RootCertStore::empty();
     for certificate in CertificateDer::pem_slice_iter(text.as_bytes()) {
@@ -64,33 +64,33 @@ pub(super) fn parse_key_file(text: &str) -> Result<PathBuf, ()> {
     PrivateKeyDer::from_pem_file(text).map(|_| text.into()).map_err(|_| ())
 }
 
-/// Certificates of the authorities of a mail server.
+/// CA certificates for a mail server.
 pub(super) fn parse_mail_certificates(text: &str) -> Result<Certificate, ()> {
     Certificate::from_pem(parse_certificates(text)?.as_bytes()).map_err(|_| ())
 }
 
-/// How long a link works: one hour to 90 days.
+/// The lifetime of a link: one hour to 90 days.
 pub(super) fn parse_lifetime(text: &str) -> Result<kernel::Duration, ()> {
     let life = kernel::parse_duration(text).ok_or(())?;
     let fits = kernel::Duration::hours(1) <= life && life <= kernel::Duration::days(90);
     if fits { Ok(life) } else { Err(()) }
 }
 
-/// How long a browser's session lasts: five minutes to 90 days.
+/// The lifetime of a browser session: five minutes to 90 days.
 pub(super) fn parse_session(text: &str) -> Result<kernel::Duration, ()> {
     let life = kernel::parse_duration(text).ok_or(())?;
     let fits = kernel::Duration::minutes(5) <= life && life <= kernel::Duration::days(90);
     if fits { Ok(life) } else { Err(()) }
 }
 
-/// Parses how long before the end a reminder is sent: at most 30 days, or `0` for no reminder.
+/// Parses how long before expiry a reminder is sent: at most 30 days, or `0` for no reminder.
 pub(super) fn parse_reminder(text: &str) -> Result<kernel::Duration, ()> {
     let reminder =
         if text == "0" { Some(kernel::Duration::zero()) } else { kernel::parse_duration(text) };
     reminder.filter(|span| *span <= kernel::Duration::days(30)).ok_or(())
 }
 
-/// How long a call may take: 1 to 60 seconds.
+/// The timeout of a call: 1 to 60 seconds.
 pub(super) fn parse_timeout(text: &str) -> Result<Duration, ()> {
     let span = kernel::parse_duration(text).and_then(|span| span.to_std().ok()).ok_or(())?;
     if (1..=60).contains(&span.as_secs()) { Ok(span) } else { Err(()) }

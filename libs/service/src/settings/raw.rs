@@ -1,3 +1,5 @@
+//! Loads settings from the configuration file, environment variables and flags.
+
 use std::{collections::BTreeMap, fmt, path::Path, str::FromStr as _};
 
 use super::{SETTINGS, SettingsError};

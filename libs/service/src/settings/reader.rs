@@ -1,10 +1,12 @@
+//! Parses and validates settings, and collects all errors.
+
 use std::{net::SocketAddr, str::FromStr};
 
 use secrecy::SecretString;
 
 use super::{ProcessKind, RawSettings, SETTINGS, Setting, parse::parse_secret, table::RETIRED};
 
-/// Reads the settings of one role, and collects what is wrong with them.
+/// Reads the settings of one kind of process, and collects their errors.
 pub(super) struct Reader<'a> {
     pub(super) raw: &'a RawSettings,
     pub(super) process_kind: ProcessKind,
@@ -24,7 +26,7 @@ impl Reader<'_> {
         found.unwrap_or_else(|| unreachable!("there is no setting {name}"))
     }
 
-    /// Returns true if the role needs the setting.
+    /// Returns true if this kind of process reads the setting.
     pub(super) fn reads(&self, name: &str) -> bool {
         self.process_kind.reads(Self::setting(name))
     }
@@ -75,13 +77,13 @@ impl Reader<'_> {
         }
     }
 
-    /// Notes a setting that is well formed but does not go with the others.
+    /// Notes a setting that is well formed but conflicts with the others.
     pub(super) fn reject(&mut self, name: &str) {
         let expected = Self::setting(name).expected;
         self.wrong.push(format!("{}: expected {expected}", self.place(name)));
     }
 
-    /// Notes a setting that the role needs and that has no value.
+    /// Notes a required setting that has no value.
     pub(super) fn require(&mut self, name: &str) {
         if self.reads(name) && !self.has(name) {
             let expected = Self::setting(name).expected;
@@ -138,7 +140,7 @@ impl Entry<'_, '_> {
         })
     }
 
-    /// Parses an address to listen at; the default has one of the role's two ports.
+    /// Parses a listen address; the default has one of the process's two ports.
     pub(super) fn address(self, port: impl FnOnce((u16, u16)) -> u16) -> SocketAddr {
         let port = port(self.reader.process_kind.default_ports());
         self.parse_or(SocketAddr::from_str, SocketAddr::from(([127, 0, 0, 1], port)))

@@ -1,4 +1,4 @@
-//! What a service tells about itself, also while nobody calls it: its connections and its events.
+//! Metrics of a service's dependencies: database, broker, cache, queues and certificates.
 
 use std::{fs, sync::Arc, time::Duration};
 
@@ -10,13 +10,13 @@ use tokio_util::sync::CancellationToken;
 
 use crate::{Gauge, PeriodicJob, Settings, certificate_end, telemetry::label};
 
-/// The pause between two measurements.
+/// The interval between two measurements.
 const INTERVAL: Duration = Duration::from_secs(10);
 /// The time limit for one measurement.
 const MEASUREMENT_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// The queues of the mailer, with one for each kind of mail: invitations, access requests, new members, accounts, and
-/// mails that are sent again.
+/// The queues of the mailer, one for each kind of email: invitations, access requests, new members, accounts, and
+/// resends.
 pub const MAIL_QUEUES: [&str; 5] = [
     "mailer.invitations",
     "mailer.access-requests",
@@ -40,7 +40,7 @@ pub fn measure_mail_queues(bus: &Bus) -> PeriodicJob {
                 return Ok(());
             }
             for queue in MAIL_QUEUES {
-                // Without an answer, the last numbers stay. `usher_connected` tells that the broker is away.
+                // Without a response, the last numbers stay. `usher_connected` shows that the broker is unavailable.
                 if let Some(depth) = bus.depth(queue).await {
                     messages.set(&[("queue", queue)], depth.messages.into());
                     consumers.set(&[("queue", queue)], depth.consumers.into());
@@ -104,7 +104,7 @@ impl DependencyMetrics {
     }
 }
 
-/// Registers the metric of the certificates between services. The files may change.
+/// Registers the metric of when the TLS certificates between services expire. The files may change.
 pub(crate) fn watch_certificates(settings: &Settings) {
     let Settings { tls_certificate_file, tls_authority_file, tls_client_authority_file, .. } =
         settings.clone();
@@ -146,7 +146,7 @@ async fn is_done(work: impl Future<Output = bool>) -> bool {
     tokio::time::timeout(MEASUREMENT_TIMEOUT, work).await.unwrap_or(false)
 }
 
-/// Registers the metrics of a database. They are read whenever somebody asks for them.
+/// Registers the metrics of a database. They are read at each scrape.
 fn tell_about(service: &'static str, database: Database) {
     let meter = global::meter("usher");
     let of_service = [label("service", service)];

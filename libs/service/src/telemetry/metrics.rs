@@ -8,7 +8,7 @@ use opentelemetry::{
 
 use crate::telemetry::label;
 
-/// The labels of a row on the metrics page. They must have few values, because each combination becomes a row.
+/// The labels of a time series. They must have few values, because each combination becomes a series.
 type Labels<'a> = &'a [(&'static str, &'a str)];
 
 fn labels(labels: Labels<'_>) -> Vec<opentelemetry::KeyValue> {
@@ -25,7 +25,7 @@ impl Counter {
         Self(global::meter("usher").u64_counter(name).with_description(help).build())
     }
 
-    /// Shows a row before its first event. Otherwise Prometheus takes the first event for an old one.
+    /// Exports a series before its first event. Otherwise Prometheus takes the first event for an old one.
     pub fn begin_at_zero(&self, of: Labels<'_>) {
         self.0.add(0, &labels(of));
     }
@@ -56,7 +56,7 @@ impl Gauge {
         self.0.record(value, &labels(of));
     }
 
-    /// Registers a gauge whose value is read whenever somebody asks for the metrics.
+    /// Registers a gauge whose value is read at each scrape.
     pub fn read(
         name: &'static str,
         help: &'static str,

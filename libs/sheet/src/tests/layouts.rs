@@ -1,3 +1,5 @@
+//! Tests of file layouts.
+
 use super::*;
 
 const ADA: &str = "ada@example.com";

@@ -1,3 +1,5 @@
+//! Tests of the values in cells.
+
 use api::organisation::v1::{Organisation, Role};
 use encoding_rs::{MACINTOSH, WINDOWS_1250, WINDOWS_1252};
 

@@ -1,3 +1,5 @@
+//! Tests of Excel workbooks.
+
 use std::{
     collections::BTreeMap,
     io::{Cursor, Write as _},

@@ -1,4 +1,4 @@
-//! Bounds the ZIP archive of a workbook before calamine opens it.
+//! Bounds the ZIP archive of a workbook before calamine opens it, against ZIP bombs.
 
 use std::io::{self, Cursor, Read, Seek, SeekFrom, Write as _};
 

@@ -1,4 +1,4 @@
-//! Tests that replay the dialogues of mail providers.
+//! Tests that replay the dialogues of email providers.
 //!
 //! No provider documents a whole dialogue. Most refusals of Amazon, Google and Microsoft are from their documentation.
 //! The other lines are from transcripts that their customers have published. Postmark's words are unknown.
@@ -77,7 +77,7 @@ const PROVIDERS: [Provider; 5] = [
         ],
         about_mail: &[("RCPT", "550 5.7.1 Delivery not authorized"), ("RCPT", "550 5.4.1 Relay Access Denied")],
     },
-    // Postmark accepts every mail, and tells of problems only on its own pages.
+    // Postmark accepts every email, and tells of problems only on its own pages.
     Provider {
         greeting: "220 smtp.postmarkapp.com",
         login: &[
@@ -133,7 +133,7 @@ impl Provider {
         )
     }
 
-    /// Sends a mail that gets this answer.
+    /// Sends an email that gets this answer.
     async fn refuse(&self, refusal: Step) -> MailError {
         let steps = COMMANDS.into_iter().zip(self.mail).take_while(|step| step.0 != refusal.0);
         self.replay(steps.chain([refusal])).await.send(&mail("ada@example.com")).await.unwrap_err()

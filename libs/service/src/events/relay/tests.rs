@@ -1,3 +1,5 @@
+//! Tests of the outbox relay.
+
 use std::sync::atomic::{AtomicU32, Ordering};
 
 use bus::{BusUrl, Handler, Queue};
