@@ -34,7 +34,7 @@ use service::{Environment, HttpMiddleware, Infra, Module, Settings};
 
 use crate::{
     http::{bounds, clients::Gateway, fallback, headers},
-    web::language::{markup, markup_with, say, say_count, say_with},
+    web::language::{markup, markup_with, translate, translate_count, translate_with},
 };
 
 pub use crate::api::proto::command_json;

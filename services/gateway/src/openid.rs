@@ -16,13 +16,13 @@
 mod application;
 mod authorise;
 mod client;
+mod client_error_page;
 mod discovery;
 mod error;
 mod front_channel;
 mod introspect;
 mod keys;
 mod logout;
-mod mistake;
 mod parameters;
 mod reply;
 mod revoke;

@@ -6,7 +6,7 @@ mod answers;
 mod challenge;
 mod device;
 mod directory;
-mod head;
+mod form_messages;
 mod home;
 mod invitation;
 mod invite;
@@ -18,7 +18,6 @@ mod overlap;
 mod own_invitations;
 mod password;
 mod platform;
-mod refusals;
 mod registration;
 mod requests;
 mod rights;
@@ -26,11 +25,12 @@ mod search;
 mod second_factor;
 mod sign_in;
 mod sign_up;
+mod tabs;
 mod unsubscribe;
 
 use axum::Router;
 
-use crate::{http::clients::Gateway, web::look};
+use crate::{http::clients::Gateway, web::theme};
 
 pub(crate) fn routes() -> Router<Gateway> {
     Router::new()
@@ -38,7 +38,7 @@ pub(crate) fn routes() -> Router<Gateway> {
         .merge(own_invitations::routes())
         .merge(organisation::routes())
         .merge(organisations::routes())
-        .merge(look::routes())
+        .merge(theme::routes())
         .merge(language_switch::routes())
         .merge(search::routes())
         .merge(sign_in::routes())

@@ -1,10 +1,10 @@
 //! Tests of the whole gateway, with a test double in place of the services behind it.
 
 mod account;
+mod audit_log;
 mod changes;
 mod device;
 mod double;
-mod history;
 mod imports;
 mod invitations;
 mod invite;

@@ -4,12 +4,12 @@ use api::organisation::v1::GetAppearanceRequest;
 use service::{Auth, deadline};
 
 use super::{
-    authorise::{PATH, translate},
+    authorise::{PATH, to_request},
     parameters::Parameters,
 };
 use crate::{
     http::clients::{Gateway, OPTIONAL_CALL_TIME},
-    web::top::{set_appearance, set_help},
+    web::request_context::{set_appearance, set_help},
 };
 
 /// The application that has sent a person to sign in.
@@ -28,7 +28,7 @@ pub(crate) struct Application {
 pub(crate) async fn application_of(gateway: &Gateway, next: &str) -> Option<Application> {
     let parameters = Parameters::of_path(next, PATH)?;
     let mut service = gateway.open_id(Auth::Anonymous);
-    let answer = deadline::within(OPTIONAL_CALL_TIME, service.authorise(translate(&parameters)))
+    let answer = deadline::within(OPTIONAL_CALL_TIME, service.authorise(to_request(&parameters)))
         .await?
         .ok()?;
     let id = parameters.text("client_id").to_owned();

@@ -9,21 +9,21 @@ use prost_types::Timestamp;
 use service::Auth;
 
 use super::{
+    client_error_page::explain,
     follow_appearance,
     front_channel::FrontChannelRequest,
-    mistake::explain,
     parameters::Parameters,
-    reply::{Back, Reply},
+    reply::{ClientRedirect, Reply},
 };
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, problem::Problem},
-    say, say_with,
+    translate, translate_with,
     web::{
         language,
         layout::page,
+        request_context::user,
         second_factor,
         session::{LONGEST_PATH, redirect_to_sign_in, sign_in_path},
-        top::user,
     },
 };
 
@@ -44,7 +44,7 @@ struct NoAccess {
     sign_in: String,
     /// The path of the request, to which asking for access leads back.
     path: String,
-    back: Back,
+    redirect: ClientRedirect,
 }
 
 #[derive(Template)]
@@ -53,7 +53,7 @@ struct ChooseOrganisation {
     application: String,
     /// The name of each organisation, and the path of the request that chooses it.
     organisations: Vec<(String, String)>,
-    back: Back,
+    redirect: ClientRedirect,
 }
 
 #[derive(Template)]
@@ -66,7 +66,7 @@ struct Confirm {
     is_offline: bool,
     /// The request that the person confirms.
     fields: Vec<(String, String)>,
-    back: Back,
+    redirect: ClientRedirect,
 }
 
 /// `GET /oauth2/authorize` and `POST`: signs a person in to an application (OpenID Connect Core, section
@@ -82,10 +82,10 @@ pub(super) async fn authorise(
     FrontChannelRequest { person, parameters, confirmed }: FrontChannelRequest,
 ) -> Result<Response, Problem> {
     language::follow_application(parameters.text("ui_locales"));
-    let request = AuthoriseRequest { confirmed, ..translate(&parameters) };
-    let mistake = find_mistake(&parameters, &request);
+    let request = AuthoriseRequest { confirmed, ..to_request(&parameters) };
+    let client_error = find_client_error(&parameters, &request);
     // After a mistake, and before the person has chosen an account, the call must not create a code.
-    let is_ready = mistake.is_none() && !prompts(&parameters, SELECT_ACCOUNT);
+    let is_ready = client_error.is_none() && !prompts(&parameters, SELECT_ACCOUNT);
     let caller = person.filter(|_| is_ready).unwrap_or(Auth::Anonymous);
     let answer = match gateway.open_id(caller).authorise(request).await {
         Ok(answer) => answer.into_inner(),
@@ -101,8 +101,8 @@ pub(super) async fn authorise(
         issuer: &gateway.public_url,
         is_form,
     };
-    if let Some(mistake) = mistake {
-        return Ok(reply.refuse("invalid_request", mistake));
+    if let Some(client_error) = client_error {
+        return Ok(reply.refuse("invalid_request", client_error));
     }
     let question = match answer.next.ok_or_else(Problem::internal)? {
         Next::Code(code) => return Ok(reply.send(&[("code", &code)])),
@@ -116,25 +116,25 @@ pub(super) async fn authorise(
             return Ok(second_factor::redirect(&gateway, &token, &parameters.to_path(PATH)));
         }
         Next::Access(_) => {
-            let back = reply.deny();
+            let redirect = reply.deny();
             let path = parameters.to_path(PATH);
             let sign_in = sign_in_path(&path);
-            page(StatusCode::FORBIDDEN, NoAccess { application, sign_in, path, back })
+            page(StatusCode::FORBIDDEN, NoAccess { application, sign_in, path, redirect })
         }
         Next::Organisation(needed) => {
             let choice = |id: &str| parameters.with("organisation", id).to_path(PATH);
             let organisations = needed.organisations.into_iter();
             let organisations = organisations.map(|it| (it.display_name, choice(&it.id))).collect();
-            let back = reply.deny();
-            page(StatusCode::OK, ChooseOrganisation { application, organisations, back })
+            let redirect = reply.deny();
+            page(StatusCode::OK, ChooseOrganisation { application, organisations, redirect })
         }
         Next::Confirmation(ConfirmationNeeded { uses_api, scope }) => {
             // An identity service before 0.2.0 names no scopes. During an upgrade, it may still run.
             let scope = if scope.is_empty() { parameters.text("scope") } else { &scope };
             let is_offline = scope.split(' ').any(|it| it == "offline_access");
             let fields = parameters.pairs().to_vec();
-            let back = reply.deny();
-            let content = Confirm { application, uses_api, is_offline, fields, back };
+            let redirect = reply.deny();
+            let content = Confirm { application, uses_api, is_offline, fields, redirect };
             allow_redirects(page(StatusCode::OK, content))
         }
     };
@@ -143,7 +143,7 @@ pub(super) async fn authorise(
     Ok(if is_form { allow_redirects(question) } else { question })
 }
 
-pub(super) fn translate(parameters: &Parameters) -> AuthoriseRequest {
+pub(super) fn to_request(parameters: &Parameters) -> AuthoriseRequest {
     let text = |name: &str| parameters.text(name).to_owned();
     let seconds = |name: &str| parameters.text(name).parse::<u32>().ok().map(i64::from);
     AuthoriseRequest {
@@ -168,7 +168,7 @@ pub(super) fn translate(parameters: &Parameters) -> AuthoriseRequest {
 }
 
 /// Finds a parameter that has no translation.
-fn find_mistake(parameters: &Parameters, request: &AuthoriseRequest) -> Option<&'static str> {
+fn find_client_error(parameters: &Parameters, request: &AuthoriseRequest) -> Option<&'static str> {
     if !["", "query", "form_post"].contains(&parameters.text("response_mode")) {
         return Some("response_mode must be query or form_post.");
     }
@@ -180,16 +180,16 @@ fn find_mistake(parameters: &Parameters, request: &AuthoriseRequest) -> Option<&
 fn refuse(problem: Problem, parameters: &Parameters) -> Result<Response, Problem> {
     match &*problem.reason {
         "APPLICATION_NOT_FOUND" if parameters.text("client_id").is_empty() => {
-            Ok(explain(say_with("openid-missing", "parameter", "client_id"), ""))
+            Ok(explain(translate_with("openid-missing", "parameter", "client_id"), ""))
         }
         "REDIRECT_NOT_REGISTERED" if parameters.text("redirect_uri").is_empty() => {
-            Ok(explain(say_with("openid-missing", "parameter", "redirect_uri"), ""))
+            Ok(explain(translate_with("openid-missing", "parameter", "redirect_uri"), ""))
         }
         "APPLICATION_NOT_FOUND" => {
-            Ok(explain(say("openid-client-unknown"), parameters.text("client_id")))
+            Ok(explain(translate("openid-client-unknown"), parameters.text("client_id")))
         }
         "REDIRECT_NOT_REGISTERED" => {
-            Ok(explain(say("openid-redirect-unknown"), parameters.text("redirect_uri")))
+            Ok(explain(translate("openid-redirect-unknown"), parameters.text("redirect_uri")))
         }
         "INVALID_ARGUMENT" => Ok(explain(problem.detail.into_owned(), "")),
         _ => Err(problem),
@@ -204,7 +204,7 @@ fn refuse(problem: Problem, parameters: &Parameters) -> Result<Response, Problem
 /// The sign-in page is also where people choose an account, so `select_account` does not come back from it.
 fn sign_in(parameters: &Parameters, again: bool, now: i64, reply: &Reply<'_>) -> Response {
     let others = parameters.text("prompt").split(' ').filter(|it| *it != SELECT_ACCOUNT);
-    let onward = match prompts(parameters, SELECT_ACCOUNT) {
+    let resumed = match prompts(parameters, SELECT_ACCOUNT) {
         true => &parameters.with("prompt", &Vec::from_iter(others).join(" ")),
         false => parameters,
     };
@@ -213,8 +213,8 @@ fn sign_in(parameters: &Parameters, again: bool, now: i64, reply: &Reply<'_>) ->
     let can_go_on = prompts(parameters, SELECT_ACCOUNT) && user().is_some() && max_age != "0";
     let is_timed = !max_age.is_empty() && !can_go_on;
     let next = match again || is_timed || prompts(parameters, "login") {
-        true => onward.with(SINCE, &now.to_string()).to_path(PATH),
-        false => onward.to_path(PATH),
+        true => resumed.with(SINCE, &now.to_string()).to_path(PATH),
+        false => resumed.to_path(PATH),
     };
     if next.len() > LONGEST_PATH {
         return reply.refuse("invalid_request", "The request is too long. Shorten state or nonce.");
@@ -248,7 +248,7 @@ pub(crate) fn demands_on_directory(next: &str) -> BeginDirectorySignInRequest {
             .map(|id| id.to_string())
             .unwrap_or_default(),
         prompt_login: prompts(&request, "login"),
-        max_age: translate(&request).max_age,
+        max_age: to_request(&request).max_age,
         ..Default::default()
     }
 }

@@ -5,7 +5,7 @@ use axum::{
 };
 use service::Auth;
 
-use super::{logout, mistake::explain, parameters::Parameters};
+use super::{client_error_page::explain, logout, parameters::Parameters};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     web::{form::is_foreign, session::Session},

@@ -8,19 +8,19 @@ use axum::{
 use service::Auth;
 
 use super::{
+    client_error_page::explain,
     front_channel::FrontChannelRequest,
-    mistake::explain,
     parameters::{Parameters, with_query},
 };
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, problem::Problem},
-    say,
+    translate,
     web::{
         language,
         layout::page,
         notice::notice,
+        request_context::set_user,
         session::{end_by_cookie, end_session, forget_session},
-        top::set_user,
     },
 };
 
@@ -87,13 +87,13 @@ pub(super) async fn sign_out(
 fn refuse(problem: Problem, parameters: &Parameters) -> Result<Response, Problem> {
     match &*problem.reason {
         "APPLICATION_NOT_FOUND" | "CLIENT_INVALID" => {
-            Ok(explain(say("openid-client-unknown"), parameters.text("client_id")))
+            Ok(explain(translate("openid-client-unknown"), parameters.text("client_id")))
         }
         "REDIRECT_NOT_REGISTERED" => {
             let url = parameters.text("post_logout_redirect_uri");
-            Ok(explain(say("openid-logout-unknown"), url))
+            Ok(explain(translate("openid-logout-unknown"), url))
         }
-        "INVALID_ARGUMENT" | "TOKEN_INVALID" => Ok(explain(say("openid-hint-wrong"), "")),
+        "INVALID_ARGUMENT" | "TOKEN_INVALID" => Ok(explain(translate("openid-hint-wrong"), "")),
         _ => Err(problem),
     }
 }

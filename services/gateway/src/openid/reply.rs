@@ -12,7 +12,7 @@ use axum::{
 use super::{error::printable, parameters::with_query};
 use crate::{
     http::headers::{allow_redirects, allow_script},
-    web::{layout::page, top::set_user},
+    web::{layout::page, request_context::set_user},
 };
 
 /// The way back to the application. The identity service has checked the URL.
@@ -28,7 +28,7 @@ pub(super) struct Reply<'a> {
 }
 
 /// A link to the application, or a form if it has fields.
-pub(super) struct Back {
+pub(super) struct ClientRedirect {
     pub application: String,
     pub url: String,
     pub fields: Vec<(&'static str, String)>,
@@ -39,7 +39,7 @@ pub(super) struct Back {
 #[derive(Template)]
 #[template(path = "openid/form_post.html")]
 struct FormPost {
-    back: Back,
+    redirect: ClientRedirect,
     script: &'static str,
 }
 
@@ -49,13 +49,13 @@ const SCRIPT: &str = "document.getElementById('answer').submit()";
 impl Reply<'_> {
     /// Sends the person back with these parameters, and with `state` and `iss`.
     pub fn send(&self, outcome: &[(&'static str, &str)]) -> Response {
-        let back = self.back(outcome);
+        let redirect = self.redirect(outcome);
         if !self.is_form {
-            return (StatusCode::SEE_OTHER, [(LOCATION, back.url)]).into_response();
+            return (StatusCode::SEE_OTHER, [(LOCATION, redirect.url)]).into_response();
         }
         // Nobody sees this page for long, so it does not wait for the bar.
         set_user(None);
-        let page = page(StatusCode::OK, FormPost { back, script: SCRIPT });
+        let page = page(StatusCode::OK, FormPost { redirect, script: SCRIPT });
         let page = allow_script(allow_redirects(page), SCRIPT);
         // With our usual policy, the form would come from the origin `null`, which applications may refuse.
         ([(REFERRER_POLICY, "strict-origin")], page).into_response()
@@ -67,19 +67,22 @@ impl Reply<'_> {
     }
 
     /// Returns the way back for people who do not want to go on.
-    pub fn deny(&self) -> Back {
-        self.back(&[("error", "access_denied"), ("error_description", "The person has gone back.")])
+    pub fn deny(&self) -> ClientRedirect {
+        self.redirect(&[
+            ("error", "access_denied"),
+            ("error_description", "The person has gone back."),
+        ])
     }
 
-    fn back(&self, outcome: &[(&'static str, &str)]) -> Back {
+    fn redirect(&self, outcome: &[(&'static str, &str)]) -> ClientRedirect {
         let ours = [("state", self.state), ("iss", self.issuer)];
         let fields = outcome.iter().copied().chain(ours).filter(|(_, value)| !value.is_empty());
         let application = self.application.to_owned();
         let url = self.redirect_uri;
         if self.is_form {
             let fields = fields.map(|(name, value)| (name, value.to_owned())).collect();
-            return Back { application, url: url.to_owned(), fields };
+            return ClientRedirect { application, url: url.to_owned(), fields };
         }
-        Back { application, url: with_query(url, fields), fields: Vec::new() }
+        ClientRedirect { application, url: with_query(url, fields), fields: Vec::new() }
     }
 }

@@ -16,7 +16,7 @@ use axum::{
 use service::{Auth, deadline};
 
 use super::{
-    requests::{self, Deciding},
+    requests::{self, DecisionButtons},
     rights::{list_roles, role_in_words, role_name},
 };
 use crate::{
@@ -26,15 +26,15 @@ use crate::{
         problem::Problem,
     },
     openid::{application_of, follow_appearance},
-    pages::refusals,
-    say, say_with,
+    pages::form_messages,
+    translate, translate_with,
     web::{
-        errors::Errors,
         form::{Form, Submitted},
+        form_errors::FormErrors,
+        form_rejection::FormRejection,
         layout::page,
-        refusal::Refusal,
+        request_context::{set_appearance, user},
         session::{SignedIn, local_path},
-        top::{set_appearance, user},
     },
 };
 
@@ -58,10 +58,10 @@ struct Page {
     /// Sent with the form, so that a second click gets the answer of the first.
     request_id: String,
     /// The list that the person comes from, and the decision that they have made before this one.
-    deciding: Deciding,
+    decision_buttons: DecisionButtons,
     /// The URL of the application that the person has asked for, if it is known.
     application_url: Option<String>,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl Page {
@@ -70,13 +70,13 @@ impl Page {
         let request = GetAccessRequestRequest { id: id.to_owned() };
         let answer = gateway.access_requests(person.clone()).get_access_request(request).await?;
         let request = answer.into_inner().access_request.ok_or_else(Problem::internal)?;
-        let look = GetAppearanceRequest {
+        let appearance = GetAppearanceRequest {
             organisation_id: request.organisation_id.clone(),
             ..Default::default()
         };
         let mut organisations = gateway.organisations(Auth::Anonymous);
         if let Some(Ok(answer)) =
-            deadline::within(OPTIONAL_CALL_TIME, organisations.get_appearance(look)).await
+            deadline::within(OPTIONAL_CALL_TIME, organisations.get_appearance(appearance)).await
         {
             set_appearance(answer.into_inner().appearance);
         }
@@ -93,11 +93,12 @@ impl Page {
             is_proposer: user_id == request.proposed_by_id,
             roles: about_roles(gateway, person, &request).await,
             request,
-            deciding: Deciding::read(gateway, person, String::new(), String::new()).await,
+            decision_buttons: DecisionButtons::read(gateway, person, String::new(), String::new())
+                .await,
             application_url: None,
             reason: String::new(),
             request_id: gateway.clock.new_id().to_string(),
-            errors: Errors::default(),
+            errors: FormErrors::default(),
         })
     }
 
@@ -107,8 +108,8 @@ impl Page {
 
     fn title(&self) -> String {
         match (self.is_own, self.request.invitation_id.is_empty()) {
-            (true, true) => say("request-own"),
-            (true, false) => say("request-own-joining"),
+            (true, true) => translate("request-own"),
+            (true, false) => translate("request-own-joining"),
             (false, _) => requests::headline(&self.request),
         }
     }
@@ -117,8 +118,8 @@ impl Page {
     fn without_approvers(&self) -> String {
         match &self.request {
             request if !self.is_pending() || request.obstacle.is_empty() => String::new(),
-            request if request.undecidable => say("request-undecidable"),
-            request if request.no_approvers => say("request-no-approvers"),
+            request if request.undecidable => translate("request-undecidable"),
+            request if request.no_approvers => translate("request-no-approvers"),
             _ => String::new(),
         }
     }
@@ -127,24 +128,26 @@ impl Page {
     fn writer(&self) -> String {
         let proposer = &self.request.proposed_by_display_name;
         match (self.is_proposer, self.is_own) {
-            (true, _) => say("you-wrote"),
-            (_, true) if proposer.is_empty() => say("you-wrote"),
+            (true, _) => translate("you-wrote"),
+            (_, true) if proposer.is_empty() => translate("you-wrote"),
             _ if proposer.is_empty() => {
-                say_with("person-writes", "person", &self.request.requester_display_name)
+                translate_with("person-writes", "person", &self.request.requester_display_name)
             }
-            _ => say_with("person-writes", "person", proposer),
+            _ => translate_with("person-writes", "person", proposer),
         }
     }
 
     /// Returns the state of the request as a sentence.
     fn outcome(&self) -> String {
         match self.request.state() {
-            AccessRequestState::Pending if self.request.overdue => say("request-overdue"),
-            AccessRequestState::Pending | AccessRequestState::Unspecified => say("request-pending"),
-            AccessRequestState::Approved => say("request-approved"),
-            AccessRequestState::Rejected => say("request-rejected"),
-            AccessRequestState::Withdrawn => say("request-withdrawn"),
-            AccessRequestState::Expired => say("request-expired"),
+            AccessRequestState::Pending if self.request.overdue => translate("request-overdue"),
+            AccessRequestState::Pending | AccessRequestState::Unspecified => {
+                translate("request-pending")
+            }
+            AccessRequestState::Approved => translate("request-approved"),
+            AccessRequestState::Rejected => translate("request-rejected"),
+            AccessRequestState::Withdrawn => translate("request-withdrawn"),
+            AccessRequestState::Expired => translate("request-expired"),
         }
     }
 
@@ -153,12 +156,12 @@ impl Page {
     fn obstacle(&self) -> String {
         match &*self.request.obstacle {
             "" => String::new(),
-            "OWN_REQUEST" if self.decides_on_others => say("request-obstacle-own"),
+            "OWN_REQUEST" if self.decides_on_others => translate("request-obstacle-own"),
             "OWN_REQUEST" if self.is_own => String::new(),
-            "OWN_REQUEST" => say("request-obstacle-involved"),
-            "GRANT_CEILING_EXCEEDED" => say("request-above-ceiling"),
-            "ORGANISATION_ARCHIVED" => say("request-obstacle-archived"),
-            _ => say("request-obstacle-permission"),
+            "OWN_REQUEST" => translate("request-obstacle-involved"),
+            "GRANT_CEILING_EXCEEDED" => translate("request-above-ceiling"),
+            "ORGANISATION_ARCHIVED" => translate("request-obstacle-archived"),
+            _ => translate("request-obstacle-permission"),
         }
     }
 }
@@ -180,7 +183,7 @@ async fn about_roles(
     let about = |key: &String| match listed.iter().find(|role| role.key == *key) {
         None => String::new(),
         Some(role) if role.application_id.is_empty() => role_in_words(role),
-        Some(_) => say("access-ask-about-application"),
+        Some(_) => translate("access-ask-about-application"),
     };
     let names = request.role_display_names.iter().map(|it| role_name(it));
     names.zip(request.roles.iter().map(about)).collect()
@@ -203,7 +206,8 @@ async fn show(
     let next = parameters.text("next");
     ensure_valid([parameters.fields])?;
     let mut content = Page::read(&gateway, &person, &id).await?;
-    content.deciding = Deciding::read(&gateway, &person, String::new(), decided).await;
+    content.decision_buttons =
+        DecisionButtons::read(&gateway, &person, String::new(), decided).await;
     if content.is_own && !content.request.application_id.is_empty() {
         content.application_url = match application_of(&gateway, &next).await {
             Some(application) => application.url,
@@ -228,14 +232,17 @@ async fn decide(
     let reason = form.text("reason").trim().replace("\r\n", "\n");
     let decide = async {
         if form.text("decision") == "reject" && reason.is_empty() {
-            return Err(Refusal::Typed(Errors::one("reason", say("enter-reason"))));
+            return Err(FormRejection::Invalid(FormErrors::one(
+                "reason",
+                translate("enter-reason"),
+            )));
         }
         Ok(settle(&gateway, &person, &id, &form, &reason).await?)
     };
-    let Err(refusal) = form.submit(decide).await else {
+    let Err(rejection) = form.submit(decide).await else {
         return Ok(Redirect::to(&next_page(&gateway, &person, &id, &form).await).into_response());
     };
-    let errors = refusal.explain(refusals::DECISION)?;
+    let errors = rejection.explain(form_messages::DECISION)?;
     let content = Page::read(&gateway, &person, &id).await?;
     Ok(page(errors.status(), Page { reason, errors, ..content }))
 }

@@ -36,8 +36,8 @@ use super::{
 };
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, input::Query, problem::Problem},
-    say,
-    web::{errors::Errors, layout::page, session::SignedIn, time, top},
+    translate,
+    web::{form_errors::FormErrors, layout::page, request_context, session::SignedIn, time},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
@@ -81,7 +81,7 @@ struct Account {
     has_more_organisations: bool,
     /// The person's access requests that wait for a decision.
     requests: Vec<AccessRequest>,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 /// A signed-in browser or program.
@@ -102,7 +102,7 @@ struct Organisation {
 }
 
 impl Account {
-    async fn read(gateway: &Gateway, person: &Auth, errors: Errors) -> Result<Self, Status> {
+    async fn read(gateway: &Gateway, person: &Auth, errors: FormErrors) -> Result<Self, Status> {
         let mut sessions = gateway.sessions(person.clone());
         let (sessions, invitations, (organisations, has_more_organisations), requests) = tokio::try_join!(
             sessions.list_sessions(ListSessionsRequest { page_size: 100, ..Default::default() }),
@@ -113,7 +113,7 @@ impl Account {
         let sessions = sessions.into_inner().sessions.into_iter().map(|session| Session {
             id: session.id,
             device: match session.device_name {
-                name if name.is_empty() => say("device-unknown"),
+                name if name.is_empty() => translate("device-unknown"),
                 name => name,
             },
             last_used: time::said("when-used", &session.last_used_at),
@@ -125,7 +125,7 @@ impl Account {
                 .collect::<Vec<_>>()
                 .join(", "),
         });
-        let user = top::user().unwrap_or_default();
+        let user = request_context::user().unwrap_or_default();
         let (directory, factors, changes, suppression) = tokio::join!(
             gateway.find_directory(&user.email),
             list_factors(gateway, person, ""),
@@ -176,8 +176,8 @@ impl Account {
 }
 
 /// Returns a message with a count of the API.
-fn say_number(message: &str, count: &i32) -> String {
-    crate::say_count(message, usize::try_from(*count).unwrap_or_default())
+fn translate_number(message: &str, count: &i32) -> String {
+    crate::translate_count(message, usize::try_from(*count).unwrap_or_default())
 }
 
 /// Returns the organisations that the person is a member of, each with the person's roles there, and whether
@@ -214,19 +214,23 @@ async fn show(
     SignedIn(person): SignedIn,
     mut query: Query,
 ) -> Result<Response, Problem> {
-    let mut account = Account::read(&gateway, &person, Errors::default()).await?;
-    account.notice = (!query.text("saved").is_empty()).then(|| say("account-saved"));
+    let mut account = Account::read(&gateway, &person, FormErrors::default()).await?;
+    account.notice = (!query.text("saved").is_empty()).then(|| translate("account-saved"));
     if !query.text("erase").is_empty() {
-        account.notice = Some(say("erase-once-more"));
+        account.notice = Some(translate("erase-once-more"));
     }
     if !query.text("password").is_empty() {
-        account.notice = Some(say("password-once-more"));
+        account.notice = Some(translate("password-once-more"));
     }
     Ok(account.page())
 }
 
 /// Shows the account with these errors, if there are any.
-async fn show_with(gateway: &Gateway, person: &Auth, errors: Errors) -> Result<Response, Problem> {
+async fn show_with(
+    gateway: &Gateway,
+    person: &Auth,
+    errors: FormErrors,
+) -> Result<Response, Problem> {
     Ok(Account::read(gateway, person, errors).await?.page())
 }
 

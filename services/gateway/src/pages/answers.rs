@@ -5,10 +5,10 @@ use futures::{StreamExt as _, stream};
 use crate::{
     http::problem::Problem,
     web::{
-        errors::Errors,
         form::Form,
-        language::{say, say_with},
-        refusal::{Refusal, Row, sentences},
+        form_errors::FormErrors,
+        form_rejection::{FormRejection, Row, sentences},
+        language::{translate, translate_with},
     },
 };
 
@@ -32,9 +32,9 @@ impl Answer {
     pub fn of(key: &str, name: &str, outcome: Result<String, Problem>, rows: &[Row]) -> Self {
         let explain = |problem: Problem| match sentences(&problem, rows).all().next() {
             Some((_, sentence)) => sentence.to_owned(),
-            None => say_with("problem-other", "detail", &problem.detail),
+            None => translate_with("problem-other", "detail", &problem.detail),
         };
-        let name = if name.is_empty() { say("history-somebody") } else { name.to_owned() };
+        let name = if name.is_empty() { translate("history-somebody") } else { name.to_owned() };
         Self {
             key: key.to_owned(),
             name,
@@ -48,7 +48,7 @@ impl Answer {
 pub(super) async fn for_each_ticked<F: Future<Output = Answer>>(
     form: &Form,
     act: impl Fn(String) -> F,
-) -> Result<Vec<Answer>, Refusal> {
+) -> Result<Vec<Answer>, FormRejection> {
     let field = if form.text("all").is_empty() { "ticked" } else { "shown" };
     let mut keys = Vec::new();
     for key in form.texts(field).take(MAX_TICKED).map(str::to_owned) {
@@ -57,7 +57,7 @@ pub(super) async fn for_each_ticked<F: Future<Output = Answer>>(
         }
     }
     if keys.is_empty() {
-        return Err(Errors::one("people", say("tick-none")).into());
+        return Err(FormErrors::one("people", translate("tick-none")).into());
     }
     Ok(stream::iter(keys).map(act).buffered(MAX_CALLS).collect().await)
 }

@@ -11,7 +11,7 @@ use service::Auth;
 use crate::{
     http::{clients::Gateway, problem::Problem},
     openid::follow_appearance,
-    say,
+    translate,
     web::{language, layout::page},
 };
 
@@ -109,6 +109,6 @@ pub(super) fn dead_end(message: &str, again: Option<&'static str>) -> Response {
         "link-invalid" => StatusCode::NOT_FOUND,
         _ => StatusCode::GONE,
     };
-    let why = say(&format!("{message}.why"));
-    page(status, DeadEnd { heading: say(message), why, again })
+    let why = translate(&format!("{message}.why"));
+    page(status, DeadEnd { heading: translate(message), why, again })
 }

@@ -11,15 +11,15 @@ use service::Auth;
 
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, timestamp::moment},
-    pages::refusals,
-    say,
+    pages::form_messages,
+    translate,
     web::{
-        errors::Errors,
         form::Submitted,
+        form_errors::FormErrors,
+        form_rejection::{FormRejection, show_again},
         language,
         layout::page,
         notice::notice,
-        refusal::{Refusal, show_again},
         session::SignedIn,
     },
 };
@@ -33,7 +33,7 @@ pub(super) fn routes() -> Router<Gateway> {
 #[template(path = "device/code.html")]
 struct Code {
     code: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 /// The program that wants to sign the person in.
@@ -46,7 +46,7 @@ struct Approve {
 impl Approve {
     fn device(&self) -> String {
         match &*self.login.device_name {
-            "" => say("device-unknown"),
+            "" => translate("device-unknown"),
             name => name.to_owned(),
         }
     }
@@ -66,7 +66,7 @@ async fn show(
     mut query: Query,
 ) -> Result<Response, Problem> {
     match &*query.text("code") {
-        "" => Ok(page(StatusCode::OK, Code { code: String::new(), errors: Errors::default() })),
+        "" => Ok(page(StatusCode::OK, Code { code: String::new(), errors: FormErrors::default() })),
         code => offer(&gateway, &person, code).await,
     }
 }
@@ -98,7 +98,7 @@ async fn decide(
     };
     match form.submit(decide).await {
         Ok(response) => Ok(response),
-        Err(Refusal::Service(problem)) => refused(code, problem),
+        Err(FormRejection::Service(problem)) => refused(code, problem),
         Err(_) => offer(&gateway, &person, code).await,
     }
 }
@@ -117,7 +117,7 @@ async fn offer(gateway: &Gateway, person: &Auth, code: &str) -> Result<Response,
 
 /// Shows the form for the code again.
 fn refused(code: &str, problem: Problem) -> Result<Response, Problem> {
-    show_again(problem, refusals::DEVICE_CODE, |errors| {
+    show_again(problem, form_messages::DEVICE_CODE, |errors| {
         page(errors.status(), Code { code: code.to_owned(), errors })
     })
 }

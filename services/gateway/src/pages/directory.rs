@@ -17,7 +17,7 @@ use url::form_urlencoded;
 
 use super::{
     invitation,
-    second_factor::{self, Onward},
+    second_factor::{self, ReturnTo},
 };
 use crate::{
     http::{
@@ -25,7 +25,7 @@ use crate::{
         visitor::Visitor,
     },
     openid::{application_of, demands_on_directory},
-    say_with,
+    translate_with,
     web::{
         language,
         layout::page,
@@ -57,7 +57,7 @@ struct Failed {
 #[derive(Template)]
 #[template(path = "directory/kept.html")]
 struct KeptForm {
-    onward: Onward,
+    return_to: ReturnTo,
 }
 
 /// Leads a person to their directory (303). `auth` is the gateway's own, or that of a person who connects.
@@ -66,7 +66,7 @@ pub(super) async fn lead(
     auth: Auth,
     visitor: &Visitor,
     person: Person,
-    onward: &Onward,
+    return_to: &ReturnTo,
 ) -> Result<Response, Problem> {
     let request = BeginDirectorySignInRequest {
         // Only the gateway may name an IP address.
@@ -77,9 +77,9 @@ pub(super) async fn lead(
         },
         person: Some(person),
         browser_token: visitor.directory_token.clone(),
-        return_state: write(onward),
+        return_state: write(return_to),
         locale: language::tag().to_owned(),
-        ..demands_on_directory(&onward.next)
+        ..demands_on_directory(&return_to.next)
     };
     let begun = gateway.directories(auth).begin_directory_sign_in(request).await?.into_inner();
     let mut answer = Redirect::to(&begun.url).into_response();
@@ -115,7 +115,7 @@ pub(super) fn failed(
     let is_from_account = is_signed_in && next.starts_with("/account?");
     let content = Failed {
         is_from_account,
-        why: say_with(&format!("directory-failed.{message}"), "directory", directory),
+        why: translate_with(&format!("directory-failed.{message}"), "directory", directory),
         again: if is_from_account {
             "/account".to_owned()
         } else if invitation::token_in(next).is_some() {
@@ -162,49 +162,52 @@ async fn come_back(
         Err(_) if earlier.0.is_some() => return Ok(Redirect::to("/").into_response()),
         Err(_) => return Ok(notice(StatusCode::GONE, "directory-over", Some("/sign-in"))),
     };
-    let onward = read(&answer.return_state);
+    let return_to = read(&answer.return_state);
     if answer.tokens.is_none() {
-        application_of(&gateway, &onward.next).await;
+        application_of(&gateway, &return_to.next).await;
         return match answer.challenge_token.as_str() {
             "" => Ok(failed(
                 answer.failure(),
                 &answer.directory_display_name,
-                &onward.next,
+                &return_to.next,
                 earlier.0.is_some(),
             )),
-            token => second_factor::lead(&gateway, token, onward).await,
+            token => second_factor::lead(&gateway, token, return_to).await,
         };
     }
     // A device keeps its token only for the person who has signed in there last.
     let is_same_person = answer.device_token == visitor.device_token;
     let session = NewSession::new(answer.tokens, answer.device_token, answer.user)?;
-    let response = match invitation::token_in(&onward.next).filter(|_| !onward.kept.is_empty()) {
-        Some(token) => {
-            return Ok(invitation::join_from_directory(&gateway, token, session, earlier)
-                .await
-                .into_response());
-        }
-        None if is_same_person && !onward.kept.is_empty() => {
-            allow_redirects(page(StatusCode::OK, KeptForm { onward }))
-        }
-        None => Redirect::to(&onward.next).into_response(),
-    };
+    let response =
+        match invitation::token_in(&return_to.next).filter(|_| !return_to.kept.is_empty()) {
+            Some(token) => {
+                return Ok(invitation::join_from_directory(&gateway, token, session, earlier)
+                    .await
+                    .into_response());
+            }
+            None if is_same_person && !return_to.kept.is_empty() => {
+                allow_redirects(page(StatusCode::OK, KeptForm { return_to }))
+            }
+            None => Redirect::to(&return_to.next).into_response(),
+        };
     Ok(session.keep(&gateway, earlier, response).await)
 }
 
 /// Encodes the next page and the kept form as one text. A kept form that is too large is left out.
-fn write(onward: &Onward) -> String {
+fn write(return_to: &ReturnTo) -> String {
     let with = |kept: &[(String, String)]| {
         form_urlencoded::Serializer::new(String::new())
-            .append_pair("next", &onward.next)
+            .append_pair("next", &return_to.next)
             .extend_pairs(kept)
             .finish()
     };
-    Some(with(&onward.kept)).filter(|it| it.len() <= MAX_RETURN_STATE).unwrap_or_else(|| with(&[]))
+    Some(with(&return_to.kept))
+        .filter(|it| it.len() <= MAX_RETURN_STATE)
+        .unwrap_or_else(|| with(&[]))
 }
 
-fn read(return_state: &str) -> Onward {
+fn read(return_state: &str) -> ReturnTo {
     let mut pairs = form_urlencoded::parse(return_state.as_bytes()).into_owned();
     let next = pairs.next().unwrap_or_default().1;
-    Onward { kept: pairs.collect(), ..Onward::to(&next) }
+    ReturnTo { kept: pairs.collect(), ..ReturnTo::page(&next) }
 }

@@ -10,7 +10,7 @@ use tonic::Status;
 
 use super::{
     own_invitations::{self, Offer},
-    requests::{self, Deciding},
+    requests::{self, DecisionButtons},
 };
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, input::Query, problem::Problem},
@@ -39,7 +39,7 @@ struct Home {
     applications: Vec<OwnApplication>,
     /// The oldest access requests that the person can decide.
     requests: Vec<AccessRequest>,
-    deciding: Deciding,
+    decision_buttons: DecisionButtons,
     /// The accepted invitations that wait for an approval.
     approvals: Vec<AccessRequest>,
     /// The memberships that are suspended or begin later.
@@ -86,15 +86,15 @@ async fn home(
     requests.truncate(5);
     let own = own.into_inner();
     let has_none = own.organisations.is_empty();
-    let deciding =
-        Deciding::read(&gateway, &person, "/".to_owned(), parameters.text("decided")).await;
+    let decision_buttons =
+        DecisionButtons::read(&gateway, &person, "/".to_owned(), parameters.text("decided")).await;
     let may_begin = has_none && gateway.allows_at_platform(person, "organisations.create").await?;
     let home = Home {
         has_mailbox,
         invitations,
         applications,
         requests,
-        deciding,
+        decision_buttons,
         approvals,
         inactive,
         organisations: own.organisations,

@@ -14,7 +14,7 @@ use service::Auth;
 use super::challenge::{LinkButton, dead_end, dead_end_for, dead_end_of, inspect};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    say,
+    translate,
     web::{form::Form, layout::page, notice::notice, time},
 };
 
@@ -33,10 +33,10 @@ async fn show(
     Ok(match (link.purpose(), link.state()) {
         (ChallengePurpose::KeepFactors, ChallengeState::Pending) => {
             let offer = LinkButton {
-                heading: say("factor-keep"),
+                heading: translate("factor-keep"),
                 about: time::said("factor-reset-due", &link.expires_at),
                 action: format!("/keep-factors/{token}"),
-                button: say("factor-keep"),
+                button: translate("factor-keep"),
             };
             page(StatusCode::OK, offer)
         }

@@ -1,8 +1,8 @@
 //! The pages of one organisation, or of the platform. People see only the tabs and buttons that they may use.
 
 mod applications;
+mod audit_log;
 mod below;
-mod history;
 mod import;
 mod invitation;
 mod invitations;
@@ -37,7 +37,7 @@ pub(super) fn routes() -> Router<Gateway> {
             get(invitation::edit::show).post(invitation::edit::save),
         )
         .merge(applications::routes())
-        .merge(history::routes())
+        .merge(audit_log::routes())
         .merge(import::routes())
         .merge(requests::routes())
         .merge(settings::routes())

@@ -2,7 +2,7 @@
 
 use prost_types::Duration;
 
-use crate::say;
+use crate::translate;
 
 /// The choices: the value in the form, the seconds, and the words for people.
 const OVERLAPS: [(&str, i64, &str); 4] = [
@@ -14,7 +14,7 @@ const OVERLAPS: [(&str, i64, &str); 4] = [
 
 /// Returns the value of each choice in the form `overlap`, with its words.
 pub(super) fn choices() -> [(&'static str, String); 4] {
-    OVERLAPS.map(|(value, _, message)| (value, say(message)))
+    OVERLAPS.map(|(value, _, message)| (value, translate(message)))
 }
 
 /// Returns the time for a value. `None` if the earlier secret ends at once.

@@ -18,12 +18,12 @@ use tonic::Status;
 use super::{
     invitation::{DeadEnd, LinkError, terms},
     rights::role_list,
-    second_factor::{Onward, strengthen},
+    second_factor::{ReturnTo, step_up},
 };
 use crate::{
     http::{clients::Gateway, problem::Problem},
     markup_with,
-    web::{form::Submitted, refusal::Refusal},
+    web::{form::Submitted, form_rejection::FormRejection},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
@@ -117,8 +117,8 @@ async fn decide(
         Ok(())
     };
     // A person who has just signed in again sees the invitation on the start page.
-    if let Err(problem) = form.submit(decide).await.or_else(Refusal::fail_unless_kept) {
-        return strengthen(&gateway, &person, problem, Onward::to("/")).await.map_err(refused);
+    if let Err(problem) = form.submit(decide).await.or_else(FormRejection::fail_unless_kept) {
+        return step_up(&gateway, &person, problem, ReturnTo::page("/")).await.map_err(refused);
     }
     Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response())
 }
@@ -139,8 +139,8 @@ async fn accept_all(
         }
         outcome
     };
-    if let Err(problem) = form.submit(accept).await.or_else(Refusal::fail_unless_kept) {
-        return strengthen(&gateway, &person, problem, Onward::to("/")).await.map_err(refused);
+    if let Err(problem) = form.submit(accept).await.or_else(FormRejection::fail_unless_kept) {
+        return step_up(&gateway, &person, problem, ReturnTo::page("/")).await.map_err(refused);
     }
     Ok(Redirect::to("/").into_response())
 }

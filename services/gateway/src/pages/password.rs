@@ -12,8 +12,8 @@ use kernel::normalise_password;
 
 use crate::{
     http::{clients::Gateway, cookies, problem::Problem},
-    say,
-    web::{errors::Errors, form::Form},
+    translate,
+    web::{form::Form, form_errors::FormErrors},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
@@ -27,11 +27,11 @@ pub(super) fn routes() -> Router<Gateway> {
 }
 
 /// Adds the reason why the identity service refuses a new password, which it calls `theirs`.
-pub(super) fn refuse(problem: &Problem, theirs: &str, errors: &mut Errors) {
+pub(super) fn refuse(problem: &Problem, theirs: &str, errors: &mut FormErrors) {
     let wrong = problem.errors.iter().find(|wrong| wrong.field == theirs);
     match wrong.map(|wrong| wrong.reason.as_str()) {
-        Some("PASSWORD_UNCHANGED") => errors.add("password", say("password-unchanged")),
-        Some(_) => errors.add("password", say("password-weak")),
+        Some("PASSWORD_UNCHANGED") => errors.add("password", translate("password-unchanged")),
+        Some(_) => errors.add("password", translate("password-weak")),
         None => {}
     }
 }
@@ -39,16 +39,16 @@ pub(super) fn refuse(problem: &Problem, theirs: &str, errors: &mut Errors) {
 /// Checks the two fields for a new password, so that the person sees all errors at once.
 ///
 /// The identity service gets only one password. So only the gateway can see that the two passwords differ.
-pub(super) fn check(form: &Form, errors: &mut Errors) {
+pub(super) fn check(form: &Form, errors: &mut FormErrors) {
     let password = normalise_password(form.text("password"));
     match password.chars().count() {
-        0 => errors.add("password", say("choose-password")),
-        1..15 => errors.add("password", say("password-short")),
+        0 => errors.add("password", translate("choose-password")),
+        1..15 => errors.add("password", translate("password-short")),
         15..=128 => {}
-        _ => errors.add("password", say("password-long")),
+        _ => errors.add("password", translate("password-long")),
     }
     if password != normalise_password(form.text("password_again")) {
-        errors.add("password_again", say("password-differs"));
+        errors.add("password_again", translate("password-differs"));
     }
 }
 

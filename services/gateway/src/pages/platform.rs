@@ -24,7 +24,7 @@ use axum::{
 use kernel::Uuid;
 use service::Auth;
 
-use super::head::Head;
+use super::tabs::Tabs;
 use crate::{
     http::{clients::Gateway, problem::Problem},
     web::session::SignedIn,
@@ -60,12 +60,12 @@ async fn open(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
 ) -> Result<Response, Problem> {
-    let head = head(&gateway, &person, "").await?;
-    let first = head.tabs().next().map(|tab| head.href(tab));
+    let tabs = tabs(&gateway, &person, "").await?;
+    let first = tabs.visible().next().map(|tab| tabs.href(tab));
     Ok(Redirect::to(first.as_deref().unwrap_or("/")).into_response())
 }
 
 /// Reads the top of a page. For everybody but the staff, the page does not exist.
-async fn head(gateway: &Gateway, person: &Auth, tab: &'static str) -> Result<Head, Problem> {
-    Ok(Head::read(gateway, person, &Uuid::nil().to_string(), tab).await?)
+async fn tabs(gateway: &Gateway, person: &Auth, tab: &'static str) -> Result<Tabs, Problem> {
+    Ok(Tabs::read(gateway, person, &Uuid::nil().to_string(), tab).await?)
 }

@@ -70,8 +70,8 @@ async fn confirm(
     let request = ConfirmRegistrationRequest { link_token: token };
     match gateway.verifications(Auth::Anonymous).confirm_registration(request).await {
         Ok(answer) => {
-            let onward = [(LOCATION, answer.into_inner().redirect_url)];
-            Ok((StatusCode::SEE_OTHER, onward).into_response())
+            let location = [(LOCATION, answer.into_inner().redirect_url)];
+            Ok((StatusCode::SEE_OTHER, location).into_response())
         }
         Err(status) => {
             let problem = Problem::from(status);

@@ -25,8 +25,8 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    markup_with, say,
-    web::{form::request_id_for, layout::page, session::SignedIn, top::user},
+    markup_with, translate,
+    web::{form::request_id_for, layout::page, request_context::user, session::SignedIn},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
@@ -44,11 +44,11 @@ struct Requests {
     next_page_token: String,
     own: Vec<AccessRequest>,
     next_own_token: String,
-    deciding: Deciding,
+    decision_buttons: DecisionButtons,
 }
 
 /// The values for the buttons in a list of requests.
-pub(super) struct Deciding {
+pub(super) struct DecisionButtons {
     /// The path of the list, to which a decision leads back.
     pub back: String,
     /// Sent with the forms, so that a second click gets the answer of the first.
@@ -57,7 +57,7 @@ pub(super) struct Deciding {
     pub decided: Option<AccessRequest>,
 }
 
-impl Deciding {
+impl DecisionButtons {
     /// `decided` comes from the URL, so only a decision of the person is mentioned.
     pub async fn read(gateway: &Gateway, person: &Auth, back: String, decided: String) -> Self {
         let mut found = None;
@@ -120,12 +120,16 @@ pub(super) fn warnings(request: &AccessRequest) -> Vec<String> {
         (request.overdue, "request-mark-overdue"),
         (request.no_approvers && !request.obstacle.is_empty(), "request-mark-no-approvers"),
     ];
-    marks.iter().filter(|(holds, _)| *holds && is_pending).map(|(_, mark)| say(mark)).collect()
+    marks
+        .iter()
+        .filter(|(holds, _)| *holds && is_pending)
+        .map(|(_, mark)| translate(mark))
+        .collect()
 }
 
 /// Returns the state of a request in a word or two.
 pub(super) fn state_in_words(request: &AccessRequest) -> String {
-    say(match request.state() {
+    translate(match request.state() {
         AccessRequestState::Unspecified | AccessRequestState::Pending => "request-state-pending",
         AccessRequestState::Approved => "request-state-approved",
         AccessRequestState::Rejected => "request-state-rejected",
@@ -173,7 +177,8 @@ async fn show(
         next_page_token,
         own: own.access_requests,
         next_own_token: own.next_page_token,
-        deciding: Deciding::read(&gateway, &person, "/requests".to_owned(), decided).await,
+        decision_buttons: DecisionButtons::read(&gateway, &person, "/requests".to_owned(), decided)
+            .await,
     };
     Ok(page(StatusCode::OK, content))
 }

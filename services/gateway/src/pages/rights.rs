@@ -6,7 +6,7 @@ use tonic::Status;
 
 use crate::{
     http::clients::Gateway,
-    say, say_with,
+    translate, translate_with,
     web::language::{self, find_message},
 };
 
@@ -57,10 +57,10 @@ pub(super) fn role_in_words(role: &Role) -> String {
         return words;
     }
     if role.permissions.is_empty() {
-        return say("role-about-nothing");
+        return translate("role-about-nothing");
     }
     let permissions: Vec<_> = role.permissions.iter().map(|it| permission_in_words(it)).collect();
-    say_with("role-about", "permissions", &permissions.join(", "))
+    translate_with("role-about", "permissions", &permissions.join(", "))
 }
 
 #[cfg(test)]

@@ -12,7 +12,7 @@ use axum::{
     routing::get,
 };
 
-use super::{head::name_or_address, rights::role_list};
+use super::{rights::role_list, tabs::name_or_address};
 use crate::{
     http::{
         clients::Gateway,

@@ -19,15 +19,15 @@ use axum::{
 use serde_json::{Value, json};
 use service::Auth;
 
-use super::refusals;
+use super::form_messages;
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
     openid::application_of,
     web::{
-        errors::Errors,
         form::Form,
+        form_errors::FormErrors,
+        form_rejection::show_again,
         notice::notice,
-        refusal::show_again,
         second_factor::{self, PATH},
         session::{Session, local_path},
     },
@@ -47,21 +47,21 @@ pub(super) fn routes() -> Router<Gateway> {
 
 /// The place to which a challenge leads on.
 #[derive(Clone, Default)]
-pub(super) struct Onward {
+pub(super) struct ReturnTo {
     /// A page of this site.
     pub next: String,
     /// The fields of a form that is sent to that page afterwards. Without any, the page is only opened.
     pub kept: Vec<(String, String)>,
 }
 
-impl Onward {
-    pub(super) fn to(next: &str) -> Self {
+impl ReturnTo {
+    pub(super) fn page(next: &str) -> Self {
         Self { next: local_path(next).to_owned(), kept: Vec::new() }
     }
 
     /// Reads the hidden fields of the sign-in page, or of the page of a challenge.
     pub(super) fn of(form: &Form) -> Self {
-        Self { kept: form.kept(), ..Self::to(form.text("next")) }
+        Self { kept: form.kept(), ..Self::page(form.text("next")) }
     }
 
     /// Adds a field to the form that is sent afterwards.
@@ -75,13 +75,13 @@ impl Onward {
 pub(super) async fn lead(
     gateway: &Gateway,
     token: &str,
-    onward: Onward,
+    return_to: ReturnTo,
 ) -> Result<Response, Problem> {
     let challenge = read(gateway, token).await?;
-    let page = ask(gateway, Question::new(challenge, onward.clone())).await?;
+    let page = ask(gateway, Question::new(challenge, return_to.clone())).await?;
     // After a redirect, the person can reload the page. But a redirect cannot carry a form or an error.
-    Ok(match onward.kept.is_empty() && page.status().is_success() {
-        true => second_factor::redirect(gateway, token, &onward.next),
+    Ok(match return_to.kept.is_empty() && page.status().is_success() {
+        true => second_factor::redirect(gateway, token, &return_to.next),
         false => second_factor::keep(gateway, token, page),
     })
 }
@@ -92,26 +92,26 @@ pub(super) async fn begin(
     person: &Auth,
     goal: FactorGoal,
     factor: SignInFactor,
-    onward: Onward,
+    return_to: ReturnTo,
 ) -> Result<Response, Problem> {
     let request = BeginFactorChallengeRequest { goal: goal.into(), factor: factor.into() };
     let begun = gateway.factors(person.clone()).begin_factor_challenge(request).await?;
-    lead(gateway, &begun.into_inner().challenge.unwrap_or_default().token, onward).await
+    lead(gateway, &begun.into_inner().challenge.unwrap_or_default().token, return_to).await
 }
 
 /// Asks for the factor that an organisation wants. Returns every other problem as it is.
-pub(super) async fn strengthen(
+pub(super) async fn step_up(
     gateway: &Gateway,
     person: &Auth,
     problem: Problem,
-    onward: Onward,
+    return_to: ReturnTo,
 ) -> Result<Response, Problem> {
     let factor = match problem.metadata.get("factor").map(String::as_str) {
         _ if problem.reason != "SECOND_FACTOR_REQUIRED" => return Err(problem),
         Some("code") => SignInFactor::Code,
         _ => SignInFactor::Strong,
     };
-    begin(gateway, person, FactorGoal::Strengthen, factor, onward).await
+    begin(gateway, person, FactorGoal::Strengthen, factor, return_to).await
 }
 
 /// `GET /second-factor?next=`: shows the next step of this browser's challenge. No code is sent.
@@ -123,11 +123,11 @@ async fn show(
     _: Session,
     mut query: Query,
 ) -> Result<Response, Problem> {
-    let onward = Onward::to(&query.text("next"));
-    application_of(&gateway, &onward.next).await;
+    let return_to = ReturnTo::page(&query.text("next"));
+    application_of(&gateway, &return_to.next).await;
     match read(&gateway, &visitor.challenge_token).await {
-        Ok(challenge) => Ok(Question::new(challenge, onward).show()),
-        Err(problem) => over(problem, &onward),
+        Ok(challenge) => Ok(Question::new(challenge, return_to).show()),
+        Err(problem) => over(problem, &return_to),
     }
 }
 
@@ -173,16 +173,16 @@ async fn send_code(gateway: &Gateway, question: Question) -> Result<Response, Pr
                 .show())
         }
         Err(problem) if problem.reason == "CHALLENGE_STEP_WRONG" => Ok(question.show()),
-        Err(problem) => show_again(problem, refusals::SEND_CODE, |errors: Errors| {
+        Err(problem) => show_again(problem, form_messages::SEND_CODE, |errors: FormErrors| {
             Question { errors, ..question }.show()
         }),
     }
 }
 
 /// Says that a challenge is over. The page that it was for begins a new one. Returns every other problem as it is.
-fn over(problem: Problem, onward: &Onward) -> Result<Response, Problem> {
+fn over(problem: Problem, return_to: &ReturnTo) -> Result<Response, Problem> {
     match &*problem.reason {
-        "CHALLENGE_INVALID" => Ok(notice(StatusCode::GONE, "factor-over", Some(&onward.next))),
+        "CHALLENGE_INVALID" => Ok(notice(StatusCode::GONE, "factor-over", Some(&return_to.next))),
         _ => Err(problem),
     }
 }

@@ -11,17 +11,17 @@ use axum::{
 
 use super::{
     directory,
-    second_factor::{Onward, lead, sign_in_with_passkey},
+    second_factor::{ReturnTo, lead, sign_in_with_passkey},
 };
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
     openid::{application_of, asks_again, suggested_address},
-    pages::refusals,
-    say,
+    pages::form_messages,
+    translate,
     web::{
-        errors::Errors,
         form::Form,
-        refusal::show_again,
+        form_errors::FormErrors,
+        form_rejection::show_again,
         second_factor::{challenge_of, forget, redirect},
         session::{
             NewSession, Session, WeakSession, end_by_cookie, end_session, forget_session,
@@ -96,12 +96,12 @@ async fn sign_in(
     {
         return Ok(answer);
     }
-    let mut errors = Errors::default();
+    let mut errors = FormErrors::default();
     if email.is_empty() {
-        errors.add("email", say("enter-address"));
+        errors.add("email", translate("enter-address"));
     }
     if password.is_empty() {
-        errors.add("password", say("enter-password"));
+        errors.add("password", translate("enter-password"));
     }
     if !errors.is_empty() {
         application_of(&gateway, next).await;
@@ -118,8 +118,8 @@ async fn sign_in(
         true => StatusCode::SEE_OTHER,
         false => StatusCode::TEMPORARY_REDIRECT,
     };
-    let onward = (status, [(LOCATION, next.to_owned())]).into_response();
-    Ok(session.keep(&gateway, earlier, onward).await)
+    let return_to = (status, [(LOCATION, next.to_owned())]).into_response();
+    Ok(session.keep(&gateway, earlier, return_to).await)
 }
 
 /// Leads to the directory of the typed address, or to the password. `None` if the form has asked for that already.
@@ -139,7 +139,7 @@ async fn choose_way(
             gateway.peers.own().await?,
             visitor,
             person,
-            &Onward::of(form),
+            &ReturnTo::of(form),
         )
         .await
         {
@@ -149,7 +149,7 @@ async fn choose_way(
                     || problem.reason == "DIRECTORY_UNAVAILABLE"
                     || is_first_step && problem.reason != "DIRECTORY_NOT_FOUND" =>
             {
-                return show_again(problem, refusals::TO_DIRECTORY, |errors| {
+                return show_again(problem, form_messages::TO_DIRECTORY, |errors| {
                     form_again(gateway, errors.status(), form, errors)
                 })
                 .map(Some);
@@ -187,19 +187,21 @@ async fn refused(
     mut problem: Problem,
 ) -> Result<Response, Problem> {
     if let Some(token) = challenge_of(&problem) {
-        return lead(gateway, &token, Onward::of(typed)).await;
+        return lead(gateway, &token, ReturnTo::of(typed)).await;
     }
     // The page keeps the look of the application.
     application_of(gateway, typed.text("next")).await;
-    let contact =
-        gateway.help_contact.as_deref().map_or_else(|| say("sign-in-operators"), str::to_owned);
+    let contact = gateway
+        .help_contact
+        .as_deref()
+        .map_or_else(|| translate("sign-in-operators"), str::to_owned);
     problem.metadata.insert("contact".to_owned(), contact);
-    show_again(problem, refusals::SIGN_IN, |errors| {
+    show_again(problem, form_messages::SIGN_IN, |errors| {
         form_again(gateway, errors.status(), typed, errors)
     })
 }
 
-fn form_again(gateway: &Gateway, status: StatusCode, typed: &Form, errors: Errors) -> Response {
+fn form_again(gateway: &Gateway, status: StatusCode, typed: &Form, errors: FormErrors) -> Response {
     SignInForm { errors, ..read_form(gateway, typed) }.show(status)
 }
 
@@ -218,6 +220,6 @@ fn read_form(gateway: &Gateway, typed: &Form) -> SignInForm {
         has_passkeys: gateway.has_passkeys,
         has_directories: !typed.text("step").is_empty(),
         wants_password: typed.text("step") == "password",
-        errors: Errors::default(),
+        errors: FormErrors::default(),
     }
 }

@@ -105,8 +105,8 @@ async fn a_form_comes_back_filled_to_the_same_person() {
     let kept = "kept.display_name=Ada+%3CL%3E&kept.locale=de";
     let signing_in = format!("next=%2Faccount&email=ada%40example.com&password=x&{kept}");
     let answer = submit_at_device(&double, "/sign-in", &signing_in, "device").await;
-    let onward = (StatusCode::TEMPORARY_REDIRECT, "/account");
-    assert_eq!((answer.status, answer.header("location")), onward);
+    let location = (StatusCode::TEMPORARY_REDIRECT, "/account");
+    assert_eq!((answer.status, answer.header("location")), location);
     // Somebody else does not see what the first person has typed.
     let answer = submit_at_device(&double, "/sign-in", &signing_in, "of-another-person").await;
     assert_eq!((answer.status, answer.header("location")), (StatusCode::SEE_OTHER, "/account"));

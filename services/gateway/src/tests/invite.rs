@@ -83,9 +83,9 @@ async fn a_visitor_without_a_session_is_redirected_to_the_sign_in_page() {
     let page = browse(&double.gateway, "/sign-in?next=/invite/o1").await;
     page.says("name=\"next\" value=\"/invite/o1\"");
     let form = "email=ada%40example.com&password=secret&next=";
-    for (next, onward) in [("/invite/o1", "/invite/o1"), ("//evil.example", "/")] {
+    for (next, location) in [("/invite/o1", "/invite/o1"), ("//evil.example", "/")] {
         let answer = submit(&double.gateway, "/sign-in", &format!("{form}{next}")).await;
-        assert_eq!(answer.header("location"), onward);
+        assert_eq!(answer.header("location"), location);
     }
     double.calls();
     let answer = submit(&double.gateway, "/invite/o1", FORM).await;

@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use crate::say;
+use crate::translate;
 
 /// The beginning of a file. Without it, Excel reads UTF-8 as another encoding.
 pub(crate) const BEGINNING: &str = "\u{feff}";
@@ -18,7 +18,7 @@ pub(crate) fn row<T: AsRef<str>>(cells: impl IntoIterator<Item = T>) -> String {
         .into_iter()
         .map(|text| cell(&kernel::without_isolation(text.as_ref())).into_owned())
         .collect();
-    cells.join(&say("csv-separator")) + "\r\n"
+    cells.join(&translate("csv-separator")) + "\r\n"
 }
 
 fn cell(text: &str) -> Cow<'_, str> {

@@ -13,10 +13,10 @@ use kernel::Uuid;
 use service::Auth;
 
 use super::{
-    refusal::Refusal,
+    form_rejection::FormRejection,
+    request_context,
     session::{Session, local_path},
     sign_in_form::SignInForm,
-    top,
 };
 use crate::http::{clients::Gateway, problem::Problem};
 
@@ -54,11 +54,11 @@ impl Form {
     ///
     /// For a form that the sign-in page has kept, it runs nothing and refuses without errors. So the handler shows
     /// the form with the typed text, as after every refusal.
-    pub async fn submit<T, E: Into<Refusal>>(
+    pub async fn submit<T, E: Into<FormRejection>>(
         &self,
         calls: impl Future<Output = Result<T, E>>,
-    ) -> Result<T, Refusal> {
-        if self.is_kept { Err(Refusal::Kept) } else { calls.await.map_err(Into::into) }
+    ) -> Result<T, FormRejection> {
+        if self.is_kept { Err(FormRejection::Kept) } else { calls.await.map_err(Into::into) }
     }
 
     /// Returns the fields that the sign-in page keeps for the next page. Passwords are never kept.
@@ -177,7 +177,7 @@ impl FromRequest<Gateway> for Submitted {
         let form = if kept.is_empty() { form } else { Form { fields: kept, is_kept: true } };
         // A typed day is meant in the time zone that the page has shown.
         let time_zone = form.text("shown_time_zone").to_owned();
-        top::set_appearance(Some(Appearance { time_zone, ..Default::default() }));
+        request_context::set_appearance(Some(Appearance { time_zone, ..Default::default() }));
         Ok(Self { person, form })
     }
 }

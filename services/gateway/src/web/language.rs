@@ -21,7 +21,7 @@ use axum::{
 use fluent_bundle::{FluentArgs, FluentResource, concurrent::FluentBundle};
 use kernel::Time;
 
-use super::{escape::Isolating, top};
+use super::{escape::Isolating, request_context};
 use crate::http::cookies;
 
 /// A language in which the pages exist.
@@ -191,25 +191,25 @@ pub(crate) fn tag() -> &'static str {
 }
 
 /// Returns a message in the reader's language. `id.name` names an attribute of the message.
-pub(crate) fn say(id: &str) -> String {
+pub(crate) fn translate(id: &str) -> String {
     find(id, &FluentArgs::new()).unwrap_or_else(|| id.to_owned())
 }
 
 /// Returns a message with one variable.
-pub(crate) fn say_with(id: &str, name: &str, value: &str) -> String {
+pub(crate) fn translate_with(id: &str, name: &str, value: &str) -> String {
     let mut values = FluentArgs::new();
     values.set(name, kernel::isolate(value));
     find(id, &values).unwrap_or_else(|| id.to_owned())
 }
 
 /// Returns a message with any number of variables.
-pub(crate) fn say_with_all(id: &str, values: &BTreeMap<String, String>) -> String {
+pub(crate) fn translate_with_all(id: &str, values: &BTreeMap<String, String>) -> String {
     let values = values.iter().map(|(name, value)| (name.as_str(), kernel::isolate(value)));
     find(id, &values.collect()).unwrap_or_else(|| id.to_owned())
 }
 
 /// Returns a message whose words depend on the variable `count`.
-pub(crate) fn say_count(id: &str, count: usize) -> String {
+pub(crate) fn translate_count(id: &str, count: usize) -> String {
     let mut values = FluentArgs::new();
     values.set("count", count);
     find(id, &values).unwrap_or_else(|| id.to_owned())
@@ -249,17 +249,17 @@ fn find(id: &str, values: &FluentArgs<'_>) -> Option<String> {
 
 /// Writes a date in the reader's language and time zone.
 pub(crate) fn date(time: &Time) -> String {
-    kernel::write_date(time, top::time_zone(), tag())
+    kernel::write_date(time, request_context::time_zone(), tag())
 }
 
 /// Writes the time of a day in the reader's language.
 pub(crate) fn time(time: &Time) -> String {
-    kernel::write_time(time, top::time_zone(), tag())
+    kernel::write_time(time, request_context::time_zone(), tag())
 }
 
 /// Writes a date with its time in the reader's language.
 pub(crate) fn date_and_time(time: &Time) -> String {
-    kernel::write_date_and_time(time, top::time_zone(), tag())
+    kernel::write_date_and_time(time, request_context::time_zone(), tag())
 }
 
 #[cfg(test)]
@@ -336,7 +336,9 @@ mod tests {
     /// Returns the identifiers that the code gives to a function of this module.
     fn named(text: &str) -> BTreeSet<&str> {
         let mut found = BTreeSet::new();
-        for function in ["say(", "say_with(", "say_count(", "markup(", "markup_with("] {
+        for function in
+            ["translate(", "translate_with(", "translate_count(", "markup(", "markup_with("]
+        {
             for (at, call) in text.match_indices(function) {
                 let is_longer_name =
                     text[..at].ends_with(|c: char| c.is_alphanumeric() || c == '_');

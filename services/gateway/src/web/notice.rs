@@ -2,7 +2,7 @@ use askama::Template;
 use axum::{http::StatusCode, response::Response};
 
 use super::layout::page;
-use crate::say;
+use crate::translate;
 
 #[derive(Template)]
 #[template(path = "notice.html")]
@@ -16,7 +16,7 @@ struct Notice {
 /// Shows a page that only says something. The message has the attributes `about` and, if there is a page to
 /// go on with, `next`.
 pub(crate) fn notice(status: StatusCode, message: &str, next: Option<&str>) -> Response {
-    let part = |name: &str| say(&format!("{message}.{name}"));
+    let part = |name: &str| translate(&format!("{message}.{name}"));
     let next = next.map(|path| (path.to_owned(), part("next")));
-    page(status, Notice { heading: say(message), about: part("about"), next })
+    page(status, Notice { heading: translate(message), about: part("about"), next })
 }

@@ -7,7 +7,7 @@ use std::fmt::Display;
 
 use askama::Template;
 
-use super::errors::Errors;
+use super::form_errors::FormErrors;
 
 /// The end of a page's head, and its header.
 #[derive(Template)]
@@ -28,10 +28,10 @@ pub(crate) struct Languages;
 #[derive(Template)]
 #[template(path = "parts/error_summary.html")]
 struct ErrorSummary<'a> {
-    errors: &'a Errors,
+    errors: &'a FormErrors,
 }
 
-pub(crate) fn error_summary(errors: &Errors) -> impl Template {
+pub(crate) fn error_summary(errors: &FormErrors) -> impl Template {
     ErrorSummary { errors }
 }
 

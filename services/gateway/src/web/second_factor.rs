@@ -2,7 +2,7 @@
 
 use axum::response::{IntoResponse, Redirect, Response};
 
-use super::{refusal::Refusal, session::path_with_next};
+use super::{form_rejection::FormRejection, session::path_with_next};
 use crate::http::{
     clients::Gateway,
     cookies,
@@ -30,8 +30,8 @@ pub(crate) fn challenge_of(problem: &Problem) -> Option<String> {
 }
 
 /// Returns the token of the challenge, if a form was refused because it needs a recent second factor.
-pub(crate) fn challenge_behind(refusal: &Refusal) -> Option<String> {
-    if let Refusal::Service(problem) = refusal { challenge_of(problem) } else { None }
+pub(crate) fn challenge_behind(rejection: &FormRejection) -> Option<String> {
+    if let FormRejection::Service(problem) = rejection { challenge_of(problem) } else { None }
 }
 
 /// Redirects to the page of a challenge (303), which leads on to the page `next`. No code is sent.

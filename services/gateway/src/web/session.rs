@@ -21,9 +21,9 @@ use service::Auth;
 use tonic::Code;
 
 use super::{
-    bar,
+    navbar,
+    request_context::{set_navbar, set_user},
     second_factor::challenge_of,
-    top::{set_bar, set_user},
 };
 use crate::http::{clients::Gateway, cookies, problem::Problem};
 
@@ -61,7 +61,7 @@ impl NewSession {
             let successor_refresh_token = self.refresh_token.clone();
             revoke(gateway, earlier, RevokeCurrentSessionRequest { successor_refresh_token }).await;
         }
-        set_bar(bar::Calls::prepare(gateway, &self.auth));
+        set_navbar(navbar::Calls::prepare(gateway, &self.auth));
         for (name, token, days) in [
             (cookies::session_name(gateway), &self.refresh_token, 90),
             (cookies::device_name(gateway), &self.device_token, 180),
@@ -92,7 +92,7 @@ impl FromRequestParts<Gateway> for Session {
                 let tokens = answer.tokens.ok_or_else(Problem::internal)?;
                 set_user(answer.user);
                 let person = Auth::Bearer(tokens.access_token.into());
-                let mut calls = bar::Calls::prepare(at, &person);
+                let mut calls = navbar::Calls::prepare(at, &person);
                 // An authorisation request usually leads on to an application, and needs no bar.
                 let is_page = !parts.uri.path().starts_with("/oauth2/");
                 if parts.method == Method::GET && is_page {
@@ -103,7 +103,7 @@ impl FromRequestParts<Gateway> for Session {
                         calls.list_own();
                     }
                 }
-                set_bar(calls);
+                set_navbar(calls);
                 Ok(Self(Some(person)))
             }
             Err(status) if status.code() == Code::Unauthenticated => Ok(Self(None)),

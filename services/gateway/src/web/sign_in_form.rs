@@ -1,7 +1,7 @@
 use askama::Template;
 use axum::{http::StatusCode, response::Response};
 
-use super::{errors::Errors, layout::page, second_factor::allow_passkeys};
+use super::{form_errors::FormErrors, layout::page, second_factor::allow_passkeys};
 use crate::http::headers::allow_redirects;
 
 /// The sign-in page. Every form can lead to it, because a session can end at any time.
@@ -24,7 +24,7 @@ pub(crate) struct SignInForm {
     pub has_directories: bool,
     /// True if the person has gone on to their password.
     pub wants_password: bool,
-    pub errors: Errors,
+    pub errors: FormErrors,
 }
 
 impl SignInForm {

@@ -5,21 +5,23 @@ use kernel::{Duration, Time};
 use prost_types::Timestamp;
 
 use super::{
-    language::{self, say, say_count, say_with},
-    top,
+    language::{self, translate, translate_count, translate_with},
+    request_context,
 };
 use crate::http::timestamp::{moment, stamp};
 
 /// Returns a message with the variable `when`, such as "joined 3 days ago", as markup. Its title is the exact time.
 pub(crate) fn said(message: &str, at: &Option<Timestamp>) -> String {
     moment(*at)
-        .map(|at| element(&at, &say_with(message, "when", &when(&at, &top::now()))))
+        .map(|at| {
+            element(&at, &translate_with(message, "when", &when(&at, &request_context::now())))
+        })
         .unwrap_or_default()
 }
 
 /// Returns a time such as "3 days ago", as markup. Its title is the exact time.
 pub(crate) fn near(at: &Option<Timestamp>) -> String {
-    moment(*at).map(|at| element(&at, &when(&at, &top::now()))).unwrap_or_default()
+    moment(*at).map(|at| element(&at, &when(&at, &request_context::now()))).unwrap_or_default()
 }
 
 /// Returns the date of a time that people plan by, as markup. Its title is the exact time.
@@ -29,7 +31,9 @@ pub(crate) fn day(at: &Option<Timestamp>) -> String {
 
 /// Returns the time that is left, such as "for 2 days", as markup. Its title is the exact time.
 pub(crate) fn left(until: &Option<Timestamp>) -> String {
-    moment(*until).map(|at| element(&at, &span("time-for", at - top::now()))).unwrap_or_default()
+    moment(*until)
+        .map(|at| element(&at, &span("time-for", at - request_context::now())))
+        .unwrap_or_default()
 }
 
 fn element(at: &Time, words: &str) -> String {
@@ -42,15 +46,15 @@ fn element(at: &Time, words: &str) -> String {
 
 /// Says when something happens: by hours within a day, by the calendar within a month, and otherwise by its date.
 fn when(at: &Time, now: &Time) -> String {
-    let zone = top::time_zone();
+    let zone = request_context::time_zone();
     let days = zone.day(at) - zone.day(now);
     let distance = (*at - *now).abs();
     let direction = if at > now { "time-in" } else { "time-ago" };
     match days.num_days() {
-        _ if distance < Duration::minutes(1) => say("time-now"),
+        _ if distance < Duration::minutes(1) => translate("time-now"),
         _ if distance < Duration::days(1) => span(direction, distance),
         -30..=30 => span(direction, days.abs().max(Duration::days(1))),
-        _ => say_with("time-on", "date", &language::date(at)),
+        _ => translate_with("time-on", "date", &language::date(at)),
     }
 }
 
@@ -58,30 +62,30 @@ fn when(at: &Time, now: &Time) -> String {
 fn span(message: &str, length: Duration) -> String {
     let minutes = usize::try_from((length.num_seconds() + 30) / 60).unwrap_or_default();
     match minutes {
-        0..55 => say_count(&format!("{message}.minutes"), minutes.max(1)),
-        55..1_410 => say_count(&format!("{message}.hours"), (minutes + 30) / 60),
-        _ => say_count(&format!("{message}.days"), (minutes + 720) / 1_440),
+        0..55 => translate_count(&format!("{message}.minutes"), minutes.max(1)),
+        55..1_410 => translate_count(&format!("{message}.hours"), (minutes + 30) / 60),
+        _ => translate_count(&format!("{message}.days"), (minutes + 720) / 1_440),
     }
 }
 
 /// Writes the day of a time as a field for dates has it: `2026-05-28`. Empty without a time.
 pub(crate) fn field(at: Option<Timestamp>) -> String {
-    moment(at).map(|at| top::time_zone().day(&at).to_string()).unwrap_or_default()
+    moment(at).map(|at| request_context::time_zone().day(&at).to_string()).unwrap_or_default()
 }
 
 /// Returns the day that is some days before today, as a field for dates has it.
 pub(crate) fn field_before(days: i64) -> String {
-    (top::time_zone().day(&top::now()) - Duration::days(days)).to_string()
+    (request_context::time_zone().day(&request_context::now()) - Duration::days(days)).to_string()
 }
 
 /// Returns the first moment of the day in a field for dates.
 pub(crate) fn start_of(field: &str) -> Option<Timestamp> {
-    Some(api::timestamp(top::time_zone().start_of(parse_day(field)?)))
+    Some(api::timestamp(request_context::time_zone().start_of(parse_day(field)?)))
 }
 
 /// Returns the last second of the day in a field for dates.
 pub(crate) fn end_of(field: &str) -> Option<Timestamp> {
-    let next = top::time_zone().start_of(parse_day(field)?.succ_opt()?);
+    let next = request_context::time_zone().start_of(parse_day(field)?.succ_opt()?);
     Some(api::timestamp(next - Duration::seconds(1)))
 }
 

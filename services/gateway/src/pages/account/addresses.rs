@@ -21,19 +21,19 @@ use crate::{
     markup,
     pages::{
         challenge::{self, LinkButton},
-        refusals,
-        second_factor::{Onward, lead},
+        form_messages,
+        second_factor::{ReturnTo, lead},
     },
-    say,
+    translate,
     web::{
-        errors::Errors,
         form::{Form, Submitted},
+        form_errors::FormErrors,
+        form_rejection::FormRejection,
         layout::page,
         notice::notice,
-        refusal::Refusal,
+        request_context::user,
         second_factor::challenge_behind,
         session::{Session, redirect_to_sign_in},
-        top::user,
     },
 };
 
@@ -66,10 +66,12 @@ pub(super) async fn request_recovery(
         update_mask: Some(FieldMask { paths: vec!["recovery_email".to_owned()] }),
         password: form.text("recovery_password").to_owned(),
     };
-    let Err(refusal) = form.submit(gateway.users(person.clone()).update_user(request)).await else {
+    let Err(rejection) = form.submit(gateway.users(person.clone()).update_user(request)).await
+    else {
         return Ok(done());
     };
-    show_with(&gateway, &person, refusal.explain(&refusals::password("recovery_password"))?).await
+    show_with(&gateway, &person, rejection.explain(&form_messages::password("recovery_password"))?)
+        .await
 }
 
 /// Mails the link, and shows the account with a notice.
@@ -91,24 +93,25 @@ async fn request_change(
         is_recovery,
     };
     let mut challenges = gateway.challenges(person.clone());
-    let Err(refusal) = form.submit(challenges.request_email_change(request)).await else {
-        let mut account = Account::read(gateway, &person, Errors::default()).await?;
+    let Err(rejection) = form.submit(challenges.request_email_change(request)).await else {
+        let mut account = Account::read(gateway, &person, FormErrors::default()).await?;
         let mut notice = markup("address-sent", "email", &email);
         if gateway.has_mailbox {
-            notice = format!("{notice} {}", say("home-mailbox"));
+            notice = format!("{notice} {}", translate("home-mailbox"));
         }
         account.notice = Some(notice);
         return Ok(account.page());
     };
-    if let Some(token) = challenge_behind(&refusal) {
+    if let Some(token) = challenge_behind(&rejection) {
         let path = if is_recovery { "/account/recovery-address" } else { "/account/address" };
-        return lead(gateway, &token, Onward::to(path).with(field, &email)).await;
+        return lead(gateway, &token, ReturnTo::page(path).with(field, &email)).await;
     }
-    let rows = [&refusals::new_address(field)[..], &refusals::password(password)].concat();
-    let errors = refusal.explain(&rows)?;
+    let rows =
+        [&form_messages::new_address(field)[..], &form_messages::password(password)].concat();
+    let errors = rejection.explain(&rows)?;
     let mut account = Account::read(gateway, &person, errors).await?;
     account.typed[usize::from(is_recovery)] = email;
-    account.notice = account.errors.is_empty().then(|| say("address-once-more"));
+    account.notice = account.errors.is_empty().then(|| translate("address-once-more"));
     Ok(account.page())
 }
 
@@ -154,13 +157,13 @@ fn link_page(token: &str, link: &Challenge) -> Response {
     }
     let content = LinkButton {
         action: format!("/{path}/{token}"),
-        heading: say(&format!("{message}.title")),
+        heading: translate(&format!("{message}.title")),
         about: markup(
             message,
             "email",
             if link.new_email.is_empty() { &link.email } else { &link.new_email },
         ),
-        button: say(&format!("{message}.button")),
+        button: translate(&format!("{message}.button")),
     };
     page(StatusCode::OK, content)
 }
@@ -176,9 +179,9 @@ fn dispute_page(token: &str, link: &Challenge, dispute: &EmailDispute) -> Respon
     }
     let content = LinkButton {
         action: format!("/undo-address/{token}"),
-        heading: say("address-keep.title"),
+        heading: translate("address-keep.title"),
         about: markup("address-keep", "email", &dispute.former_email),
-        button: say("address-keep.button"),
+        button: translate("address-keep.button"),
     };
     page(StatusCode::OK, content)
 }
@@ -196,10 +199,12 @@ async fn confirm(
     let request = ConfirmEmailRequest { link_token: token.clone() };
     match form.submit(gateway.challenges(person).confirm_email(request)).await {
         Ok(_) => Ok(notice(StatusCode::OK, "address-confirmed", Some("/account"))),
-        Err(refusal) if refusal.is("LINK_INVALID") && link.state() == ChallengeState::Pending => {
+        Err(rejection)
+            if rejection.is("LINK_INVALID") && link.state() == ChallengeState::Pending =>
+        {
             Ok(of_another(&token))
         }
-        Err(Refusal::Service(problem)) => refused(problem),
+        Err(FormRejection::Service(problem)) => refused(problem),
         Err(_) => Ok(link_page(&token, &link)),
     }
 }

@@ -5,10 +5,10 @@ use super::show_with;
 use crate::{
     http::{clients::Gateway, problem::Problem, visitor::Visitor},
     pages::{
-        directory, refusals,
-        second_factor::{Onward, lead},
+        directory, form_messages,
+        second_factor::{ReturnTo, lead},
     },
-    web::{form::Submitted, refusal::Refusal, second_factor::challenge_of},
+    web::{form::Submitted, form_rejection::FormRejection, second_factor::challenge_of},
 };
 
 /// `POST /account/directory`: leads to the directory (303), which the account is joined to afterwards.
@@ -19,17 +19,23 @@ pub(super) async fn connect(
     visitor: Visitor,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let onward = Onward::to("/account?saved=1");
+    let return_to = ReturnTo::page("/account?saved=1");
     match form
-        .submit(directory::lead(&gateway, person.clone(), &visitor, Person::Connect(true), &onward))
+        .submit(directory::lead(
+            &gateway,
+            person.clone(),
+            &visitor,
+            Person::Connect(true),
+            &return_to,
+        ))
         .await
     {
         Ok(redirect) => Ok(redirect),
-        Err(Refusal::Service(ref problem)) if let Some(token) = challenge_of(problem) => {
-            lead(&gateway, &token, Onward::to("/account")).await
+        Err(FormRejection::Service(ref problem)) if let Some(token) = challenge_of(problem) => {
+            lead(&gateway, &token, ReturnTo::page("/account")).await
         }
-        Err(refusal) => {
-            show_with(&gateway, &person, refusal.explain(refusals::CONNECT_DIRECTORY)?).await
+        Err(rejection) => {
+            show_with(&gateway, &person, rejection.explain(form_messages::CONNECT_DIRECTORY)?).await
         }
     }
 }

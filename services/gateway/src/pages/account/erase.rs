@@ -5,12 +5,12 @@ use super::show_with;
 use crate::{
     http::{clients::Gateway, problem::Problem, visitor::Visitor},
     pages::{
-        directory, refusals,
-        second_factor::{Onward, lead},
+        directory, form_messages,
+        second_factor::{ReturnTo, lead},
     },
     web::{
-        form::Submitted, notice::notice, second_factor::challenge_behind, session::forget_session,
-        top::set_user,
+        form::Submitted, notice::notice, request_context::set_user,
+        second_factor::challenge_behind, session::forget_session,
     },
 };
 
@@ -27,25 +27,26 @@ pub(super) async fn erase(
 ) -> Result<Response, Problem> {
     let request =
         EraseUserRequest { id: String::new(), password: form.text("erase_password").to_owned() };
-    let Err(refusal) = form.submit(gateway.users(person.clone()).erase_user(request)).await else {
+    let Err(rejection) = form.submit(gateway.users(person.clone()).erase_user(request)).await
+    else {
         set_user(None);
         return Ok(forget_session(&gateway, notice(StatusCode::OK, "erased", None)));
     };
-    if let Some(token) = challenge_behind(&refusal) {
-        return lead(&gateway, &token, Onward::to("/account?erase=1")).await;
+    if let Some(token) = challenge_behind(&rejection) {
+        return lead(&gateway, &token, ReturnTo::page("/account?erase=1")).await;
     }
-    if refusal.is("RECENT_SIGN_IN_REQUIRED")
+    if rejection.is("RECENT_SIGN_IN_REQUIRED")
         && let Ok(redirect) = directory::lead(
             &gateway,
             person.clone(),
             &visitor,
             Person::Connect(true),
-            &Onward::to("/account?erase=1"),
+            &ReturnTo::page("/account?erase=1"),
         )
         .await
     {
         return Ok(redirect);
     }
-    let rows = [refusals::ERASE_ACCOUNT, &refusals::password("erase_password")].concat();
-    show_with(&gateway, &person, refusal.explain(&rows)?).await
+    let rows = [form_messages::ERASE_ACCOUNT, &form_messages::password("erase_password")].concat();
+    show_with(&gateway, &person, rejection.explain(&rows)?).await
 }

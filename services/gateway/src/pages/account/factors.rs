@@ -12,13 +12,13 @@ use super::{done, show_with};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{
-        refusals,
-        second_factor::{Onward, begin, lead},
+        form_messages,
+        second_factor::{ReturnTo, begin, lead},
     },
     web::{
         form::{Form, Submitted},
+        form_rejection::FormRejection,
         layout::page,
-        refusal::Refusal,
         second_factor::challenge_of,
     },
 };
@@ -44,18 +44,19 @@ pub(super) async fn change(
         Err(problem) => problem,
     };
     if let Some(token) = challenge_of(&problem) {
-        let onward = Onward::to("/account/factors")
+        let return_to = ReturnTo::page("/account/factors")
             .with("action", form.text("action"))
             .with("id", form.text("id"));
-        return lead(&gateway, &token, onward).await;
+        return lead(&gateway, &token, return_to).await;
     }
-    show_with(&gateway, &person, Refusal::from(problem).explain(refusals::OWN_FACTORS)?).await
+    show_with(&gateway, &person, FormRejection::from(problem).explain(form_messages::OWN_FACTORS)?)
+        .await
 }
 
 async fn apply(gateway: &Gateway, person: &Auth, form: &Form) -> Result<Response, Problem> {
     let mut factors = gateway.factors(person.clone());
     let ask = |goal| {
-        begin(gateway, person, goal, SignInFactor::Unspecified, Onward::to("/account?saved=1"))
+        begin(gateway, person, goal, SignInFactor::Unspecified, ReturnTo::page("/account?saved=1"))
     };
     match form.text("action") {
         "add" => return ask(FactorGoal::AddFactor).await,

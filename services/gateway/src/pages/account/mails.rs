@@ -8,8 +8,8 @@ use crate::{
         clients::{Gateway, OPTIONAL_CALL_TIME},
         problem::Problem,
     },
-    pages::refusals,
-    web::{form::Submitted, language::say},
+    pages::form_messages,
+    web::{form::Submitted, language::translate},
 };
 
 /// Says which mails the person's address does not get. `None` if it gets all, or if only an operator can help.
@@ -20,8 +20,8 @@ pub(super) async fn suppression(gateway: &Gateway, person: &Auth, email: &str) -
         .await?
         .ok()?;
     match listed.into_inner().suppressions.first()?.reason() {
-        SuppressionReason::Bounced | SuppressionReason::Complained => Some(say("allow-own")),
-        SuppressionReason::Unsubscribed => Some(say("allow-own-reminders")),
+        SuppressionReason::Bounced | SuppressionReason::Complained => Some(translate("allow-own")),
+        SuppressionReason::Unsubscribed => Some(translate("allow-own-reminders")),
         SuppressionReason::Manual | SuppressionReason::Unspecified => None,
     }
 }
@@ -36,6 +36,8 @@ pub(super) async fn allow(
     let mut suppressions = gateway.suppressions(person.clone());
     match form.submit(suppressions.allow_mails(AllowMailsRequest::default())).await {
         Ok(_) => Ok(done()),
-        Err(refusal) => show_with(&gateway, &person, refusal.explain(refusals::ALLOW_MAILS)?).await,
+        Err(rejection) => {
+            show_with(&gateway, &person, rejection.explain(form_messages::ALLOW_MAILS)?).await
+        }
     }
 }

@@ -5,11 +5,14 @@ use super::{done, show_with};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{
-        password, refusals,
-        second_factor::{Onward, lead},
+        form_messages, password,
+        second_factor::{ReturnTo, lead},
     },
-    say,
-    web::{errors::Errors, form::Submitted, refusal::Refusal, second_factor::challenge_behind},
+    translate,
+    web::{
+        form::Submitted, form_errors::FormErrors, form_rejection::FormRejection,
+        second_factor::challenge_behind,
+    },
 };
 
 /// `POST /account/password`: changes the password, ends all other sessions, and leads back to the page (303).
@@ -20,9 +23,9 @@ pub(super) async fn change(
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let change = async {
-        let mut errors = Errors::default();
+        let mut errors = FormErrors::default();
         if form.text("current_password").is_empty() {
-            errors.add("current_password", say("enter-password"));
+            errors.add("current_password", translate("enter-password"));
         }
         password::check(&form, &mut errors);
         errors.require_none()?;
@@ -30,16 +33,18 @@ pub(super) async fn change(
             current_password: form.text("current_password").to_owned(),
             new_password: form.text("password").to_owned(),
         };
-        Ok::<_, Refusal>(gateway.users(person.clone()).change_password(request).await?)
+        Ok::<_, FormRejection>(gateway.users(person.clone()).change_password(request).await?)
     };
-    let Err(refusal) = form.submit(change).await else { return Ok(done()) };
-    if let Some(token) = challenge_behind(&refusal) {
+    let Err(rejection) = form.submit(change).await else { return Ok(done()) };
+    if let Some(token) = challenge_behind(&rejection) {
         // No page keeps a password, so the person types both again.
-        return lead(&gateway, &token, Onward::to("/account?password=1")).await;
+        return lead(&gateway, &token, ReturnTo::page("/account?password=1")).await;
     }
-    let errors =
-        refusal.explain_with(&refusals::password("current_password"), |problem, errors| {
+    let errors = rejection.explain_with(
+        &form_messages::password("current_password"),
+        |problem, errors| {
             password::refuse(problem, "new_password", errors);
-        })?;
+        },
+    )?;
     show_with(&gateway, &person, errors).await
 }

@@ -9,8 +9,8 @@ use super::{Account, done};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{
-        refusals,
-        second_factor::{Onward, begin},
+        form_messages,
+        second_factor::{ReturnTo, begin},
     },
     web::form::Submitted,
 };
@@ -28,22 +28,23 @@ pub(super) async fn change(
         update_mask: Some(FieldMask { paths: vec!["phone".to_owned()] }),
         password: form.text("phone_password").to_owned(),
     };
-    let Err(refusal) = form.submit(gateway.users(person.clone()).update_user(request)).await else {
+    let Err(rejection) = form.submit(gateway.users(person.clone()).update_user(request)).await
+    else {
         return Ok(done());
     };
     // A rule may have changed since the page was shown.
-    if refusal.is("SECOND_FACTOR_REQUIRED") {
+    if rejection.is("SECOND_FACTOR_REQUIRED") {
         return begin(
             &gateway,
             &person,
             FactorGoal::ChangePhone,
             SignInFactor::Unspecified,
-            Onward::to("/account?saved=1"),
+            ReturnTo::page("/account?saved=1"),
         )
         .await;
     }
-    let errors =
-        refusal.explain(&[refusals::PHONE, &refusals::password("phone_password")].concat())?;
+    let errors = rejection
+        .explain(&[form_messages::PHONE, &form_messages::password("phone_password")].concat())?;
     let account = Account::read(&gateway, &person, errors).await?;
     Ok(Account { phone, ..account }.page())
 }

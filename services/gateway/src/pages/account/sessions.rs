@@ -4,7 +4,7 @@ use axum::{extract::State, response::Response};
 use super::done;
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    web::{form::Submitted, refusal::Refusal},
+    web::{form::Submitted, form_rejection::FormRejection},
 };
 
 /// `POST /account/sessions`: ends one session, or all others, and leads back to the page (303).
@@ -21,6 +21,6 @@ pub(super) async fn revoke(
             id => sessions.revoke_session(RevokeSessionRequest { id }).await.map(drop),
         }
     };
-    form.submit(revoke).await.or_else(Refusal::fail_unless_kept)?;
+    form.submit(revoke).await.or_else(FormRejection::fail_unless_kept)?;
     Ok(done())
 }

@@ -5,7 +5,7 @@ use prost_types::FieldMask;
 use super::{Account, done};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::refusals,
+    pages::form_messages,
     web::form::Submitted,
 };
 
@@ -30,10 +30,11 @@ pub(super) async fn update(
         update_mask: Some(FieldMask { paths }),
         ..Default::default()
     };
-    let Err(refusal) = form.submit(gateway.users(person.clone()).update_user(request)).await else {
+    let Err(rejection) = form.submit(gateway.users(person.clone()).update_user(request)).await
+    else {
         return Ok(done());
     };
-    let errors = refusal.explain(refusals::OWN_NAME)?;
+    let errors = rejection.explain(form_messages::OWN_NAME)?;
     let mut account = Account::read(&gateway, &person, errors).await?;
     let User { display_name, locale, time_zone, .. } = typed;
     account.user = User { display_name, locale, time_zone, ..account.user };

@@ -5,8 +5,8 @@ use axum::{extract::State, response::Response};
 use super::{Account, show_with};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::refusals,
-    web::{errors::Errors, form::Submitted, language::say},
+    pages::form_messages,
+    web::{form::Submitted, form_errors::FormErrors, language::translate},
 };
 
 /// `POST /account/waiting-address`: mails the link for a new address again, or cancels the change.
@@ -21,20 +21,20 @@ pub(super) async fn change(
     let change = async {
         if form.text("action") == "again" {
             challenges.resend_email_change(ResendEmailChangeRequest { purpose }).await?;
-            return Ok(say("address-sent-again"));
+            return Ok(translate("address-sent-again"));
         }
         challenges
             .cancel_email_change(CancelEmailChangeRequest { user_id: String::new(), purpose })
             .await?;
-        Ok::<_, Problem>(say("address-cancelled"))
+        Ok::<_, Problem>(translate("address-cancelled"))
     };
     match form.submit(change).await {
         Ok(notice) => {
-            let account = Account::read(&gateway, &person, Errors::default()).await?;
+            let account = Account::read(&gateway, &person, FormErrors::default()).await?;
             Ok(Account { notice: Some(notice), ..account }.page())
         }
-        Err(refusal) => {
-            show_with(&gateway, &person, refusal.explain(refusals::WAITING_ADDRESS)?).await
+        Err(rejection) => {
+            show_with(&gateway, &person, rejection.explain(form_messages::WAITING_ADDRESS)?).await
         }
     }
 }

@@ -24,13 +24,14 @@ pub(super) async fn lead(
     _: Form,
 ) -> Result<Response, LinkError> {
     let link = Link::read(&gateway, token).await?;
-    let onward = link.acceptance();
+    let return_to = link.acceptance();
     let person = Person::LinkToken(link.token);
-    match directory::lead(&gateway, gateway.peers.own().await?, &visitor, person, &onward).await {
+    match directory::lead(&gateway, gateway.peers.own().await?, &visitor, person, &return_to).await
+    {
         Err(problem) if problem.reason.starts_with("DIRECTORY_") => Ok(directory::failed(
             DirectoryFailure::Unavailable,
             &link.directory,
-            &onward.next,
+            &return_to.next,
             false,
         )),
         led => Ok(led?),

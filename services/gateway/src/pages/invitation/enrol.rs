@@ -16,12 +16,12 @@ use crate::{
     http::{clients::Gateway, problem::Problem, visitor::Visitor},
     pages::{
         password,
-        second_factor::{Onward, lead},
+        second_factor::{ReturnTo, lead},
     },
-    say,
+    translate,
     web::{
-        errors::Errors,
         form::Form,
+        form_errors::FormErrors,
         second_factor::{challenge_of, keep},
         session::{NewSession, Session},
     },
@@ -95,7 +95,7 @@ pub(super) async fn enrol(
 
 /// Leads to the challenge that comes before the name and the password. The number in the form is checked first.
 async fn begin_challenge(gateway: &Gateway, link: &Link) -> Result<Response, LinkError> {
-    let mut errors = Errors::default();
+    let mut errors = FormErrors::default();
     check_phone(link, &mut errors);
     if !errors.is_empty() {
         return Ok(form_again(link, &link.invitation.display_name, errors));
@@ -105,12 +105,12 @@ async fn begin_challenge(gateway: &Gateway, link: &Link) -> Result<Response, Lin
         Err(problem) if problem.reason == "DIRECTORY_REQUIRED" => return Ok(offer_directory(link)),
         begun => begun?,
     };
-    let onward = back_to_form(link);
+    let return_to = back_to_form(link);
     // Without a gateway for text messages, no step is left.
     if challenge.step() == FactorStep::Done {
-        return Ok(keep(gateway, &challenge.token, Redirect::to(&onward.next).into_response()));
+        return Ok(keep(gateway, &challenge.token, Redirect::to(&return_to.next).into_response()));
     }
-    Ok(lead(gateway, &challenge.token, onward).await?)
+    Ok(lead(gateway, &challenge.token, return_to).await?)
 }
 
 /// Answers a form that was opened before the organisation refused password accounts.
@@ -118,13 +118,13 @@ fn offer_directory(link: &Link) -> Response {
     (StatusCode::CONFLICT, forms::directory(link)).into_response()
 }
 
-fn back_to_form(link: &Link) -> Onward {
-    Onward::to(&format!("/invitations/{}/enrol", link.token))
+fn back_to_form(link: &Link) -> ReturnTo {
+    ReturnTo::page(&format!("/invitations/{}/enrol", link.token))
 }
 
-fn check_phone(link: &Link, errors: &mut Errors) {
+fn check_phone(link: &Link, errors: &mut FormErrors) {
     if link.asks_for_phone() && parse_phone(&link.invitation.phone).is_err() {
-        errors.add("phone", say("phone-wrong"));
+        errors.add("phone", translate("phone-wrong"));
     }
 }
 
@@ -157,12 +157,12 @@ async fn sign_in_again(
 }
 
 /// Checks the form before anything changes, so that the person sees all errors at once.
-fn check(form: &Form) -> Errors {
-    let mut errors = Errors::default();
+fn check(form: &Form) -> FormErrors {
+    let mut errors = FormErrors::default();
     if form.text("display_name").chars().all(kernel::is_blank) {
-        errors.add("display_name", say("enter-name"));
+        errors.add("display_name", translate("enter-name"));
     } else if DisplayName::parse(form.text("display_name")).is_err() {
-        errors.add("display_name", say("name-wrong"));
+        errors.add("display_name", translate("name-wrong"));
     }
     password::check(form, &mut errors);
     errors
@@ -173,14 +173,14 @@ fn refused(link: &Link, display_name: &str, problem: Problem) -> Result<Response
     if problem.errors.iter().any(|error| error.field == "link_token") {
         return Err(DeadEnd::Invalid.into());
     }
-    let mut errors = Errors::default();
+    let mut errors = FormErrors::default();
     if problem.errors.iter().any(|error| error.field == "display_name") {
-        errors.add("display_name", say("name-wrong"));
+        errors.add("display_name", translate("name-wrong"));
     }
     password::refuse(&problem, "password", &mut errors);
     if errors.is_empty() { Err(problem.into()) } else { Ok(form_again(link, display_name, errors)) }
 }
 
-fn form_again(link: &Link, display_name: &str, errors: Errors) -> Response {
+fn form_again(link: &Link, display_name: &str, errors: FormErrors) -> Response {
     forms::enrolment(StatusCode::UNPROCESSABLE_ENTITY, link, display_name, errors)
 }

@@ -5,7 +5,7 @@ use axum::{
 };
 use tonic::Status;
 
-use crate::{http::problem::Problem, say, web::layout::page};
+use crate::{http::problem::Problem, translate, web::layout::page};
 
 /// The reason why a request for an invitation's link cannot go on.
 #[derive(Debug)]
@@ -74,11 +74,11 @@ impl DeadEnd {
 
     /// Returns the page of a used link. It leads to the application, or to the sign-in page.
     pub(super) fn used(application_url: Option<String>) -> LinkError {
-        let onward = match application_url {
-            Some(url) => (url, say("end-used.application")),
-            None => ("/sign-in".to_owned(), say("sign-in")),
+        let button = match application_url {
+            Some(url) => (url, translate("end-used.application")),
+            None => ("/sign-in".to_owned(), translate("sign-in")),
         };
-        page(StatusCode::GONE, DeadEndPage { onward: Some(onward), ..Self::Used.page() }).into()
+        page(StatusCode::GONE, DeadEndPage { button: Some(button), ..Self::Used.page() }).into()
     }
 
     fn page(self) -> DeadEndPage {
@@ -94,10 +94,10 @@ impl DeadEnd {
             Self::AccountUnusable => "end-account-unusable",
             Self::Suspended => "end-suspended",
         };
-        let part = |name: &str| say(&format!("{message}.{name}"));
-        let onward =
+        let part = |name: &str| translate(&format!("{message}.{name}"));
+        let button =
             (self == Self::NeedsDirectory).then(|| ("/account".to_owned(), part("account")));
-        DeadEndPage { heading: say(message), why: part("why"), next: part("next"), onward }
+        DeadEndPage { heading: translate(message), why: part("why"), next: part("next"), button }
     }
 }
 
@@ -108,7 +108,7 @@ struct DeadEndPage {
     why: String,
     next: String,
     /// The URL of the button, and its words.
-    onward: Option<(String, String)>,
+    button: Option<(String, String)>,
 }
 
 impl From<DeadEnd> for LinkError {

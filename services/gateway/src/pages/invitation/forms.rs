@@ -3,7 +3,7 @@
 use super::link::Link;
 use crate::{
     http::headers::allow_redirects,
-    web::{errors::Errors, layout::page},
+    web::{form_errors::FormErrors, layout::page},
 };
 use api::organisation::v1::Invitation;
 use askama::Template;
@@ -14,7 +14,7 @@ use axum::{http::StatusCode, response::Response};
 struct EnrolForm {
     link: Link,
     display_name: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 #[derive(Template)]
@@ -23,7 +23,7 @@ struct SignInForm {
     link: Link,
     /// True if the person submitted the enrolment form, but has enrolled before.
     has_enrolled_before: bool,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 #[derive(Template)]
@@ -70,7 +70,7 @@ pub(super) fn enrolment(
     status: StatusCode,
     link: &Link,
     display_name: &str,
-    errors: Errors,
+    errors: FormErrors,
 ) -> Response {
     form(
         status,
@@ -80,14 +80,14 @@ pub(super) fn enrolment(
 }
 
 /// The sign-in form, for a person with a password.
-pub(super) fn sign_in(status: StatusCode, link: &Link, errors: Errors) -> Response {
+pub(super) fn sign_in(status: StatusCode, link: &Link, errors: FormErrors) -> Response {
     form(status, link, SignInForm { link: link.clone(), has_enrolled_before: false, errors })
 }
 
 /// The sign-in form for a person who submitted the enrolment form but has enrolled before, perhaps a moment
 /// ago in another window.
 pub(super) fn sign_in_instead(link: &Link) -> Response {
-    let errors = Errors::default();
+    let errors = FormErrors::default();
     form(
         StatusCode::CONFLICT,
         link,

@@ -19,14 +19,14 @@ use crate::{
     pages::{
         own_invitations::{self, Offer},
         rights::role_list,
-        second_factor::strengthen,
+        second_factor::step_up,
     },
-    say_with,
+    translate_with,
     web::{
         language,
         layout::page,
+        request_context::set_user,
         session::{NewSession, Session, end_session},
-        top::set_user,
     },
 };
 
@@ -61,7 +61,7 @@ impl Welcome {
     /// Says when the membership ends. Empty if it has no end.
     fn end(&self) -> String {
         let until = moment(self.membership.expires_at);
-        let said = until.map(|until| say_with("term-until", "date", &language::date(&until)));
+        let said = until.map(|until| translate_with("term-until", "date", &language::date(&until)));
         said.unwrap_or_default()
     }
 }
@@ -115,7 +115,7 @@ pub(super) async fn join(
     let answer = match gateway.invitations(invitee.clone()).accept_invitation(request).await {
         Ok(answer) => answer.into_inner(),
         Err(status) => {
-            return Ok(strengthen(gateway, invitee, status.into(), link.acceptance()).await?);
+            return Ok(step_up(gateway, invitee, status.into(), link.acceptance()).await?);
         }
     };
     // After the invitation was accepted, its link no longer tells the name of the organisation.
@@ -134,8 +134,8 @@ pub(super) async fn join(
         return Ok(page(StatusCode::OK, Waiting { organisation, email, no_approvers, dates }));
     };
     let begins = moment(membership.valid_from).filter(|from| *from > gateway.clock.now());
-    let onward = link.redirect_url.as_deref().map(HeaderValue::from_str);
-    Ok(match (onward, begins) {
+    let location = link.redirect_url.as_deref().map(HeaderValue::from_str);
+    Ok(match (location, begins) {
         (Some(Ok(location)), None) => {
             (StatusCode::SEE_OTHER, [(LOCATION, location)]).into_response()
         }

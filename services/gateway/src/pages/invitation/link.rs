@@ -21,10 +21,10 @@ use crate::{
     http::{clients::Gateway, problem::Problem, visitor::Visitor},
     markup_with,
     openid::follow_appearance,
-    pages::{rights::role_list, second_factor::Onward},
+    pages::{rights::role_list, second_factor::ReturnTo},
     web::{
         language,
-        top::{person, set_appearance, set_help, user},
+        request_context::{person, set_appearance, set_help, user},
     },
 };
 
@@ -194,8 +194,8 @@ impl Link {
     }
 
     /// Returns the way from a second factor back to this invitation, which is then accepted.
-    pub fn acceptance(&self) -> Onward {
-        Onward::to(&format!("/invitations/{}/accept", self.token)).with("accept", "1")
+    pub fn acceptance(&self) -> ReturnTo {
+        ReturnTo::page(&format!("/invitations/{}/accept", self.token)).with("accept", "1")
     }
 
     /// Says who invites whom, and with which roles.

@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     http::{clients::Gateway, input::Query, visitor::Visitor},
-    web::{errors::Errors, session::Session},
+    web::{form_errors::FormErrors, session::Session},
 };
 
 /// `GET /invitations/{token}`: shows what the invitation offers.
@@ -56,9 +56,9 @@ fn form(link: &Link, wants_password: bool) -> Response {
     } else if !link.directory.is_empty() && !uses_password {
         forms::directory(link)
     } else if link.is_enrolled {
-        forms::sign_in(StatusCode::OK, link, Errors::default())
+        forms::sign_in(StatusCode::OK, link, FormErrors::default())
     } else {
         let display_name = &link.invitation.display_name;
-        forms::enrolment(StatusCode::OK, link, display_name, Errors::default())
+        forms::enrolment(StatusCode::OK, link, display_name, FormErrors::default())
     }
 }

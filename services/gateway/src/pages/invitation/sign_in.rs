@@ -3,11 +3,11 @@ use axum::{http::StatusCode, response::Response};
 use super::{error::LinkError, forms, link::Link};
 use crate::{
     http::{clients::Gateway, problem::Problem, visitor::Visitor},
-    pages::{refusals, second_factor::lead},
-    say,
+    pages::{form_messages, second_factor::lead},
+    translate,
     web::{
-        errors::Errors, form::Form, refusal::show_again, second_factor::challenge_of,
-        session::NewSession,
+        form::Form, form_errors::FormErrors, form_rejection::show_again,
+        second_factor::challenge_of, session::NewSession,
     },
 };
 
@@ -23,11 +23,12 @@ pub(super) async fn sign_in(
 ) -> Result<NewSession, LinkError> {
     if !link.is_enrolled {
         let display_name = &link.invitation.display_name;
-        let form = forms::enrolment(StatusCode::CONFLICT, link, display_name, Errors::default());
+        let form =
+            forms::enrolment(StatusCode::CONFLICT, link, display_name, FormErrors::default());
         return Err(form.into());
     }
     if form.text("password").is_empty() {
-        return Err(form_again(link, say("enter-password")).into());
+        return Err(form_again(link, translate("enter-password")).into());
     }
     match gateway
         .sign_in_browser(visitor, &link.account_email, form.text("password"))
@@ -43,12 +44,12 @@ pub(super) async fn sign_in(
 }
 
 fn refused(link: &Link, problem: Problem) -> LinkError {
-    let show = |errors: Errors| forms::sign_in(errors.status(), link, errors);
-    show_again(problem, refusals::SIGN_IN_TO_JOIN, show).map_or_else(Into::into, Into::into)
+    let show = |errors: FormErrors| forms::sign_in(errors.status(), link, errors);
+    show_again(problem, form_messages::SIGN_IN_TO_JOIN, show).map_or_else(Into::into, Into::into)
 }
 
 fn form_again(link: &Link, sentence: String) -> Response {
-    let mut errors = Errors::default();
+    let mut errors = FormErrors::default();
     errors.add("password", sentence);
     forms::sign_in(StatusCode::UNPROCESSABLE_ENTITY, link, errors)
 }

@@ -25,9 +25,9 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    pages::head::Head,
-    say, say_with,
-    web::{errors::Errors, form::Form, layout::page, session::SignedIn},
+    pages::tabs::Tabs,
+    translate, translate_with,
+    web::{form::Form, form_errors::FormErrors, layout::page, session::SignedIn},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
@@ -46,7 +46,7 @@ pub(super) fn routes() -> Router<Gateway> {
 #[derive(Template)]
 #[template(path = "organisation/applications.html")]
 struct Applications {
-    head: Head,
+    tabs: Tabs,
     applications: Vec<Application>,
     next_page_token: String,
 }
@@ -65,25 +65,25 @@ async fn list(
     let request =
         ListApplicationsRequest { organisation_id: id.clone(), page_token, ..Default::default() };
     let mut service = gateway.applications(person.clone());
-    let (head, listed) = tokio::try_join!(
-        Head::read(&gateway, &person, &id, "applications"),
+    let (tabs, listed) = tokio::try_join!(
+        Tabs::read(&gateway, &person, &id, "applications"),
         service.list_applications(request),
     )?;
     let listed = listed.into_inner();
     let applications = listed.applications;
     let next_page_token = listed.next_page_token;
-    Ok(page(StatusCode::OK, Applications { head, applications, next_page_token }))
+    Ok(page(StatusCode::OK, Applications { tabs, applications, next_page_token }))
 }
 
 /// The top of each page of an application: the organisation, and the application with its own tabs.
-struct ApplicationHead {
-    head: Head,
+struct ApplicationTabs {
+    tabs: Tabs,
     application: Application,
     /// The name of the current tab of the application.
     part: &'static str,
 }
 
-impl ApplicationHead {
+impl ApplicationTabs {
     async fn read(
         gateway: &Gateway,
         person: &Auth,
@@ -93,27 +93,27 @@ impl ApplicationHead {
     ) -> Result<Self, Status> {
         let request = GetApplicationRequest { id: application.to_owned() };
         let mut applications = gateway.applications(person.clone());
-        let (head, application) = tokio::try_join!(
-            Head::read(gateway, person, organisation, "applications"),
+        let (tabs, application) = tokio::try_join!(
+            Tabs::read(gateway, person, organisation, "applications"),
             applications.get_application(request),
         )?;
         let application = application.into_inner().application;
         let application = application.ok_or_else(|| Status::internal("no application"))?;
-        Ok(Self { head, application, part })
+        Ok(Self { tabs, application, part })
     }
 
     /// Returns true if the person may change the application. Only the organisation that runs it can.
     fn may_manage(&self) -> bool {
-        self.is_run_here() && self.head.may("applications.manage")
+        self.is_run_here() && self.tabs.may("applications.manage")
     }
 
     fn is_run_here(&self) -> bool {
-        self.application.organisation_id == self.head.organisation.id
+        self.application.organisation_id == self.tabs.organisation.id
     }
 
     /// Returns the tabs of the application: the name of each, and its path.
     fn parts(&self) -> [(&'static str, String); 3] {
-        let at = &self.head.organisation.id;
+        let at = &self.tabs.organisation.id;
         let id = &self.application.id;
         let path = |end: &str| format!("/organisations/{at}/applications/{id}{end}");
         [
@@ -126,7 +126,7 @@ impl ApplicationHead {
 
 /// The fields of an application, as people fill them in: one address or host on each line.
 #[derive(Default)]
-struct Typed {
+struct ApplicationForm {
     display_name: String,
     redirect_urls: String,
     callback_hosts: String,
@@ -157,7 +157,7 @@ const REGISTRATIONS: [(ApplicationRegistration, &str, &str); 3] = [
     (ApplicationRegistration::Everybody, "yes", "application-registration-yes"),
 ];
 
-impl Typed {
+impl ApplicationForm {
     fn read(form: &Form) -> Self {
         let is_ticked = |name: &str| !form.text(name).is_empty();
         Self {
@@ -217,7 +217,8 @@ impl Typed {
 
     /// Returns the choices for the registration: the value in the form, its words, and whether it is chosen.
     fn registrations(&self) -> [(&'static str, String, bool); 3] {
-        REGISTRATIONS.map(|(it, value, message)| (value, say(message), it == self.registration))
+        REGISTRATIONS
+            .map(|(it, value, message)| (value, translate(message), it == self.registration))
     }
 
     fn access_url(&self) -> &str {
@@ -229,7 +230,7 @@ impl Typed {
     }
 
     /// Returns the errors that the person can correct, each at its field and with the wrong line.
-    fn add_errors(&self, problem: &Problem, errors: &mut Errors) {
+    fn add_errors(&self, problem: &Problem, errors: &mut FormErrors) {
         if problem.reason == "ADDRESS_FORBIDDEN" {
             let host = problem.metadata.get("host").map_or("", String::as_str);
             // The service names a host in lower case, and without the default port.
@@ -238,7 +239,7 @@ impl Typed {
             };
             let is_callback = lines(&self.callback_hosts).iter().any(is_host);
             let field = if is_callback { "callback_hosts" } else { "backchannel_logout_url" };
-            errors.add(field, say_with("application-private-host", "host", host));
+            errors.add(field, translate_with("application-private-host", "host", host));
         }
         for wrong in &problem.errors {
             let (field, index) = wrong.field.split_once('[').unwrap_or((&wrong.field, ""));
@@ -249,11 +250,11 @@ impl Typed {
                 "initiate_login_url" => &self.initiate_login_url,
                 "backchannel_logout_url" => &self.backchannel_logout_url,
                 "access_url" => {
-                    errors.add("access_url", say("application-access-url-wrong"));
+                    errors.add("access_url", translate("application-access-url-wrong"));
                     continue;
                 }
                 "api_application_id" => {
-                    errors.add("api_application_id", say("application-api-gone"));
+                    errors.add("api_application_id", translate("application-api-gone"));
                     continue;
                 }
                 _ => continue,
@@ -262,9 +263,11 @@ impl Typed {
             let line = index.and_then(|index| lines(typed).into_iter().nth(index));
             let sentence = match (field, line) {
                 ("initiate_login_url" | "backchannel_logout_url", _) => explain_url(typed),
-                ("callback_hosts", Some(host)) => say_with("application-wrong-host", "host", &host),
+                ("callback_hosts", Some(host)) => {
+                    translate_with("application-wrong-host", "host", &host)
+                }
                 (_, Some(url)) => explain_url(&url),
-                (_, None) => say("application-too-many"),
+                (_, None) => translate("application-too-many"),
             };
             errors.add(field, sentence);
         }
@@ -282,7 +285,7 @@ fn audience(application: &Application) -> &str {
 
 /// Says why a URL is refused.
 fn explain_url(url: &str) -> String {
-    say_with(
+    translate_with(
         if url.contains('*') { "application-pattern" } else { "application-wrong-url" },
         "url",
         url,
@@ -314,7 +317,7 @@ async fn list_possible_apis(
 }
 
 /// Returns true if a field under "More" is wrong, so that the page must open it.
-fn has_rare_error(errors: &Errors) -> bool {
+fn has_rare_error(errors: &FormErrors) -> bool {
     errors
         .all()
         .any(|(field, _)| !["display_name", "redirect_urls", "initiate_login_url"].contains(&field))

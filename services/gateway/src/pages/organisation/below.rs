@@ -13,14 +13,14 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    pages::{head::Head, refusals},
-    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
+    pages::{form_messages, tabs::Tabs},
+    web::{form::Submitted, form_errors::FormErrors, layout::page, session::SignedIn},
 };
 
 #[derive(Template)]
 #[template(path = "organisation/below.html")]
 struct Below {
-    head: Head,
+    tabs: Tabs,
     query: String,
     organisations: Vec<Organisation>,
     next_page_token: String,
@@ -28,7 +28,7 @@ struct Below {
     display_name: String,
     /// Sent with the form, so that a second click creates no second organisation.
     request_id: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl Below {
@@ -51,25 +51,25 @@ impl Below {
             ..Default::default()
         };
         let mut organisations = gateway.organisations(person.clone());
-        let (head, listed) = tokio::try_join!(
-            Head::read(gateway, person, id, "organisations"),
+        let (tabs, listed) = tokio::try_join!(
+            Tabs::read(gateway, person, id, "organisations"),
             organisations.list_organisations(request),
         )?;
         let listed = listed.into_inner();
         Ok(Self {
-            head,
+            tabs,
             query,
             organisations: listed.organisations,
             next_page_token: listed.next_page_token,
             display_name: String::new(),
             request_id: gateway.clock.new_id().to_string(),
-            errors: Errors::default(),
+            errors: FormErrors::default(),
         })
     }
 
     /// Returns true if the person may create an organisation below this one.
     fn may_create(&self) -> bool {
-        self.head.may("organisations.create") && self.head.organisation.can_have_sub_organisations
+        self.tabs.may("organisations.create") && self.tabs.organisation.can_have_sub_organisations
     }
 }
 
@@ -113,7 +113,7 @@ pub(super) async fn create(
                 let id = answer.into_inner().organisation.unwrap_or_default().id;
                 return Ok(Redirect::to(&format!("/organisations/{id}")).into_response());
             }
-            Err(refusal) => refusal.explain(refusals::NEW_ORGANISATION)?,
+            Err(rejection) => rejection.explain(form_messages::NEW_ORGANISATION)?,
         };
     let below = Below::read(&gateway, &person, &id, String::new(), String::new()).await?;
     Ok(page(errors.status(), Below { display_name, errors, ..below }))

@@ -12,7 +12,7 @@ use api::organisation::v1::{
 };
 use axum::{Router, routing::get};
 
-use crate::{http::clients::Gateway, say, say_with};
+use crate::{http::clients::Gateway, translate, translate_with};
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
@@ -24,7 +24,7 @@ pub(super) fn routes() -> Router<Gateway> {
 
 /// Returns the state of an import in words.
 fn state_in_words(import: &InvitationImport) -> String {
-    say(match import.state() {
+    translate(match import.state() {
         InvitationImportState::Unspecified | InvitationImportState::Checking => "import-checking",
         InvitationImportState::Ready => "import-ready",
         InvitationImportState::Running => "import-running",
@@ -38,7 +38,7 @@ fn name(import: &InvitationImport) -> String {
     Some(&import.file_name)
         .filter(|name| !name.is_empty())
         .cloned()
-        .unwrap_or_else(|| say("import-file"))
+        .unwrap_or_else(|| translate("import-file"))
 }
 
 /// Returns the outcome of a row in words. For a refused row, this is its error.
@@ -46,42 +46,44 @@ fn row_in_words(row: &InvitationImportRow) -> String {
     use InvitationImportRowState::{Differing, Existing, Invitable, Invited, Refused};
     match row.state() {
         InvitationImportRowState::Unspecified | InvitationImportRowState::Unchecked => {
-            return say("import-row-unchecked");
+            return translate("import-row-unchecked");
         }
         // The message says that the row was not checked completely.
-        Invitable if !row.message.is_empty() => return say("import-row-checked-later"),
-        Invitable => return say("import-row-invitable"),
-        Invited => return say("import-row-invited"),
-        Existing => return say("import-row-existing"),
-        Differing => return say("import-row-differing"),
+        Invitable if !row.message.is_empty() => return translate("import-row-checked-later"),
+        Invitable => return translate("import-row-invitable"),
+        Invited => return translate("import-row-invited"),
+        Existing => return translate("import-row-existing"),
+        Differing => return translate("import-row-differing"),
         Refused => {}
     }
     let domain = row.email.rsplit('@').next().unwrap_or_default();
     match (&*row.reason, &*row.column) {
-        ("REPEATED", _) => say("import-wrong-repeated"),
-        ("UNCONFIRMED", _) => say("import-wrong-unconfirmed"),
-        ("INVALID", "") => say("import-wrong-cells"),
-        ("INVALID", "organisation") => say("import-wrong-organisation"),
-        ("INVALID", "membership_valid_from" | "membership_expires_at") => say("import-wrong-date"),
-        ("INVALID", "personal_message") => say("import-wrong-message"),
-        ("INVALID", "life_hours" | "life") => say("import-wrong-hours"),
-        ("INVALID", "application_roles") => say("import-wrong-application-role"),
-        ("INVALID", "application_id") => say("import-wrong-application"),
-        ("INVALID", "email") if row.email.is_empty() => say("import-wrong-no-email"),
-        ("INVALID", "email") => say("import-wrong-email"),
+        ("REPEATED", _) => translate("import-wrong-repeated"),
+        ("UNCONFIRMED", _) => translate("import-wrong-unconfirmed"),
+        ("INVALID", "") => translate("import-wrong-cells"),
+        ("INVALID", "organisation") => translate("import-wrong-organisation"),
+        ("INVALID", "membership_valid_from" | "membership_expires_at") => {
+            translate("import-wrong-date")
+        }
+        ("INVALID", "personal_message") => translate("import-wrong-message"),
+        ("INVALID", "life_hours" | "life") => translate("import-wrong-hours"),
+        ("INVALID", "application_roles") => translate("import-wrong-application-role"),
+        ("INVALID", "application_id") => translate("import-wrong-application"),
+        ("INVALID", "email") if row.email.is_empty() => translate("import-wrong-no-email"),
+        ("INVALID", "email") => translate("import-wrong-email"),
         ("INVALID", "role" | "roles") | ("ROLE_NOT_FOUND", _) => {
             // The name of a role may have spaces, where its key has none.
-            say_with("import-wrong-role", "role", &row.roles.join(" "))
+            translate_with("import-wrong-role", "role", &row.roles.join(" "))
         }
         ("INVALID", "first_name" | "last_name" | "display_name" | "institution") => {
-            say("import-wrong-name")
+            translate("import-wrong-name")
         }
-        ("ACCOUNT_EXISTS", _) => say("import-wrong-account"),
-        ("ACCOUNT_UNUSABLE", _) => say("import-wrong-locked"),
-        ("DOMAIN_NOT_ALLOWED", _) => say_with("import-wrong-domain", "domain", domain),
-        ("PASSWORD_ACCOUNTS_REFUSED", _) => say_with("directory-only", "domain", domain),
-        ("GRANT_CEILING_EXCEEDED", _) => say("import-wrong-ceiling"),
-        ("TOO_MANY_INVITATIONS", _) => say("import-wrong-mails"),
-        _ => say_with("import-wrong-other", "detail", &row.message),
+        ("ACCOUNT_EXISTS", _) => translate("import-wrong-account"),
+        ("ACCOUNT_UNUSABLE", _) => translate("import-wrong-locked"),
+        ("DOMAIN_NOT_ALLOWED", _) => translate_with("import-wrong-domain", "domain", domain),
+        ("PASSWORD_ACCOUNTS_REFUSED", _) => translate_with("directory-only", "domain", domain),
+        ("GRANT_CEILING_EXCEEDED", _) => translate("import-wrong-ceiling"),
+        ("TOO_MANY_INVITATIONS", _) => translate("import-wrong-mails"),
+        _ => translate_with("import-wrong-other", "detail", &row.message),
     }
 }

@@ -25,14 +25,14 @@ use crate::{
         timestamp::moment,
     },
     pages::{
-        head::{Head, name_or_address},
-        refusals,
+        form_messages,
         rights::role_list,
+        tabs::{Tabs, name_or_address},
     },
-    say,
+    translate,
     web::{
-        errors::Errors,
         form::Submitted,
+        form_errors::FormErrors,
         language::{self, find_message},
         layout::page,
         session::SignedIn,
@@ -42,7 +42,7 @@ use crate::{
 #[derive(Template)]
 #[template(path = "organisation/invitation.html")]
 struct OneInvitation {
-    head: Head,
+    tabs: Tabs,
     invitation: Invitation,
     /// The newest mails. `None` if the person may not see them, or if they cannot be read at the moment.
     mails: Option<Vec<Mail>>,
@@ -51,7 +51,7 @@ struct OneInvitation {
     has_mailbox: bool,
     /// Sent with the form, so that a second click sends no second mail.
     request_id: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl OneInvitation {
@@ -59,22 +59,22 @@ impl OneInvitation {
         gateway: &Gateway,
         person: &Auth,
         (organisation, id): &(String, String),
-        errors: Errors,
+        errors: FormErrors,
     ) -> Result<Self, Problem> {
         let mut invitations = gateway.invitations(person.clone());
-        let (head, found) = tokio::try_join!(
-            Head::read(gateway, person, organisation, "invitations"),
+        let (tabs, found) = tokio::try_join!(
+            Tabs::read(gateway, person, organisation, "invitations"),
             invitations.get_invitation(GetInvitationRequest { id: id.clone() }),
         )?;
         let invitation = found.into_inner().invitation.ok_or_else(Problem::internal)?;
-        let mails = match head.may("deliveries.read") {
+        let mails = match tabs.may("deliveries.read") {
             true => read_mails(gateway, person, &invitation).await,
             false => None,
         };
         let notice = String::new();
         let has_mailbox = gateway.has_mailbox;
         let request_id = gateway.clock.new_id().to_string();
-        Ok(Self { head, invitation, mails, notice, has_mailbox, request_id, errors })
+        Ok(Self { tabs, invitation, mails, notice, has_mailbox, request_id, errors })
     }
 
     fn is_pending(&self) -> bool {
@@ -90,14 +90,14 @@ impl OneInvitation {
     fn may_invite_again(&self) -> bool {
         let state = self.invitation.state();
         let has_ended = [InvitationState::Declined, InvitationState::Revoked].contains(&state);
-        has_ended && self.head.may("invitations.create")
+        has_ended && self.tabs.may("invitations.create")
     }
 
     /// Returns true if the member can get a mail that leads to the application of their invitation.
     fn may_remind(&self) -> bool {
         self.invitation.state() == InvitationState::Accepted
             && !self.invitation.application_id.is_empty()
-            && self.head.may("invitations.reissue")
+            && self.tabs.may("invitations.reissue")
     }
 
     fn roles(&self) -> String {
@@ -110,15 +110,15 @@ impl OneInvitation {
         let newest = self.mails.as_ref()?.first().filter(|_| has_bounced && self.is_open());
         newest
             .map(Mail::id)
-            .filter(|_| self.head.may("deliveries.resend") && self.invitation.may_reissue)
+            .filter(|_| self.tabs.may("deliveries.resend") && self.invitation.may_reissue)
     }
 
     /// Returns the first and the last day of the membership, if it has them, each with its label.
     fn dates(&self) -> Vec<(String, String)> {
         let Invitation { membership_valid_from: begin, membership_expires_at: end, .. } =
             &self.invitation;
-        let begin = moment(*begin).map(|at| (say("invitation-begins"), language::date(&at)));
-        let end = moment(*end).map(|at| (say("invitation-ends"), language::date(&at)));
+        let begin = moment(*begin).map(|at| (translate("invitation-begins"), language::date(&at)));
+        let end = moment(*end).map(|at| (translate("invitation-ends"), language::date(&at)));
         begin.into_iter().chain(end).collect()
     }
 
@@ -142,7 +142,7 @@ pub(super) async fn show(
 ) -> Result<Response, Problem> {
     let done = parameters.text("done");
     ensure_valid([parameters.fields])?;
-    let content = OneInvitation::read(&gateway, &person, &ids, Errors::default()).await?;
+    let content = OneInvitation::read(&gateway, &person, &ids, FormErrors::default()).await?;
     let notice = done_in_words(&done, 1, &content.invitation);
     Ok(page(StatusCode::OK, OneInvitation { notice, ..content }))
 }
@@ -168,17 +168,20 @@ pub(super) async fn change(
         }
         apply(&gateway, &person, action, ids.1.clone(), request_id).await
     };
-    let Err(refusal) = form.submit(change).await else {
+    let Err(rejection) = form.submit(change).await else {
         let next = format!("/organisations/{}/invitations/{}?done={action}", ids.0, ids.1);
         return Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response());
     };
     let errors = match form.text("action") {
         "remind" => {
-            let rows =
-                [refusals::REMINDER, refusals::INVITED_ADDRESS, refusals::EXISTING_INVITATION];
-            refusal.explain(&refusals::beside("actions", &rows))?
+            let rows = [
+                form_messages::REMINDER,
+                form_messages::INVITED_ADDRESS,
+                form_messages::EXISTING_INVITATION,
+            ];
+            rejection.explain(&form_messages::beside("actions", &rows))?
         }
-        _ => explain(refusal, "actions")?,
+        _ => explain(rejection, "actions")?,
     };
     Ok(page(errors.status(), OneInvitation::read(&gateway, &person, &ids, errors).await?))
 }

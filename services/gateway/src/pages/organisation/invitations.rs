@@ -27,12 +27,12 @@ use crate::{
     },
     pages::{
         answers::{Answer, for_each_ticked},
-        head::{Head, name_or_address},
+        tabs::{Tabs, name_or_address},
     },
     web::{
         chart::Chart,
-        errors::Errors,
         form::{Submitted, request_id_for},
+        form_errors::FormErrors,
         layout::page,
         session::SignedIn,
     },
@@ -47,7 +47,7 @@ pub(super) use self::{
 };
 
 /// The parameters of the list.
-struct Wanted {
+struct ListFilter {
     group: &'static Group,
     query: String,
     page_token: String,
@@ -59,7 +59,7 @@ struct Wanted {
     people: usize,
 }
 
-impl Wanted {
+impl ListFilter {
     fn read(mut parameters: Query) -> Result<Self, Problem> {
         let word = parameters.text("state");
         let group = GROUPS.iter().find(|group| group.word == word).unwrap_or(&GROUPS[0]);
@@ -82,8 +82,8 @@ impl Wanted {
 #[derive(Template)]
 #[template(path = "organisation/invitations.html")]
 struct Invitations {
-    head: Head,
-    wanted: Wanted,
+    tabs: Tabs,
+    filter: ListFilter,
     /// The number of invitations in each group, counted up to 1000.
     counts: Vec<i32>,
     invitations: Vec<Invitation>,
@@ -96,7 +96,7 @@ struct Invitations {
     has_mailbox: bool,
     /// Sent with the buttons, so that a second click sends no second mail.
     request_id: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl Invitations {
@@ -105,27 +105,27 @@ impl Invitations {
         gateway: &Gateway,
         person: &Auth,
         id: &str,
-        wanted: Wanted,
+        filter: ListFilter,
     ) -> Result<Self, Problem> {
         let groups = try_join_all(GROUPS.iter().map(|group| async {
-            let is_chosen = group.word == wanted.group.word;
+            let is_chosen = group.word == filter.group.word;
             let request = ListInvitationsRequest {
                 organisation_id: id.to_owned(),
                 states: group.states.iter().map(|it| (*it).into()).collect(),
                 delivery_states: group.delivery_states.iter().map(|it| (*it).into()).collect(),
-                query: wanted.query.clone(),
+                query: filter.query.clone(),
                 order_by: "created_at desc".to_owned(),
                 page_size: if is_chosen { 0 } else { 1 },
-                page_token: if is_chosen { wanted.page_token.clone() } else { String::new() },
+                page_token: if is_chosen { filter.page_token.clone() } else { String::new() },
                 show_total: true,
                 ..Default::default()
             };
             let listed = gateway.invitations(person.clone()).list_invitations(request).await?;
             Ok::<_, Status>((is_chosen, listed.into_inner()))
         }));
-        let (head, groups, notice) =
-            tokio::try_join!(Head::read(gateway, person, id, "invitations"), groups, async {
-                Ok::<_, Status>(notice(gateway, person, &wanted).await)
+        let (tabs, groups, notice) =
+            tokio::try_join!(Tabs::read(gateway, person, id, "invitations"), groups, async {
+                Ok::<_, Status>(notice(gateway, person, &filter).await)
             },)?;
         let charts = charts::read(gateway, person, id).await;
         let counts = groups.iter().map(|(_, listed)| listed.total_size).collect();
@@ -133,10 +133,10 @@ impl Invitations {
         let ListInvitationsResponse { invitations, next_page_token, total_size: _ } =
             chosen.map(|(_, listed)| listed).unwrap_or_default();
         let request_id = gateway.clock.new_id().to_string();
-        let errors = Errors::default();
+        let errors = FormErrors::default();
         Ok(Self {
-            head,
-            wanted,
+            tabs,
+            filter,
             counts,
             invitations,
             next_page_token,
@@ -158,19 +158,19 @@ impl Invitations {
 
     /// Returns true if there are invitations, or if the search has hidden them.
     fn has_any(&self) -> bool {
-        !self.wanted.query.is_empty() || self.counts.iter().any(|count| *count > 0)
+        !self.filter.query.is_empty() || self.counts.iter().any(|count| *count > 0)
     }
 
     /// Returns true if the list has ticks and a bar of buttons.
     fn has_ticks(&self) -> bool {
         let may_change =
-            self.head.may("invitations.reissue") || self.head.may("invitations.revoke");
-        may_change && self.wanted.group.word != "settled"
+            self.tabs.may("invitations.reissue") || self.tabs.may("invitations.revoke");
+        may_change && self.filter.group.word != "settled"
     }
 
     /// Says what is noteworthy about an invitation in its group.
     fn mark(&self, invitation: &Invitation) -> String {
-        match self.wanted.group.word {
+        match self.filter.group.word {
             "waiting" | "undelivered" => mail_in_words(invitation),
             "expired" => String::new(),
             _ => state_in_words(invitation),
@@ -180,8 +180,8 @@ impl Invitations {
 
 /// Says what has just been done, as markup. Empty if there is nothing to say, or if the invitation cannot be
 /// read at the moment.
-async fn notice(gateway: &Gateway, person: &Auth, wanted: &Wanted) -> String {
-    let Wanted { done, invitation: id, people, .. } = wanted;
+async fn notice(gateway: &Gateway, person: &Auth, filter: &ListFilter) -> String {
+    let ListFilter { done, invitation: id, people, .. } = filter;
     if id.is_empty() {
         return String::new();
     }
@@ -203,8 +203,8 @@ pub(super) async fn list(
     Path(id): Path<String>,
     parameters: Query,
 ) -> Result<Response, Problem> {
-    let wanted = Wanted::read(parameters)?;
-    Ok(page(StatusCode::OK, Invitations::read(&gateway, &person, &id, wanted).await?))
+    let filter = ListFilter::read(parameters)?;
+    Ok(page(StatusCode::OK, Invitations::read(&gateway, &person, &id, filter).await?))
 }
 
 /// `POST /organisations/{id}/invitations?state=&query=`: sends one of the invitations again or takes it back,
@@ -219,28 +219,28 @@ pub(super) async fn change(
     parameters: Query,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let wanted = Wanted::read(parameters)?;
+    let filter = ListFilter::read(parameters)?;
     let action = if form.text("revoke").is_empty() { "reissue" } else { "revoke" };
     let invitation = form.text(action);
     if invitation.is_empty() {
         let each = for_each_ticked(&form, |id| apply::answer(&gateway, &person, &form, id));
         let outcome = form.submit(each).await;
-        let mut content = Invitations::read(&gateway, &person, &id, wanted).await?;
+        let mut content = Invitations::read(&gateway, &person, &id, filter).await?;
         match outcome {
             Ok(answers) => content.answers = answers,
-            Err(refusal) => content.errors = refusal.explain(&[])?,
+            Err(rejection) => content.errors = rejection.explain(&[])?,
         }
         return Ok(page(content.errors.status(), content));
     }
     let request_id = request_id_for(form.text("request_id"), invitation);
     let change = apply(&gateway, &person, action, invitation.to_owned(), request_id);
-    if let Err(refusal) = form.submit(change).await {
-        let errors = explain(refusal, "people")?;
-        let content = Invitations::read(&gateway, &person, &id, wanted).await?;
+    if let Err(rejection) = form.submit(change).await {
+        let errors = explain(rejection, "people")?;
+        let content = Invitations::read(&gateway, &person, &id, filter).await?;
         return Ok(page(errors.status(), Invitations { errors, ..content }));
     }
-    let state = wanted.group.word;
-    let query = wanted.encoded_query();
+    let state = filter.group.word;
+    let query = filter.encoded_query();
     let next = format!(
         "/organisations/{id}/invitations?state={state}&query={query}&done={action}&invitation={invitation}"
     );

@@ -34,17 +34,17 @@ use crate::{
     },
     markup_with,
     pages::{
-        head::{Head, name_or_address},
-        refusals,
+        form_messages,
         rights::{list_roles, role_names},
+        tabs::{Tabs, name_or_address},
     },
-    say, say_count, say_with,
+    translate, translate_count, translate_with,
     web::{
-        errors::Errors,
         form::{Form, Submitted},
+        form_errors::FormErrors,
+        form_rejection::FormRejection,
         language,
         layout::page,
-        refusal::Refusal,
         session::SignedIn,
     },
 };
@@ -55,7 +55,7 @@ pub(super) const MAX_PEOPLE: usize = 100;
 #[derive(Template)]
 #[template(path = "organisation/invite.html")]
 struct Invite {
-    head: Head,
+    tabs: Tabs,
     offers: Offers,
     /// The roles that the person may give in the application of the form.
     application_roles: Vec<Role>,
@@ -63,7 +63,7 @@ struct Invite {
     search: Search,
     results: Results,
     has_mailbox: bool,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 /// The typed text of the form.
@@ -125,28 +125,30 @@ impl TypedInvitation {
     }
 
     /// Checks the rules that the service does not know.
-    fn errors(&self, recipients: &[Recipient]) -> Errors {
-        let mut errors = Errors::default();
+    fn errors(&self, recipients: &[Recipient]) -> FormErrors {
+        let mut errors = FormErrors::default();
         match recipients.len() {
-            0 => errors.add("email", say("invite-enter-address")),
+            0 => errors.add("email", translate("invite-enter-address")),
             1 => {}
-            count if count > MAX_PEOPLE => errors.add("email", say_count("invite-most", count)),
-            _ if self.has_name() => errors.add("first_name", say("invite-one-name")),
+            count if count > MAX_PEOPLE => {
+                errors.add("email", translate_count("invite-most", count))
+            }
+            _ if self.has_name() => errors.add("first_name", translate("invite-one-name")),
             _ => {}
         }
         if recipients.len() > 1 && !self.phone.is_empty() {
-            errors.add("phone", say("invite-one-phone"));
+            errors.add("phone", translate("invite-one-phone"));
         } else if recipients.len() == 1
             && self.asks_for_phone
             && kernel::parse_phone(&self.phone).is_err()
         {
-            errors.add("phone", say("phone-wrong"));
+            errors.add("phone", translate("phone-wrong"));
         }
         if self.role.is_empty() {
-            errors.add("role", say("invite-choose-role"));
+            errors.add("role", translate("invite-choose-role"));
         }
         if self.offers_roles && self.application_roles.is_empty() {
-            errors.add("application", say("invite-choose-application-role"));
+            errors.add("application", translate("invite-choose-application-role"));
         }
         errors
     }
@@ -159,8 +161,8 @@ impl Invite {
         organisation: &str,
         typed: TypedInvitation,
     ) -> Result<Self, Problem> {
-        let (head, offers, search) = tokio::try_join!(
-            Head::read(gateway, person, organisation, "invitations"),
+        let (tabs, offers, search) = tokio::try_join!(
+            Tabs::read(gateway, person, organisation, "invitations"),
             Offers::read(gateway, person, organisation),
             async { Ok(Search::offer(gateway, person, organisation).await) },
         )?;
@@ -172,12 +174,12 @@ impl Invite {
             ..Default::default()
         };
         let is_offered = typed.is_for_application
-            && head.may("applications.grant")
+            && tabs.may("applications.grant")
             && offers.applications.iter().any(|it| it.id == typed.application);
         let application_roles =
             if is_offered { list_roles(gateway, person, request).await? } else { Vec::new() };
         Ok(Self {
-            head,
+            tabs,
             offers,
             application_roles,
             typed,
@@ -204,18 +206,18 @@ impl Invite {
     }
 
     fn is_required(&self, field: &str) -> bool {
-        let policy = self.head.organisation.effective_invitation_policy.as_ref();
+        let policy = self.tabs.organisation.effective_invitation_policy.as_ref();
         policy.is_some_and(|it| it.required_fields.iter().any(|required| required == field))
     }
 
     fn requires_phone(&self) -> bool {
-        self.head.organisation.effective_sign_in_policy.is_some_and(|it| it.requires_phone())
+        self.tabs.organisation.effective_sign_in_policy.is_some_and(|it| it.requires_phone())
     }
 
     /// Says that a required field is empty, where the service has refused it.
     fn name_missing(mut self) -> Self {
         let typed = &self.typed;
-        let mut errors = Errors::default();
+        let mut errors = FormErrors::default();
         for (field, sentence) in self.errors.all() {
             let is_empty = match field {
                 "first_name" => typed.first_name.is_empty(),
@@ -223,8 +225,10 @@ impl Invite {
                 _ => typed.institution.is_empty(),
             };
             let is_missing = is_empty && self.is_required(field);
-            errors
-                .add(field, if is_missing { say("invite-required") } else { sentence.to_owned() });
+            errors.add(
+                field,
+                if is_missing { translate("invite-required") } else { sentence.to_owned() },
+            );
         }
         self.errors = errors;
         self
@@ -254,20 +258,20 @@ impl Invite {
 
     /// Returns the mail domains that can be invited. Empty means all.
     fn domains(&self) -> String {
-        let policy = self.head.organisation.effective_invitation_policy.as_ref();
+        let policy = self.tabs.organisation.effective_invitation_policy.as_ref();
         policy.map(|it| it.allowed_domains.join(", ")).unwrap_or_default()
     }
 
     fn needs_approval(&self) -> bool {
-        let policy = self.head.organisation.effective_invitation_policy.as_ref();
+        let policy = self.tabs.organisation.effective_invitation_policy.as_ref();
         policy.is_some_and(|it| it.approval_required)
     }
 
     /// Says who was invited: the person, or the number of people.
     fn invited(&self) -> String {
         match &*self.results.invited {
-            [one] => say_with("invited-heading", "email", &one.email),
-            all => say_count("invited-many", all.len()),
+            [one] => translate_with("invited-heading", "email", &one.email),
+            all => translate_count("invited-many", all.len()),
         }
     }
 
@@ -311,9 +315,9 @@ pub(super) async fn show(
         typed.language = language::tag().to_owned();
     }
     let mut content = Invite::read(&gateway, &person, &organisation, typed).await?;
-    content.head.require("invitations.create")?;
+    content.tabs.require("invitations.create")?;
     if !content.offers.roles.iter().any(|role| role.key == content.typed.role) {
-        content.typed.role = content.offers.first_choice(&content.head.organisation).to_owned();
+        content.typed.role = content.offers.first_choice(&content.tabs.organisation).to_owned();
     }
     Ok(page(StatusCode::OK, content.tick_default()))
 }
@@ -343,19 +347,21 @@ pub(super) async fn create(
         let mut content = Invite::read(&gateway, &person, &organisation, typed).await?;
         match outcome {
             Ok(found) => content.search = found,
-            Err(refusal) => content.errors = refusal.explain(refusals::DIRECTORY_SEARCH)?,
+            Err(rejection) => {
+                content.errors = rejection.explain(form_messages::DIRECTORY_SEARCH)?
+            }
         }
         return Ok(page(content.errors.status(), content));
     }
     let send = async {
         let recipients = read_recipients(&typed.email);
         typed.errors(&recipients).require_none()?;
-        Ok::<_, Refusal>(invite(&gateway, &person, &organisation, &typed, recipients).await?)
+        Ok::<_, FormRejection>(invite(&gateway, &person, &organisation, &typed, recipients).await?)
     };
     let mut results = match form.submit(send).await {
         Ok(results) => results,
-        Err(refusal) => {
-            let errors = refusal.explain(&[])?;
+        Err(rejection) => {
+            let errors = rejection.explain(&[])?;
             let content = Invite::read(&gateway, &person, &organisation, typed).await?;
             return Ok(page(errors.status(), Invite { errors, ..content }));
         }
@@ -366,8 +372,8 @@ pub(super) async fn create(
     typed.request_id = gateway.clock.new_id().to_string();
     let status =
         if errors.is_empty() { StatusCode::CREATED } else { StatusCode::UNPROCESSABLE_ENTITY };
-    let head = Head::read(&gateway, &person, &organisation, "invitations").await?;
-    if let Some(next) = next_page(&head, &typed, &results) {
+    let tabs = Tabs::read(&gateway, &person, &organisation, "invitations").await?;
+    if let Some(next) = next_page(&tabs, &typed, &results) {
         return Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response());
     }
     let content = Invite::read(&gateway, &person, &organisation, typed).await?;
@@ -378,19 +384,19 @@ pub(super) async fn create(
 /// application.
 ///
 /// `None` if the results have more to say, or if the person may not see the list.
-fn next_page(head: &Head, typed: &TypedInvitation, results: &Results) -> Option<String> {
+fn next_page(tabs: &Tabs, typed: &TypedInvitation, results: &Results) -> Option<String> {
     let Results { invited, pending, members, changed, left, .. } = results;
-    if typed.is_for_application && left.is_empty() && pending.is_empty() && head.may("members.read")
+    if typed.is_for_application && left.is_empty() && pending.is_empty() && tabs.may("members.read")
     {
         let people = format!(
             "/organisations/{}/applications/{}",
-            head.organisation.id,
+            tabs.organisation.id,
             parse_id(&typed.application).ok()?
         );
         return Some(format!("{people}?done=invite"));
     }
     let is_all = left.is_empty() && pending.is_empty() && members.is_empty() && changed.is_empty();
-    let first = invited.first().filter(|_| is_all && head.may("invitations.read"))?;
-    let list = format!("/organisations/{}/invitations", head.organisation.id);
+    let first = invited.first().filter(|_| is_all && tabs.may("invitations.read"))?;
+    let list = format!("/organisations/{}/invitations", tabs.organisation.id);
     Some(format!("{list}?done=invite&invitation={}&people={}", first.id, invited.len()))
 }

@@ -2,7 +2,7 @@
 
 mod change;
 mod offer;
-mod seen;
+mod snapshot;
 
 use std::collections::HashMap;
 
@@ -23,7 +23,7 @@ use axum::{
 use service::{Auth, deadline};
 use tonic::Status;
 
-use self::{offer::Offer, seen::Seen};
+use self::{offer::Offer, snapshot::MemberSnapshot};
 use super::{
     members::{begun_on, state_in_words},
     sources::{Source, sources},
@@ -37,12 +37,13 @@ use crate::{
     },
     markup, markup_with,
     pages::{
-        head::{Head, name_or_address},
         rights::{list_roles, role_in_words, role_names},
+        tabs::{Tabs, name_or_address},
     },
-    say,
+    translate,
     web::{
-        errors::Errors, language, layout::page, notice::notice, session::SignedIn, time, top::user,
+        form_errors::FormErrors, language, layout::page, notice::notice, request_context::user,
+        session::SignedIn, time,
     },
 };
 
@@ -51,7 +52,7 @@ pub(super) use change::change;
 #[derive(Template)]
 #[template(path = "organisation/member.html")]
 struct Member {
-    head: Head,
+    tabs: Tabs,
     /// A sentence about what the person has just done, as markup.
     notice: Option<String>,
     member: Membership,
@@ -63,13 +64,13 @@ struct Member {
     /// The newest mail to the member, if it came back and the signed-in person may allow mails again.
     bounced_mail: Option<String>,
     /// The version that the forms of the page change.
-    seen: Seen,
+    snapshot: MemberSnapshot,
     /// The typed last day and the typed reason.
     until: String,
     reason: String,
     /// Sent with the forms, so that a second click asks only once.
     request_id: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl Member {
@@ -90,8 +91,8 @@ impl Member {
             organisation_id: organisation.clone(),
         };
         let all = ListRolesRequest { organisation_id: organisation.clone(), ..Default::default() };
-        let (head, member, rights, roles) = tokio::try_join!(
-            Head::read(gateway, person, organisation, "members"),
+        let (tabs, member, rights, roles) = tokio::try_join!(
+            Tabs::read(gateway, person, organisation, "members"),
             memberships.get_membership(request),
             permissions.list_subject_permissions(rights),
             list_roles(gateway, person, all),
@@ -99,26 +100,26 @@ impl Member {
         let GetMembershipResponse { membership, allowed_changes } = member.into_inner();
         let member = membership.ok_or_else(Problem::internal)?;
         let allowed = allowed_changes.unwrap_or_default();
-        let waiting = waiting_requests(gateway, person, &head, user_id).await?;
+        let waiting = waiting_requests(gateway, person, &tabs, user_id).await?;
         let is_oneself = user().is_some_and(|user| user.id == *user_id);
-        let sources = sources(&head, user_id, rights.into_inner().permissions, &roles);
+        let sources = sources(&tabs, user_id, rights.into_inner().permissions, &roles);
         let offered = roles.into_iter().map(|role| {
             let offer = Offer::of(&role.key, &member, &allowed, waiting.get(&role.key));
             (role, offer)
         });
         Ok(Self {
             roles: offered.collect(),
-            bounced_mail: bounced_mail(gateway, person, &head, &member.email).await,
-            head,
+            bounced_mail: bounced_mail(gateway, person, &tabs, &member.email).await,
+            tabs,
             notice: None,
             is_oneself,
             allowed,
             sources,
-            seen: Seen::of(&member),
+            snapshot: MemberSnapshot::of(&member),
             until: time::field(member.expires_at),
             reason: String::new(),
             request_id: gateway.clock.new_id().to_string(),
-            errors: Errors::default(),
+            errors: FormErrors::default(),
             member,
         })
     }
@@ -129,7 +130,7 @@ impl Member {
 
     /// Says what has just been changed. The values come from the URL, so they only choose among sentences and
     /// roles.
-    fn say_changed(&self, saved: &str, role: &str) -> Option<String> {
+    fn translate_changed(&self, saved: &str, role: &str) -> Option<String> {
         let name = self.name();
         let is_suspended = self.is_suspended();
         let role = self.roles.iter().map(|(it, _)| it).find(|it| it.key == role);
@@ -140,11 +141,11 @@ impl Member {
                 let message = if is_held { "member-now" } else { "member-no-longer" };
                 markup_with(message, 1, &[("person", name), ("role", &role.display_name)])
             }
-            ("mails", _) => say("allow-done"),
+            ("mails", _) => translate("allow-done"),
             ("state", _) if is_suspended => markup("member-now-suspended", "person", name),
             ("resumed", _) if is_suspended => markup("member-account-suspended", "person", name),
             ("state" | "resumed", _) => markup("member-now-resumed", "person", name),
-            _ => say("account-saved"),
+            _ => translate("account-saved"),
         })
     }
 
@@ -173,14 +174,14 @@ impl Member {
 async fn waiting_requests(
     gateway: &Gateway,
     person: &Auth,
-    head: &Head,
+    tabs: &Tabs,
     member: &str,
 ) -> Result<HashMap<String, String>, Status> {
-    if !head.may("requests.read") {
+    if !tabs.may("requests.read") {
         return Ok(HashMap::new());
     }
     let request = ListAccessRequestsRequest {
-        organisation_id: head.organisation.id.clone(),
+        organisation_id: tabs.organisation.id.clone(),
         requester_id: member.to_owned(),
         state: AccessRequestState::Pending.into(),
         page_size: 100,
@@ -189,7 +190,7 @@ async fn waiting_requests(
     let mut requests = gateway.access_requests(person.clone());
     let listed = requests.list_access_requests(request).await?.into_inner().access_requests;
     let here = listed.into_iter().filter(|request| {
-        request.organisation_id == head.organisation.id && request.application_id.is_empty()
+        request.organisation_id == tabs.organisation.id && request.application_id.is_empty()
     });
     Ok(here.flat_map(|it| it.roles.into_iter().map(move |role| (role, it.id.clone()))).collect())
 }
@@ -198,14 +199,14 @@ async fn waiting_requests(
 async fn bounced_mail(
     gateway: &Gateway,
     person: &Auth,
-    head: &Head,
+    tabs: &Tabs,
     email: &str,
 ) -> Option<String> {
-    if email.is_empty() || !head.may("deliveries.resend") {
+    if email.is_empty() || !tabs.may("deliveries.resend") {
         return None;
     }
     let request = ListDeliveriesRequest {
-        organisation_id: head.organisation.id.clone(),
+        organisation_id: tabs.organisation.id.clone(),
         recipient: email.to_owned(),
         order_by: "created_at desc".to_owned(),
         page_size: 1,
@@ -235,7 +236,7 @@ pub(super) async fn show(
         Ok(content) => content,
         Err(problem) => return gone(&ids.0, problem),
     };
-    content.notice = content.say_changed(&saved, &role);
+    content.notice = content.translate_changed(&saved, &role);
     content.bounced_mail.take_if(|_| saved == "mails");
     Ok(page(StatusCode::OK, content))
 }

@@ -22,11 +22,14 @@ use crate::{
     },
     pages::{
         answers::Answer,
-        head::{Head, name_or_address},
         rights::{list_roles, role_names},
+        tabs::{Tabs, name_or_address},
     },
-    say, say_count,
-    web::{errors::Errors, language, layout::page, session::SignedIn, time, top::user},
+    translate, translate_count,
+    web::{
+        form_errors::FormErrors, language, layout::page, request_context::user, session::SignedIn,
+        time,
+    },
 };
 
 /// The choices of the list: the value of `state`, its message, and what is listed.
@@ -42,9 +45,9 @@ const STATES: [(&str, &str, MembershipState); 6] = [
 #[derive(Template)]
 #[template(path = "organisation/members.html")]
 struct Members {
-    head: Head,
+    tabs: Tabs,
     done: FormResults,
-    errors: Errors,
+    errors: FormErrors,
     /// Sent with the forms, so that a second click does nothing more.
     request_id: String,
     /// The roles that the list offers to give. Ownership is given on the page of a member, after a warning.
@@ -67,12 +70,12 @@ pub(super) struct FormResults {
     pub answers: Vec<Answer>,
     /// True if the answers are about removals, which can be undone.
     pub is_removal: bool,
-    pub errors: Errors,
+    pub errors: FormErrors,
 }
 
 /// The filter of the list, and the wanted page. The default is the first page of all members.
 #[derive(Default)]
-pub(super) struct Wanted {
+pub(super) struct ListFilter {
     query: String,
     /// The key of a role.
     role: String,
@@ -81,16 +84,16 @@ pub(super) struct Wanted {
     page_token: String,
 }
 
-impl Wanted {
+impl ListFilter {
     fn read(mut parameters: Query) -> Result<Self, Problem> {
-        let wanted = Self {
+        let filter = Self {
             query: parameters.text("query"),
             role: parameters.text("role"),
             state: parameters.text("state"),
             page_token: parameters.text("page_token"),
         };
         ensure_valid([parameters.fields])?;
-        Ok(wanted)
+        Ok(filter)
     }
 
     fn state(&self) -> &'static (&'static str, &'static str, MembershipState) {
@@ -114,8 +117,8 @@ impl Members {
     /// Returns true if the list has ticks and a bar of buttons.
     fn has_ticks(&self) -> bool {
         match self.state {
-            "removed" => self.head.may("members.create"),
-            _ => !self.offered.is_empty() || self.head.may("members.remove"),
+            "removed" => self.tabs.may("members.create"),
+            _ => !self.offered.is_empty() || self.tabs.may("members.remove"),
         }
     }
 
@@ -130,18 +133,18 @@ impl Members {
 
     /// Returns the people whose removal was just done.
     fn removed(&self) -> Vec<&Answer> {
-        let may_undo = self.done.is_removal && self.head.may("members.create");
+        let may_undo = self.done.is_removal && self.tabs.may("members.create");
         self.done.answers.iter().filter(|answer| may_undo && answer.is_done).collect()
     }
 
     /// Returns the choices of a state with their words for people.
     fn states(&self) -> [(&'static str, String); 6] {
-        STATES.map(|(word, message, _)| (word, say(message)))
+        STATES.map(|(word, message, _)| (word, translate(message)))
     }
 
     /// Says how many people match.
     fn count(&self) -> String {
-        say_count("people", self.total)
+        translate_count("people", self.total)
     }
 
     fn is_filtered(&self) -> bool {
@@ -153,10 +156,10 @@ impl Members {
 pub(super) fn state_in_words(member: &Membership) -> String {
     match member.state() {
         MembershipState::Active | MembershipState::Unspecified => String::new(),
-        MembershipState::Suspended => say("member-suspended"),
-        MembershipState::NotYetValid => say("member-not-yet"),
-        MembershipState::Expired => say("member-expired"),
-        MembershipState::Invited => say("member-invited"),
+        MembershipState::Suspended => translate("member-suspended"),
+        MembershipState::NotYetValid => translate("member-not-yet"),
+        MembershipState::Expired => translate("member-expired"),
+        MembershipState::Invited => translate("member-invited"),
     }
 }
 
@@ -192,7 +195,7 @@ pub(super) async fn list(
     Path(id): Path<String>,
     parameters: Query,
 ) -> Result<Response, Problem> {
-    show(&gateway, &person, &id, Wanted::read(parameters)?, FormResults::default()).await
+    show(&gateway, &person, &id, ListFilter::read(parameters)?, FormResults::default()).await
 }
 
 /// Shows the members, and says what the person has just done.
@@ -200,18 +203,18 @@ pub(super) async fn show(
     gateway: &Gateway,
     person: &Auth,
     id: &str,
-    wanted: Wanted,
+    filter: ListFilter,
     mut done: FormResults,
 ) -> Result<Response, Problem> {
-    let head = Head::read(gateway, person, id, "members").await?;
-    if !head.may("members.read") {
-        return own::show(gateway, person, head).await;
+    let tabs = Tabs::read(gateway, person, id, "members").await?;
+    if !tabs.may("members.read") {
+        return own::show(gateway, person, tabs).await;
     }
-    let state = wanted.state().0;
+    let state = filter.state().0;
     let mut memberships = gateway.memberships(person.clone());
     let listed = async {
         if state != "removed" {
-            let request = ListMembershipsRequest { show_total: true, ..wanted.request(id) };
+            let request = ListMembershipsRequest { show_total: true, ..filter.request(id) };
             return Ok(memberships.list_memberships(request).await?.into_inner());
         }
         let request = ListRemovedMembershipsRequest { organisation_id: id.to_owned() };
@@ -223,7 +226,7 @@ pub(super) async fn show(
     let of_roles = ListRolesRequest { organisation_id: id.to_owned(), ..Default::default() };
     let grantable = ListRolesRequest { grantable: true, ..of_roles.clone() };
     let offered = async {
-        if head.may("members.update") {
+        if tabs.may("members.update") {
             list_roles(gateway, person, grantable).await
         } else {
             Ok(Vec::new())
@@ -233,13 +236,13 @@ pub(super) async fn show(
         tokio::try_join!(listed, list_roles(gateway, person, of_roles), offered)?;
     offered.retain(|role| role.key != "owner");
     let content = Members {
-        head,
+        tabs,
         errors: std::mem::take(&mut done.errors),
         done,
         request_id: gateway.clock.new_id().to_string(),
         offered,
-        query: wanted.query,
-        role: wanted.role,
+        query: filter.query,
+        role: filter.role,
         state,
         roles,
         members: listed.memberships,

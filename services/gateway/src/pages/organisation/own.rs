@@ -8,17 +8,17 @@ use super::sources::{Source, sources};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{
-        head::Head,
         rights::{list_roles, role_in_words},
+        tabs::Tabs,
     },
-    web::{layout::page, top::user},
+    web::{layout::page, request_context::user},
 };
 
 /// The page of an organisation for people who may not see its members.
 #[derive(Template)]
 #[template(path = "organisation/own.html")]
 struct Own {
-    head: Head,
+    tabs: Tabs,
     /// `None` if the person belongs only to an organisation above this one.
     membership: Option<Membership>,
     /// The person's roles here.
@@ -30,9 +30,9 @@ struct Own {
 pub(super) async fn show(
     gateway: &Gateway,
     person: &Auth,
-    head: Head,
+    tabs: Tabs,
 ) -> Result<Response, Problem> {
-    let organisation_id = head.organisation.id.clone();
+    let organisation_id = tabs.organisation.id.clone();
     let user_id = user().unwrap_or_default().id;
     let mut memberships = gateway.memberships(person.clone());
     let own = GetMembershipRequest {
@@ -50,8 +50,8 @@ pub(super) async fn show(
     };
     let (membership, mut roles) =
         tokio::try_join!(membership, list_roles(gateway, person, of_roles))?;
-    let sources = sources(&head, &user_id, head.permissions.clone(), &roles);
+    let sources = sources(&tabs, &user_id, tabs.permissions.clone(), &roles);
     let held = |role: &Role| membership.as_ref().is_some_and(|it| it.roles.contains(&role.key));
     roles.retain(held);
-    Ok(page(StatusCode::OK, Own { head, membership, roles, sources }))
+    Ok(page(StatusCode::OK, Own { tabs, membership, roles, sources }))
 }

@@ -20,11 +20,11 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    pages::{head::Head, requests::Deciding},
-    say,
+    pages::{requests::DecisionButtons, tabs::Tabs},
+    translate,
     web::{
         chart::{Bar, Chart},
-        language::say_count,
+        language::translate_count,
         layout::page,
         session::SignedIn,
     },
@@ -51,7 +51,7 @@ const CHOICES: [(&str, &str, AccessRequestState); 5] = {
 #[derive(Template)]
 #[template(path = "organisation/requests.html")]
 struct Requests {
-    head: Head,
+    tabs: Tabs,
     /// The chosen value of [`CHOICES`].
     state: &'static str,
     /// The requests at the organisation and below it. Empty without the permission to see them.
@@ -59,7 +59,7 @@ struct Requests {
     next_page_token: String,
     /// The newest of the person's own requests here.
     own: Vec<AccessRequest>,
-    deciding: Deciding,
+    decision_buttons: DecisionButtons,
     /// The waiting requests by their age, if there are any.
     chart: Option<Chart>,
 }
@@ -67,7 +67,7 @@ struct Requests {
 impl Requests {
     /// Returns the choices with their words for people.
     fn choices(&self) -> [(&'static str, String); 5] {
-        CHOICES.map(|(word, message, _)| (word, say(message)))
+        CHOICES.map(|(word, message, _)| (word, translate(message)))
     }
 }
 
@@ -98,14 +98,14 @@ async fn list(
         ..Default::default()
     };
     let mut service = gateway.access_requests(person.clone());
-    let (head, own) = tokio::try_join!(
-        Head::read(&gateway, &person, &id, "requests"),
+    let (tabs, own) = tokio::try_join!(
+        Tabs::read(&gateway, &person, &id, "requests"),
         service.list_own_access_requests(of_oneself),
     )?;
     let own = own.into_inner().access_requests;
     let (mut requests, mut next_page_token) = Default::default();
     let mut chart = None;
-    if head.may("requests.read") {
+    if tabs.may("requests.read") {
         chart = read_chart(&gateway, &person, &id).await;
         let is_waiting = in_state == AccessRequestState::Pending;
         let request = ListAccessRequestsRequest {
@@ -118,11 +118,12 @@ async fn list(
         let listed = service.list_access_requests(request).await?.into_inner();
         (requests, next_page_token) = (listed.access_requests, listed.next_page_token);
     }
-    let deciding =
-        Deciding::read(&gateway, &person, format!("/organisations/{id}/requests"), decided).await;
+    let decision_buttons =
+        DecisionButtons::read(&gateway, &person, format!("/organisations/{id}/requests"), decided)
+            .await;
     Ok(page(
         StatusCode::OK,
-        Requests { head, state, requests, next_page_token, own, deciding, chart },
+        Requests { tabs, state, requests, next_page_token, own, decision_buttons, chart },
     ))
 }
 
@@ -131,12 +132,13 @@ async fn read_chart(gateway: &Gateway, person: &Auth, organisation: &str) -> Opt
     let counted = gateway.access_requests(person.clone()).count_access_requests(request).await;
     let by_days = counted.ok()?.into_inner().by_days;
     let all: i32 = by_days.iter().sum();
-    let bar = |(days, count)| Bar { label: say_count("chart-days", days), numbers: vec![count] };
+    let bar =
+        |(days, count)| Bar { label: translate_count("chart-days", days), numbers: vec![count] };
     (all > 0).then(|| Chart {
-        title: say("chart-waiting"),
+        title: translate("chart-waiting"),
         figure: all.to_string(),
         tone: "wait",
-        headings: ["chart-age", "requests"].map(say).into(),
+        headings: ["chart-age", "requests"].map(translate).into(),
         bars: by_days.into_iter().enumerate().map(bar).collect(),
     })
 }

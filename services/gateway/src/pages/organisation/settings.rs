@@ -1,10 +1,10 @@
 //! The settings of an organisation. Each subject has its own page, and people see only those that they may
 //! use.
 
+mod branding;
 mod colleagues;
 mod help;
 mod invitations;
-mod look;
 mod mail;
 mod mails;
 mod move_to;
@@ -33,11 +33,11 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    pages::{head::Head, refusals},
-    say, say_with,
+    pages::{form_messages, tabs::Tabs},
+    translate, translate_with,
     web::{
-        errors::Errors,
         form::{Form, Submitted},
+        form_errors::FormErrors,
         layout::page,
         session::SignedIn,
     },
@@ -50,7 +50,7 @@ pub(super) fn routes() -> Router<Gateway> {
             "/organisations/{id}/settings/invitations",
             get(invitations::show).post(invitations::change),
         )
-        .route("/organisations/{id}/settings/look", get(look::show).post(look::change))
+        .route("/organisations/{id}/settings/look", get(branding::show).post(branding::change))
         .route("/organisations/{id}/settings/sign-in", get(sign_in::show).post(sign_in::change))
         .route("/organisations/{id}/settings/help", get(help::show).post(help::change))
         .route(
@@ -68,14 +68,14 @@ pub(super) fn routes() -> Router<Gateway> {
 #[derive(Template)]
 #[template(path = "organisation/settings.html")]
 struct Settings {
-    head: Head,
+    tabs: Tabs,
     /// The name in the form.
     display_name: String,
     /// The external identifier in the form.
     external_id: String,
     /// True after a change.
     is_saved: bool,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 /// A page about one subject of the settings.
@@ -89,30 +89,30 @@ struct Subject {
 
 impl Settings {
     async fn read(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
-        let head = Head::read(gateway, person, id, "settings").await?;
-        let organisation = &head.organisation;
+        let tabs = Tabs::read(gateway, person, id, "settings").await?;
+        let organisation = &tabs.organisation;
         Ok(Self {
             display_name: organisation.display_name.clone(),
             external_id: organisation.external_id.clone(),
-            head,
+            tabs,
             is_saved: false,
-            errors: Errors::default(),
+            errors: FormErrors::default(),
         })
     }
 
     /// Returns the pages that the person may use.
     fn subjects(&self) -> impl Iterator<Item = Subject> {
         // Only roots have roles of their own.
-        let manages_roles = self.head.organisation.root && self.head.may("roles.manage");
+        let manages_roles = self.tabs.organisation.root && self.tabs.may("roles.manage");
         let subjects = [
-            ("invitations", "settings-rules", self.head.may("organisations.update")),
-            ("sign-in", "settings-sign-in", self.head.may("organisations.update")),
-            ("look", "settings-look", self.head.may("organisations.update")),
-            ("help", "settings-help", self.head.may("organisations.update")),
+            ("invitations", "settings-rules", self.tabs.may("organisations.update")),
+            ("sign-in", "settings-sign-in", self.tabs.may("organisations.update")),
+            ("look", "settings-look", self.tabs.may("organisations.update")),
+            ("help", "settings-help", self.tabs.may("organisations.update")),
             ("colleagues", "settings-colleagues", manages_roles),
             ("roles", "settings-roles", manages_roles),
-            ("mails", "settings-mails", self.head.may("templates.read")),
-            ("move", "settings-move", self.head.organisation.may_move),
+            ("mails", "settings-mails", self.tabs.may("templates.read")),
+            ("move", "settings-move", self.tabs.organisation.may_move),
         ];
         let subjects = subjects.map(|(path, title, is_shown)| Subject { path, title, is_shown });
         subjects.into_iter().filter(|subject| subject.is_shown)
@@ -143,13 +143,13 @@ async fn change(
     Path(id): Path<String>,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let Err(refusal) = form.submit(apply(&gateway, &person, &id, &form)).await else {
+    let Err(rejection) = form.submit(apply(&gateway, &person, &id, &form)).await else {
         return Ok(saved(&id, ""));
     };
     let mut settings = Settings::read(&gateway, &person, &id).await?;
-    settings.errors = match refusal.is("ETAG_MISMATCH") {
-        true => changes(&settings.head.organisation, &form),
-        false => refusal.explain(refusals::ORGANISATION)?,
+    settings.errors = match rejection.is("ETAG_MISMATCH") {
+        true => changes(&settings.tabs.organisation, &form),
+        false => rejection.explain(form_messages::ORGANISATION)?,
     };
     if form.text("action") == "rename" {
         form.text("display_name").trim().clone_into(&mut settings.display_name);
@@ -167,12 +167,12 @@ fn external_id(form: &Form) -> Option<&str> {
 }
 
 /// Says beside the fields what somebody else has saved since the form was opened.
-fn changes(current: &Organisation, form: &Form) -> Errors {
+fn changes(current: &Organisation, form: &Form) -> FormErrors {
     let now = |value: &str| {
-        let value = if value.is_empty() { say("none") } else { value.to_owned() };
-        say_with("settings-changed", "value", &value)
+        let value = if value.is_empty() { translate("none") } else { value.to_owned() };
+        translate_with("settings-changed", "value", &value)
     };
-    let mut errors = Errors::one("display_name", now(&current.display_name));
+    let mut errors = FormErrors::one("display_name", now(&current.display_name));
     if external_id(form).is_some_and(|typed| typed != current.external_id) {
         errors.add("external_id", now(&current.external_id));
     }

@@ -6,10 +6,10 @@ use kernel::Uuid;
 use crate::{
     markup_with,
     pages::{
-        head::Head,
         rights::{permission_in_words, role_names},
+        tabs::Tabs,
     },
-    say,
+    translate,
 };
 
 /// A role that gives a person rights at an organisation.
@@ -22,7 +22,7 @@ pub(super) struct Source {
 
 /// Groups the permissions of a person by the role that gives them, the nearest role first.
 pub(super) fn sources(
-    head: &Head,
+    tabs: &Tabs,
     subject: &str,
     permissions: Vec<SubjectPermission>,
     roles: &[Role],
@@ -39,19 +39,19 @@ pub(super) fn sources(
     // Roles from organisations that the viewer may not see have no organisation, and come last.
     groups.sort_by_key(|(grounds, _)| (grounds.organisation_id.is_empty(), grounds.distance));
     let to_source = |(grounds, rights): (Grounds, Vec<String>)| Source {
-        role: role_and_place(head, subject, &grounds, roles),
+        role: role_and_place(tabs, subject, &grounds, roles),
         rights: rights.join(", "),
     };
     groups.into_iter().map(to_source).collect()
 }
 
-fn role_and_place(head: &Head, subject: &str, grounds: &Grounds, roles: &[Role]) -> String {
+fn role_and_place(tabs: &Tabs, subject: &str, grounds: &Grounds, roles: &[Role]) -> String {
     let role = role_names(roles, std::slice::from_ref(&grounds.role));
     let at = &grounds.organisation_id;
     let path = format!("/organisations/{at}/members/{subject}");
-    let above = head.organisation.path.iter().find(|above| above.id == *at);
+    let above = tabs.organisation.path.iter().find(|above| above.id == *at);
     match above {
-        _ if *at == head.organisation.id => markup_with("right-here", 1, &[("role", &role)]),
+        _ if *at == tabs.organisation.id => markup_with("right-here", 1, &[("role", &role)]),
         Some(above) => {
             let values = [("role", &*role), ("path", &path), ("organisation", &above.display_name)];
             markup_with("right-above", 1, &values)
@@ -59,6 +59,6 @@ fn role_and_place(head: &Head, subject: &str, grounds: &Grounds, roles: &[Role])
         None if *at == Uuid::nil().to_string() => {
             markup_with("right-platform", 1, &[("role", &role)])
         }
-        None => say("right-hidden"),
+        None => translate("right-hidden"),
     }
 }

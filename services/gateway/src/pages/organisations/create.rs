@@ -15,15 +15,15 @@ use tonic::Status;
 
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::refusals,
-    say,
+    pages::form_messages,
+    translate,
     web::{
-        errors::Errors,
         form::Submitted,
+        form_errors::FormErrors,
+        form_rejection::FormRejection,
         layout::page,
-        refusal::Refusal,
+        request_context::{set_user, user},
         session::SignedIn,
-        top::{set_user, user},
     },
 };
 
@@ -39,7 +39,7 @@ struct CreateForm {
     your_name: Option<String>,
     /// Sent with the form, so that a second click creates no second organisation.
     request_id: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 /// Returns true if nobody has asked the signed-in person for a name yet.
@@ -51,7 +51,7 @@ fn form(
     gateway: &Gateway,
     status: StatusCode,
     [display_name, your_name]: [String; 2],
-    errors: Errors,
+    errors: FormErrors,
 ) -> Response {
     let your_name = needs_name().then_some(your_name);
     let request_id = gateway.clock.new_id().to_string();
@@ -69,7 +69,7 @@ pub(super) async fn show(
         let detail = "You may not create organisations here.";
         return Err(Problem::new(StatusCode::FORBIDDEN, "PERMISSION_MISSING", detail));
     }
-    Ok(form(&gateway, StatusCode::OK, Default::default(), Errors::default()))
+    Ok(form(&gateway, StatusCode::OK, Default::default(), FormErrors::default()))
 }
 
 /// `POST /organisations/new`: creates an organisation, and leads on to inviting people into it (303). Before
@@ -83,13 +83,13 @@ pub(super) async fn create(
     let typed = ["display_name", "your_name"].map(|field| sent.text(field).trim().to_owned());
     let [display_name, your_name] = &typed;
     let create = async {
-        let mut errors = Errors::default();
+        let mut errors = FormErrors::default();
         if DisplayName::parse(display_name).is_err() {
-            errors.add("display_name", say("create-wrong-name"));
+            errors.add("display_name", translate("create-wrong-name"));
         }
         if needs_name() && DisplayName::parse(your_name).is_err() {
             let message = if your_name.is_empty() { "enter-name" } else { "name-wrong" };
-            errors.add("your_name", say(message));
+            errors.add("your_name", translate(message));
         }
         errors.require_none()?;
         if needs_name() {
@@ -101,11 +101,11 @@ pub(super) async fn create(
             ..Default::default()
         };
         let answer = gateway.organisations(person).create_organisation(request).await?;
-        Ok::<_, Refusal>(answer.into_inner().organisation.unwrap_or_default().id)
+        Ok::<_, FormRejection>(answer.into_inner().organisation.unwrap_or_default().id)
     };
     let errors = match sent.submit(create).await {
         Ok(id) => return Ok(Redirect::to(&format!("/invite/{id}")).into_response()),
-        Err(refusal) => refusal.explain(refusals::NEW_ORGANISATION)?,
+        Err(rejection) => rejection.explain(form_messages::NEW_ORGANISATION)?,
     };
     Ok(form(&gateway, errors.status(), typed, errors))
 }

@@ -6,10 +6,13 @@ use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
     openid::application_of,
     pages::{
+        form_messages,
         invitation::{Link, LinkError, LinkToken},
-        refusals,
     },
-    web::{errors::Errors, form::Form, layout::page, refusal::show_again, session::local_path},
+    web::{
+        form::Form, form_errors::FormErrors, form_rejection::show_again, layout::page,
+        session::local_path,
+    },
 };
 
 #[derive(Template)]
@@ -18,7 +21,7 @@ struct Forgotten {
     email: String,
     /// The page to which the person goes after choosing a new password.
     next: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 #[derive(Template)]
@@ -36,7 +39,7 @@ pub(super) async fn show(mut query: Query) -> Response {
     let form = Forgotten {
         email: String::new(),
         next: local_path(&next).to_owned(),
-        errors: Errors::default(),
+        errors: FormErrors::default(),
     };
     page(StatusCode::OK, form)
 }
@@ -56,7 +59,7 @@ pub(super) async fn send(
     let next = local_path(form.text("next")).to_owned();
     let application = application_of(&gateway, &next).await;
     if !form.text("ask").is_empty() {
-        let errors = Errors::default();
+        let errors = FormErrors::default();
         return Ok(page(StatusCode::OK, Forgotten { email, next, errors }));
     }
     let Err(status) = gateway.request_password_reset(&visitor, &email, &next).await else {
@@ -68,7 +71,7 @@ pub(super) async fn send(
         }
         return Ok(sent);
     };
-    show_again(status.into(), refusals::FORGOTTEN_PASSWORD, |errors| {
+    show_again(status.into(), form_messages::FORGOTTEN_PASSWORD, |errors| {
         page(errors.status(), Forgotten { email, next, errors })
     })
 }

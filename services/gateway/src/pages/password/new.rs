@@ -12,11 +12,11 @@ use crate::{
     openid::{Application, application_of},
     pages::{
         challenge::{dead_end, dead_end_for, dead_end_of, inspect},
-        second_factor::{Onward, lead},
+        second_factor::{ReturnTo, lead},
     },
     web::{
-        errors::Errors,
         form::Form,
+        form_errors::FormErrors,
         layout::page,
         second_factor::{challenge_of, redirect},
         session::{NewSession, Session, local_path},
@@ -36,7 +36,7 @@ struct Link {
 #[template(path = "password/new.html")]
 struct NewPassword {
     link: Link,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 #[derive(Template)]
@@ -75,7 +75,7 @@ pub(super) async fn show(
         }
     }
     let link = Link { token, challenge };
-    Ok(NewPassword { link, errors: Errors::default() }.show(StatusCode::OK))
+    Ok(NewPassword { link, errors: FormErrors::default() }.show(StatusCode::OK))
 }
 
 /// Returns true if a link is for a new password and in one of these states.
@@ -105,7 +105,7 @@ pub(super) async fn save(
     if !sets_password(&link.challenge, &[ChallengeState::Pending, ChallengeState::Used]) {
         return Ok(dead_end_of(&link.challenge, AGAIN));
     }
-    let mut errors = Errors::default();
+    let mut errors = FormErrors::default();
     check(&form, &mut errors);
     if !errors.is_empty() {
         return Ok(NewPassword { link, errors }.show(StatusCode::UNPROCESSABLE_ENTITY));
@@ -127,7 +127,7 @@ pub(super) async fn save(
                     Err(status) => {
                         return match challenge_of(&status.into()) {
                             Some(token) => {
-                                lead(&gateway, &token, Onward::to(&link.challenge.return_path))
+                                lead(&gateway, &token, ReturnTo::page(&link.challenge.return_path))
                                     .await
                             }
                             None => Ok(dead_end("link-used", AGAIN)),
@@ -139,7 +139,7 @@ pub(super) async fn save(
                 return lead(
                     &gateway,
                     &token,
-                    Onward::to(&format!("/new-password/{}", link.token)),
+                    ReturnTo::page(&format!("/new-password/{}", link.token)),
                 )
                 .await;
             }
@@ -147,11 +147,11 @@ pub(super) async fn save(
         },
     };
     let next = local_path(&link.challenge.return_path).to_owned();
-    let onward = match application_of(&gateway, &next).await {
+    let return_to = match application_of(&gateway, &next).await {
         Some(application) if !is_same_browser(&headers, &next) => {
             page(StatusCode::OK, Saved { application })
         }
         _ => (StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response(),
     };
-    Ok(session.keep(&gateway, earlier, onward).await)
+    Ok(session.keep(&gateway, earlier, return_to).await)
 }

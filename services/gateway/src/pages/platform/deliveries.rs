@@ -5,16 +5,16 @@ use askama::Template;
 use axum::{extract::State, response::Response};
 use kernel::EmailAddress;
 
-use super::head;
+use super::tabs;
 use crate::{
     http::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    pages::head::Head,
-    say,
-    web::{errors::Errors, language::find_message, layout::page, session::SignedIn},
+    pages::tabs::Tabs,
+    translate,
+    web::{form_errors::FormErrors, language::find_message, layout::page, session::SignedIn},
 };
 
 /// The choices of the list: the value of `state`, the words for people, and what is listed.
@@ -30,26 +30,26 @@ const CHOICES: [(&str, &str, DeliveryState); 6] = [
 #[derive(Template)]
 #[template(path = "platform/deliveries.html")]
 struct Deliveries {
-    head: Head,
+    tabs: Tabs,
     recipient: String,
     /// The chosen value of [`CHOICES`].
     state: &'static str,
     deliveries: Vec<Delivery>,
     next_page_token: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl Deliveries {
     /// Returns the choices with their words for people.
     fn choices(&self) -> [(&'static str, String); 6] {
-        CHOICES.map(|(word, message, _)| (word, say(message)))
+        CHOICES.map(|(word, message, _)| (word, translate(message)))
     }
 }
 
 /// Says what became of a mail.
 pub(super) fn state_in_words(delivery: &Delivery) -> String {
     let found = CHOICES.iter().find(|(.., state)| *state == delivery.state());
-    say(found.map_or("mail-queued", |(_, message, _)| message))
+    translate(found.map_or("mail-queued", |(_, message, _)| message))
 }
 
 /// Says what a mail is about, by its template.
@@ -79,12 +79,12 @@ pub(super) async fn list(
         ..Default::default()
     };
     ensure_valid([parameters.fields])?;
-    let mut errors = Errors::default();
+    let mut errors = FormErrors::default();
     if !recipient.is_empty() && EmailAddress::parse(&recipient).is_err() {
-        errors.add("recipient", say("wrong-address"));
+        errors.add("recipient", translate("wrong-address"));
     }
     let mut deliveries = gateway.deliveries(person.clone());
-    let (head, found) = tokio::try_join!(head(&gateway, &person, "deliveries"), async {
+    let (tabs, found) = tokio::try_join!(tabs(&gateway, &person, "deliveries"), async {
         if !errors.is_empty() {
             return Ok(ListDeliveriesResponse::default());
         }
@@ -92,6 +92,6 @@ pub(super) async fn list(
     })?;
     let deliveries = found.deliveries;
     let next_page_token = found.next_page_token;
-    let content = Deliveries { head, recipient, state, deliveries, next_page_token, errors };
+    let content = Deliveries { tabs, recipient, state, deliveries, next_page_token, errors };
     Ok(page(content.errors.status(), content))
 }

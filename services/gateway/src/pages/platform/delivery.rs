@@ -12,15 +12,15 @@ use service::Auth;
 
 use super::{
     deliveries::{state_in_words, subject_in_words},
-    head,
+    tabs,
 };
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
-    pages::{head::Head, organisation::has_bounced, refusals},
-    say,
+    pages::{form_messages, organisation::has_bounced, tabs::Tabs},
+    translate,
     web::{
-        errors::Errors,
         form::Submitted,
+        form_errors::FormErrors,
         language::{self, find_message},
         layout::page,
         session::SignedIn,
@@ -30,10 +30,10 @@ use crate::{
 #[derive(Template)]
 #[template(path = "platform/delivery.html")]
 struct OneDelivery {
-    head: Head,
+    tabs: Tabs,
     delivery: Delivery,
     attempts: Vec<DeliveryAttempt>,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl OneDelivery {
@@ -41,15 +41,15 @@ impl OneDelivery {
         gateway: &Gateway,
         person: &Auth,
         id: &str,
-        errors: Errors,
+        errors: FormErrors,
     ) -> Result<Self, Problem> {
         let mut deliveries = gateway.deliveries(person.clone());
-        let (head, found) = tokio::try_join!(head(gateway, person, "deliveries"), async {
+        let (tabs, found) = tokio::try_join!(tabs(gateway, person, "deliveries"), async {
             let request = GetDeliveryRequest { id: id.to_owned() };
             Ok(deliveries.get_delivery(request).await?.into_inner())
         })?;
         let delivery = found.delivery.ok_or_else(Problem::internal)?;
-        Ok(Self { head, delivery, attempts: found.attempts, errors })
+        Ok(Self { tabs, delivery, attempts: found.attempts, errors })
     }
 
     /// Returns true if the mail can be sent again. A mail that was sent goes out a second time.
@@ -68,7 +68,7 @@ fn reason_in_words(reason: &str) -> String {
 }
 
 fn outcome_in_words(attempt: &DeliveryAttempt) -> String {
-    say(match attempt.outcome() {
+    translate(match attempt.outcome() {
         AttemptOutcome::Unspecified => "attempt-running",
         AttemptOutcome::Sent => "mail-sent",
         AttemptOutcome::Delayed => "attempt-delayed",
@@ -89,7 +89,7 @@ pub(super) async fn show(
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {
-    let content = OneDelivery::read(&gateway, &person, &id, Errors::default()).await?;
+    let content = OneDelivery::read(&gateway, &person, &id, FormErrors::default()).await?;
     Ok(page(StatusCode::OK, content))
 }
 
@@ -112,10 +112,12 @@ pub(super) async fn resend(
         }
         deliveries.resend_delivery(request).await
     };
-    let Err(refusal) = form.submit(send).await else {
+    let Err(rejection) = form.submit(send).await else {
         return Ok(Redirect::to(&format!("/platform/deliveries/{id}")).into_response());
     };
-    let errors = refusal
-        .explain(&refusals::beside("actions", &[refusals::DELIVERY, refusals::ALLOW_MAILS]))?;
+    let errors = rejection.explain(&form_messages::beside(
+        "actions",
+        &[form_messages::DELIVERY, form_messages::ALLOW_MAILS],
+    ))?;
     Ok(page(errors.status(), OneDelivery::read(&gateway, &person, &id, errors).await?))
 }

@@ -2,17 +2,17 @@ use api::identity::v1::{Directory, ListDirectoriesRequest};
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
 
-use super::head;
+use super::tabs;
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::head::Head,
+    pages::tabs::Tabs,
     web::{layout::page, session::SignedIn},
 };
 
 #[derive(Template)]
 #[template(path = "platform/directories.html")]
 struct Directories {
-    head: Head,
+    tabs: Tabs,
     directories: Vec<Directory>,
 }
 
@@ -23,7 +23,7 @@ pub(super) async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
 ) -> Result<Response, Problem> {
-    let head = head(&gateway, &person, "directories").await?;
+    let tabs = tabs(&gateway, &person, "directories").await?;
     let listed = gateway.directories(person).list_directories(ListDirectoriesRequest {}).await?;
-    Ok(page(StatusCode::OK, Directories { head, directories: listed.into_inner().directories }))
+    Ok(page(StatusCode::OK, Directories { tabs, directories: listed.into_inner().directories }))
 }

@@ -15,18 +15,18 @@ use futures::future::join_all;
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{head, organisation_field::find_organisation};
+use super::{organisation_field::find_organisation, tabs};
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
     pages::{
-        head::{Head, OWNER_ALONE},
-        refusals,
+        form_messages,
+        tabs::{OWNER_ALONE, Tabs},
     },
     web::{
-        errors::Errors,
         form::{Form, Submitted},
+        form_errors::FormErrors,
+        form_rejection::FormRejection,
         layout::page,
-        refusal::Refusal,
         session::SignedIn,
     },
 };
@@ -51,7 +51,7 @@ const FIELDS: [&str; 10] = [
 #[derive(Template)]
 #[template(path = "platform/directory.html")]
 struct OneDirectory {
-    head: Head,
+    tabs: Tabs,
     /// The stored directory. `None` for a new one.
     stored: Option<Directory>,
     /// The values in the form.
@@ -62,7 +62,7 @@ struct OneDirectory {
     organisation: String,
     findings: Vec<DirectoryFinding>,
     is_saved: bool,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl OneDirectory {
@@ -72,8 +72,8 @@ impl OneDirectory {
         id: &str,
         typed: Option<Directory>,
     ) -> Result<Self, Problem> {
-        let head = head(gateway, person, "directories").await?;
-        head.require(OWNER_ALONE)?;
+        let tabs = tabs(gateway, person, "directories").await?;
+        tabs.require(OWNER_ALONE)?;
         let stored = match id {
             NEW => None,
             id => {
@@ -100,14 +100,14 @@ impl OneDirectory {
         let organisations =
             join_all(shown.search_organisation_ids.iter().take(100).map(named)).await;
         Ok(Self {
-            head,
+            tabs,
             stored,
             shown,
             organisations,
             organisation: String::new(),
             findings: Vec::new(),
             is_saved: false,
-            errors: Errors::default(),
+            errors: FormErrors::default(),
         })
     }
 
@@ -176,11 +176,11 @@ pub(super) async fn change(
                 save(&gateway, &person, &id, &form).await?
             ),
         };
-        Ok::<_, Refusal>(Redirect::to(&next).into_response())
+        Ok::<_, FormRejection>(Redirect::to(&next).into_response())
     };
     let errors = match form.submit(change).await {
         Ok(response) => return Ok(response),
-        Err(refusal) => refusal.explain(refusals::DIRECTORY)?,
+        Err(rejection) => rejection.explain(form_messages::DIRECTORY)?,
     };
     let content =
         OneDirectory::read(&gateway, &person, &id, action.is_empty().then(|| read(&form))).await?;
@@ -191,8 +191,13 @@ pub(super) async fn change(
 }
 
 /// Creates or changes a directory, and returns its identifier.
-async fn save(gateway: &Gateway, person: &Auth, id: &str, form: &Form) -> Result<String, Refusal> {
-    let mut errors = Errors::default();
+async fn save(
+    gateway: &Gateway,
+    person: &Auth,
+    id: &str,
+    form: &Form,
+) -> Result<String, FormRejection> {
+    let mut errors = FormErrors::default();
     let added = find_organisation(gateway, person, form.text("organisation").trim(), &mut errors)
         .await?
         .ok_or(errors)?;

@@ -5,8 +5,8 @@ use service::Auth;
 
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    say,
-    web::errors::Errors,
+    translate,
+    web::form_errors::FormErrors,
 };
 
 /// Returns the identifier of the organisation with this name or identifier. Empty for an empty name.
@@ -16,7 +16,7 @@ pub(super) async fn find_organisation(
     gateway: &Gateway,
     person: &Auth,
     name: &str,
-    errors: &mut Errors,
+    errors: &mut FormErrors,
 ) -> Result<Option<String>, Problem> {
     if name.is_empty() || kernel::parse_id(name).is_ok() {
         return Ok(Some(name.to_owned()));
@@ -34,11 +34,11 @@ pub(super) async fn find_organisation(
     let same = |it: &Organisation| it.display_name.to_lowercase() == name.to_lowercase();
     let mut named: Vec<_> = found.into_iter().filter(same).map(|it| it.id).collect();
     if named.len() > 1 || is_full {
-        errors.add("organisation", say("account-several-organisations"));
+        errors.add("organisation", translate("account-several-organisations"));
         return Ok(None);
     }
     if named.is_empty() {
-        errors.add("organisation", say("organisations-not-found"));
+        errors.add("organisation", translate("organisations-not-found"));
     }
     Ok(named.pop())
 }

@@ -13,24 +13,24 @@ use axum::{
 };
 use service::Auth;
 
-use super::{head, programs::scope_in_words, service_accounts::NewSecret};
+use super::{programs::scope_in_words, service_accounts::NewSecret, tabs};
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
-    pages::{head::Head, overlap, refusals},
+    pages::{form_messages, overlap, tabs::Tabs},
     web::{
-        errors::Errors, form::Submitted, language, layout::page, refusal::Refusal,
-        session::SignedIn,
+        form::Submitted, form_errors::FormErrors, form_rejection::FormRejection, language,
+        layout::page, session::SignedIn,
     },
 };
 
 #[derive(Template)]
 #[template(path = "platform/service_account.html")]
 struct OneAccount {
-    head: Head,
+    tabs: Tabs,
     account: ServiceAccount,
     /// The name of the organisation that the account is bound to; may be empty.
     organisation: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl OneAccount {
@@ -38,10 +38,10 @@ impl OneAccount {
         gateway: &Gateway,
         person: &Auth,
         id: &str,
-        errors: Errors,
+        errors: FormErrors,
     ) -> Result<Self, Problem> {
         let mut accounts = gateway.service_accounts(person.clone());
-        let (head, found) = tokio::try_join!(head(gateway, person, "service-accounts"), async {
+        let (tabs, found) = tokio::try_join!(tabs(gateway, person, "service-accounts"), async {
             let request = GetServiceAccountRequest { id: id.to_owned() };
             Ok(accounts.get_service_account(request).await?.into_inner())
         })?;
@@ -53,7 +53,7 @@ impl OneAccount {
             let found = gateway.organisations(person.clone()).get_organisation(request).await?;
             found.into_inner().organisation.unwrap_or_default().display_name
         };
-        Ok(Self { head, account, organisation, errors })
+        Ok(Self { tabs, account, organisation, errors })
     }
 
     /// Returns the time until which the earlier secret is valid. Empty if it is not.
@@ -75,7 +75,7 @@ pub(super) async fn show(
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {
-    let content = OneAccount::read(&gateway, &person, &id, Errors::default()).await?;
+    let content = OneAccount::read(&gateway, &person, &id, FormErrors::default()).await?;
     Ok(page(StatusCode::OK, content))
 }
 
@@ -117,11 +117,11 @@ pub(super) async fn change(
             // No button sends anything else.
             _ => {}
         }
-        Ok::<_, Refusal>(Redirect::to(&next).into_response())
+        Ok::<_, FormRejection>(Redirect::to(&next).into_response())
     };
     let errors = match form.submit(change).await {
         Ok(response) => return Ok(response),
-        Err(refusal) => refusal.explain(refusals::SERVICE_ACCOUNT)?,
+        Err(rejection) => rejection.explain(form_messages::SERVICE_ACCOUNT)?,
     };
     Ok(page(errors.status(), OneAccount::read(&gateway, &person, &id, errors).await?))
 }

@@ -4,21 +4,21 @@ use api::identity::v1::{ListServiceAccountsRequest, ServiceAccount};
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
 
-use super::head;
+use super::tabs;
 use crate::{
     http::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    pages::head::Head,
+    pages::tabs::Tabs,
     web::{layout::page, session::SignedIn},
 };
 
 #[derive(Template)]
 #[template(path = "platform/service_accounts.html")]
 struct ServiceAccounts {
-    head: Head,
+    tabs: Tabs,
     accounts: Vec<ServiceAccount>,
     next_page_token: String,
 }
@@ -45,10 +45,10 @@ pub(super) async fn list(
     };
     ensure_valid([parameters.fields])?;
     let mut accounts = gateway.service_accounts(person.clone());
-    let (head, listed) = tokio::try_join!(head(&gateway, &person, "service-accounts"), async {
+    let (tabs, listed) = tokio::try_join!(tabs(&gateway, &person, "service-accounts"), async {
         Ok(accounts.list_service_accounts(request).await?.into_inner())
     })?;
     let accounts = listed.service_accounts;
     let next_page_token = listed.next_page_token;
-    Ok(page(StatusCode::OK, ServiceAccounts { head, accounts, next_page_token }))
+    Ok(page(StatusCode::OK, ServiceAccounts { tabs, accounts, next_page_token }))
 }

@@ -11,7 +11,7 @@ use axum::{
 };
 use kernel::EmailAddress;
 
-use super::head;
+use super::tabs;
 use crate::{
     http::{
         clients::Gateway,
@@ -19,24 +19,24 @@ use crate::{
         problem::Problem,
         timestamp::moment,
     },
-    pages::head::Head,
-    say,
-    web::{errors::Errors, form::Submitted, language, layout::page, session::SignedIn},
+    pages::tabs::Tabs,
+    translate,
+    web::{form::Submitted, form_errors::FormErrors, language, layout::page, session::SignedIn},
 };
 
 #[derive(Template)]
 #[template(path = "platform/suppressions.html")]
 struct Suppressions {
-    head: Head,
+    tabs: Tabs,
     /// The address that is looked up; may be empty.
     email: String,
     suppressions: Vec<Suppression>,
     next_page_token: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 fn reason_in_words(suppression: &Suppression) -> String {
-    say(match suppression.reason() {
+    translate(match suppression.reason() {
         SuppressionReason::Bounced => "suppression-bounced",
         SuppressionReason::Complained => "suppression-complained",
         SuppressionReason::Unsubscribed => "suppression-unsubscribed",
@@ -60,14 +60,14 @@ pub(super) async fn list(
     let email = parameters.text("email").trim().to_owned();
     let page_token = parameters.text("page_token");
     ensure_valid([parameters.fields])?;
-    let mut errors = Errors::default();
+    let mut errors = FormErrors::default();
     if !email.is_empty() && EmailAddress::parse(&email).is_err() {
-        errors.add("email", say("wrong-address"));
+        errors.add("email", translate("wrong-address"));
     }
     let request =
         ListSuppressionsRequest { email: email.clone(), page_token, ..Default::default() };
     let mut suppressions = gateway.suppressions(person.clone());
-    let (head, found) = tokio::try_join!(head(&gateway, &person, "deliveries"), async {
+    let (tabs, found) = tokio::try_join!(tabs(&gateway, &person, "deliveries"), async {
         if !errors.is_empty() {
             return Ok(ListSuppressionsResponse::default());
         }
@@ -75,7 +75,7 @@ pub(super) async fn list(
     })?;
     let suppressions = found.suppressions;
     let next_page_token = found.next_page_token;
-    let content = Suppressions { head, email, suppressions, next_page_token, errors };
+    let content = Suppressions { tabs, email, suppressions, next_page_token, errors };
     Ok(page(content.errors.status(), content))
 }
 
@@ -86,11 +86,11 @@ pub(super) async fn remove(
 ) -> Result<Response, Problem> {
     let request = DeleteSuppressionRequest { email: form.text("remove").to_owned() };
     // Somebody else may have taken the address off the list a moment ago.
-    if let Err(refusal) =
+    if let Err(rejection) =
         form.submit(gateway.suppressions(person).delete_suppression(request)).await
-        && !refusal.is("SUPPRESSION_NOT_FOUND")
+        && !rejection.is("SUPPRESSION_NOT_FOUND")
     {
-        refusal.fail_unless_kept()?;
+        rejection.fail_unless_kept()?;
     }
     Ok(Redirect::to("/platform/suppressions").into_response())
 }

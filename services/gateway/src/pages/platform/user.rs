@@ -18,28 +18,28 @@ use prost_types::FieldMask;
 use service::Auth;
 use tonic::Status;
 
-use super::{head, users::status_in_words};
+use super::{tabs, users::status_in_words};
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
     pages::{
         challenge::{email_changes, list_factors},
-        head::{Head, name_or_address},
-        refusals,
+        form_messages,
+        tabs::{Tabs, name_or_address},
     },
     web::{
-        errors::Errors,
         form::{Form, Submitted},
+        form_errors::FormErrors,
         language,
         layout::page,
+        request_context,
         session::SignedIn,
-        top,
     },
 };
 
 #[derive(Template)]
 #[template(path = "platform/user.html")]
 struct OneUser {
-    head: Head,
+    tabs: Tabs,
     user: User,
     /// The first hundred memberships.
     memberships: Vec<Membership>,
@@ -49,7 +49,7 @@ struct OneUser {
     factors: ListFactorsResponse,
     /// The typed new address.
     new_email: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl OneUser {
@@ -57,7 +57,7 @@ impl OneUser {
         gateway: &Gateway,
         person: &Auth,
         id: &str,
-        errors: Errors,
+        errors: FormErrors,
     ) -> Result<Self, Problem> {
         let mut users = gateway.users(person.clone());
         let mut memberships = gateway.memberships(person.clone());
@@ -66,8 +66,8 @@ impl OneUser {
             page_size: 100,
             ..Default::default()
         };
-        let (head, user, listed) = tokio::try_join!(
-            head(gateway, person, "users"),
+        let (tabs, user, listed) = tokio::try_join!(
+            tabs(gateway, person, "users"),
             async { Ok(users.get_user(GetUserRequest { id: id.to_owned() }).await?.into_inner()) },
             async { Ok(memberships.list_subject_memberships(of_user).await?.into_inner()) },
         )?;
@@ -78,7 +78,7 @@ impl OneUser {
             .into_iter()
             .find(|it| !it.new_email.is_empty());
         Ok(Self {
-            head,
+            tabs,
             user,
             memberships: listed.memberships,
             has_more,
@@ -92,7 +92,7 @@ impl OneUser {
     /// Returns true if the account can be suspended or erased here. People manage their own account on its
     /// own page, and nobody can lock out the platform owner.
     fn may_change(&self) -> bool {
-        let is_own = top::user().is_some_and(|user| user.id == self.user.id);
+        let is_own = request_context::user().is_some_and(|user| user.id == self.user.id);
         let exists = self.user.status() != UserStatus::Disposed;
         !is_own && !self.user.is_platform_owner && exists
     }
@@ -101,12 +101,12 @@ impl OneUser {
     fn may_replace_address(&self) -> bool {
         self.may_change()
             && self.is_active()
-            && top::user().is_some_and(|user| user.is_platform_owner)
+            && request_context::user().is_some_and(|user| user.is_platform_owner)
     }
 
     /// Returns true if the signed-in person may ask to remove all factors, or agree as the second one.
     fn may_reset_factors(&self) -> bool {
-        let own = top::user().unwrap_or_default().id;
+        let own = request_context::user().unwrap_or_default().id;
         let is_open = self
             .factors
             .reset
@@ -136,7 +136,7 @@ pub(super) async fn show(
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {
-    let content = OneUser::read(&gateway, &person, &id, Errors::default()).await?;
+    let content = OneUser::read(&gateway, &person, &id, FormErrors::default()).await?;
     Ok(page(StatusCode::OK, content))
 }
 
@@ -150,22 +150,23 @@ pub(super) async fn change(
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let action = form.text("action");
-    let of_address = [refusals::REPLACED_ADDRESS, &refusals::password("own_password")].concat();
+    let of_address =
+        [form_messages::REPLACED_ADDRESS, &form_messages::password("own_password")].concat();
     let (outcome, rows) = match form.text("winner") {
         _ if action == "address" => {
             (form.submit(replace_address(&gateway, &person, &id, &form)).await, &*of_address)
         }
-        "" => (form.submit(apply(&gateway, &person, &id, action)).await, refusals::USER),
-        email => (form.submit(decide(&gateway, &person, &id, email)).await, refusals::DISPUTE),
+        "" => (form.submit(apply(&gateway, &person, &id, action)).await, form_messages::USER),
+        email => (form.submit(decide(&gateway, &person, &id, email)).await, form_messages::DISPUTE),
     };
-    let Err(refusal) = outcome else {
+    let Err(rejection) = outcome else {
         let next = match action {
             "erase" => "/platform/users".to_owned(),
             _ => format!("/platform/users/{id}"),
         };
         return Ok(Redirect::to(&next).into_response());
     };
-    let errors = refusal.explain(rows)?;
+    let errors = rejection.explain(rows)?;
     let content = OneUser::read(&gateway, &person, &id, errors).await?;
     Ok(page(
         content.errors.status(),

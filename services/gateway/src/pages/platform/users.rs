@@ -2,15 +2,15 @@ use api::identity::v1::{ListUsersRequest, User, UserStatus};
 use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
 
-use super::head;
+use super::tabs;
 use crate::{
     http::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    pages::head::{Head, name_or_address},
-    say,
+    pages::tabs::{Tabs, name_or_address},
+    translate,
     web::{layout::page, session::SignedIn},
 };
 
@@ -25,7 +25,7 @@ const CHOICES: [(&str, &str, UserStatus); 4] = [
 #[derive(Template)]
 #[template(path = "platform/users.html")]
 struct Users {
-    head: Head,
+    tabs: Tabs,
     query: String,
     /// The chosen value of [`CHOICES`].
     status: &'static str,
@@ -36,16 +36,16 @@ struct Users {
 impl Users {
     /// Returns the choices with their words for people.
     fn choices(&self) -> [(&'static str, String); 4] {
-        CHOICES.map(|(word, message, _)| (word, say(message)))
+        CHOICES.map(|(word, message, _)| (word, translate(message)))
     }
 }
 
 /// Says the status of an account. Empty if the person can sign in.
 pub(super) fn status_in_words(user: &User) -> String {
     match user.status() {
-        UserStatus::Active if user.email_dispute.is_some() => say("user-disputed"),
-        UserStatus::Invited => say("member-invited"),
-        UserStatus::Suspended => say("member-suspended"),
+        UserStatus::Active if user.email_dispute.is_some() => translate("user-disputed"),
+        UserStatus::Invited => translate("member-invited"),
+        UserStatus::Suspended => translate("member-suspended"),
         UserStatus::Active | UserStatus::Disposed | UserStatus::Unspecified => String::new(),
     }
 }
@@ -70,10 +70,10 @@ pub(super) async fn list(
     };
     ensure_valid([parameters.fields])?;
     let mut users = gateway.users(person.clone());
-    let (head, found) = tokio::try_join!(head(&gateway, &person, "users"), async {
+    let (tabs, found) = tokio::try_join!(tabs(&gateway, &person, "users"), async {
         Ok(users.list_users(request).await?.into_inner())
     })?;
     let users = found.users;
     let next_page_token = found.next_page_token;
-    Ok(page(StatusCode::OK, Users { head, query, status, users, next_page_token }))
+    Ok(page(StatusCode::OK, Users { tabs, query, status, users, next_page_token }))
 }

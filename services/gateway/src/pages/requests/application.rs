@@ -13,12 +13,12 @@ use service::Auth;
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
     openid::{Application, application_of},
-    pages::refusals,
+    pages::form_messages,
     web::{
-        errors::Errors,
         form::Submitted,
+        form_errors::FormErrors,
+        form_rejection::FormRejection,
         layout::page,
-        refusal::Refusal,
         session::{SignedIn, local_path},
     },
 };
@@ -35,7 +35,7 @@ struct Ask {
     reason: String,
     /// Sent with the form, so that a second click gets the answer of the first.
     request_id: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl Ask {
@@ -60,7 +60,7 @@ impl Ask {
             memberships,
             reason: String::new(),
             request_id: gateway.clock.new_id().to_string(),
-            errors: Errors::default(),
+            errors: FormErrors::default(),
         })
     }
 }
@@ -98,11 +98,11 @@ pub(super) async fn ask(
     let id = match form.submit(gateway.access_requests(person).create_access_request(request)).await
     {
         Ok(answer) => answer.into_inner().access_request.unwrap_or_default().id,
-        Err(Refusal::Service(mut problem)) if problem.reason == "ACCESS_REQUEST_PENDING" => {
+        Err(FormRejection::Service(mut problem)) if problem.reason == "ACCESS_REQUEST_PENDING" => {
             problem.metadata.remove("access_request_id").unwrap_or_default()
         }
-        Err(refusal) => {
-            content.errors = refusal.explain(refusals::ACCESS_REQUEST)?;
+        Err(rejection) => {
+            content.errors = rejection.explain(form_messages::ACCESS_REQUEST)?;
             return Ok(page(content.errors.status(), content));
         }
     };

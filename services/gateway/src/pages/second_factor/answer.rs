@@ -7,14 +7,14 @@ use axum::{
     response::{IntoResponse, Redirect, Response},
 };
 
-use super::{Onward, Question, ask, over, read, send_code};
+use super::{Question, ReturnTo, ask, over, read, send_code};
 use crate::{
     http::{clients::Gateway, cookies, problem::Problem, visitor::Visitor},
     openid::application_of,
-    pages::refusals,
+    pages::form_messages,
     web::{
         form::Form,
-        refusal::show_again,
+        form_rejection::show_again,
         second_factor,
         session::{NewSession, Session},
     },
@@ -31,9 +31,9 @@ pub(super) async fn answer(
     earlier: Session,
     form: Form,
 ) -> Result<Response, Problem> {
-    let onward = Onward::of(&form);
-    application_of(&gateway, &onward.next).await;
-    take_step(&gateway, &visitor, earlier, &form).await.or_else(|problem| over(problem, &onward))
+    let return_to = ReturnTo::of(&form);
+    application_of(&gateway, &return_to.next).await;
+    take_step(&gateway, &visitor, earlier, &form).await.or_else(|problem| over(problem, &return_to))
 }
 
 /// Signs a person in with the passkey in the form of the sign-in page.
@@ -46,9 +46,9 @@ pub(in crate::pages) async fn sign_in_with_passkey(
     let passkey = Answer::Passkey(form.text("passkey").to_owned());
     let challenge = submit(gateway, visitor, form.text("challenge"), passkey, "").await?;
     if challenge.step() != FactorStep::Done {
-        return super::lead(gateway, &challenge.token, Onward::of(form)).await;
+        return super::lead(gateway, &challenge.token, ReturnTo::of(form)).await;
     }
-    finish(gateway, visitor, earlier, Question::new(challenge, Onward::of(form))).await
+    finish(gateway, visitor, earlier, Question::new(challenge, ReturnTo::of(form))).await
 }
 
 async fn take_step(
@@ -58,7 +58,7 @@ async fn take_step(
     form: &Form,
 ) -> Result<Response, Problem> {
     let token = &visitor.challenge_token;
-    let mut question = Question::new(read(gateway, token).await?, Onward::of(form));
+    let mut question = Question::new(read(gateway, token).await?, ReturnTo::of(form));
     question.remember = !form.text("remember").is_empty();
     form.text("display_name").trim().clone_into(&mut question.display_name);
     if form.text("action") == "send" {
@@ -80,9 +80,9 @@ async fn take_step(
                     form.text("phone").clone_into(&mut question.challenge.phone);
                 }
                 let rows = if form.text("answer") == "password" {
-                    &refusals::password("password")[..]
+                    &form_messages::password("password")[..]
                 } else {
-                    refusals::FACTOR
+                    form_messages::FACTOR
                 };
                 return show_again(problem, rows, |errors| Question { errors, ..question }.show());
             }
@@ -138,9 +138,9 @@ async fn finish(
     earlier: Session,
     question: Question,
 ) -> Result<Response, Problem> {
-    let Question { challenge, mut onward, remember, .. } = question;
+    let Question { challenge, mut return_to, remember, .. } = question;
     if challenge.goal() == FactorGoal::UseLink {
-        return Ok(go_on(&onward));
+        return Ok(go_on(&return_to));
     }
     let request = CompleteFactorChallengeRequest {
         challenge_token: challenge.token,
@@ -154,10 +154,10 @@ async fn finish(
     let is_other_person =
         completed.tokens.is_some() && completed.device_token != visitor.device_token;
     // The form of an invitation has no typed text, and its page lets only the invitee accept.
-    if is_other_person && !onward.next.starts_with("/invitations/") {
-        onward.kept.clear();
+    if is_other_person && !return_to.next.starts_with("/invitations/") {
+        return_to.kept.clear();
     }
-    let mut response = second_factor::forget(gateway, go_on(&onward));
+    let mut response = second_factor::forget(gateway, go_on(&return_to));
     if !completed.remembered_token.is_empty() {
         let name = cookies::remembered_name(gateway);
         cookies::set(gateway, &mut response, name, &completed.remembered_token, 30 * 86_400);
@@ -169,9 +169,9 @@ async fn finish(
     Ok(session.keep(gateway, earlier, response).await)
 }
 
-fn go_on(onward: &Onward) -> Response {
-    match onward.kept.is_empty() {
-        true => Redirect::to(&onward.next).into_response(),
-        false => Redirect::temporary(&onward.next).into_response(),
+fn go_on(return_to: &ReturnTo) -> Response {
+    match return_to.kept.is_empty() {
+        true => Redirect::to(&return_to.next).into_response(),
+        false => Redirect::temporary(&return_to.next).into_response(),
     }
 }

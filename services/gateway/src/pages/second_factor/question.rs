@@ -5,12 +5,12 @@ use askama::Template;
 use axum::response::Response;
 use qrcodegen::{QrCode, QrCodeEcc};
 
-use super::Onward;
+use super::ReturnTo;
 use crate::{
     http::headers::allow_redirects,
-    say,
+    translate,
     web::{
-        errors::Errors,
+        form_errors::FormErrors,
         layout::page,
         second_factor::{PATH, allow_passkeys},
         session::path_with_next,
@@ -22,25 +22,25 @@ use crate::{
 #[template(path = "second_factor/question.html")]
 pub(super) struct Question {
     pub challenge: FactorChallenge,
-    pub onward: Onward,
+    pub return_to: ReturnTo,
     /// True if the person wants this browser to be remembered.
     pub remember: bool,
     /// The typed name of a new factor.
     pub display_name: String,
     /// True if the person has just asked for another code.
     pub is_sent_again: bool,
-    pub errors: Errors,
+    pub errors: FormErrors,
 }
 
 impl Question {
-    pub(super) fn new(challenge: FactorChallenge, onward: Onward) -> Self {
+    pub(super) fn new(challenge: FactorChallenge, return_to: ReturnTo) -> Self {
         Self {
             challenge,
-            onward,
+            return_to,
             remember: false,
             display_name: String::new(),
             is_sent_again: false,
-            errors: Errors::default(),
+            errors: FormErrors::default(),
         }
     }
 
@@ -52,7 +52,7 @@ impl Question {
     }
 
     fn heading(&self) -> String {
-        say(match self.challenge.step() {
+        translate(match self.challenge.step() {
             FactorStep::Code => "factor-code",
             FactorStep::Phone => "factor-phone",
             FactorStep::ConfirmPhone => "factor-confirm-phone",
@@ -65,7 +65,7 @@ impl Question {
 
     /// Returns the path of this page. Its forms go there, so that a reload still knows where it leads.
     fn path(&self) -> String {
-        path_with_next(PATH, &self.onward.next)
+        path_with_next(PATH, &self.return_to.next)
     }
 
     fn offers(&self, kind: FactorKind) -> bool {

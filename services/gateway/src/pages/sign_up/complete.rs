@@ -12,12 +12,12 @@ use crate::{
     pages::{
         challenge::{dead_end, dead_end_for, dead_end_of, inspect},
         password,
-        second_factor::{Onward, lead},
+        second_factor::{ReturnTo, lead},
     },
-    say,
+    translate,
     web::{
-        errors::Errors,
         form::Form,
+        form_errors::FormErrors,
         layout::page,
         notice::notice,
         second_factor::challenge_of,
@@ -31,7 +31,7 @@ struct NewAccount {
     token: String,
     link: Challenge,
     display_name: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl NewAccount {
@@ -53,7 +53,7 @@ pub(super) async fn show(
     let link = inspect(&gateway, &token).await?;
     Ok(match (link.purpose(), link.state()) {
         (ChallengePurpose::SignUp, ChallengeState::Pending) => {
-            NewAccount { token, link, display_name: String::new(), errors: Errors::default() }
+            NewAccount { token, link, display_name: String::new(), errors: FormErrors::default() }
                 .show()
         }
         (ChallengePurpose::SignUp, ChallengeState::Used) => has_account(),
@@ -81,9 +81,9 @@ pub(super) async fn save(
         return Ok(dead_end("link-invalid", None));
     }
     let display_name = form.text("display_name").trim().to_owned();
-    let mut content = NewAccount { token, link, display_name, errors: Errors::default() };
+    let mut content = NewAccount { token, link, display_name, errors: FormErrors::default() };
     if kernel::DisplayName::parse(&content.display_name).is_err() {
-        content.errors.add("display_name", say("sign-up-name-wrong"));
+        content.errors.add("display_name", translate("sign-up-name-wrong"));
     }
     password::check(&form, &mut content.errors);
     if !content.errors.is_empty() {
@@ -105,7 +105,7 @@ pub(super) async fn save(
                 }
             }
             _ if let Some(token) = challenge_of(&problem) => {
-                return lead(&gateway, &token, Onward::to(&content.link.return_path)).await;
+                return lead(&gateway, &token, ReturnTo::page(&content.link.return_path)).await;
             }
             "ALREADY_ENROLLED" => return Ok(has_account()),
             "REGISTRATION_CLOSED" => return Ok(dead_end("sign-up-closed", None)),
@@ -114,11 +114,11 @@ pub(super) async fn save(
     };
     let next = local_path(&content.link.return_path);
     let entrance = application_of(&gateway, next).await.and_then(|it| it.url);
-    let onward = match password::is_same_browser(&headers, next) {
+    let return_to = match password::is_same_browser(&headers, next) {
         true => next,
         false => entrance.as_deref().unwrap_or("/"),
     };
-    Ok(session.keep(&gateway, earlier, Redirect::to(onward).into_response()).await)
+    Ok(session.keep(&gateway, earlier, Redirect::to(return_to).into_response()).await)
 }
 
 fn has_account() -> Response {

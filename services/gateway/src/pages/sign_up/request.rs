@@ -4,8 +4,11 @@ use axum::{extract::State, http::StatusCode, response::Response};
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
     openid::{Application, application_of},
-    pages::{password::mark_browser, refusals},
-    web::{errors::Errors, form::Form, layout::page, refusal::show_again, session::local_path},
+    pages::{form_messages, password::mark_browser},
+    web::{
+        form::Form, form_errors::FormErrors, form_rejection::show_again, layout::page,
+        session::local_path,
+    },
 };
 
 #[derive(Template)]
@@ -15,7 +18,7 @@ struct SignUp {
     email: String,
     /// The request of the application, to which the person goes with their new account.
     next: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 #[derive(Template)]
@@ -31,7 +34,12 @@ impl SignUp {
         let next = local_path(next).to_owned();
         let application = application_of(gateway, &next).await.filter(|it| it.has_registration);
         let application = application.ok_or_else(Problem::path_unknown)?;
-        Ok(Self { application, email: email.trim().to_owned(), next, errors: Errors::default() })
+        Ok(Self {
+            application,
+            email: email.trim().to_owned(),
+            next,
+            errors: FormErrors::default(),
+        })
     }
 }
 
@@ -59,7 +67,7 @@ pub(super) async fn send(
     }
     let SignUp { application, email, next, .. } = &content;
     if let Err(status) = gateway.request_sign_up(&visitor, email, &application.id, next).await {
-        return show_again(status.into(), refusals::FORGOTTEN_PASSWORD, |errors| {
+        return show_again(status.into(), form_messages::FORGOTTEN_PASSWORD, |errors| {
             page(errors.status(), SignUp { errors, ..content })
         });
     }

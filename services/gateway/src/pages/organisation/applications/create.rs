@@ -8,26 +8,26 @@ use axum::{
     response::Response,
 };
 
-use super::{Typed, audience, has_rare_error, lines, list_possible_apis};
+use super::{ApplicationForm, audience, has_rare_error, lines, list_possible_apis};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::{head::Head, refusals},
-    say_with,
-    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
+    pages::{form_messages, tabs::Tabs},
+    translate_with,
+    web::{form::Submitted, form_errors::FormErrors, layout::page, session::SignedIn},
 };
 
 #[derive(Template)]
 #[template(path = "organisation/application/new.html")]
 struct New {
-    head: Head,
-    typed: Typed,
+    tabs: Tabs,
+    typed: ApplicationForm,
     /// True if the application can keep no secret. Nobody can change this later.
     public: bool,
     /// The applications that can be its API.
     others: Vec<Application>,
     /// Sent with the form, so that a second click creates no second application.
     request_id: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 /// The page that shows new secrets of an application. Nobody can see them again.
@@ -37,7 +37,7 @@ struct New {
 #[template(path = "organisation/application/secret.html")]
 pub(super) struct Secrets {
     pub heading: String,
-    pub head: Head,
+    pub tabs: Tabs,
     pub application: Application,
     pub issuer: String,
     pub client_secret: String,
@@ -53,14 +53,14 @@ pub(super) async fn show(
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {
-    let head = Head::read(&gateway, &person, &id, "applications").await?;
-    head.require("applications.manage")?;
+    let tabs = Tabs::read(&gateway, &person, &id, "applications").await?;
+    tabs.require("applications.manage")?;
     let request_id = gateway.clock.new_id().to_string();
     let others = list_possible_apis(&gateway, &person, &id).await?;
     // People who are invited "to use" an application expect that they can.
-    let typed = Typed { assign_on_invite: true, ..Typed::default() };
-    let errors = Errors::default();
-    Ok(page(StatusCode::OK, New { head, typed, public: false, others, request_id, errors }))
+    let typed = ApplicationForm { assign_on_invite: true, ..ApplicationForm::default() };
+    let errors = FormErrors::default();
+    Ok(page(StatusCode::OK, New { tabs, typed, public: false, others, request_id, errors }))
 }
 
 /// `POST /organisations/{id}/applications/new`: creates an application, and shows its secrets.
@@ -71,9 +71,9 @@ pub(super) async fn create(
     Path(id): Path<String>,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let typed = Typed::read(&form);
+    let typed = ApplicationForm::read(&form);
     let public = !form.text("public").is_empty();
-    let head = Head::read(&gateway, &person, &id, "applications").await?;
+    let tabs = Tabs::read(&gateway, &person, &id, "applications").await?;
     let request = CreateApplicationRequest {
         organisation_id: id.clone(),
         display_name: typed.display_name.clone(),
@@ -99,30 +99,33 @@ pub(super) async fn create(
         jwt_access_tokens: typed.jwt_access_tokens,
         api_application_id: typed.api_application_id.clone().unwrap_or_default(),
     };
-    let refusal = match form
-        .submit(gateway.applications(person.clone()).create_application(request))
-        .await
-    {
-        Ok(answer) => {
-            let CreateApplicationResponse { application, callback_secret, client_secret } =
-                answer.into_inner();
-            let application = application.ok_or_else(Problem::internal)?;
-            let content = Secrets {
-                heading: say_with("application-created", "application", &application.display_name),
-                head,
-                application,
-                issuer: gateway.public_url.to_string(),
-                client_secret,
-                callback_secret,
-            };
-            return Ok(page(StatusCode::CREATED, content));
-        }
-        Err(refusal) => refusal,
-    };
-    let errors = refusal
-        .explain_with(refusals::APPLICATION, |problem, errors| typed.add_errors(problem, errors))?;
+    let rejection =
+        match form.submit(gateway.applications(person.clone()).create_application(request)).await {
+            Ok(answer) => {
+                let CreateApplicationResponse { application, callback_secret, client_secret } =
+                    answer.into_inner();
+                let application = application.ok_or_else(Problem::internal)?;
+                let content = Secrets {
+                    heading: translate_with(
+                        "application-created",
+                        "application",
+                        &application.display_name,
+                    ),
+                    tabs,
+                    application,
+                    issuer: gateway.public_url.to_string(),
+                    client_secret,
+                    callback_secret,
+                };
+                return Ok(page(StatusCode::CREATED, content));
+            }
+            Err(rejection) => rejection,
+        };
+    let errors = rejection.explain_with(form_messages::APPLICATION, |problem, errors| {
+        typed.add_errors(problem, errors)
+    })?;
     // The corrected form is a new request.
     let request_id = gateway.clock.new_id().to_string();
     let others = list_possible_apis(&gateway, &person, &id).await?;
-    Ok(page(errors.status(), New { head, typed, public, others, request_id, errors }))
+    Ok(page(errors.status(), New { tabs, typed, public, others, request_id, errors }))
 }

@@ -10,22 +10,25 @@ use axum::{
 };
 use service::Auth;
 
-use super::{ApplicationHead, people::change::correctable};
+use super::{ApplicationTabs, people::change::correctable};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{
-        head::name_or_address,
         rights::{list_roles, role_names},
+        tabs::name_or_address,
     },
-    say,
-    web::{errors::Errors, form::Submitted, layout::page, refusal::Refusal, session::SignedIn},
+    translate,
+    web::{
+        form::Submitted, form_errors::FormErrors, form_rejection::FormRejection, layout::page,
+        session::SignedIn,
+    },
 };
 
 /// The access of one member to an application.
 #[derive(Template)]
 #[template(path = "organisation/application/member.html")]
 struct Access {
-    place: ApplicationHead,
+    place: ApplicationTabs,
     member: Membership,
     /// The roles of the application.
     roles: Vec<Role>,
@@ -35,7 +38,7 @@ struct Access {
     held: Vec<String>,
     /// The keys of the ticked roles.
     ticked: Vec<String>,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 type Ids = (String, String, String);
@@ -65,7 +68,7 @@ impl Access {
         let mut memberships = gateway.memberships(person.clone());
         let mut applications = gateway.applications(person.clone());
         let (place, member, roles, grantable, access) = tokio::try_join!(
-            ApplicationHead::read(gateway, person, organisation, application, "application-people"),
+            ApplicationTabs::read(gateway, person, organisation, application, "application-people"),
             memberships.get_membership(member),
             list_roles(gateway, person, of_application),
             list_roles(gateway, person, grantable),
@@ -84,7 +87,7 @@ impl Access {
             grantable: grantable.into_iter().map(|role| role.key).collect(),
             held,
             ticked,
-            errors: Errors::default(),
+            errors: FormErrors::default(),
         })
     }
 
@@ -136,7 +139,10 @@ pub(super) async fn change(
             };
             service.withdraw_application_access(request).await?;
         } else if ticked.is_empty() {
-            return Err(Refusal::Typed(Errors::one("role", say("access-no-role"))));
+            return Err(FormRejection::Invalid(FormErrors::one(
+                "role",
+                translate("access-no-role"),
+            )));
         } else {
             let roles = ticked.clone();
             let request = GrantApplicationAccessRequest {
@@ -150,10 +156,10 @@ pub(super) async fn change(
         }
         Ok(())
     };
-    let Err(refusal) = form.submit(change).await else {
+    let Err(rejection) = form.submit(change).await else {
         return Ok(Redirect::to(&next).into_response());
     };
-    let errors = correctable(refusal, &ids.2)?;
+    let errors = correctable(rejection, &ids.2)?;
     let content = Access::read(&gateway, &person, &ids).await?;
     Ok(page(errors.status(), Access { ticked, errors, ..content }))
 }

@@ -14,7 +14,7 @@ use axum::{
 };
 use service::Auth;
 
-use super::ApplicationHead;
+use super::ApplicationTabs;
 use crate::{
     http::{
         clients::Gateway,
@@ -22,10 +22,10 @@ use crate::{
         problem::Problem,
     },
     pages::{
-        head::name_or_address,
         rights::{list_roles, role_names},
+        tabs::name_or_address,
     },
-    web::{errors::Errors, layout::page, session::SignedIn, top::user},
+    web::{form_errors::FormErrors, layout::page, request_context::user, session::SignedIn},
 };
 
 /// The most roles that a row shows as buttons. With more, people use the page of the person.
@@ -34,7 +34,7 @@ const MAX_SWITCHES: usize = 12;
 #[derive(Template)]
 #[template(path = "organisation/application/people.html")]
 struct People {
-    place: ApplicationHead,
+    place: ApplicationTabs,
     query: String,
     page_token: String,
     access: Vec<ApplicationAccess>,
@@ -49,7 +49,7 @@ struct People {
     done: &'static str,
     /// Sent with the form, so that a second click sends no second mail.
     request_id: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl People {
@@ -61,7 +61,7 @@ impl People {
         page_token: String,
     ) -> Result<Self, Problem> {
         let place =
-            ApplicationHead::read(gateway, person, organisation, application, "application-people")
+            ApplicationTabs::read(gateway, person, organisation, application, "application-people")
                 .await?;
         let mut content = Self {
             place,
@@ -74,9 +74,9 @@ impl People {
             grantable: Vec::new(),
             done: "",
             request_id: gateway.clock.new_id().to_string(),
-            errors: Errors::default(),
+            errors: FormErrors::default(),
         };
-        if !content.place.head.may("members.read") {
+        if !content.place.tabs.may("members.read") {
             return Ok(content);
         }
         let is_first_page = page_token.is_empty();
@@ -109,7 +109,7 @@ impl People {
         content.grantable = grantable.into_iter().map(|role| role.key).collect();
         // After a full page, others could have access, too. Giving it again would replace their roles.
         let is_complete = is_first_page && content.access.len() < 100;
-        if is_complete && !content.query.is_empty() && content.place.head.may("applications.grant")
+        if is_complete && !content.query.is_empty() && content.place.tabs.may("applications.grant")
         {
             content.others = content.members_without_access(gateway, person).await?;
         }
@@ -123,7 +123,7 @@ impl People {
         person: &Auth,
     ) -> Result<Vec<Membership>, Problem> {
         let request = ListMembershipsRequest {
-            organisation_id: self.place.head.organisation.id.clone(),
+            organisation_id: self.place.tabs.organisation.id.clone(),
             state: MembershipState::Active.into(),
             query: self.query.clone(),
             order_by: "display_name".to_owned(),
@@ -150,7 +150,7 @@ impl People {
     }
 
     fn is_here(&self, one: &ApplicationAccess) -> bool {
-        one.organisation_id == self.place.head.organisation.id
+        one.organisation_id == self.place.tabs.organisation.id
     }
 
     /// Returns the page of a person's access, or of their invitation. `None` if the reader may not see it.
@@ -163,16 +163,16 @@ impl People {
             ));
         }
         self.place
-            .head
+            .tabs
             .may("invitations.read")
             .then(|| format!("{at}/invitations/{}", one.invitation_id))
     }
 
     /// Returns the roles that one press gives to a person, or takes away. It is empty if the row only names them.
     fn switches(&self, one: &ApplicationAccess) -> Vec<&Role> {
-        let head = &self.place.head;
+        let tabs = &self.place.tabs;
         let is_changeable = match one.state() {
-            ApplicationAccessState::Invited => head.may("invitations.update"),
+            ApplicationAccessState::Invited => tabs.may("invitations.update"),
             ApplicationAccessState::Expired => false,
             ApplicationAccessState::Granted | ApplicationAccessState::Unspecified => true,
         };
@@ -181,7 +181,7 @@ impl People {
         let roles: Vec<_> = self.roles.iter().filter(is_offered).collect();
         let has_choice =
             (2..=MAX_SWITCHES).contains(&roles.len()) || roles.len() == 1 && one.roles.is_empty();
-        if is_changeable && has_choice && head.may("applications.grant") {
+        if is_changeable && has_choice && tabs.may("applications.grant") {
             roles
         } else {
             Vec::new()
@@ -189,7 +189,7 @@ impl People {
     }
 
     fn path(&self) -> String {
-        let at = &self.place.head.organisation.id;
+        let at = &self.place.tabs.organisation.id;
         let id = &self.place.application.id;
         format!("/organisations/{at}/applications/{id}")
     }

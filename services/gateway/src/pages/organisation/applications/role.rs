@@ -10,13 +10,13 @@ use axum::{
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{ApplicationHead, read_yes_or_no, roles::read_permissions};
+use super::{ApplicationTabs, read_yes_or_no, roles::read_permissions};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::{refusals, rights::list_roles},
+    pages::{form_messages, rights::list_roles},
     web::{
-        errors::Errors,
         form::{Form, Submitted},
+        form_errors::FormErrors,
         layout::page,
         session::SignedIn,
     },
@@ -26,7 +26,7 @@ use crate::{
 #[derive(Template)]
 #[template(path = "organisation/application/role.html")]
 struct OneRole {
-    place: ApplicationHead,
+    place: ApplicationTabs,
     role: Role,
     /// The other roles, one of which can replace this one.
     others: Vec<Role>,
@@ -35,7 +35,7 @@ struct OneRole {
     permissions: String,
     invitable: bool,
     given_below: Option<bool>,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 type Ids = (String, String, String);
@@ -50,7 +50,7 @@ impl OneRole {
             ListRolesRequest { application_id: application.clone(), ..Default::default() };
         let mut roles = gateway.roles(person.clone());
         let (place, role, mut others) = tokio::try_join!(
-            ApplicationHead::read(gateway, person, organisation, application, "application-roles"),
+            ApplicationTabs::read(gateway, person, organisation, application, "application-roles"),
             roles.get_role(GetRoleRequest { id: id.clone() }),
             list_roles(gateway, person, of_application),
         )?;
@@ -64,7 +64,7 @@ impl OneRole {
             given_below: role.given_below,
             role,
             others,
-            errors: Errors::default(),
+            errors: FormErrors::default(),
         })
     }
 }
@@ -90,13 +90,13 @@ pub(super) async fn change(
     Path(ids): Path<Ids>,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let Err(refusal) = form.submit(apply(&gateway, &person, &ids.2, &form)).await else {
+    let Err(rejection) = form.submit(apply(&gateway, &person, &ids.2, &form)).await else {
         let back = format!("/organisations/{}/applications/{}/roles", ids.0, ids.1);
         return Ok(Redirect::to(&back).into_response());
     };
     // A deletion has no typed text. Saved with a new etag, the text would undo another person's change.
-    let keeps_text = form.text("action") != "delete" && !refusal.is("ETAG_MISMATCH");
-    let errors = refusal.explain(refusals::APPLICATION_ROLE)?;
+    let keeps_text = form.text("action") != "delete" && !rejection.is("ETAG_MISMATCH");
+    let errors = rejection.explain(form_messages::APPLICATION_ROLE)?;
     let mut content = OneRole::read(&gateway, &person, &ids).await?;
     if keeps_text {
         content.display_name = form.text("display_name").to_owned();

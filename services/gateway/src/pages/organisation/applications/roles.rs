@@ -7,17 +7,17 @@ use axum::{
 };
 use service::Auth;
 
-use super::ApplicationHead;
+use super::ApplicationTabs;
 use crate::{
     http::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    pages::refusals,
+    pages::form_messages,
     web::{
-        errors::Errors,
         form::{Form, Submitted},
+        form_errors::FormErrors,
         layout::page,
         session::SignedIn,
     },
@@ -27,7 +27,7 @@ use crate::{
 #[derive(Template)]
 #[template(path = "organisation/application/roles.html")]
 struct Roles {
-    place: ApplicationHead,
+    place: ApplicationTabs,
     roles: Vec<Role>,
     next_page_token: String,
     display_name: String,
@@ -36,7 +36,7 @@ struct Roles {
     permissions: String,
     /// Sent with the form, so that a second click creates no second role.
     request_id: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl Roles {
@@ -53,7 +53,7 @@ impl Roles {
         };
         let mut roles = gateway.roles(person.clone());
         let (place, listed) = tokio::try_join!(
-            ApplicationHead::read(gateway, person, organisation, application, "application-roles"),
+            ApplicationTabs::read(gateway, person, organisation, application, "application-roles"),
             roles.list_roles(request),
         )?;
         let listed = listed.into_inner();
@@ -111,11 +111,12 @@ pub(super) async fn create(
         request_id: form.text("request_id").to_owned(),
         ..Default::default()
     };
-    let Err(refusal) = form.submit(gateway.roles(person.clone()).create_role(request)).await else {
+    let Err(rejection) = form.submit(gateway.roles(person.clone()).create_role(request)).await
+    else {
         let back = format!("/organisations/{}/applications/{}/roles", ids.0, ids.1);
         return Ok(Redirect::to(&back).into_response());
     };
-    let errors = refusal.explain(refusals::APPLICATION_ROLE)?;
+    let errors = rejection.explain(form_messages::APPLICATION_ROLE)?;
     let content = Roles::read(&gateway, &person, &ids, String::new()).await?;
     let permissions = form.text("permissions").to_owned();
     Ok(page(errors.status(), Roles { display_name, key, permissions, errors, ..content }))

@@ -14,21 +14,22 @@ use prost_types::FieldMask;
 use service::Auth;
 
 use super::{
-    ApplicationHead, Typed, audience, create::Secrets, has_rare_error, lines, list_possible_apis,
+    ApplicationForm, ApplicationTabs, audience, create::Secrets, has_rare_error, lines,
+    list_possible_apis,
 };
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
     pages::{
-        overlap, refusals,
+        form_messages, overlap,
         rights::{list_roles, role_names},
     },
-    say, say_with,
+    translate, translate_with,
     web::{
-        errors::Errors,
         form::{Form, Submitted},
+        form_errors::FormErrors,
+        form_rejection::FormRejection,
         language,
         layout::page,
-        refusal::Refusal,
         session::SignedIn,
     },
 };
@@ -39,8 +40,8 @@ const API: &str = "api";
 #[derive(Template)]
 #[template(path = "organisation/application/settings.html")]
 struct Settings {
-    place: ApplicationHead,
-    typed: Typed,
+    place: ApplicationTabs,
+    typed: ApplicationForm,
     /// True if the person may let the application use Usher's API, and let everybody create an account.
     manages_all: bool,
     roles: Vec<Role>,
@@ -50,7 +51,7 @@ struct Settings {
     default_role: String,
     issuer: String,
     request_id: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 /// Returns the identifier of the message with the name of a scope.
@@ -67,7 +68,7 @@ impl Settings {
         let of_application =
             ListRolesRequest { application_id: application.clone(), ..Default::default() };
         let (place, roles, mut others, manages_all) = tokio::try_join!(
-            ApplicationHead::read(
+            ApplicationTabs::read(
                 gateway,
                 person,
                 organisation,
@@ -81,14 +82,14 @@ impl Settings {
         others.retain(|other| other.id != *application);
         Ok(Self {
             others,
-            typed: Typed::of(&place.application),
+            typed: ApplicationForm::of(&place.application),
             manages_all,
             default_role: place.application.default_role.clone(),
             issuer: gateway.public_url.to_string(),
             place,
             roles,
             request_id: gateway.clock.new_id().to_string(),
-            errors: Errors::default(),
+            errors: FormErrors::default(),
         })
     }
 
@@ -98,8 +99,8 @@ impl Settings {
             let is_ticked = self.typed.scopes.iter().any(|it| it == scope);
             let is_offered = is_ticked || scope != API || self.manages_all;
             let id = message(scope);
-            let about = say(&format!("{id}.about"));
-            is_offered.then(|| (scope, say(&id), about, is_ticked))
+            let about = translate(&format!("{id}.about"));
+            is_offered.then(|| (scope, translate(&id), about, is_ticked))
         };
         // Every application has `openid`.
         kernel::CLIENT_SCOPES
@@ -119,12 +120,12 @@ impl Settings {
     /// another value says so.
     fn again(
         mut self,
-        typed: Typed,
+        typed: ApplicationForm,
         default_role: String,
-        refusal: Refusal,
+        rejection: FormRejection,
     ) -> Result<Self, Problem> {
-        let is_changed = refusal.is("ETAG_MISMATCH");
-        self.errors = refusal.explain_with(refusals::APPLICATION, |problem, errors| {
+        let is_changed = rejection.is("ETAG_MISMATCH");
+        self.errors = rejection.explain_with(form_messages::APPLICATION, |problem, errors| {
             typed.add_errors(problem, errors)
         })?;
         if is_changed {
@@ -133,21 +134,25 @@ impl Settings {
         // A form of an earlier version does not have this field.
         let for_organisations_below =
             typed.for_organisations_below.or(self.typed.for_organisations_below);
-        Ok(Self { typed: Typed { for_organisations_below, ..typed }, default_role, ..self })
+        Ok(Self {
+            typed: ApplicationForm { for_organisations_below, ..typed },
+            default_role,
+            ..self
+        })
     }
 
     /// Says at each field that differs from the stored value what is stored.
-    fn add_changes(&mut self, typed: &Typed, default_role: &str) {
+    fn add_changes(&mut self, typed: &ApplicationForm, default_role: &str) {
         let stored = &self.typed;
         let now = |value: &str| match value {
-            "" => say_with("application-field-changed", "value", &say("none")),
-            _ => say_with("application-field-changed", "value", value),
+            "" => translate_with("application-field-changed", "value", &translate("none")),
+            _ => translate_with("application-field-changed", "value", value),
         };
         let text = |typed: &str, stored: &str| (lines(typed) != lines(stored)).then(|| now(stored));
         let tick = |label: &str, typed: bool, stored: bool| {
             let message =
                 if stored { "application-option-ticked" } else { "application-option-not-ticked" };
-            (typed != stored).then(|| say_with(message, "option", &say(label)))
+            (typed != stored).then(|| translate_with(message, "option", &translate(label)))
         };
         let is_for_below = stored.for_organisations_below == Some(true);
         let is_below_changed = typed.for_organisations_below.is_some_and(|it| it != is_for_below);
@@ -155,7 +160,7 @@ impl Settings {
         // The order of the scopes has no meaning.
         let are_scopes_changed =
             BTreeSet::from_iter(&typed.scopes) != BTreeSet::from_iter(&stored.scopes);
-        let scopes: Vec<_> = stored.scopes.iter().map(|it| say(&message(it))).collect();
+        let scopes: Vec<_> = stored.scopes.iter().map(|it| translate(&message(it))).collect();
         let role = &self.place.application.default_role;
         let is_registration_changed = ![ApplicationRegistration::Unspecified, stored.registration]
             .contains(&typed.registration);
@@ -168,7 +173,8 @@ impl Settings {
         let is_api_changed = typed.api_application_id.is_some()
             && typed.api_application_id != stored.api_application_id;
         let api = self.others.iter().find(|other| stored.has_api(other));
-        let api = api.map_or_else(|| say("application-api-itself"), |api| api.display_name.clone());
+        let api =
+            api.map_or_else(|| translate("application-api-itself"), |api| api.display_name.clone());
         let changes = [
             ("display_name", text(&typed.display_name, &stored.display_name)),
             ("redirect_urls", text(&typed.redirect_urls, &stored.redirect_urls)),
@@ -186,7 +192,7 @@ impl Settings {
                     stored.organisation_needed,
                 ),
             ),
-            ("for_organisations_below", is_below_changed.then(|| now(&say(below)))),
+            ("for_organisations_below", is_below_changed.then(|| now(&translate(below)))),
             (
                 "access_url",
                 typed.access_url.as_ref().and_then(|url| text(url, stored.access_url())),
@@ -244,7 +250,7 @@ pub(super) async fn change(
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let (organisation, id) = &ids;
-    let typed = Typed::read(&form);
+    let typed = ApplicationForm::read(&form);
     let mut service = gateway.applications(person.clone());
     let change = async {
         let next = match form.text("action") {
@@ -266,16 +272,16 @@ pub(super) async fn change(
         };
         Ok(Redirect::to(&next).into_response())
     };
-    let refusal = match form.submit(change).await {
+    let rejection = match form.submit(change).await {
         Ok(response) => return Ok(response),
-        Err(refusal) => refusal,
+        Err(rejection) => rejection,
     };
     let mut content = Settings::read(&gateway, &person, &ids).await?;
     if form.text("action").is_empty() {
-        content = content.again(typed, form.text("default_role").to_owned(), refusal)?;
+        content = content.again(typed, form.text("default_role").to_owned(), rejection)?;
     } else {
         // The form of these buttons has no settings, so there is no typed text to show.
-        refusal.fail_unless_kept()?;
+        rejection.fail_unless_kept()?;
     }
     Ok(page(content.errors.status(), content))
 }
@@ -288,27 +294,27 @@ async fn make_secret(
     form: &Form,
 ) -> Result<Response, Problem> {
     // The secret is shown only once, so everything else for its page is read before.
-    let ApplicationHead { head, application, .. } =
-        ApplicationHead::read(gateway, person, &organisation, &id, "").await?;
+    let ApplicationTabs { tabs, application, .. } =
+        ApplicationTabs::read(gateway, person, &organisation, &id, "").await?;
     let mut service = gateway.applications(person.clone());
     let request_id = form.text("request_id").to_owned();
     let (heading, client_secret, callback_secret) = if form.text("action") == "client-secret" {
         let overlap = overlap::chosen(form.text("overlap"));
         let request = RotateClientSecretRequest { id, overlap, request_id };
         let secret = service.rotate_client_secret(request).await?.into_inner().client_secret;
-        (say("application-client-secret"), secret, String::new())
+        (translate("application-client-secret"), secret, String::new())
     } else {
         let request = RotateCallbackSecretRequest { id, request_id };
         let secret = service.rotate_callback_secret(request).await?.into_inner().callback_secret;
-        (say("application-secret-title"), String::new(), secret)
+        (translate("application-secret-title"), String::new(), secret)
     };
     let issuer = gateway.public_url.to_string();
-    let content = Secrets { heading, head, application, issuer, client_secret, callback_secret };
+    let content = Secrets { heading, tabs, application, issuer, client_secret, callback_secret };
     Ok(page(StatusCode::OK, content))
 }
 
 /// Returns the request that saves all settings of the form, if nobody else has changed them since.
-fn update(id: String, typed: &Typed, form: &Form) -> UpdateApplicationRequest {
+fn update(id: String, typed: &ApplicationForm, form: &Form) -> UpdateApplicationRequest {
     let mut fields = vec![
         "display_name",
         "redirect_urls",

@@ -16,17 +16,17 @@ use crate::{
         timestamp::moment,
     },
     pages::{
-        head::Head,
         organisation::invite::offers::{Offers, is_default},
+        tabs::Tabs,
     },
-    say, say_with,
-    web::{errors::Errors, language, layout::page, session::SignedIn},
+    translate, translate_with,
+    web::{form_errors::FormErrors, language, layout::page, session::SignedIn},
 };
 
 #[derive(Template)]
 #[template(path = "organisation/imports.html")]
 pub(super) struct Imports {
-    pub head: Head,
+    pub tabs: Tabs,
     imports: Vec<InvitationImport>,
     next_page_token: String,
     pub offers: Offers,
@@ -34,7 +34,7 @@ pub(super) struct Imports {
     pub chosen: Invitation,
     /// Sent with the form, so that a second click uploads no second file.
     pub request_id: String,
-    pub errors: Errors,
+    pub errors: FormErrors,
 }
 
 impl Imports {
@@ -48,29 +48,33 @@ impl Imports {
         let mut imports = gateway.invitation_imports(person.clone());
         let organisation_id = id.to_owned();
         let request = ListInvitationImportsRequest { organisation_id, page_token, page_size: 0 };
-        let (head, imports, offers) = tokio::try_join!(
-            Head::read(gateway, person, id, "invitations"),
+        let (tabs, imports, offers) = tokio::try_join!(
+            Tabs::read(gateway, person, id, "invitations"),
             imports.list_invitation_imports(request),
             Offers::read(gateway, person, id),
         )?;
         let imports = imports.into_inner();
         let (imports, next_page_token) = (imports.invitation_imports, imports.next_page_token);
         if chosen.roles.is_empty() {
-            chosen.roles.push(offers.first_choice(&head.organisation).to_owned());
+            chosen.roles.push(offers.first_choice(&tabs.organisation).to_owned());
         }
         if chosen.locale.is_empty() {
             language::tag().clone_into(&mut chosen.locale);
         }
-        let errors = Errors::default();
+        let errors = FormErrors::default();
         let request_id = gateway.clock.new_id().to_string();
-        Ok(Self { head, imports, next_page_token, offers, chosen, request_id, errors })
+        Ok(Self { tabs, imports, next_page_token, offers, chosen, request_id, errors })
     }
 
     /// Says what the file must have, and how it can name the roles that the person may give.
     fn file_hint(&self) -> String {
         let roles = self.offers.roles.iter().map(|role| &*role.display_name);
         let roles = roles.collect::<Vec<_>>().join(", ");
-        format!("{} {}", say("import-file-hint"), say_with("import-roles", "roles", &roles))
+        format!(
+            "{} {}",
+            translate("import-file-hint"),
+            translate_with("import-roles", "roles", &roles)
+        )
     }
 }
 

@@ -13,8 +13,8 @@ use super::{
     preview::{Preview, has_foreign_roles},
 };
 use crate::{
-    say, say_with,
-    web::{errors::Errors, form::Form, layout::page},
+    translate, translate_with,
+    web::{form::Form, form_errors::FormErrors, layout::page},
 };
 
 /// Our name and the words of each column besides the address, the usual ones first.
@@ -61,21 +61,23 @@ impl Questions {
     fn hint(&self, heading: &Heading) -> String {
         let values = heading.examples.join(" · ");
         if has_foreign_roles(heading, &self.list.offers.roles) {
-            return say_with("import-foreign-roles", "values", &values);
+            return translate_with("import-foreign-roles", "values", &values);
         }
         values
     }
 
     /// Returns the options of a column: our name, its words, and true for the chosen one.
     fn meanings(&self, heading: &Heading) -> Vec<(&'static str, String, bool)> {
-        MEANINGS.map(|(name, words)| (name, say(words), self.answers.means(heading, name))).into()
+        MEANINGS
+            .map(|(name, words)| (name, translate(words), self.answers.means(heading, name)))
+            .into()
     }
 }
 
 /// Returns the header of a column, or its number if it has none.
 fn label(heading: &Heading) -> String {
     match &*heading.text {
-        "" => say_with("import-column-number", "number", &heading.number.to_string()),
+        "" => translate_with("import-column-number", "number", &heading.number.to_string()),
         text => text.chars().take(100).collect(),
     }
 }
@@ -110,14 +112,14 @@ impl Answers {
     }
 
     /// Returns an error if no column has the addresses, and for each column that repeats a meaning.
-    pub fn errors(&self) -> Errors {
-        let mut errors = Errors::default();
+    pub fn errors(&self) -> FormErrors {
+        let mut errors = FormErrors::default();
         if !self.meanings.values().any(|name| *name == "email") {
-            errors.add("address", say("import-address-choose"));
+            errors.add("address", translate("import-address-choose"));
         }
         let mut used = HashSet::new();
         for (number, _) in self.meanings.iter().filter(|(_, name)| !used.insert(**name)) {
-            errors.add(&format!("column-{number}"), say("import-column-twice"));
+            errors.add(&format!("column-{number}"), translate("import-column-twice"));
         }
         errors
     }

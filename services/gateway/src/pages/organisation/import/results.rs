@@ -8,14 +8,14 @@ use axum::{
 use super::row_in_words;
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    say,
+    translate,
     web::{csv, session::SignedIn},
 };
 
 /// `GET /organisations/{id}/imports/example.csv`: returns a file with the columns that an import understands.
 pub(super) async fn example() -> Response {
     let rows = ["import-example-columns", "import-example-ada", "import-example-grace"];
-    let rows = rows.map(|row| csv::row(say(row).split(", ")));
+    let rows = rows.map(|row| csv::row(translate(row).split(", ")));
     file("example.csv", &rows.concat())
 }
 
@@ -32,7 +32,7 @@ pub(super) async fn download(
 ) -> Result<Response, Problem> {
     let mut imports = gateway.invitation_imports(person);
     let titles = ["import-line", "address", "import-name", "import-result"];
-    let mut text = csv::row(titles.map(say));
+    let mut text = csv::row(titles.map(translate));
     let mut page_token = String::new();
     loop {
         let request = ListInvitationImportRowsRequest {

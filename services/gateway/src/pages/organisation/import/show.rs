@@ -23,10 +23,10 @@ use crate::{
         timestamp::moment,
     },
     pages::{
-        head::Head,
         rights::{list_roles, role_names},
+        tabs::Tabs,
     },
-    say, say_count, say_with,
+    translate, translate_count, translate_with,
     web::{
         form::{Submitted, request_id_for},
         language,
@@ -47,7 +47,7 @@ const PARTS: [(&str, &str, &[RowState]); 5] = [
 #[derive(Template)]
 #[template(path = "organisation/import.html")]
 struct Import {
-    head: Head,
+    tabs: Tabs,
     file: InvitationImport,
     /// The roles of the organisation, for their names.
     roles: Vec<Role>,
@@ -65,7 +65,7 @@ impl Import {
     /// Returns the parts that have rows: value, words and number.
     fn parts(&self) -> impl Iterator<Item = (&'static str, String, i32)> {
         let parts =
-            PARTS.map(|(part, words, states)| (part, say(words), count(&self.file, states)));
+            PARTS.map(|(part, words, states)| (part, translate(words), count(&self.file, states)));
         parts.into_iter().filter(|(part, _, count)| *count > 0 || *part == self.chosen)
     }
 
@@ -82,7 +82,7 @@ impl Import {
             _ => return None,
         };
         let all = done + left;
-        let words = say_with(message, "numbers", &format!("{done} / {all}"));
+        let words = translate_with(message, "numbers", &format!("{done} / {all}"));
         Some((done, all, words))
     }
 
@@ -103,7 +103,7 @@ impl Import {
 
     /// Says how many lines have no person.
     fn skipped(&self) -> String {
-        say_count(
+        translate_count(
             "import-skipped",
             usize::try_from(self.file.skipped_line_count).unwrap_or_default(),
         )
@@ -125,7 +125,7 @@ impl Import {
     }
 
     fn people_with(&self, keys: &[String], count: i32) -> String {
-        let people = say_count("import-people", usize::try_from(count).unwrap_or_default());
+        let people = translate_count("import-people", usize::try_from(count).unwrap_or_default());
         format!("{}: {people}", role_names(&self.roles, keys))
     }
 
@@ -133,13 +133,15 @@ impl Import {
     fn start(&self) -> String {
         let people = usize::try_from(self.file.invitable_rows).unwrap_or_default();
         match self.file.state() {
-            InvitationImportState::Stopped if self.file.unchecked_rows > 0 => say("import-check"),
+            InvitationImportState::Stopped if self.file.unchecked_rows > 0 => {
+                translate("import-check")
+            }
             // The number of people depends on the answer.
             InvitationImportState::Ready if !self.unconfirmed_roles().is_empty() => {
-                say("import-start-chosen")
+                translate("import-start-chosen")
             }
             InvitationImportState::Ready | InvitationImportState::Stopped => {
-                say_count("import-start", people)
+                translate_count("import-start", people)
             }
             _ => String::new(),
         }
@@ -149,10 +151,10 @@ impl Import {
     fn pause(&self) -> String {
         let until = moment(self.file.paused_until).map(|at| language::date_and_time(&at));
         match (until, &*self.file.stop_reason) {
-            (Some(until), _) => say_with("import-paused", "time", &until),
+            (Some(until), _) => translate_with("import-paused", "time", &until),
             // An archived organisation hides this page. After it is restored, there is nothing to say.
             (None, "" | "ORGANISATION_ARCHIVED") => String::new(),
-            (None, _) => say("import-stopped-about"),
+            (None, _) => translate("import-stopped-about"),
         }
     }
 
@@ -195,8 +197,8 @@ pub(super) async fn show(
     ensure_valid([parameters.fields])?;
     let mut imports = gateway.invitation_imports(person.clone());
     let of_roles = ListRolesRequest { organisation_id: organisation.clone(), ..Default::default() };
-    let (head, roles, found) = tokio::try_join!(
-        Head::read(&gateway, &person, &organisation, "invitations"),
+    let (tabs, roles, found) = tokio::try_join!(
+        Tabs::read(&gateway, &person, &organisation, "invitations"),
         list_roles(&gateway, &person, of_roles),
         imports.get_invitation_import(GetInvitationImportRequest { id: id.clone() }),
     )?;
@@ -215,7 +217,7 @@ pub(super) async fn show(
     let rows = listed.rows;
     let next_page_token = listed.next_page_token;
     let content =
-        Import { head, file, roles, chosen, rows, next_page_token, refreshes, request_id };
+        Import { tabs, file, roles, chosen, rows, next_page_token, refreshes, request_id };
     let is_running = content.progress().is_some();
     let is_paused = content.file.paused_until.is_some();
     let mut answer = page(StatusCode::OK, content);
@@ -257,10 +259,10 @@ pub(super) async fn change(
         }
     };
     // The page shows the state that the import has now.
-    if let Err(refusal) = form.submit(change).await
-        && !refusal.is("INVITATION_IMPORT_NOT_READY")
+    if let Err(rejection) = form.submit(change).await
+        && !rejection.is("INVITATION_IMPORT_NOT_READY")
     {
-        refusal.fail_unless_kept()?;
+        rejection.fail_unless_kept()?;
     }
     Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response())
 }

@@ -12,12 +12,12 @@ use super::{
 };
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::refusals,
-    say,
+    pages::form_messages,
+    translate,
     web::{
         form::{Upload, request_id_for},
+        form_rejection::FormRejection,
         layout::page,
-        refusal::Refusal,
     },
 };
 
@@ -40,9 +40,9 @@ pub(super) async fn upload(
     };
     // This comes first, so that only the files of people who may invite are unpacked.
     let mut list = Imports::read(&gateway, &person, &id, String::new(), chosen).await?;
-    let Some(content) = content else { return Ok(refuse(list, say("import-file-large"))) };
+    let Some(content) = content else { return Ok(refuse(list, translate("import-file-large"))) };
     if content.is_empty() {
-        return Ok(refuse(list, say("import-file-choose")));
+        return Ok(refuse(list, translate("import-file-choose")));
     }
     let mut request = CreateInvitationImportRequest {
         organisation_id: id.clone(),
@@ -87,7 +87,7 @@ pub(super) async fn upload(
         }
         Err(status) => {
             let mut list = list;
-            list.errors = Refusal::from(status).explain(refusals::IMPORT_FILE)?;
+            list.errors = FormRejection::from(status).explain(form_messages::IMPORT_FILE)?;
             Ok(page(list.errors.status(), list))
         }
     }

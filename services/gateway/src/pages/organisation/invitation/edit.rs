@@ -11,17 +11,17 @@ use service::Auth;
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{
-        head::{Head, name_or_address},
+        form_messages,
         organisation::invite::offers::Offers,
-        refusals,
+        tabs::{Tabs, name_or_address},
     },
-    say,
+    translate,
     web::{
-        errors::Errors,
         form::{Form, Submitted},
+        form_errors::FormErrors,
+        form_rejection::FormRejection,
         language,
         layout::page,
-        refusal::Refusal,
         session::SignedIn,
         time,
     },
@@ -87,12 +87,12 @@ impl Texts {
     /// Converts the texts to an invitation. A date that cannot be read is reported in `errors`.
     ///
     /// A membership and a link end after the day that is named.
-    fn to_invitation(&self, errors: &mut Errors) -> Invitation {
+    fn to_invitation(&self, errors: &mut FormErrors) -> Invitation {
         let mut date = |field: &str, parse: fn(&str) -> Option<Timestamp>, message: &str| {
             let text = Some(self.get(field)).filter(|text| !text.is_empty())?;
             let at = parse(text);
             if at.is_none() {
-                errors.add(field, say(message));
+                errors.add(field, translate(message));
             }
             at
         };
@@ -119,7 +119,7 @@ impl Texts {
 #[derive(Template)]
 #[template(path = "organisation/invitation_edit.html")]
 struct Edit {
-    head: Head,
+    tabs: Tabs,
     offers: Offers,
     invitation: Invitation,
     typed: Texts,
@@ -127,7 +127,7 @@ struct Edit {
     before: Texts,
     /// The labels of the fields that somebody else has changed since.
     changed_by_others: Vec<String>,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl Edit {
@@ -137,8 +137,8 @@ impl Edit {
         (organisation, id): &(String, String),
     ) -> Result<Self, Problem> {
         let mut invitations = gateway.invitations(person.clone());
-        let (head, offers, found) = tokio::try_join!(
-            Head::read(gateway, person, organisation, "invitations"),
+        let (tabs, offers, found) = tokio::try_join!(
+            Tabs::read(gateway, person, organisation, "invitations"),
             Offers::read(gateway, person, organisation),
             invitations.get_invitation(GetInvitationRequest { id: id.clone() }),
         )?;
@@ -146,8 +146,8 @@ impl Edit {
         let before = Texts::of(&invitation);
         let typed = before.clone();
         let changed_by_others = Vec::new();
-        let errors = Errors::default();
-        Ok(Self { head, offers, invitation, typed, before, changed_by_others, errors })
+        let errors = FormErrors::default();
+        Ok(Self { tabs, offers, invitation, typed, before, changed_by_others, errors })
     }
 
     /// Puts the typed texts into the form. Fields that the person has not touched follow changes that others
@@ -156,7 +156,7 @@ impl Edit {
         for at in typed.differing(before) {
             self.typed.0[at].clone_from(&typed.0[at]);
         }
-        let changed = self.before.differing(before).map(|at| say(FIELDS[at].1));
+        let changed = self.before.differing(before).map(|at| translate(FIELDS[at].1));
         self.changed_by_others = changed.collect();
     }
 
@@ -207,14 +207,14 @@ pub(in super::super) async fn save(
     let typed = Texts::read(&form, "");
     let before = Texts::read(&form, "before.");
     let save = async {
-        let mut errors = Errors::default();
+        let mut errors = FormErrors::default();
         let invitation = Invitation {
             id: ids.1.clone(),
             etag: form.text("etag").to_owned(),
             ..typed.to_invitation(&mut errors)
         };
         if invitation.roles.is_empty() {
-            errors.add("role", say("invite-choose-role"));
+            errors.add("role", translate("invite-choose-role"));
         }
         errors.require_none()?;
         let paths: Vec<_> = typed.differing(&before).map(|at| FIELDS[at].2.to_owned()).collect();
@@ -227,13 +227,14 @@ pub(in super::super) async fn save(
             let saved = gateway.invitations(person.clone()).update_invitation(request).await;
             saved.map_err(|status| Problem::from(status).renaming("invitation.", ""))?;
         }
-        Ok::<_, Refusal>(())
+        Ok::<_, FormRejection>(())
     };
-    let Err(refusal) = form.submit(save).await else {
+    let Err(rejection) = form.submit(save).await else {
         let next = format!("/organisations/{}/invitations/{}", ids.0, ids.1);
         return Ok(Redirect::to(&next).into_response());
     };
-    let errors = refusal.explain(&[refusals::OFFER, refusals::EXISTING_INVITATION].concat())?;
+    let errors =
+        rejection.explain(&[form_messages::OFFER, form_messages::EXISTING_INVITATION].concat())?;
     let mut content = Edit::read(&gateway, &person, &ids).await?;
     content.keep(typed, &before);
     Ok(page(errors.status(), Edit { errors, ..content }))

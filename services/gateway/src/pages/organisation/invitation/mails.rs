@@ -11,7 +11,7 @@ use tonic::Status;
 use crate::{
     http::{clients::Gateway, timestamp::moment},
     pages::organisation::invitations::with_reason,
-    say,
+    translate,
     web::{language, time},
 };
 
@@ -55,7 +55,7 @@ impl Mail {
 
     /// Says what the mail is about.
     pub fn subject(&self) -> String {
-        say(match &*self.delivery.template {
+        translate(match &*self.delivery.template {
             "invitation-reminder" => "mail-reminder",
             "invitation-expired" => "mail-expired",
             _ => "mail-invitation",
@@ -73,12 +73,12 @@ impl Mail {
             DeliveryState::Unspecified | DeliveryState::Queued | DeliveryState::Sending => {
                 "mail-queued"
             }
-            DeliveryState::Sent => return say("mail-sent"),
+            DeliveryState::Sent => return translate("mail-sent"),
             DeliveryState::Failed => "mail-failed",
             DeliveryState::Bounced => "mail-bounced",
             DeliveryState::Suppressed => "mail-suppressed",
         };
-        with_reason(say(state), &self.delivery.reason)
+        with_reason(translate(state), &self.delivery.reason)
     }
 
     /// Returns the answers of the mail server, each with the time of the attempt, the newest first.

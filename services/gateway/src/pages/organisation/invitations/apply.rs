@@ -6,12 +6,12 @@ use tonic::Status;
 
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::{answers::Answer, head::name_or_address, refusals},
+    pages::{answers::Answer, form_messages, tabs::name_or_address},
     web::{
-        errors::Errors,
         form::{Form, request_id_for},
-        language::say,
-        refusal::{Refusal, Row},
+        form_errors::FormErrors,
+        form_rejection::{FormRejection, Row},
+        language::translate,
     },
 };
 
@@ -33,17 +33,17 @@ pub(in crate::pages::organisation) async fn apply(
 
 /// Says beside this field why [`apply`] was refused.
 pub(in crate::pages::organisation) fn explain(
-    refusal: Refusal,
+    rejection: FormRejection,
     field: &'static str,
-) -> Result<Errors, Problem> {
-    refusal.explain(&refusals::beside(field, &ROWS))
+) -> Result<FormErrors, Problem> {
+    rejection.explain(&form_messages::beside(field, &ROWS))
 }
 
 const ROWS: [&[Row]; 4] = [
-    refusals::ALLOW_MAILS,
-    refusals::INVITED_ADDRESS,
-    refusals::OFFER,
-    refusals::EXISTING_INVITATION,
+    form_messages::ALLOW_MAILS,
+    form_messages::INVITED_ADDRESS,
+    form_messages::OFFER,
+    form_messages::EXISTING_INVITATION,
 ];
 
 /// Does the `action` of a form with one of its ticked invitations, and says what became of it.
@@ -57,7 +57,7 @@ pub(super) async fn answer(gateway: &Gateway, person: &Auth, form: &Form, id: St
         name_or_address(&invitation.display_name, &invitation.email).clone_into(&mut name);
         let request_id = request_id_for(form.text("request_id"), &format!("{action} {id}"));
         apply(gateway, person, action, id.clone(), request_id).await?;
-        Ok(say(if action == "revoke" { "answer-taken-back" } else { "answer-sent-again" }))
+        Ok(translate(if action == "revoke" { "answer-taken-back" } else { "answer-sent-again" }))
     };
     let outcome = outcome.await;
     Answer::of(&id, &name, outcome, &ROWS.concat())

@@ -7,8 +7,8 @@ use crate::{
     http::{clients::Gateway, timestamp::moment},
     web::{
         chart::{Bar, Chart},
-        language::{self, say, say_with_all},
-        top::time_zone,
+        language::{self, translate, translate_with_all},
+        request_context::time_zone,
     },
 };
 
@@ -38,17 +38,17 @@ pub(super) async fn read(gateway: &Gateway, person: &Auth, organisation: &str) -
     ]);
     vec![
         Chart {
-            title: say("chart-invitations"),
-            figure: say_with_all("chart-share", &share),
+            title: translate("chart-invitations"),
+            figure: translate_with_all("chart-share", &share),
             tone: "done",
-            headings: ["chart-week", "chart-sent", "chart-accepted"].map(say).into(),
+            headings: ["chart-week", "chart-sent", "chart-accepted"].map(translate).into(),
             bars: bars(|it| vec![it.created, it.accepted]),
         },
         Chart {
-            title: say("chart-undelivered"),
+            title: translate("chart-undelivered"),
             figure: sum(|it| it.undelivered),
             tone: "back",
-            headings: ["chart-week", "chart-undelivered"].map(say).into(),
+            headings: ["chart-week", "chart-undelivered"].map(translate).into(),
             bars: bars(|it| vec![it.undelivered]),
         },
     ]

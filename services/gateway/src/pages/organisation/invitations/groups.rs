@@ -1,6 +1,6 @@
 use api::organisation::v1::{InvitationDeliveryState, InvitationState};
 
-use crate::say;
+use crate::translate;
 
 /// A group of invitations. Each invitation is in one group.
 pub(super) struct Group {
@@ -27,7 +27,7 @@ pub(super) const GROUPS: [Group; 4] = {
 
 impl Group {
     pub fn name(&self) -> String {
-        say(match self.word {
+        translate(match self.word {
             "waiting" => "invitations-waiting",
             "undelivered" => "invitations-undelivered",
             "expired" => "invitations-expired",

@@ -4,7 +4,7 @@ use api::organisation::v1::{Invitation, InvitationDeliveryState, InvitationState
 
 use crate::{
     http::timestamp::moment,
-    markup_with, say,
+    markup_with, translate,
     web::{
         language::{self, find_message},
         time,
@@ -13,7 +13,7 @@ use crate::{
 
 /// Says in which state an invitation is.
 pub(in crate::pages::organisation) fn state_in_words(invitation: &Invitation) -> String {
-    say(match invitation.state() {
+    translate(match invitation.state() {
         InvitationState::Pending | InvitationState::Unspecified => "invitations-waiting",
         InvitationState::Accepted => "invitations-accepted",
         InvitationState::Declined => "invitations-declined",
@@ -26,12 +26,12 @@ pub(in crate::pages::organisation) fn state_in_words(invitation: &Invitation) ->
 pub(in crate::pages::organisation) fn mail_in_words(invitation: &Invitation) -> String {
     let state = match invitation.delivery_state() {
         InvitationDeliveryState::Unspecified | InvitationDeliveryState::Queued => "mail-queued",
-        InvitationDeliveryState::Sent => return say("mail-sent"),
+        InvitationDeliveryState::Sent => return translate("mail-sent"),
         InvitationDeliveryState::Failed => "mail-failed",
         InvitationDeliveryState::Bounced => "mail-bounced",
         InvitationDeliveryState::Suppressed => "mail-suppressed",
     };
-    with_reason(say(state), &invitation.delivery_reason)
+    with_reason(translate(state), &invitation.delivery_reason)
 }
 
 /// Adds the reason to the state of a mail, if there are words for it.

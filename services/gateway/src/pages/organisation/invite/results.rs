@@ -9,9 +9,9 @@ use service::Auth;
 use super::{TypedInvitation, member::give_at_once, recipients::Recipient};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::refusals,
-    say_with,
-    web::{errors::Errors, form::request_id_for, refusal::sentences},
+    pages::form_messages,
+    translate_with,
+    web::{form::request_id_for, form_errors::FormErrors, form_rejection::sentences},
 };
 
 /// The maximum of calls that one form makes at the same time.
@@ -29,7 +29,7 @@ pub(super) struct Results {
     pub changed: Vec<Membership>,
     /// The people who were not invited, because something must be corrected first.
     pub left: Vec<Recipient>,
-    pub errors: Errors,
+    pub errors: FormErrors,
 }
 
 impl Results {
@@ -82,8 +82,8 @@ pub(super) async fn invite(
             }
             Err(problem) => problem,
         };
-        let of_fields = sentences(&problem, refusals::OFFER);
-        match sentences(&problem, refusals::INVITED_ADDRESS).of("email") {
+        let of_fields = sentences(&problem, form_messages::OFFER);
+        match sentences(&problem, form_messages::INVITED_ADDRESS).of("email") {
             Some(why) => refused.entry(why.to_owned()).or_default().push(recipient.email.clone()),
             None if of_fields.is_empty() => other = Some(problem),
             None => {}
@@ -102,7 +102,7 @@ pub(super) async fn invite(
     match other {
         Some(problem) if results.is_empty() && results.errors.is_empty() => return Err(problem),
         Some(problem) => {
-            results.errors.add("email", say_with("problem-other", "detail", &problem.detail));
+            results.errors.add("email", translate_with("problem-other", "detail", &problem.detail));
         }
         None => {}
     }

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     http::clients::{Gateway, OPTIONAL_CALL_TIME},
-    web::{form::Form, refusal::Refusal},
+    web::{form::Form, form_rejection::FormRejection},
 };
 
 /// The search of the form.
@@ -102,7 +102,7 @@ pub(super) async fn run(
     organisation: &str,
     form: &Form,
     typed: &mut TypedInvitation,
-) -> Option<Result<Search, Refusal>> {
+) -> Option<Result<Search, FormRejection>> {
     let text = typed.email.clone();
     let has_address =
         read_recipients(&text).iter().any(|it| EmailAddress::parse(&it.email).is_ok());
@@ -112,10 +112,9 @@ pub(super) async fn run(
     if is_pressed || !is_answered && !has_address && !text.is_empty() {
         let query = if text.is_empty() { " " } else { &text };
         let outcome = form.submit(Search::ask(gateway, person, organisation, query)).await;
-        if !outcome
-            .as_ref()
-            .is_err_and(|refusal| refusal.is("DIRECTORY_SEARCH_OFF") || refusal.is("UNIMPLEMENTED"))
-        {
+        if !outcome.as_ref().is_err_and(|rejection| {
+            rejection.is("DIRECTORY_SEARCH_OFF") || rejection.is("UNIMPLEMENTED")
+        }) {
             return Some(outcome);
         }
     }

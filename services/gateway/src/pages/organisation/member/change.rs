@@ -14,18 +14,18 @@ use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{Member, gone, seen::Seen};
+use super::{Member, gone, snapshot::MemberSnapshot};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::{answers::Answer, head::name_or_address, organisation::members, refusals},
-    say, say_with,
+    pages::{answers::Answer, form_messages, organisation::members, tabs::name_or_address},
+    translate, translate_with,
     web::{
-        errors::Errors,
         form::{Form, Submitted},
+        form_errors::FormErrors,
+        form_rejection::FormRejection,
         layout::page,
-        refusal::Refusal,
+        request_context::user,
         time,
-        top::user,
     },
 };
 
@@ -43,9 +43,9 @@ pub(in crate::pages::organisation) async fn change(
     let removes_another = form.text("action") == "remove" && !is_oneself;
     // Nobody can look up the name after the removal.
     let removed = if removes_another { find_name(&gateway, &person, &ids).await } else { None };
-    let Err(refusal) = form.submit(apply(&gateway, &person, &ids, &form)).await else {
+    let Err(rejection) = form.submit(apply(&gateway, &person, &ids, &form)).await else {
         if removes_another {
-            let outcome = Ok(say("answer-removed"));
+            let outcome = Ok(translate("answer-removed"));
             let answer = Answer::of(&ids.1, &removed.unwrap_or_default(), outcome, &[]);
             let done = members::FormResults {
                 answers: vec![answer],
@@ -70,7 +70,7 @@ pub(in crate::pages::organisation) async fn change(
     if form.text("action") == "until" {
         content.until = form.text("until").to_owned();
     }
-    content.errors = explain(refusal, &form, &content)?;
+    content.errors = explain(rejection, &form, &content)?;
     Ok(page(content.errors.status(), content))
 }
 
@@ -104,22 +104,23 @@ fn notice_for(form: &Form) -> String {
 }
 
 /// Returns the field that an error belongs to, and says what to do. `None` for an unexpected error.
-fn explain(refusal: Refusal, form: &Form, now: &Member) -> Result<Errors, Problem> {
+fn explain(rejection: FormRejection, form: &Form, now: &Member) -> Result<FormErrors, Problem> {
     let (field, first_rows) = match form.text("action") {
-        "until" => ("until", refusals::MEMBER_END),
-        _ if !form.text("ask").is_empty() => ("reason", refusals::PROPOSAL),
-        _ if !form.text("allow").is_empty() => ("roles", refusals::ALLOW_MAILS),
+        "until" => ("until", form_messages::MEMBER_END),
+        _ if !form.text("ask").is_empty() => ("reason", form_messages::PROPOSAL),
+        _ if !form.text("allow").is_empty() => ("roles", form_messages::ALLOW_MAILS),
         _ => ("roles", &[][..]),
     };
-    if refusal.is("ETAG_MISMATCH") {
-        let sentence = match Seen::read(form).changes(&now.seen, |key| now.role_names(key)) {
-            changes if changes.is_empty() => say("member-changed"),
-            changes => say_with("member-changed-so", "changes", &changes),
-        };
-        return Ok(Errors::one(field, sentence));
+    if rejection.is("ETAG_MISMATCH") {
+        let sentence =
+            match MemberSnapshot::read(form).changes(&now.snapshot, |key| now.role_names(key)) {
+                changes if changes.is_empty() => translate("member-changed"),
+                changes => translate_with("member-changed-so", "changes", &changes),
+            };
+        return Ok(FormErrors::one(field, sentence));
     }
-    let rows = refusals::beside(field, &[first_rows, refusals::MEMBER]);
-    refusal.map_value("role", |keys| now.role_names(keys)).explain(&rows)
+    let rows = form_messages::beside(field, &[first_rows, form_messages::MEMBER]);
+    rejection.map_value("role", |keys| now.role_names(keys)).explain(&rows)
 }
 
 async fn apply(
@@ -177,8 +178,8 @@ async fn apply(
 /// The new roles come from those that the person has seen. Because of the version, nothing changes if they
 /// are no longer the member's roles.
 fn read_change(form: &Form) -> Result<(&'static str, Membership), Problem> {
-    let seen = Seen::read(form);
-    let changed = Membership { etag: seen.etag.clone(), ..Default::default() };
+    let snapshot = MemberSnapshot::read(form);
+    let changed = Membership { etag: snapshot.etag.clone(), ..Default::default() };
     match form.text("action") {
         "until" => {
             // The membership lasts until the end of this day.
@@ -190,7 +191,8 @@ fn read_change(form: &Form) -> Result<(&'static str, Membership), Problem> {
         _ => {
             let given = form.text("give");
             let taken = form.text("take");
-            let kept = seen.roles.split_whitespace().filter(|role| ![given, taken].contains(role));
+            let kept =
+                snapshot.roles.split_whitespace().filter(|role| ![given, taken].contains(role));
             let given = Some(given).filter(|role| !role.is_empty());
             let roles = kept.chain(given).map(str::to_owned).collect();
             Ok(("roles", Membership { roles, ..changed }))

@@ -10,20 +10,20 @@ use axum::{
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{FormResults, Wanted, show};
+use super::{FormResults, ListFilter, show};
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
     pages::{
         answers::{Answer, for_each_ticked},
-        head::name_or_address,
-        refusals,
+        form_messages,
         rights::role_list,
+        tabs::name_or_address,
     },
     web::{
         form::{Form, Submitted, request_id_for},
-        language::{say, say_with},
-        refusal::Refusal,
-        top::user,
+        form_rejection::FormRejection,
+        language::{translate, translate_with},
+        request_context::user,
     },
 };
 
@@ -40,7 +40,7 @@ pub(in crate::pages::organisation) async fn change(
     parameters: Query,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let wanted = Wanted::read(parameters)?;
+    let filter = ListFilter::read(parameters)?;
     let calls = Calls { gateway: &gateway, person: &person, organisation: &id, form: &form };
     let action = form.text("action");
     let change = async {
@@ -59,7 +59,7 @@ pub(in crate::pages::organisation) async fn change(
                     _ if !form.text("give").is_empty() => Change::Give(form.text("give")),
                     _ if !form.text("take").is_empty() => Change::Take(form.text("take")),
                     "remove" => Change::Remove,
-                    _ => return Err(Refusal::Kept),
+                    _ => return Err(FormRejection::Kept),
                 };
                 for_each_ticked(&form, |member| calls.change(member, change)).await
             }
@@ -69,9 +69,9 @@ pub(in crate::pages::organisation) async fn change(
         Ok(answers) => {
             FormResults { answers, is_removal: action == "remove", ..FormResults::default() }
         }
-        Err(refusal) => FormResults { errors: refusal.explain(&[])?, ..FormResults::default() },
+        Err(rejection) => FormResults { errors: rejection.explain(&[])?, ..FormResults::default() },
     };
-    show(&gateway, &person, &id, wanted, done).await
+    show(&gateway, &person, &id, filter, done).await
 }
 
 #[derive(Clone, Copy)]
@@ -135,7 +135,7 @@ impl Calls<'_> {
                         request_id,
                     })
                     .await?;
-                return Ok(say("answer-removed"));
+                return Ok(translate("answer-removed"));
             }
         }
         if member.roles != before {
@@ -152,7 +152,7 @@ impl Calls<'_> {
                 .membership
                 .unwrap_or_default();
         }
-        Ok(say_with("answer-roles", "roles", &role_list(&member.role_display_names)))
+        Ok(translate_with("answer-roles", "roles", &role_list(&member.role_display_names)))
     }
 
     async fn restore(&self, user_id: String) -> Answer {
@@ -163,7 +163,7 @@ impl Calls<'_> {
         };
         let outcome =
             match self.gateway.memberships(self.person.clone()).restore_membership(request).await {
-                Ok(answer) => Ok(say_with(
+                Ok(answer) => Ok(translate_with(
                     "answer-restored",
                     "roles",
                     &role_list(
@@ -174,7 +174,7 @@ impl Calls<'_> {
             };
         // A removed person cannot be looked up, so the form has their name.
         let name = self.form.text(&format!("name-{user_id}"));
-        Answer::of(&user_id, name, outcome, &[refusals::RESTORE, &rows()].concat())
+        Answer::of(&user_id, name, outcome, &[form_messages::RESTORE, &rows()].concat())
     }
 
     fn request_id(&self, action: &str, member: &str) -> String {
@@ -182,6 +182,6 @@ impl Calls<'_> {
     }
 }
 
-fn rows() -> Vec<crate::web::refusal::Row> {
-    [refusals::LISTED_MEMBER, refusals::MEMBER].concat()
+fn rows() -> Vec<crate::web::form_rejection::Row> {
+    [form_messages::LISTED_MEMBER, form_messages::MEMBER].concat()
 }

@@ -9,18 +9,18 @@ use axum::{
 use futures::{StreamExt as _, stream};
 use kernel::TimeZone;
 
-use super::{Wanted, state_in_words};
+use super::{ListFilter, state_in_words};
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, timestamp::moment},
     pages::{
-        head::Head,
         rights::{list_roles, role_names},
+        tabs::Tabs,
     },
     web::{
         csv,
-        language::{Reader, say},
+        language::{Reader, translate},
+        request_context::time_zone,
         session::SignedIn,
-        top::time_zone,
     },
 };
 
@@ -36,11 +36,11 @@ pub(in crate::pages::organisation) async fn export(
     parameters: Query,
 ) -> Result<Response, Problem> {
     let request =
-        ListMembershipsRequest { page_size: 100, ..Wanted::read(parameters)?.request(&id) };
+        ListMembershipsRequest { page_size: 100, ..ListFilter::read(parameters)?.request(&id) };
     let of_roles = ListRolesRequest { organisation_id: id.clone(), ..Default::default() };
     let mut memberships = gateway.memberships(person.clone());
     let (_, roles, first) = tokio::try_join!(
-        Head::read(&gateway, &person, &id, "members"),
+        Tabs::read(&gateway, &person, &id, "members"),
         list_roles(&gateway, &person, of_roles),
         memberships.list_memberships(request.clone()),
     )?;
@@ -49,7 +49,7 @@ pub(in crate::pages::organisation) async fn export(
     let reader = Reader::current();
     let zone = time_zone();
     let titles = ["import-name", "address", "role", "state", "member-since", "member-until"];
-    let beginning = format!("{}{}", csv::BEGINNING, csv::row(titles.map(say)));
+    let beginning = format!("{}{}", csv::BEGINNING, csv::row(titles.map(translate)));
     let pages = stream::try_unfold(Some(first.into_inner()), move |listed| {
         let mut memberships = memberships.clone();
         let mut request = request.clone();
@@ -82,7 +82,7 @@ fn row(member: &Membership, roles: &[Role], zone: TimeZone) -> String {
         member.display_name.clone(),
         member.email.clone(),
         role_names(roles, &member.roles),
-        state.unwrap_or_else(|| say("members-active")),
+        state.unwrap_or_else(|| translate("members-active")),
         day(member.valid_from.or(member.created_at)),
         day(member.expires_at),
     ])

@@ -16,21 +16,21 @@ use self::applications::applications;
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{
-        head::Head,
-        refusals,
+        form_messages,
         rights::{list_roles, role_in_words},
+        tabs::Tabs,
     },
-    say,
+    translate,
     web::{
-        errors::Errors, form::Submitted, layout::page, notice::notice, refusal::Refusal,
-        session::SignedIn,
+        form::Submitted, form_errors::FormErrors, form_rejection::FormRejection, layout::page,
+        notice::notice, session::SignedIn,
     },
 };
 
 #[derive(Template)]
 #[template(path = "organisation/ask.html")]
 struct Ask {
-    head: Head,
+    tabs: Tabs,
     roles: Vec<Choice>,
     applications: Vec<Choice>,
     /// The value of the chosen role or application.
@@ -38,7 +38,7 @@ struct Ask {
     reason: String,
     /// Sent with the form, so that a second click gets the answer of the first.
     request_id: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 /// Something that the person can ask for.
@@ -62,8 +62,8 @@ impl Ask {
             ..Default::default()
         };
         let mut requests = gateway.access_requests(person.clone());
-        let (head, mut roles, pending, own) = tokio::try_join!(
-            Head::read(gateway, person, id, "requests"),
+        let (tabs, mut roles, pending, own) = tokio::try_join!(
+            Tabs::read(gateway, person, id, "requests"),
             list_roles(gateway, person, of_roles),
             requests.list_own_access_requests(pending),
             async { Ok(own_membership(gateway, person, id).await) },
@@ -72,7 +72,7 @@ impl Ask {
         roles.retain(|role| {
             let is_held = own.as_ref().is_some_and(|own| own.roles.contains(&role.key));
             // A role that adds no permission is useless. One without any is for something outside Usher.
-            let adds_any = role.permissions.iter().any(|it| !head.may(it));
+            let adds_any = role.permissions.iter().any(|it| !tabs.may(it));
             let is_asked = pending.iter().any(|it| asks_for_role(it, role));
             !is_held && !is_asked && (adds_any || role.permissions.is_empty())
         });
@@ -89,13 +89,13 @@ impl Ask {
             name: role.display_name,
         };
         Ok(Self {
-            head,
+            tabs,
             roles: roles.into_iter().map(choice).collect(),
             applications,
             chosen: String::new(),
             reason: String::new(),
             request_id: gateway.clock.new_id().to_string(),
-            errors: Errors::default(),
+            errors: FormErrors::default(),
         })
     }
 }
@@ -154,7 +154,12 @@ pub(super) async fn create(
         let (application_id, role) = match chosen.split(':').collect::<Vec<_>>()[..] {
             ["role", role] => (String::new(), role.to_owned()),
             ["application", application, role] => (application.to_owned(), role.to_owned()),
-            _ => return Err(Refusal::Typed(Errors::one("choice", say("access-ask-choose")))),
+            _ => {
+                return Err(FormRejection::Invalid(FormErrors::one(
+                    "choice",
+                    translate("access-ask-choose"),
+                )));
+            }
         };
         let request = CreateAccessRequestRequest {
             organisation_id: id.clone(),
@@ -169,7 +174,7 @@ pub(super) async fn create(
     };
     let errors = match form.submit(ask).await {
         Ok(id) => return Ok(Redirect::to(&format!("/access-requests/{id}")).into_response()),
-        Err(refusal) => refusal.explain(refusals::ACCESS_REQUEST)?,
+        Err(rejection) => rejection.explain(form_messages::ACCESS_REQUEST)?,
     };
     let content = Ask::read(&gateway, &person, &id).await?;
     Ok(page(errors.status(), Ask { chosen, reason, errors, ..content }))

@@ -11,8 +11,8 @@ use service::Auth;
 use super::saved;
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
-    pages::{head::Head, refusals, rights::list_roles},
-    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
+    pages::{form_messages, rights::list_roles, tabs::Tabs},
+    web::{form::Submitted, form_errors::FormErrors, layout::page, session::SignedIn},
 };
 
 /// The permission of each tick, with its message.
@@ -22,24 +22,24 @@ const TICKS: [(&str, &str); 2] =
 #[derive(Template)]
 #[template(path = "organisation/settings/colleagues.html")]
 struct Colleagues {
-    head: Head,
+    tabs: Tabs,
     /// The role `user` of the root: its own, or else the built-in one.
     user: Role,
     is_saved: bool,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl Colleagues {
     async fn read(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
         let of_root = ListRolesRequest { organisation_id: id.to_owned(), ..Default::default() };
-        let (head, roles) = tokio::try_join!(
-            Head::read(gateway, person, id, "settings"),
+        let (tabs, roles) = tokio::try_join!(
+            Tabs::read(gateway, person, id, "settings"),
             list_roles(gateway, person, of_root)
         )?;
-        head.require("roles.manage")?;
+        tabs.require("roles.manage")?;
         let user = roles.into_iter().filter(|it| it.key == "user").min_by_key(|it| it.built_in);
-        let user = user.filter(|_| head.organisation.root).ok_or_else(Problem::path_unknown)?;
-        Ok(Self { head, user, is_saved: false, errors: Errors::default() })
+        let user = user.filter(|_| tabs.organisation.root).ok_or_else(Problem::path_unknown)?;
+        Ok(Self { tabs, user, is_saved: false, errors: FormErrors::default() })
     }
 
     fn has(&self, permission: &str) -> bool {
@@ -103,7 +103,7 @@ pub(super) async fn change(
             roles.update_role(request).await.map(drop)
         }
     };
-    let Err(refusal) = form.submit(save).await else { return Ok(saved(&id, "colleagues")) };
-    let errors = refusal.explain(refusals::COLLEAGUES)?;
+    let Err(rejection) = form.submit(save).await else { return Ok(saved(&id, "colleagues")) };
+    let errors = rejection.explain(form_messages::COLLEAGUES)?;
     Ok(page(errors.status(), Colleagues { errors, ..content }))
 }

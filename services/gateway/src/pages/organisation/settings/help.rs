@@ -11,25 +11,25 @@ use service::Auth;
 use super::saved;
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
-    pages::{head::Head, refusals},
-    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
+    pages::{form_messages, tabs::Tabs},
+    web::{form::Submitted, form_errors::FormErrors, layout::page, session::SignedIn},
 };
 
 #[derive(Template)]
 #[template(path = "organisation/settings/help.html")]
 struct Help {
-    head: Head,
+    tabs: Tabs,
     help_text: String,
     is_saved: bool,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl Help {
     async fn read(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
-        let head = Head::read(gateway, person, id, "settings").await?;
-        head.require("organisations.update")?;
-        let help_text = head.organisation.help_text.clone();
-        Ok(Self { head, help_text, is_saved: false, errors: Errors::default() })
+        let tabs = Tabs::read(gateway, person, id, "settings").await?;
+        tabs.require("organisations.update")?;
+        let help_text = tabs.organisation.help_text.clone();
+        Ok(Self { tabs, help_text, is_saved: false, errors: FormErrors::default() })
     }
 }
 
@@ -65,10 +65,10 @@ pub(super) async fn change(
         request_id: String::new(),
     };
     let mut organisations = gateway.organisations(person.clone());
-    let Err(refusal) = form.submit(organisations.update_organisation(request)).await else {
+    let Err(rejection) = form.submit(organisations.update_organisation(request)).await else {
         return Ok(saved(&id, "help"));
     };
-    let errors = refusal.explain(refusals::HELP)?;
+    let errors = rejection.explain(form_messages::HELP)?;
     Ok(page(
         errors.status(),
         Help { help_text, errors, ..Help::read(&gateway, &person, &id).await? },

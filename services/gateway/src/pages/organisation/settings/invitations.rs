@@ -13,7 +13,7 @@ use axum::{
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{Head, saved};
+use super::{Tabs, saved};
 use crate::{
     http::{
         clients::Gateway,
@@ -21,11 +21,11 @@ use crate::{
         problem::Problem,
     },
     pages::rights::{list_roles, role_names},
-    say, say_with,
+    translate, translate_with,
     web::{
-        errors::Errors,
         form::{Form, Submitted},
-        language::say_count,
+        form_errors::FormErrors,
+        language::translate_count,
         layout::page,
         session::SignedIn,
     },
@@ -41,7 +41,7 @@ const FIELDS: [(&str, &str); 3] = [
 #[derive(Template)]
 #[template(path = "organisation/settings/invitations.html")]
 struct Rules {
-    head: Head,
+    tabs: Tabs,
     /// The rules in the form.
     typed: InvitationPolicy,
     /// The typed domains, one in each line.
@@ -51,7 +51,7 @@ struct Rules {
     /// The roles that the person may give.
     roles: Vec<Role>,
     is_saved: bool,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl Rules {
@@ -61,34 +61,34 @@ impl Rules {
             grantable: true,
             ..Default::default()
         };
-        let (head, roles) = tokio::try_join!(
-            Head::read(gateway, person, id, "settings"),
+        let (tabs, roles) = tokio::try_join!(
+            Tabs::read(gateway, person, id, "settings"),
             list_roles(gateway, person, grantable),
         )?;
-        let parent = GetOrganisationRequest { id: head.organisation.parent_id.clone() };
+        let parent = GetOrganisationRequest { id: tabs.organisation.parent_id.clone() };
         let inherited = if parent.id.is_empty() {
             None
         } else {
             let above = gateway.organisations(person.clone()).get_organisation(parent).await?;
             above.into_inner().organisation.and_then(|it| it.effective_invitation_policy)
         };
-        let typed = head.organisation.invitation_policy.clone().unwrap_or_default();
+        let typed = tabs.organisation.invitation_policy.clone().unwrap_or_default();
         Ok(Self {
             domains: typed.allowed_domains.join("\n"),
             typed,
-            head,
+            tabs,
             inherited,
             roles,
             is_saved: false,
-            errors: Errors::default(),
+            errors: FormErrors::default(),
         })
     }
 
     /// Returns the rules that apply to invitations here. `None` if the form shows the same: a root has only
     /// its own rules.
     fn effective(&self) -> Option<&InvitationPolicy> {
-        let is_in_form = self.head.organisation.root && self.head.may("organisations.update");
-        let rules = self.head.organisation.effective_invitation_policy.as_ref();
+        let is_in_form = self.tabs.organisation.root && self.tabs.may("organisations.update");
+        let rules = self.tabs.organisation.effective_invitation_policy.as_ref();
         rules.filter(|_| !is_in_form)
     }
 
@@ -110,30 +110,32 @@ impl Rules {
     /// Says which addresses can be typed: any, or some of those that are allowed above.
     fn domains_hint(&self) -> String {
         match self.inherited.as_ref().filter(|above| !above.allowed_domains.is_empty()) {
-            Some(above) => say_with("rules-domains-above", "value", &domains_in_words(above)),
-            None => say("rules-domains-hint"),
+            Some(above) => translate_with("rules-domains-above", "value", &domains_in_words(above)),
+            None => translate("rules-domains-hint"),
         }
     }
 
     /// Says whether new members need an approval because of an organisation above.
     fn approval_hint(&self) -> String {
         let above = self.inherited.as_ref().filter(|above| above.approval_required);
-        above.map(|_| say("rules-approval-above")).unwrap_or_default()
+        above.map(|_| translate("rules-approval-above")).unwrap_or_default()
     }
 
     /// Says which role applies if the organisation chooses none.
     fn inherited_role(&self) -> String {
         match &self.inherited {
-            Some(above) => say_with("rules-inherit", "value", &self.role_name(&above.default_role)),
-            None => say("rules-usual-role"),
+            Some(above) => {
+                translate_with("rules-inherit", "value", &self.role_name(&above.default_role))
+            }
+            None => translate("rules-usual-role"),
         }
     }
 
     /// Says what applies to people with an account if the organisation chooses nothing.
     fn inherited_accounts(&self) -> String {
         match &self.inherited {
-            Some(above) => say_with("rules-inherit", "value", &accounts_in_words(above)),
-            None => say("rules-usual-accounts"),
+            Some(above) => translate_with("rules-inherit", "value", &accounts_in_words(above)),
+            None => translate("rules-usual-accounts"),
         }
     }
 
@@ -145,23 +147,23 @@ impl Rules {
 
     /// Says how long links work if the organisation chooses nothing.
     fn inherited_life(&self) -> String {
-        let effective = self.head.organisation.effective_invitation_policy.as_ref();
+        let effective = self.tabs.organisation.effective_invitation_policy.as_ref();
         let has_own =
-            self.head.organisation.invitation_policy.as_ref().is_some_and(|it| it.life_hours > 0);
+            self.tabs.organisation.invitation_policy.as_ref().is_some_and(|it| it.life_hours > 0);
         match (&self.inherited, effective) {
             (Some(above), _) => {
-                say_with("rules-inherit", "value", &life_in_words(&above.life_hours))
+                translate_with("rules-inherit", "value", &life_in_words(&above.life_hours))
             }
             (None, Some(usual)) if !has_own => {
-                format!("{} ({})", say("rules-usual-life"), life_in_words(&usual.life_hours))
+                format!("{} ({})", translate("rules-usual-life"), life_in_words(&usual.life_hours))
             }
-            (None, _) => say("rules-usual-life"),
+            (None, _) => translate("rules-usual-life"),
         }
     }
 
     /// Says beside each field what is saved at the moment, where that differs from the typed text.
     fn show_changes(&mut self) {
-        let now = self.head.organisation.invitation_policy.clone().unwrap_or_default();
+        let now = self.tabs.organisation.invitation_policy.clone().unwrap_or_default();
         let role = self.role_name(&now.default_role);
         for (field, is_same, value) in [
             (
@@ -177,7 +179,7 @@ impl Rules {
             (
                 "default_role",
                 now.default_role == self.typed.default_role,
-                if role.is_empty() { say("rules-inherited") } else { role },
+                if role.is_empty() { translate("rules-inherited") } else { role },
             ),
             (
                 "required_fields",
@@ -192,7 +194,7 @@ impl Rules {
             ),
         ] {
             if !is_same {
-                self.errors.add(field, say_with("settings-changed", "value", &value));
+                self.errors.add(field, translate_with("settings-changed", "value", &value));
             }
         }
     }
@@ -201,9 +203,9 @@ impl Rules {
 /// Says which addresses can be invited.
 fn domains_in_words(policy: &InvitationPolicy) -> String {
     match policy.allowed_domains.as_slice() {
-        [] => say("rules-every-domain"),
+        [] => translate("rules-every-domain"),
         // The lists of two organisations have no domain in common.
-        [none] if none == "invalid" => say("rules-no-domain"),
+        [none] if none == "invalid" => translate("rules-no-domain"),
         domains => domains.join(", "),
     }
 }
@@ -211,8 +213,8 @@ fn domains_in_words(policy: &InvitationPolicy) -> String {
 /// Says which fields invitations must have.
 fn required_in_words(policy: &InvitationPolicy) -> String {
     let required = FIELDS.iter().filter(|(field, _)| is_required(policy, field));
-    let names: Vec<_> = required.map(|(_, message)| say(message)).collect();
-    if names.is_empty() { say("none") } else { names.join(", ") }
+    let names: Vec<_> = required.map(|(_, message)| translate(message)).collect();
+    if names.is_empty() { translate("none") } else { names.join(", ") }
 }
 
 fn is_required(policy: &InvitationPolicy, field: &str) -> bool {
@@ -221,20 +223,24 @@ fn is_required(policy: &InvitationPolicy, field: &str) -> bool {
 
 fn life_in_words(hours: &i32) -> String {
     match usize::try_from(*hours).unwrap_or_default() {
-        0 => say("rules-inherited"),
-        hours if hours % 24 == 0 => say_count("rules-days", hours / 24),
-        hours => say_count("rules-hours", hours),
+        0 => translate("rules-inherited"),
+        hours if hours % 24 == 0 => translate_count("rules-days", hours / 24),
+        hours => translate_count("rules-hours", hours),
     }
 }
 
 /// Says whether new members need an approval.
 fn approval_in_words(policy: &InvitationPolicy) -> String {
-    say(if policy.approval_required { "rules-approval-needed" } else { "rules-approval-none" })
+    translate(if policy.approval_required {
+        "rules-approval-needed"
+    } else {
+        "rules-approval-none"
+    })
 }
 
 /// Says what happens to an invitation of somebody who has an account.
 fn accounts_in_words(policy: &InvitationPolicy) -> String {
-    say(match policy.existing_account() {
+    translate(match policy.existing_account() {
         ExistingAccountPolicy::Refuse => "rules-accounts-refuse",
         ExistingAccountPolicy::Associate => "rules-accounts-invite",
         ExistingAccountPolicy::Unspecified => "rules-inherited",
@@ -279,37 +285,39 @@ pub(super) async fn change(
         request_id: String::new(),
     };
     let mut organisations = gateway.organisations(person.clone());
-    let Err(refusal) = form.submit(organisations.update_organisation(request)).await else {
+    let Err(rejection) = form.submit(organisations.update_organisation(request)).await else {
         return Ok(saved(&id, "invitations"));
     };
     let domains = form.text("allowed_domains").to_owned();
     let mut rules = Rules { typed, domains, ..Rules::read(&gateway, &person, &id).await? };
-    if refusal.is("ETAG_MISMATCH") {
+    if rejection.is("ETAG_MISMATCH") {
         rules.show_changes();
         if rules.errors.is_empty() {
             // Somebody else has just saved the same rules.
             return Ok(saved(&id, "invitations"));
         }
     } else {
-        rules.errors = refusal
+        rules.errors = rejection
             .explain_with(&[], |problem, errors| add_errors(problem, &rules.typed, errors))?;
     }
     Ok(page(rules.errors.status(), rules))
 }
 
 /// Adds a sentence for each wrong rule. That for a domain quotes it.
-fn add_errors(problem: &Problem, typed: &InvitationPolicy, errors: &mut Errors) {
+fn add_errors(problem: &Problem, typed: &InvitationPolicy, errors: &mut FormErrors) {
     for wrong in &problem.errors {
         let field = wrong.field.trim_start_matches("organisation.invitation_policy.");
         match field.split_once('[') {
             Some((field, index)) => {
                 let index = index.trim_end_matches(']').parse().unwrap_or(0_usize);
                 let domain = typed.allowed_domains.get(index).map_or("", String::as_str);
-                errors.add(field, say_with("rules-wrong-domain", "domain", domain));
+                errors.add(field, translate_with("rules-wrong-domain", "domain", domain));
             }
-            None if field == "allowed_domains" => errors.add(field, say("rules-many-domains")),
-            None if field == "life_hours" => errors.add(field, say("invitation-wrong-life")),
-            None => errors.add("default_role", say("invite-wrong-role")),
+            None if field == "allowed_domains" => {
+                errors.add(field, translate("rules-many-domains"))
+            }
+            None if field == "life_hours" => errors.add(field, translate("invitation-wrong-life")),
+            None => errors.add("default_role", translate("invite-wrong-role")),
         }
     }
 }

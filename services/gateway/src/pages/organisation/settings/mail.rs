@@ -17,7 +17,7 @@ use self::{
     text::{LINES_ABOVE, Text},
 };
 use super::{
-    Head,
+    Tabs,
     mails::{language_name, mail_in_words},
     own_etag,
 };
@@ -28,11 +28,11 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    pages::refusals,
-    say_with,
+    pages::form_messages,
+    translate_with,
     web::{
-        errors::Errors,
         form::{Form, Submitted},
+        form_errors::FormErrors,
         language,
         layout::page,
         session::SignedIn,
@@ -46,7 +46,7 @@ const SCRIPT: &str = include_str!("../../../../assets/insert.js");
 #[derive(Template)]
 #[template(path = "organisation/settings/mail.html")]
 struct Mail {
-    head: Head,
+    tabs: Tabs,
     at: MailKey,
     /// The source. With `has_fields`, the form shows `typed` instead.
     text: Text,
@@ -60,18 +60,18 @@ struct Mail {
     /// The text that somebody else has saved in the meantime.
     saved: Option<Text>,
     preview: Option<PreviewTemplateResponse>,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl Mail {
     async fn read(gateway: &Gateway, person: &Auth, at: MailKey) -> Result<Self, Problem> {
-        let (head, applies, inherited) = tokio::try_join!(
-            async { Ok(Head::read(gateway, person, &at.organisation_id, "settings").await?) },
+        let (tabs, applies, inherited) = tokio::try_join!(
+            async { Ok(Tabs::read(gateway, person, &at.organisation_id, "settings").await?) },
             at.get(gateway, person, false),
             at.get(gateway, person, true),
         )?;
         Ok(Self {
-            head,
+            tabs,
             at,
             text: Text::parse(&applies.source),
             has_fields: true,
@@ -81,7 +81,7 @@ impl Mail {
             inherited: Text::parse(&inherited.source),
             saved: None,
             preview: None,
-            errors: Errors::default(),
+            errors: FormErrors::default(),
         })
     }
 
@@ -108,7 +108,7 @@ impl Mail {
 }
 
 /// Adds the errors of the text, each at its field and with its line.
-fn add_errors(problem: &Problem, has_fields: bool, errors: &mut Errors) {
+fn add_errors(problem: &Problem, has_fields: bool, errors: &mut FormErrors) {
     for wrong in problem.errors.iter().filter(|wrong| wrong.field == "source") {
         let description = wrong.description.trim_start_matches("line ");
         let (line, what) = description.split_once(": ").unwrap_or(("1", description));
@@ -117,7 +117,7 @@ fn add_errors(problem: &Problem, has_fields: bool, errors: &mut Errors) {
             // The lines of a text with fields are not those of its source.
             Some(1..) if has_fields => errors.add("body", what),
             Some(line @ 1..) => {
-                let line = say_with("mail-line", "line", &line.to_string());
+                let line = translate_with("mail-line", "line", &line.to_string());
                 errors.add("body", format!("{line}: {what}"));
             }
             _ => errors.add("subject", what),
@@ -130,8 +130,8 @@ fn add_errors(problem: &Problem, has_fields: bool, errors: &mut Errors) {
 fn error_in_words(error: &str) -> String {
     let unknown = error.strip_prefix("there is no variable `").and_then(|it| it.split_once('`'));
     match unknown {
-        Some((name, _)) => say_with("mail-no-placeholder", "name", name),
-        None => say_with("problem-other", "detail", error),
+        Some((name, _)) => translate_with("mail-no-placeholder", "name", name),
+        None => translate_with("problem-other", "detail", error),
     }
 }
 
@@ -190,14 +190,14 @@ pub(super) async fn change(
     }
 
     if let "save" | "inherit" = action {
-        let Err(refusal) = form.submit(apply(&gateway, &person, &mail, &form)).await else {
+        let Err(rejection) = form.submit(apply(&gateway, &person, &mail, &form)).await else {
             let MailKey { organisation_id: id, language, .. } = mail.at;
             let list =
                 format!("/organisations/{id}/settings/mails?mail_language={language}&saved=1");
             return Ok(Redirect::to(&list).into_response());
         };
-        mail.saved = refusal.is("ETAG_MISMATCH").then_some(stored);
-        mail.errors = refusal.explain_with(refusals::MAIL_TEXT, |problem, errors| {
+        mail.saved = rejection.is("ETAG_MISMATCH").then_some(stored);
+        mail.errors = rejection.explain_with(form_messages::MAIL_TEXT, |problem, errors| {
             add_errors(problem, mail.has_fields, errors)
         })?;
     } else if let "source" | "fields" = action {

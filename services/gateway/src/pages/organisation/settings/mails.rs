@@ -10,14 +10,14 @@ use axum::{
     response::Response,
 };
 
-use super::Head;
+use super::Tabs;
 use crate::{
     http::{
         clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    say,
+    translate,
     web::{
         language::{self, find_message},
         layout::page,
@@ -28,7 +28,7 @@ use crate::{
 #[derive(Page)]
 #[template(path = "organisation/settings/mails.html")]
 struct Mails {
-    head: Head,
+    tabs: Tabs,
     sender: Sender,
     /// The language of the texts, and all languages that have a text.
     language: String,
@@ -59,8 +59,10 @@ pub(super) fn language_name(tag: &str) -> &str {
 /// Says who has written the text of a mail. Empty for Usher's own text.
 fn origin_in_words(template: &Template) -> String {
     match (template.etag.is_empty(), template.origin()) {
-        (false, _) => say("mail-own"),
-        (true, Origin::Organisation | Origin::Platform | Origin::Application) => say("mail-above"),
+        (false, _) => translate("mail-own"),
+        (true, Origin::Organisation | Origin::Platform | Origin::Application) => {
+            translate("mail-above")
+        }
         (true, Origin::BuiltIn | Origin::Unspecified) => String::new(),
     }
 }
@@ -93,8 +95,8 @@ pub(super) async fn list(
         language: language.clone(),
     };
     let of_sender = GetSenderRequest { organisation_id: id.clone(), inherited: false };
-    let (head, templates, sender) = tokio::try_join!(
-        Head::read(&gateway, &person, &id, "settings"),
+    let (tabs, templates, sender) = tokio::try_join!(
+        Tabs::read(&gateway, &person, &id, "settings"),
         templates.list_templates(request),
         senders.get_sender(of_sender),
     )?;
@@ -102,7 +104,7 @@ pub(super) async fn list(
     let languages = templates.iter().flat_map(|template| template.languages.iter().cloned());
     let GetSenderResponse { sender, .. } = sender.into_inner();
     let mails = Mails {
-        head,
+        tabs,
         sender: sender.unwrap_or_default(),
         languages: languages.chain([language.clone()]).collect(),
         language,

@@ -12,7 +12,7 @@ use axum::{
 use service::Auth;
 use tonic::Status;
 
-use super::{Head, saved};
+use super::{Tabs, saved};
 use crate::{
     http::{
         clients::Gateway,
@@ -20,13 +20,16 @@ use crate::{
         problem::Problem,
     },
     pages::{
-        head::name_or_address,
-        refusals,
+        form_messages,
         rights::{list_roles, role_names},
-        second_factor::{Onward, strengthen},
+        second_factor::{ReturnTo, step_up},
+        tabs::name_or_address,
     },
-    say, say_count,
-    web::{errors::Errors, form::Submitted, layout::page, refusal::Refusal, session::SignedIn},
+    translate, translate_count,
+    web::{
+        form::Submitted, form_errors::FormErrors, form_rejection::FormRejection, layout::page,
+        session::SignedIn,
+    },
 };
 
 /// The value of `to` for an organisation that becomes a root.
@@ -36,27 +39,27 @@ const ROOT: &str = "root";
 #[derive(Template)]
 #[template(path = "organisation/settings/move.html")]
 struct Choose {
-    head: Head,
+    tabs: Tabs,
     query: String,
     organisations: Vec<Organisation>,
     next_page_token: String,
     /// True if the person may make the organisation a root.
     may_make_root: bool,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 /// The effects of a move, before it happens.
 #[derive(Template)]
 #[template(path = "organisation/settings/move_preview.html")]
 struct Preview {
-    head: Head,
+    tabs: Tabs,
     /// The value of `to`.
     to: String,
     /// The new parent. `None` if the organisation becomes a root.
     parent: Option<Organisation>,
     preview: PreviewOrganisationMoveResponse,
     request_id: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl Preview {
@@ -64,14 +67,17 @@ impl Preview {
     fn changes(&self) -> Vec<(String, Vec<&AccessChange>)> {
         let changes = [(true, "move-gains"), (false, "move-loses")].map(|(gains, title)| {
             let changes = self.preview.changes.iter().filter(|change| change.gains == gains);
-            (say(title), changes.collect::<Vec<_>>())
+            (translate(title), changes.collect::<Vec<_>>())
         });
         changes.into_iter().filter(|(_, changes)| !changes.is_empty()).collect()
     }
 
     /// Says how many organisations move.
     fn count(&self) -> String {
-        say_count("move-count", usize::try_from(self.preview.organisations).unwrap_or_default())
+        translate_count(
+            "move-count",
+            usize::try_from(self.preview.organisations).unwrap_or_default(),
+        )
     }
 
     /// Returns the name of an organisation above, before or after the move.
@@ -81,7 +87,7 @@ impl Preview {
             return &parent.display_name;
         }
         let above = parent.into_iter().flat_map(|parent| &parent.path);
-        let mut above = above.chain(&self.head.organisation.path);
+        let mut above = above.chain(&self.tabs.organisation.path);
         above.find(|it| it.id == id).map_or("", |it: &OrganisationName| &it.display_name)
     }
 }
@@ -104,7 +110,7 @@ pub(super) async fn show(
     if to.is_empty() {
         return choose(&gateway, &person, &id, query, page_token, None).await;
     }
-    preview(&gateway, &person, &id, to, page_token, Errors::default()).await
+    preview(&gateway, &person, &id, to, page_token, FormErrors::default()).await
 }
 
 async fn choose(
@@ -113,7 +119,7 @@ async fn choose(
     id: &str,
     query: String,
     page_token: String,
-    refusal: Option<Problem>,
+    rejection: Option<Problem>,
 ) -> Result<Response, Problem> {
     let request = ListOrganisationsRequest {
         recursive: true,
@@ -124,16 +130,16 @@ async fn choose(
         ..Default::default()
     };
     let mut organisations = gateway.organisations(person.clone());
-    let (head, listed, at_platform) = tokio::try_join!(
-        Head::read(gateway, person, id, "settings"),
+    let (tabs, listed, at_platform) = tokio::try_join!(
+        Tabs::read(gateway, person, id, "settings"),
         organisations.list_organisations(request),
         gateway.allows_at_platform(person.clone(), "organisations.move"),
     )?;
-    if head.organisation.archived {
+    if tabs.organisation.archived {
         let detail = "The organisation is archived.";
         return Err(Problem::new(StatusCode::CONFLICT, "ORGANISATION_ARCHIVED", detail));
     }
-    if !head.organisation.may_move {
+    if !tabs.organisation.may_move {
         return Err(Problem::new(
             StatusCode::FORBIDDEN,
             "PERMISSION_MISSING",
@@ -144,21 +150,21 @@ async fn choose(
     // It can go neither below itself nor to where it is.
     listed.organisations.retain(|other| {
         let is_below = other.path.iter().any(|above| above.id == id);
-        other.id != id && other.id != head.organisation.parent_id && !is_below
+        other.id != id && other.id != tabs.organisation.parent_id && !is_below
     });
-    let mut errors = Errors::default();
-    if let Some(problem) = refusal {
+    let mut errors = FormErrors::default();
+    if let Some(problem) = rejection {
         let request = ListRolesRequest { organisation_id: id.to_owned(), ..Default::default() };
         let roles = list_roles(gateway, person, request).await?;
-        let refusal =
-            Refusal::from(problem).map_value("role", |key| role_names(&roles, &[key.to_owned()]));
-        errors = refusal
-            .explain(refusals::MOVE)
-            .unwrap_or_else(|_| Errors::one("query", say("move-refused")));
+        let rejection = FormRejection::from(problem)
+            .map_value("role", |key| role_names(&roles, &[key.to_owned()]));
+        errors = rejection
+            .explain(form_messages::MOVE)
+            .unwrap_or_else(|_| FormErrors::one("query", translate("move-refused")));
     }
-    let may_make_root = at_platform && !head.organisation.root;
+    let may_make_root = at_platform && !tabs.organisation.root;
     let choose = Choose {
-        head,
+        tabs,
         query,
         organisations: listed.organisations,
         next_page_token: listed.next_page_token,
@@ -174,7 +180,7 @@ async fn preview(
     id: &str,
     to: String,
     page_token: String,
-    errors: Errors,
+    errors: FormErrors,
 ) -> Result<Response, Problem> {
     let new_parent_id = if to == ROOT { String::new() } else { to.clone() };
     let request = PreviewOrganisationMoveRequest {
@@ -202,10 +208,10 @@ async fn preview(
         let found = organisations.get_organisation(request).await?;
         Ok::<_, Status>(found.into_inner().organisation)
     };
-    let (head, parent) = tokio::try_join!(Head::read(gateway, person, id, "settings"), parent)?;
+    let (tabs, parent) = tokio::try_join!(Tabs::read(gateway, person, id, "settings"), parent)?;
     let status = errors.status();
     let request_id = gateway.clock.new_id().to_string();
-    Ok(page(status, Preview { head, to, parent, preview, request_id, errors }))
+    Ok(page(status, Preview { tabs, to, parent, preview, request_id, errors }))
 }
 
 /// `POST /organisations/{id}/settings/move`: moves the organisation as the preview has shown, and leads to
@@ -224,21 +230,22 @@ pub(super) async fn move_to(
         etag: form.text("etag").to_owned(),
         request_id: form.text("request_id").to_owned(),
     };
-    let errors = match form
-        .submit(gateway.organisations(person.clone()).move_organisation(request))
-        .await
-    {
-        Ok(_) => return Ok(saved(&id, "")),
-        Err(refusal) if refusal.is("ETAG_MISMATCH") => Errors::one("preview", say("move-changed")),
-        Err(Refusal::Service(problem)) if problem.reason == "SECOND_FACTOR_REQUIRED" => {
-            let onward = Onward::to(&format!("/organisations/{id}/settings/move")).with("to", &to);
-            return strengthen(&gateway, &person, problem, onward).await;
-        }
-        Err(Refusal::Service(problem)) if problem.status == StatusCode::CONFLICT => {
-            return choose(&gateway, &person, &id, String::new(), String::new(), Some(problem))
-                .await;
-        }
-        Err(refusal) => refusal.explain(&[])?,
-    };
+    let errors =
+        match form.submit(gateway.organisations(person.clone()).move_organisation(request)).await {
+            Ok(_) => return Ok(saved(&id, "")),
+            Err(rejection) if rejection.is("ETAG_MISMATCH") => {
+                FormErrors::one("preview", translate("move-changed"))
+            }
+            Err(FormRejection::Service(problem)) if problem.reason == "SECOND_FACTOR_REQUIRED" => {
+                let return_to =
+                    ReturnTo::page(&format!("/organisations/{id}/settings/move")).with("to", &to);
+                return step_up(&gateway, &person, problem, return_to).await;
+            }
+            Err(FormRejection::Service(problem)) if problem.status == StatusCode::CONFLICT => {
+                return choose(&gateway, &person, &id, String::new(), String::new(), Some(problem))
+                    .await;
+            }
+            Err(rejection) => rejection.explain(&[])?,
+        };
     preview(&gateway, &person, &id, to, String::new(), errors).await
 }

@@ -11,20 +11,20 @@ use kernel::fold;
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{Head, roles::REPLACEABLE, saved};
+use super::{Tabs, roles::REPLACEABLE, saved};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{
-        refusals,
+        form_messages,
         rights::{list_roles, permission_in_words, role_in_words, role_name},
     },
-    say, say_with,
+    translate, translate_with,
     web::{
-        errors::Errors,
         form::{Form, Submitted},
+        form_errors::FormErrors,
+        form_rejection::FormRejection,
         language::find_message,
         layout::page,
-        refusal::Refusal,
         session::SignedIn,
     },
 };
@@ -36,7 +36,7 @@ const AT_PLATFORM: &[&str] = &["operations.manage", "users.manage"];
 #[derive(Template)]
 #[template(path = "organisation/settings/role.html")]
 struct RolePage {
-    head: Head,
+    tabs: Tabs,
     /// The end of the page's path: `new`, the key of a built-in role to replace, or an identifier.
     at: String,
     /// The present name of the role. Empty for a new one.
@@ -46,7 +46,7 @@ struct RolePage {
     /// The roles that its members can get instead.
     others: Vec<Role>,
     request_id: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 /// The permissions about one subject.
@@ -63,11 +63,11 @@ impl RolePage {
     ) -> Result<Self, Problem> {
         let grantable =
             ListRolesRequest { organisation_id: id.clone(), grantable: true, ..Default::default() };
-        let (head, mut others) = tokio::try_join!(
-            Head::read(gateway, person, id, "settings"),
+        let (tabs, mut others) = tokio::try_join!(
+            Tabs::read(gateway, person, id, "settings"),
             list_roles(gateway, person, grantable),
         )?;
-        head.require("roles.manage")?;
+        tabs.require("roles.manage")?;
         let mut role = if at == "new" {
             Role { permissions: vec!["organisations.read".to_owned()], ..Role::default() }
         } else if REPLACEABLE.contains(&&**at) {
@@ -85,8 +85,8 @@ impl RolePage {
         let request_id = gateway.clock.new_id().to_string();
         let at = at.clone();
         let name = role.display_name.clone();
-        let errors = Errors::default();
-        Ok(Self { head, at, name, role, others, request_id, errors })
+        let errors = FormErrors::default();
+        Ok(Self { tabs, at, name, role, others, request_id, errors })
     }
 
     /// Returns true if the role is one of the two whose rights a root can choose: `user` and `approver`.
@@ -98,8 +98,8 @@ impl RolePage {
     fn groups(&self) -> Vec<Group> {
         let mut groups = Vec::<Group>::new();
         let has_effect =
-            |key: &&String| self.head.is_platform || !AT_PLATFORM.contains(&key.as_str());
-        let held = self.head.permissions.iter().map(|held| &held.permission);
+            |key: &&String| self.tabs.is_platform || !AT_PLATFORM.contains(&key.as_str());
+        let held = self.tabs.permissions.iter().map(|held| &held.permission);
         for key in held.filter(has_effect) {
             let noun = key.split('.').next().unwrap_or_default();
             let title = find_message(&format!("noun-{noun}")).unwrap_or_else(|| noun.to_owned());
@@ -141,19 +141,19 @@ pub(super) async fn change(
         invitable: !form.text("invitable").is_empty(),
         ..Role::default()
     };
-    let Err(refusal) = form.submit(apply(&gateway, &person, &ids, &form, &typed)).await else {
+    let Err(rejection) = form.submit(apply(&gateway, &person, &ids, &form, &typed)).await else {
         return Ok(saved(&ids.0, "roles"));
     };
     let mut content = RolePage::read(&gateway, &person, &ids).await?;
-    content.errors = if refusal.is("ETAG_MISMATCH") {
+    content.errors = if rejection.is("ETAG_MISMATCH") {
         let role = &content.role;
         let now = format!("{}: {}", kernel::isolate(&role.display_name), role_in_words(role));
-        Errors::one(
+        FormErrors::one(
             "display_name",
-            say_with("settings-changed", "value", now.trim_end_matches('.')),
+            translate_with("settings-changed", "value", now.trim_end_matches('.')),
         )
     } else {
-        refusal.explain(refusals::ROLE)?
+        rejection.explain(form_messages::ROLE)?
     };
     if form.text("action") != "delete" {
         let Role { display_name, permissions, invitable, .. } = typed;
@@ -168,7 +168,7 @@ async fn apply(
     (organisation, at): &(String, String),
     form: &Form,
     typed: &Role,
-) -> Result<(), Refusal> {
+) -> Result<(), FormRejection> {
     let mut roles = gateway.roles(person.clone());
     let request_id = form.text("request_id").to_owned();
     let is_new = at == "new" || REPLACEABLE.contains(&&**at);
@@ -179,7 +179,7 @@ async fn apply(
         roles.delete_role(DeleteRoleRequest { id: at.clone(), replacement, request_id }).await?;
     } else if at == "new" && typed.display_name.is_empty() {
         // The service would name the role by its key, which nobody has chosen.
-        return Err(Errors::one("display_name", say("name-wrong")).into());
+        return Err(FormErrors::one("display_name", translate("name-wrong")).into());
     } else if is_new {
         let request = CreateRoleRequest {
             organisation_id: organisation.clone(),

@@ -6,7 +6,7 @@ use axum::{
     response::Response,
 };
 
-use super::Head;
+use super::Tabs;
 use crate::{
     http::{
         clients::Gateway,
@@ -23,7 +23,7 @@ pub(super) const REPLACEABLE: &[&str] = &["user", "approver"];
 #[derive(Template)]
 #[template(path = "organisation/settings/roles.html")]
 struct Roles {
-    head: Head,
+    tabs: Tabs,
     roles: Vec<Role>,
     next_page_token: String,
     is_saved: bool,
@@ -32,8 +32,8 @@ struct Roles {
 impl Roles {
     /// Returns the end of the path of a role's page. `None` if the person may not change the role.
     fn page_of(&self, role: &Role) -> Option<String> {
-        let may_give = role.permissions.iter().all(|it| self.head.may(it));
-        match (may_give && self.head.may("roles.manage"), role.built_in) {
+        let may_give = role.permissions.iter().all(|it| self.tabs.may(it));
+        match (may_give && self.tabs.may("roles.manage"), role.built_in) {
             (false, _) => None,
             (true, false) => Some(role.id.clone()),
             (true, true) => REPLACEABLE.contains(&&*role.key).then(|| role.key.clone()),
@@ -56,12 +56,12 @@ pub(super) async fn list(
     let request =
         ListRolesRequest { organisation_id: id.clone(), page_token, ..Default::default() };
     let mut roles = gateway.roles(person.clone());
-    let (head, listed) = tokio::try_join!(
-        Head::read(&gateway, &person, &id, "settings"),
+    let (tabs, listed) = tokio::try_join!(
+        Tabs::read(&gateway, &person, &id, "settings"),
         roles.list_roles(request),
     )?;
     let listed = listed.into_inner();
     let roles = listed.roles;
     let next_page_token = listed.next_page_token;
-    Ok(page(StatusCode::OK, Roles { head, roles, next_page_token, is_saved }))
+    Ok(page(StatusCode::OK, Roles { tabs, roles, next_page_token, is_saved }))
 }

@@ -7,14 +7,14 @@ use axum::{
 };
 use service::Auth;
 
-use super::{Head, own_etag, saved};
+use super::{Tabs, own_etag, saved};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::refusals,
-    say_with,
+    pages::form_messages,
+    translate_with,
     web::{
-        errors::Errors,
         form::{Form, Submitted},
+        form_errors::FormErrors,
         layout::page,
         session::SignedIn,
     },
@@ -24,14 +24,14 @@ use crate::{
 #[derive(Template)]
 #[template(path = "organisation/settings/sender.html")]
 struct SenderPage {
-    head: Head,
+    tabs: Tabs,
     typed: Sender,
     /// The etag of the organisation's own sender. Empty if it has none.
     etag: String,
     inherited: Sender,
     /// True if the person may give the organisation another sender address.
     may_set_address: bool,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 impl SenderPage {
@@ -40,8 +40,8 @@ impl SenderPage {
             let request = GetSenderRequest { organisation_id: id.to_owned(), inherited };
             gateway.senders(person.clone()).get_sender(request).await
         };
-        let (head, applies, inherited, may_set_address) = tokio::try_join!(
-            Head::read(gateway, person, id, "settings"),
+        let (tabs, applies, inherited, may_set_address) = tokio::try_join!(
+            Tabs::read(gateway, person, id, "settings"),
             get(false),
             get(true),
             gateway.allows_at_platform(person.clone(), "templates.update"),
@@ -53,12 +53,12 @@ impl SenderPage {
             typed.from_address.clear();
         }
         Ok(Self {
-            head,
+            tabs,
             typed,
             etag: applies.etag,
             inherited: inherited.into_inner().sender.unwrap_or_default(),
             may_set_address,
-            errors: Errors::default(),
+            errors: FormErrors::default(),
         })
     }
 }
@@ -89,17 +89,20 @@ pub(super) async fn change(
         reply_to: form.text("reply_to").trim().to_owned(),
         from_address: form.text("from_address").trim().to_owned(),
     };
-    let Err(refusal) = form.submit(apply(&gateway, &person, &id, &form, &typed)).await else {
+    let Err(rejection) = form.submit(apply(&gateway, &person, &id, &form, &typed)).await else {
         return Ok(saved(&id, "mails"));
     };
     let sender = SenderPage::read(&gateway, &person, &id).await?;
-    let errors = if refusal.is("ETAG_MISMATCH") {
+    let errors = if rejection.is("ETAG_MISMATCH") {
         let Sender { display_name, reply_to, from_address } = &sender.typed;
         let now = [display_name, reply_to, from_address].map(String::as_str);
         let now = now.into_iter().filter(|text| !text.is_empty()).collect::<Vec<_>>();
-        Errors::one("display_name", say_with("settings-changed", "value", &now.join(", ")))
+        FormErrors::one(
+            "display_name",
+            translate_with("settings-changed", "value", &now.join(", ")),
+        )
     } else {
-        refusal.explain(refusals::SENDER)?
+        rejection.explain(form_messages::SENDER)?
     };
     Ok(page(errors.status(), SenderPage { typed, errors, ..sender }))
 }

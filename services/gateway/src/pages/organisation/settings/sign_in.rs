@@ -12,21 +12,24 @@ use super::saved;
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
     pages::{
-        head::Head,
-        refusals,
-        second_factor::{Onward, strengthen},
+        form_messages,
+        second_factor::{ReturnTo, step_up},
+        tabs::Tabs,
     },
-    say,
-    web::{errors::Errors, form::Submitted, layout::page, refusal::Refusal, session::SignedIn},
+    translate,
+    web::{
+        form::Submitted, form_errors::FormErrors, form_rejection::FormRejection, layout::page,
+        session::SignedIn,
+    },
 };
 
 #[derive(Template)]
 #[template(path = "organisation/settings/sign_in.html")]
 struct SignInRules {
-    head: Head,
+    tabs: Tabs,
     chosen: SignInPolicy,
     is_saved: bool,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 /// One of the rules, as the form shows it.
@@ -49,15 +52,15 @@ const PASSWORDS: &[&str] = &["inherit", "allowed", "refused"];
 
 impl SignInRules {
     async fn read(gateway: &Gateway, person: &Auth, id: &str) -> Result<Self, Problem> {
-        let head = Head::read(gateway, person, id, "settings").await?;
-        head.require("organisations.update")?;
-        let chosen = shown(&head.organisation);
-        Ok(Self { head, chosen, is_saved: false, errors: Errors::default() })
+        let tabs = Tabs::read(gateway, person, id, "settings").await?;
+        tabs.require("organisations.update")?;
+        let chosen = shown(&tabs.organisation);
+        Ok(Self { tabs, chosen, is_saved: false, errors: FormErrors::default() })
     }
 
     fn rules(&self) -> [Rule; 3] {
-        let inherited = self.head.organisation.inherited_sign_in_policy.unwrap_or_default();
-        let minimum = self.head.organisation.minimum_sign_in_policy.unwrap_or_default();
+        let inherited = self.tabs.organisation.inherited_sign_in_policy.unwrap_or_default();
+        let minimum = self.tabs.organisation.minimum_sign_in_policy.unwrap_or_default();
         [
             Rule {
                 field: "sign_in_factor",
@@ -88,21 +91,23 @@ impl SignInRules {
 
     /// Returns the options of a rule: the value, its words, a line about it, and whether it is chosen.
     fn options(&self, rule: &Rule) -> Vec<(&'static str, String, String, bool)> {
-        let words = |value: &str| say(&format!("{}.{value}", rule.message));
+        let words = |value: &str| translate(&format!("{}.{value}", rule.message));
         let inherited = (1..).zip(rule.values).find(|(number, _)| *number == rule.inherited.max(2));
         let option = |(number, value): (i32, &&'static str)| {
             let lowest =
                 if rule.chosen > 1 { rule.chosen.min(rule.inherited) } else { rule.inherited };
             // Inheriting counts as the loosest value, because the value above can fall.
             let is_lower = (2..lowest).contains(&number) || number.max(2) < rule.minimum;
-            let is_looser = is_lower && !self.head.organisation.may_loosen_sign_in_policy;
+            let is_looser = is_lower && !self.tabs.organisation.may_loosen_sign_in_policy;
             let (label, about) = match number {
-                1 if is_looser => (say("sign-in-rule-inherit"), say("sign-in-rule-looser")),
+                1 if is_looser => {
+                    (translate("sign-in-rule-inherit"), translate("sign-in-rule-looser"))
+                }
                 1 => (
-                    say("sign-in-rule-inherit"),
+                    translate("sign-in-rule-inherit"),
                     inherited.map(|(_, it)| words(it)).unwrap_or_default(),
                 ),
-                _ if is_looser => (words(value), say("sign-in-rule-looser")),
+                _ if is_looser => (words(value), translate("sign-in-rule-looser")),
                 _ => (words(value), words(&format!("{value}-about"))),
             };
             (*value, label, about, number == rule.chosen.max(1))
@@ -180,17 +185,18 @@ pub(super) async fn change(
         request_id: String::new(),
     };
     let mut organisations = gateway.organisations(person.clone());
-    let Err(refusal) = form.submit(organisations.update_organisation(request)).await else {
+    let Err(rejection) = form.submit(organisations.update_organisation(request)).await else {
         return Ok(saved(&id, "sign-in"));
     };
-    if let Refusal::Service(problem) = &refusal
-        && refusal.is("SECOND_FACTOR_REQUIRED")
+    if let FormRejection::Service(problem) = &rejection
+        && rejection.is("SECOND_FACTOR_REQUIRED")
     {
         let path = format!("/organisations/{id}/settings/sign-in");
-        let keep = |onward: Onward, rule: &Rule| onward.with(rule.field, form.text(rule.field));
-        let onward = before.rules().iter().fold(Onward::to(&path), keep);
-        return strengthen(&gateway, &person, Problem::clone(problem), onward).await;
+        let keep =
+            |return_to: ReturnTo, rule: &Rule| return_to.with(rule.field, form.text(rule.field));
+        let return_to = before.rules().iter().fold(ReturnTo::page(&path), keep);
+        return step_up(&gateway, &person, Problem::clone(problem), return_to).await;
     }
-    let errors = refusal.explain(refusals::SIGN_IN_POLICY)?;
+    let errors = rejection.explain(form_messages::SIGN_IN_POLICY)?;
     Ok(page(errors.status(), SignInRules { chosen, errors, ..before }))
 }

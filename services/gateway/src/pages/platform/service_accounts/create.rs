@@ -7,15 +7,15 @@ use super::NewSecret;
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{
-        head::{Head, OWNER_ALONE},
-        platform::{head, organisation_field::find_organisation, programs::scope_in_words},
-        refusals,
+        form_messages,
+        platform::{organisation_field::find_organisation, programs::scope_in_words, tabs},
+        tabs::{OWNER_ALONE, Tabs},
     },
     web::{
-        errors::Errors,
         form::{Form, Submitted},
+        form_errors::FormErrors,
+        form_rejection::FormRejection,
         layout::page,
-        refusal::Refusal,
         session::SignedIn,
     },
 };
@@ -23,9 +23,9 @@ use crate::{
 #[derive(Template)]
 #[template(path = "platform/service_account_new.html")]
 struct NewAccount {
-    head: Head,
+    tabs: Tabs,
     typed: TypedAccount,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 /// The typed text of the form.
@@ -58,10 +58,10 @@ pub(in crate::pages::platform) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
 ) -> Result<Response, Problem> {
-    let head = head(&gateway, &person, "service-accounts").await?;
-    head.require(OWNER_ALONE)?;
+    let tabs = tabs(&gateway, &person, "service-accounts").await?;
+    tabs.require(OWNER_ALONE)?;
     let (typed, errors) = Default::default();
-    Ok(page(StatusCode::OK, NewAccount { head, typed, errors }))
+    Ok(page(StatusCode::OK, NewAccount { tabs, typed, errors }))
 }
 
 /// `POST /platform/service-accounts/new`: creates an account, and shows its secret.
@@ -73,7 +73,7 @@ pub(in crate::pages::platform) async fn create(
 ) -> Result<Response, Problem> {
     let typed = TypedAccount::read(&form);
     let create = async {
-        let mut errors = Errors::default();
+        let mut errors = FormErrors::default();
         let found = find_organisation(&gateway, &person, &typed.organisation, &mut errors).await?;
         let request = CreateServiceAccountRequest {
             name: typed.name.clone(),
@@ -82,15 +82,15 @@ pub(in crate::pages::platform) async fn create(
         };
         let answer =
             gateway.service_accounts(person.clone()).create_service_account(request).await?;
-        Ok::<_, Refusal>(answer.into_inner())
+        Ok::<_, FormRejection>(answer.into_inner())
     };
     let errors = match form.submit(create).await {
         Ok(answer) => {
             let account = answer.service_account.unwrap_or_default();
             return Ok(page(StatusCode::CREATED, NewSecret { account, secret: answer.secret }));
         }
-        Err(refusal) => refusal.explain(refusals::SERVICE_ACCOUNT)?,
+        Err(rejection) => rejection.explain(form_messages::SERVICE_ACCOUNT)?,
     };
-    let head = head(&gateway, &person, "service-accounts").await?;
-    Ok(page(errors.status(), NewAccount { head, typed, errors }))
+    let tabs = tabs(&gateway, &person, "service-accounts").await?;
+    Ok(page(errors.status(), NewAccount { tabs, typed, errors }))
 }

@@ -8,19 +8,19 @@ use axum::{
 
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::{head::Head, platform::head, refusals},
-    web::{errors::Errors, form::Submitted, layout::page, session::SignedIn},
+    pages::{form_messages, platform::tabs, tabs::Tabs},
+    web::{form::Submitted, form_errors::FormErrors, layout::page, session::SignedIn},
 };
 
 #[derive(Template)]
 #[template(path = "platform/suppression_new.html")]
 struct NewSuppression {
-    head: Head,
+    tabs: Tabs,
     /// The typed address.
     email: String,
     /// The typed note.
     note: String,
-    errors: Errors,
+    errors: FormErrors,
 }
 
 /// `GET /platform/suppressions/new`: shows the form to block an address.
@@ -30,10 +30,10 @@ pub(in crate::pages::platform) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
 ) -> Result<Response, Problem> {
-    let head = head(&gateway, &person, "deliveries").await?;
-    head.require("operations.manage")?;
+    let tabs = tabs(&gateway, &person, "deliveries").await?;
+    tabs.require("operations.manage")?;
     let (email, note, errors) = Default::default();
-    Ok(page(StatusCode::OK, NewSuppression { head, email, note, errors }))
+    Ok(page(StatusCode::OK, NewSuppression { tabs, email, note, errors }))
 }
 
 /// `POST /platform/suppressions/new`: blocks an address, and leads to the list (303).
@@ -47,10 +47,10 @@ pub(in crate::pages::platform) async fn create(
     let note = form.text("note").trim().to_owned();
     let request = CreateSuppressionRequest { email: email.clone(), note: note.clone() };
     let mut suppressions = gateway.suppressions(person.clone());
-    let Err(refusal) = form.submit(suppressions.create_suppression(request)).await else {
+    let Err(rejection) = form.submit(suppressions.create_suppression(request)).await else {
         return Ok(Redirect::to("/platform/suppressions").into_response());
     };
-    let errors = refusal.explain(refusals::SUPPRESSION)?;
-    let head = head(&gateway, &person, "deliveries").await?;
-    Ok(page(errors.status(), NewSuppression { head, email, note, errors }))
+    let errors = rejection.explain(form_messages::SUPPRESSION)?;
+    let tabs = tabs(&gateway, &person, "deliveries").await?;
+    Ok(page(errors.status(), NewSuppression { tabs, email, note, errors }))
 }

@@ -13,14 +13,14 @@ use service::Auth;
 use super::People;
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::refusals,
-    say,
+    pages::form_messages,
+    translate,
     web::{
-        errors::Errors,
         form::{Form, Submitted, request_id_for},
+        form_errors::FormErrors,
+        form_rejection::FormRejection,
         layout::page,
-        refusal::Refusal,
-        top::user,
+        request_context::user,
     },
 };
 
@@ -39,12 +39,12 @@ pub(in super::super) async fn change(
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let switched = Switch::read(&form);
-    let refusal = match form.submit(apply(&gateway, &person, &ids, &form, switched.as_ref())).await
-    {
-        Ok(next) => return Ok(Redirect::to(&next).into_response()),
-        Err(refusal) => refusal,
-    };
-    let errors = correctable(refusal, switched.map_or(form.text("give"), |it| it.user))?;
+    let rejection =
+        match form.submit(apply(&gateway, &person, &ids, &form, switched.as_ref())).await {
+            Ok(next) => return Ok(Redirect::to(&next).into_response()),
+            Err(rejection) => rejection,
+        };
+    let errors = correctable(rejection, switched.map_or(form.text("give"), |it| it.user))?;
     let query = form.text("query").to_owned();
     let content =
         People::read(&gateway, &person, &ids, query, form.text("page_token").to_owned()).await?;
@@ -83,7 +83,7 @@ impl<'a> Switch<'a> {
         gateway: &Gateway,
         person: &Auth,
         application: &str,
-    ) -> Result<(), Refusal> {
+    ) -> Result<(), FormRejection> {
         let mut service = gateway.applications(person.clone());
         let request = ListApplicationAccessRequest {
             application_id: application.to_owned(),
@@ -93,14 +93,14 @@ impl<'a> Switch<'a> {
             ..Default::default()
         };
         let held = service.list_application_access(request).await?.into_inner().access.pop();
-        let held = held.ok_or_else(|| Errors::one("access", say("access-has-none")))?;
+        let held = held.ok_or_else(|| FormErrors::one("access", translate("access-has-none")))?;
         let is_invited = !held.invitation_id.is_empty();
         let mut roles = held.roles;
         roles.retain(|key| key != self.role);
         roles.extend(self.is_added.then(|| self.role.to_owned()));
         if roles.is_empty() {
             let way_out = if is_invited { "access-last-offered-role" } else { "access-last-role" };
-            return Err(Errors::one("access", say(way_out)).into());
+            return Err(FormErrors::one("access", translate(way_out)).into());
         }
         if is_invited {
             // The person can be a member already. They get the roles only when they accept.
@@ -138,7 +138,7 @@ async fn apply(
     ids: &(String, String),
     form: &Form,
     switched: Option<&Switch<'_>>,
-) -> Result<String, Refusal> {
+) -> Result<String, FormRejection> {
     let (organisation, application) = ids;
     let path =
         format!("/organisations/{}/applications/{}", encode(organisation), encode(application));
@@ -171,8 +171,11 @@ async fn apply(
 }
 
 /// Returns the reason why the access of this person cannot be changed. Other problems have their own page.
-pub(in super::super) fn correctable(refusal: Refusal, member: &str) -> Result<Errors, Problem> {
+pub(in super::super) fn correctable(
+    rejection: FormRejection,
+    member: &str,
+) -> Result<FormErrors, Problem> {
     let is_oneself = user().is_some_and(|user| user.id == member);
-    let own = if is_oneself { refusals::OWN_APPLICATION_ACCESS } else { &[] };
-    refusal.explain(&[own, refusals::APPLICATION_ACCESS].concat())
+    let own = if is_oneself { form_messages::OWN_APPLICATION_ACCESS } else { &[] };
+    rejection.explain(&[own, form_messages::APPLICATION_ACCESS].concat())
 }

@@ -7,7 +7,9 @@ use service::Auth;
 use tonic::Status;
 
 use super::Choice;
-use crate::{http::clients::Gateway, pages::rights::list_roles, say, web::top::user};
+use crate::{
+    http::clients::Gateway, pages::rights::list_roles, translate, web::request_context::user,
+};
 
 /// The most applications whose roles the page offers.
 const MOST_APPLICATIONS: i32 = 20;
@@ -65,7 +67,7 @@ async fn roles_of(
             true => name.clone(),
             false => format!("{}: {}", kernel::isolate(name), kernel::isolate(&role.display_name)),
         },
-        about: say("access-ask-about-application"),
+        about: translate("access-ask-about-application"),
     };
     Ok(missing.map(choice).collect())
 }

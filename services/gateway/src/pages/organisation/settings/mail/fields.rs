@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 
 use api::notification::v1::TemplateVariable;
 
-use crate::web::language::{find_message, say, say_with};
+use crate::web::language::{find_message, translate, translate_with};
 
 /// Returns the field of a variable, such as `{Name of the organisation}`.
 pub(super) fn field(variable: &str) -> String {
@@ -78,7 +78,7 @@ fn fill(paragraph: &str, base: &str, variables: &[TemplateVariable]) -> Result<S
         _ => None,
     });
     match unknown {
-        Some(name) => Err(say_with("mail-no-placeholder", "name", name)),
+        Some(name) => Err(translate_with("mail-no-placeholder", "name", name)),
         None => Ok(source),
     }
 }
@@ -176,7 +176,7 @@ fn words(source: &str, number: usize) -> String {
     }
     let beginning = text.replace(['{', '}', '*', '#', '\\'], "");
     let beginning: Vec<_> = beginning.split_whitespace().take(8).collect();
-    format!("{{{} {number}: {} …}}", say("mail-cases"), beginning.join(" "))
+    format!("{{{} {number}: {} …}}", translate("mail-cases"), beginning.join(" "))
 }
 
 enum Piece<'a> {

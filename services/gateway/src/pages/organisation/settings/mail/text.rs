@@ -1,7 +1,7 @@
 use api::notification::v1::TemplateVariable;
 
 use super::fields;
-use crate::web::{errors::Errors, form::Form};
+use crate::web::{form::Form, form_errors::FormErrors};
 
 /// The text of a mail, as people edit it.
 #[derive(Clone, Default, PartialEq)]
@@ -40,8 +40,8 @@ impl Text {
         &self,
         base: &Self,
         variables: &[TemplateVariable],
-    ) -> Result<Self, Errors> {
-        let mut errors = Errors::default();
+    ) -> Result<Self, FormErrors> {
+        let mut errors = FormErrors::default();
         let mut read = |field, text, base| {
             fields::read(text, base, variables)
                 .map_err(|sentence| errors.add(field, sentence))

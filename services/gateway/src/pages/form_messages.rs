@@ -1,0 +1,314 @@
+//! The table of what each form says when a service refuses it. [`Row`] explains the columns.
+//!
+//! The first row that fits counts. A refusal without a row becomes an error page.
+
+mod account;
+
+pub(super) use self::account::*;
+use crate::web::form_rejection::Row;
+
+/// Creating an organisation.
+pub(super) const NEW_ORGANISATION: &[Row] =
+    &[("INVALID_ARGUMENT", "display_name", "create-wrong-name")];
+
+/// Renaming, archiving and restoring an organisation.
+pub(super) const ORGANISATION: &[Row] = &[
+    ("organisation.display_name", "display_name", "create-wrong-name"),
+    ("INVALID_ARGUMENT", "display_name", "create-wrong-name"),
+    ("organisation.external_id", "external_id", "settings-external-id-wrong"),
+    ("EXTERNAL_ID_EXISTS", "external_id", "settings-external-id-taken"),
+    ("ORGANISATION_ARCHIVED", "actions", "settings-archived-above"),
+    ("PERMISSION_MISSING", "actions", "problem-forbidden"),
+];
+
+/// The logo of an organisation.
+pub(super) const BRANDING: &[Row] = &[("png", "logo", "look-logo-wrong")];
+
+/// The text for links that do not work.
+pub(super) const HELP: &[Row] = &[("organisation.help_text", "help_text", "reason-long")];
+
+/// The rights of all people of a root.
+pub(super) const COLLEAGUES: &[Row] = &[
+    ("GRANT_CEILING_EXCEEDED", "permissions", "role-above-ceiling"),
+    ("ETAG_MISMATCH", "permissions", "colleagues-changed"),
+    ("ROLE_EXISTS", "permissions", "colleagues-changed"),
+];
+
+/// Moving an organisation.
+pub(super) const MOVE: &[Row] = &[
+    ("DEPTH_EXCEEDED", "query", "move-too-deep"),
+    ("EXTERNAL_ID_EXISTS", "query", "move-external-id"),
+    ("ROLE_LEFT_BEHIND", "query", "move-role"),
+    ("LAST_OWNER", "query", "move-no-owner"),
+    ("MOVE_POINTLESS", "query", "move-pointless"),
+    ("ORGANISATION_ARCHIVED", "query", "move-archived"),
+];
+
+/// The sender of mails.
+pub(super) const SENDER: &[Row] = &[
+    ("sender.display_name", "display_name", "name-wrong"),
+    ("sender.reply_to", "reply_to", "wrong-address"),
+    ("sender.from_address", "from_address", "sender-wrong-address"),
+    ("PERMISSION_MISSING", "from_address", "problem-forbidden"),
+];
+
+/// The text of a mail.
+pub(super) const MAIL_TEXT: &[Row] = &[("ETAG_MISMATCH", "body", "mail-changed")];
+
+/// A role of an organisation.
+pub(super) const ROLE: &[Row] = &[
+    ("replacement", "replacement", "invite-wrong-role"),
+    ("INVALID_ARGUMENT", "display_name", "name-wrong"),
+    ("ROLE_EXISTS", "display_name", "role-exists"),
+    ("ROLE_HELD", "replacement", "role-held"),
+    ("ROLE_NOT_INVITABLE", "permissions", "role-above-ceiling"),
+    ("GRANT_CEILING_EXCEEDED", "permissions", "role-above-ceiling"),
+];
+
+/// The address that is invited, or that gets its invitation again.
+pub(super) const INVITED_ADDRESS: &[Row] = &[
+    ("email", "email", "wrong-address"),
+    ("INVITATION_PENDING", "email", "invite-pending"),
+    ("ACCOUNT_EXISTS", "email", "invite-account-exists"),
+    ("DOMAIN_NOT_ALLOWED", "email", "invite-domain"),
+    ("PASSWORD_ACCOUNTS_REFUSED", "email", "directory-only"),
+    ("MEMBERSHIP_SUSPENDED", "email", "invite-suspended"),
+    ("TOO_MANY_INVITATIONS", "email", "invite-too-many"),
+];
+
+/// The contents of an invitation.
+pub(super) const OFFER: &[Row] = &[
+    ("first_name", "first_name", "name-wrong"),
+    ("display_name", "first_name", "name-wrong"),
+    ("last_name", "last_name", "name-wrong"),
+    ("institution", "institution", "name-wrong"),
+    ("phone", "phone", "phone-wrong"),
+    ("roles", "role", "invite-wrong-role"),
+    ("application_id", "application", "invite-wrong-application"),
+    ("application_roles", "application", "invite-wrong-role"),
+    ("personal_message", "message", "reason-long"),
+    ("membership_valid_from", "begins", "invitation-wrong-begin"),
+    ("membership_expires_at", "ends", "invitation-wrong-end"),
+    ("expires_at", "valid_until", "invitation-wrong-life"),
+    ("GRANT_CEILING_EXCEEDED", "role", "invite-above-ceiling"),
+    ("APPLICATION_WITHOUT_REDIRECT", "application", "invite-no-redirect"),
+];
+
+/// Changing, reissuing or revoking an invitation.
+pub(super) const EXISTING_INVITATION: &[Row] = &[
+    ("ETAG_MISMATCH", "changed", "invitation-changed"),
+    ("ALREADY_MEMBER", "role", "invite-member"),
+    ("INVITATION_ACCEPTED", "changed", "invitation-settled"),
+    ("INVITATION_DECLINED", "changed", "invitation-settled"),
+    ("INVITATION_REVOKED", "changed", "invitation-settled"),
+    ("INVITATION_EXPIRED", "changed", "invitation-settled"),
+    ("PERMISSION_MISSING", "changed", "problem-forbidden"),
+];
+
+/// The file of an import.
+pub(super) const IMPORT_FILE: &[Row] = &[
+    ("content", "file", "import-file-large"),
+    ("TOO_MANY_IMPORTS", "file", "import-too-many"),
+    ("IMPORT_FILE_UNUSABLE empty", "file", "import-file-empty"),
+    ("IMPORT_FILE_UNUSABLE workbook", "file", "import-file-workbook"),
+    ("IMPORT_FILE_UNUSABLE no_email_column", "file", "import-file-no-email"),
+    ("IMPORT_FILE_UNUSABLE column_repeated", "file", "import-file-repeated"),
+    ("IMPORT_FILE_UNUSABLE too_many_rows", "file", "import-file-long"),
+    ("IMPORT_FILE_UNUSABLE too_large", "file", "import-file-unpacked"),
+    ("IMPORT_FILE_UNUSABLE too_many_organisations", "file", "import-file-organisations"),
+    ("IMPORT_FILE_UNUSABLE", "file", "import-file-unreadable"),
+];
+
+/// The roles and the state of a member.
+pub(super) const MEMBER: &[Row] = &[
+    ("GRANT_CEILING_EXCEEDED", "roles", "member-above-ceiling"),
+    ("LAST_OWNER", "roles", "member-last-owner"),
+    ("INVALID_ARGUMENT", "roles", "member-last-role"),
+    ("APPROVAL_REQUIRED", "roles", "member-needs-approval"),
+    ("ACCESS_REQUEST_PENDING", "roles", "member-asked-already"),
+    ("DOMAIN_NOT_ALLOWED", "roles", "access-ask-domain"),
+    ("PASSWORD_ACCOUNTS_REFUSED", "roles", "directory-only"),
+    ("ALREADY_GRANTED", "roles", "member-changed"),
+    ("MEMBER_REQUIRED", "roles", "member-changed"),
+    ("REQUEST_ID_REUSED", "roles", "member-changed"),
+    ("PERMISSION_MISSING", "roles", "problem-forbidden"),
+];
+
+/// A member who is changed from the list, before the rows of [`MEMBER`].
+pub(super) const LISTED_MEMBER: &[Row] = &[
+    ("ETAG_MISMATCH", "people", "member-changed"),
+    ("MEMBERSHIP_NOT_FOUND", "people", "answer-gone"),
+    ("APPROVAL_REQUIRED", "people", "answer-needs-approval"),
+];
+
+/// Undoing a removal, before the rows of [`LISTED_MEMBER`].
+pub(super) const RESTORE: &[Row] = &[
+    ("NOTHING_TO_UNDO", "people", "restore-too-late"),
+    ("ROLE_NOT_FOUND", "people", "restore-too-late"),
+    ("ALREADY_MEMBER", "people", "restore-member"),
+    ("ACCOUNT_UNUSABLE", "people", "restore-account"),
+    ("APPROVAL_REQUIRED", "people", "restore-approval"),
+    ("PERMISSION_MISSING", "people", "restore-above-ceiling"),
+    ("GRANT_CEILING_EXCEEDED", "people", "restore-above-ceiling"),
+];
+
+/// The end of a membership, before the rows of [`MEMBER`].
+pub(super) const MEMBER_END: &[Row] = &[
+    ("GRANT_CEILING_EXCEEDED", "until", "member-until-too-long"),
+    ("INVALID_ARGUMENT", "until", "member-until-wrong"),
+    ("BODY_MALFORMED", "until", "member-until-wrong"),
+];
+
+/// Proposing a role for a member, before the rows of [`MEMBER`].
+pub(super) const PROPOSAL: &[Row] = &[("INVALID_ARGUMENT", "reason", "reason-long")];
+
+/// Asking for access.
+pub(super) const ACCESS_REQUEST: &[Row] = &[
+    ("reason", "reason", "reason-long"),
+    ("INVALID_ARGUMENT", "choice", "access-ask-choose"),
+    ("APPLICATION_NOT_FOUND", "choice", "access-ask-choose"),
+    ("ACCESS_REQUEST_PENDING", "choice", "access-ask-pending"),
+    ("ALREADY_GRANTED", "choice", "access-ask-granted"),
+    ("MEMBER_REQUIRED", "choice", "access-ask-member"),
+    ("DOMAIN_NOT_ALLOWED", "choice", "access-ask-domain"),
+    ("PASSWORD_ACCOUNTS_REFUSED", "choice", "directory-only"),
+];
+
+/// Deciding on an access request.
+pub(super) const DECISION: &[Row] = &[
+    ("ACCESS_REQUEST_SETTLED", "reason", "request-settled"),
+    ("NOTHING_TO_UNDO", "reason", "request-undo-late"),
+    ("ACCESS_REQUEST_PENDING", "reason", "request-asked-again"),
+    ("GRANT_CEILING_EXCEEDED", "reason", "request-above-ceiling"),
+    ("OWN_REQUEST", "reason", "request-obstacle-involved"),
+    ("MEMBER_REQUIRED", "reason", "request-no-member"),
+    ("ROLE_NOT_FOUND", "reason", "request-gone"),
+    ("APPLICATION_NOT_FOUND", "reason", "request-gone"),
+    ("DOMAIN_NOT_ALLOWED", "reason", "request-domain"),
+    ("PASSWORD_ACCOUNTS_REFUSED", "reason", "directory-only"),
+    ("INVALID_ARGUMENT", "reason", "reason-long"),
+];
+
+/// The settings of an application.
+pub(super) const APPLICATION: &[Row] = &[
+    ("display_name", "display_name", "application-wrong-name"),
+    ("ETAG_MISMATCH", "changed", "application-changed"),
+    ("REGISTRATION_RESERVED", "registration", "problem-forbidden"),
+];
+
+/// A role of an application.
+pub(super) const APPLICATION_ROLE: &[Row] = &[
+    ("display_name", "display_name", "application-wrong-name"),
+    ("role.display_name", "display_name", "application-wrong-name"),
+    ("key", "key", "application-role-wrong-key"),
+    ("permissions", "permissions", "application-role-wrong-permissions"),
+    ("role.permissions", "permissions", "application-role-wrong-permissions"),
+    ("ROLE_EXISTS", "key", "application-role-exists"),
+    ("replacement", "replacement", "invite-wrong-role"),
+    ("ROLE_HELD", "replacement", "application-role-held"),
+    ("ETAG_MISMATCH", "display_name", "application-role-changed"),
+];
+
+/// Giving access to an application.
+pub(super) const APPLICATION_ACCESS: &[Row] = &[
+    ("GRANT_CEILING_EXCEEDED", "access", "access-above-ceiling"),
+    ("APPROVAL_REQUIRED", "access", "access-approval-required"),
+    ("MEMBERSHIP_NOT_FOUND", "access", "access-no-member"),
+    ("MEMBER_REQUIRED", "access", "access-no-member"),
+    ("USER_NOT_FOUND", "access", "access-no-member"),
+    ("INVALID_ARGUMENT", "access", "access-no-role"),
+    ("PERMISSION_MISSING", "access", "problem-forbidden"),
+    ("APPLICATION_WITHOUT_REDIRECT", "access", "invite-no-redirect"),
+    ("INVITATION_ACCEPTED", "access", "invitation-settled"),
+    ("INVITATION_DECLINED", "access", "invitation-settled"),
+    ("INVITATION_REVOKED", "access", "invitation-settled"),
+    ("INVITATION_EXPIRED", "access", "access-offer-expired"),
+    ("INVITATION_PENDING", "access", "invite-pending"),
+    ("ALREADY_MEMBER", "access", "invite-member"),
+    ("DOMAIN_NOT_ALLOWED", "access", "invite-domain"),
+    ("PASSWORD_ACCOUNTS_REFUSED", "access", "directory-only"),
+    ("MEMBERSHIP_SUSPENDED", "access", "invite-suspended"),
+    ("TOO_MANY_INVITATIONS", "access", "invite-too-many"),
+];
+
+/// Sending an accepted invitation again.
+pub(super) const REMINDER: &[Row] =
+    &[("INVITATION_ACCEPTED", "actions", "invitation-remind-no-access")];
+
+/// Giving access to oneself, before the rows of [`APPLICATION_ACCESS`].
+pub(super) const OWN_APPLICATION_ACCESS: &[Row] =
+    &[("GRANT_CEILING_EXCEEDED", "access", "access-to-oneself")];
+
+/// The account of another person.
+pub(super) const USER: &[Row] = &[
+    ("LAST_OWNER", "actions", "user-last-owner"),
+    ("USER_NOT_ENROLLED", "actions", "user-not-enrolled"),
+    ("FACTOR_NOT_FOUND", "actions", "factor-gone"),
+    ("PLATFORM_OWNER", "actions", "user-platform-owner"),
+    ("PERMISSION_MISSING", "actions", "problem-forbidden"),
+];
+
+/// Deciding who keeps an address.
+pub(super) const DISPUTE: &[Row] = &[
+    ("EMAIL_TAKEN", "actions", "user-dispute-taken"),
+    ("PLATFORM_OWNER", "actions", "user-platform-owner"),
+    ("INVALID_ARGUMENT", "actions", "user-dispute-settled"),
+    ("PERMISSION_MISSING", "actions", "problem-forbidden"),
+];
+
+/// A service account.
+pub(super) const SERVICE_ACCOUNT: &[Row] = &[
+    ("name", "name", "account-wrong-name"),
+    ("scopes", "scopes", "account-wrong-scopes"),
+    ("organisation_id", "organisation", "organisations-not-found"),
+    ("SERVICE_ACCOUNT_EXISTS", "name", "account-exists"),
+    ("SERVICE_ACCOUNT_BUILT_IN", "actions", "account-built-in-about"),
+];
+
+/// Sending a mail again.
+pub(super) const DELIVERY: &[Row] = &[
+    ("ADDRESS_SUPPRESSED", "actions", "delivery-suppressed"),
+    ("DELIVERY_SUPERSEDED", "actions", "delivery-superseded"),
+    ("DELIVERY_NOT_RESENDABLE", "actions", "delivery-changed"),
+    ("DELIVERY_CLAIMED", "actions", "delivery-changed"),
+    ("DELIVERY_RESENT_TOO_OFTEN", "actions", "delivery-too-often"),
+    ("TOO_MANY_MAILS", "actions", "delivery-too-often"),
+    ("PERMISSION_MISSING", "actions", "problem-forbidden"),
+];
+
+/// Allowing mails to an address again.
+pub(super) const ALLOW_MAILS: &[Row] = &[
+    ("SUPPRESSION_KEPT", "mails", "allow-kept"),
+    ("ALLOWED_TOO_OFTEN", "mails", "allow-too-often"),
+];
+
+/// Suppressing an address.
+pub(super) const SUPPRESSION: &[Row] =
+    &[("email", "email", "wrong-address"), ("note", "note", "suppression-wrong-note")];
+
+/// Returns these rows for a form that shows all errors beside one field.
+pub(super) fn beside(field: &'static str, rows: &[&[Row]]) -> Vec<Row> {
+    rows.concat().into_iter().map(|(cause, _, message)| (cause, field, message)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::web::language::find_message;
+
+    #[test]
+    fn every_row_has_a_documented_reason_and_a_message() {
+        let protos = String::from_utf8_lossy(api::DESCRIPTORS);
+        let text =
+            concat!(include_str!("form_messages/account.rs"), include_str!("form_messages.rs"));
+        let lines = text.lines().take_while(|it| *it != "#[cfg(test)]");
+        let rows = lines.flat_map(|line| line.split("(\"").skip(1));
+        let rows: Vec<Vec<_>> = rows.map(|row| row.split('"').step_by(2).collect()).collect();
+        assert!(rows.len() > 100, "{rows:?}");
+        for row in rows {
+            let cause = row[0].split([' ', '.']).next().unwrap();
+            // Only the gateway has this reason.
+            assert!(protos.contains(cause) || cause == "BODY_MALFORMED", "{row:?}");
+            assert!(find_message(row[row.len() - 1]).is_some(), "{row:?}");
+        }
+    }
+}

@@ -1,0 +1,139 @@
+//! The history: who did what and when, in words.
+
+mod export;
+mod filter;
+mod names;
+mod part;
+mod sentence;
+
+use std::collections::HashMap;
+
+use api::organisation::v1::{AuditPerson, AuditRecord, ListAuditRecordsRequest, ListRolesRequest};
+use askama::Template;
+use axum::{
+    Router,
+    extract::{Path, State},
+    http::StatusCode,
+    response::Response,
+    routing::get,
+};
+use service::Auth;
+
+use self::{filter::Choice, names::Names, part::Part};
+use crate::{
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+        timestamp::moment,
+    },
+    pages::{
+        rights::list_roles,
+        tabs::{Tabs, name_or_address},
+    },
+    web::{form_errors::FormErrors, language, layout::page, session::SignedIn},
+};
+
+pub(super) fn routes() -> Router<Gateway> {
+    Router::new()
+        .route("/organisations/{id}/history", get(list))
+        .route("/organisations/{id}/history.csv", get(export::export))
+}
+
+#[derive(Template)]
+#[template(path = "organisation/audit_log.html")]
+struct AuditLog {
+    tabs: Tabs,
+    choice: Choice,
+    /// The people whom the typed name fits, if there are several.
+    people: Vec<AuditPerson>,
+    days: Vec<Day>,
+    next_page_token: String,
+    errors: FormErrors,
+}
+
+/// The records of one day, the newest first.
+struct Day {
+    date: String,
+    entries: Vec<Entry>,
+}
+
+struct Entry {
+    time: String,
+    sentence: Vec<Part>,
+    /// The identifier and name of the organisation, if it is one below.
+    place: Option<(String, String)>,
+}
+
+/// `GET /organisations/{id}/history?person=&actor=&who=&kind=&from=&until=&outcome=&page_token=`: lists what happened
+/// in an organisation and below it, the newest first.
+///
+/// Errors: 303 to the sign-in page without a session; 403 or 404 if the person may not see it; 422 for a
+/// filter that cannot be applied.
+async fn list(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+    Path(id): Path<String>,
+    mut parameters: Query,
+) -> Result<Response, Problem> {
+    let mut choice = Choice::read(&mut parameters);
+    let page_token = parameters.text("page_token");
+    ensure_valid([parameters.fields])?;
+    let tabs = Tabs::read(&gateway, &person, &id, "history").await?;
+    let mut errors = FormErrors::default();
+    let people = choice.find_person(&gateway, &person, &tabs).await?;
+    let filter = choice.filter(&id, &mut errors);
+    let (days, next_page_token) = Default::default();
+    let mut content = AuditLog { tabs, choice, people, days, next_page_token, errors };
+    if !content.errors.is_empty() {
+        return Ok(page(StatusCode::UNPROCESSABLE_ENTITY, content));
+    }
+    if content.choice.who.is_empty() {
+        let request =
+            ListAuditRecordsRequest { filter: Some(filter), page_token, ..Default::default() };
+        let mut audit = gateway.audit(person.clone());
+        let (listed, roles) = tokio::try_join!(
+            async { Ok(audit.list_audit_records(request).await?.into_inner()) },
+            role_names(&gateway, &person, &id),
+        )?;
+        let names = Names { names: listed.names, members: listed.members, roles };
+        if let Some(name) = names.names.get(content.choice.chosen()) {
+            content.choice.name = name.clone();
+        }
+        content.days = by_day(&names, &id, &listed.records);
+        content.next_page_token = listed.next_page_token;
+    }
+    Ok(page(StatusCode::OK, content))
+}
+
+/// Returns the names of the roles of an organisation by their keys.
+async fn role_names(
+    gateway: &Gateway,
+    person: &Auth,
+    organisation: &str,
+) -> Result<HashMap<String, String>, Problem> {
+    let request =
+        ListRolesRequest { organisation_id: organisation.to_owned(), ..Default::default() };
+    let roles = list_roles(gateway, person, request).await?;
+    Ok(roles.into_iter().map(|role| (role.key, role.display_name)).collect())
+}
+
+fn by_day(names: &Names, organisation: &str, records: &[AuditRecord]) -> Vec<Day> {
+    let mut days = Vec::<Day>::new();
+    for record in records {
+        let Some(at) = moment(record.at) else { continue };
+        let place = names.names.get(&record.organisation_id);
+        let place = place.filter(|_| record.organisation_id != organisation);
+        let entry = Entry {
+            time: language::time(&at),
+            sentence: names.sentence(record),
+            place: place.map(|name| (record.organisation_id.clone(), name.clone())),
+        };
+        let date = language::date(&at);
+        match days.last_mut() {
+            Some(day) if day.date == date => day.entries.push(entry),
+            _ => days.push(Day { date, entries: vec![entry] }),
+        }
+    }
+    days
+}

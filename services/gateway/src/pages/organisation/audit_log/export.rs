@@ -1,0 +1,82 @@
+use api::organisation::v1::{AuditRecord, ExportAuditRecordsRequest, ExportAuditRecordsResponse};
+use axum::{
+    body::Body,
+    extract::{Path, State},
+    http::header::{CONTENT_DISPOSITION, CONTENT_TYPE},
+    response::{IntoResponse as _, Redirect, Response},
+};
+use futures::{StreamExt as _, stream};
+
+use super::{Choice, Names, role_names};
+use crate::{
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+        timestamp::moment,
+    },
+    pages::tabs::Tabs,
+    translate,
+    web::{csv, form_errors::FormErrors, language::Reader, session::SignedIn},
+};
+
+/// `GET /organisations/{id}/history.csv` with the filter of the page: returns all matching records as a CSV
+/// file, the oldest first.
+///
+/// The file is written while it is sent, so its length does not matter. If reading fails on the way, the
+/// browser reports a broken download.
+///
+/// Errors: 303 to the sign-in page without a session, and to the page of the history if the filter is wrong;
+/// 403 or 404 if the person may not see the history.
+pub(super) async fn export(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+    Path(id): Path<String>,
+    mut parameters: Query,
+) -> Result<Response, Problem> {
+    let choice = Choice::read(&mut parameters);
+    let mut errors = FormErrors::default();
+    ensure_valid([parameters.fields])?;
+    // The days of the filter are in the time zone of the organisation.
+    Tabs::read(&gateway, &person, &id, "history").await?;
+    let filter = Some(choice.filter(&id, &mut errors));
+    if !errors.is_empty() {
+        // Without the wrong part of the filter, the file would have records that nobody asked for.
+        let page = format!("/organisations/{id}/history{}", choice.query(choice.chosen()));
+        return Ok(Redirect::to(&page).into_response());
+    }
+    let roles = role_names(&gateway, &person, &id).await?;
+    let request = ExportAuditRecordsRequest { filter };
+    let records = gateway.audit(person).export_audit_records(request).await?.into_inner();
+    let names = Names { roles, ..Names::default() };
+    // The handler has returned when the file is written.
+    let reader = Reader::current();
+    let columns = ["time", "who", "what", "where", "outcome"];
+    let titles = columns.map(|column| translate(&format!("history-column-{column}")));
+    let beginning = format!("{}{}", csv::BEGINNING, csv::row(titles));
+    let rows = stream::try_unfold((records, names), move |(mut records, mut names)| async move {
+        let Some(message) = records.message().await? else { return Ok(None) };
+        let rows = reader.scope(|| write(&mut names, message));
+        Ok::<_, tonic::Status>(Some((rows, (records, names))))
+    });
+    let body = stream::once(async { Ok(beginning) }).chain(rows);
+    let headers = [
+        (CONTENT_TYPE, "text/csv; charset=utf-8"),
+        (CONTENT_DISPOSITION, "attachment; filename=\"history.csv\""),
+    ];
+    Ok((headers, Body::from_stream(body)).into_response())
+}
+
+/// Writes the rows of one message.
+fn write(names: &mut Names, message: ExportAuditRecordsResponse) -> String {
+    names.names = message.names;
+    let row = |record: &AuditRecord| {
+        let time = moment(record.at).map(|at| at.format("%Y-%m-%d %H:%M:%S").to_string());
+        let sentence: String = names.sentence(record).into_iter().map(|part| part.text).collect();
+        let place = names.names.get(&record.organisation_id).cloned().unwrap_or_default();
+        let is_done = record.refusal.is_empty();
+        let outcome = translate(if is_done { "history-done" } else { "history-not-done" });
+        csv::row([time.unwrap_or_default(), names.actor(record).text, sentence, place, outcome])
+    };
+    message.records.iter().map(row).collect()
+}

@@ -1,0 +1,217 @@
+//! The top of each page of an organisation or of the platform. People see only the tabs that they may use.
+
+use api::organisation::v1::{
+    GetOrganisationRequest, ListSubjectPermissionsRequest, Organisation, SubjectPermission,
+};
+use askama::Template;
+use axum::http::StatusCode;
+use service::Auth;
+use tonic::Status;
+
+use crate::{
+    http::{clients::Gateway, problem::Problem},
+    translate,
+    web::request_context::{change_navbar, set_appearance, user},
+};
+
+/// The tabs of an organisation. People see a tab if they have one of its permissions.
+static TABS: [Tab; 7] = [
+    Tab { name: "members", path: "", permissions: &["members.read"] },
+    Tab { name: "invitations", path: "/invitations", permissions: &["invitations.read"] },
+    Tab { name: "requests", path: "/requests", permissions: &["organisations.read"] },
+    Tab { name: "organisations", path: "/organisations", permissions: &["organisations.read"] },
+    Tab {
+        name: "applications",
+        path: "/applications",
+        permissions: &["applications.manage", "applications.grant"],
+    },
+    Tab {
+        name: "settings",
+        path: "/settings",
+        permissions: &[
+            "organisations.update",
+            "organisations.create",
+            "organisations.archive",
+            "organisations.move",
+            "roles.manage",
+            "templates.read",
+        ],
+    },
+    Tab { name: "history", path: "/history", permissions: &["audit.read"] },
+];
+
+/// A permission that only the platform owner has. The identity service knows it by the account.
+pub(super) const OWNER_ALONE: &str = "service_accounts.manage";
+
+/// The tabs of the platform. The first one that a person may use is where they begin.
+static PLATFORM_TABS: [Tab; 10] = [
+    Tab { name: "users", path: "/platform/users", permissions: &["users.manage"] },
+    Tab {
+        name: "requests",
+        path: "/organisations/00000000-0000-0000-0000-000000000000/requests",
+        permissions: &["requests.read"],
+    },
+    Tab { name: "organisations", path: "/organisations", permissions: &["organisations.read"] },
+    Tab {
+        name: "members",
+        path: "/organisations/00000000-0000-0000-0000-000000000000",
+        permissions: &["members.read"],
+    },
+    Tab {
+        name: "invitations",
+        path: "/organisations/00000000-0000-0000-0000-000000000000/invitations",
+        permissions: &["invitations.read"],
+    },
+    Tab {
+        name: "service-accounts",
+        path: "/platform/service-accounts",
+        permissions: &[OWNER_ALONE],
+    },
+    Tab { name: "directories", path: "/platform/directories", permissions: &[OWNER_ALONE] },
+    Tab { name: "deliveries", path: "/platform/deliveries", permissions: &["operations.manage"] },
+    Tab {
+        name: "settings",
+        path: "/organisations/00000000-0000-0000-0000-000000000000/settings/help",
+        permissions: &["organisations.update"],
+    },
+    Tab {
+        name: "history",
+        path: "/organisations/00000000-0000-0000-0000-000000000000/history",
+        permissions: &["audit.read"],
+    },
+];
+
+pub(super) struct Tab {
+    /// The name, which is also the identifier of its message.
+    pub name: &'static str,
+    /// The end of the path, after that of the organisation. The tabs of the platform have whole paths.
+    pub path: &'static str,
+    pub permissions: &'static [&'static str],
+}
+
+/// A button that leads to another page.
+pub(super) struct Action {
+    pub path: String,
+    pub words: String,
+}
+
+/// The top of each page: the name of the organisation and the tabs.
+pub(super) struct Tabs {
+    pub organisation: Organisation,
+    /// The name of the current tab.
+    pub tab: &'static str,
+    /// The permissions of the person at the organisation, each with the role that gives it.
+    pub permissions: Vec<SubjectPermission>,
+    /// True for the platform, which has other tabs.
+    pub is_platform: bool,
+}
+
+/// A [`Tabs`] as the page shows it.
+#[derive(Template)]
+#[template(path = "parts/organisation_header.html")]
+struct OrganisationHeader<'a> {
+    tabs: &'a Tabs,
+    action: Option<Action>,
+}
+
+impl Tabs {
+    /// Renders the name and the tabs. With `has_action`, the main button of the tab stands beside the name.
+    pub fn header(&self, has_action: bool) -> impl Template {
+        OrganisationHeader { tabs: self, action: has_action.then(|| self.action()).flatten() }
+    }
+
+    pub async fn read(
+        gateway: &Gateway,
+        person: &Auth,
+        id: &str,
+        tab: &'static str,
+    ) -> Result<Self, Status> {
+        let mut organisations = gateway.organisations(person.clone());
+        let mut permissions = gateway.permissions(person.clone());
+        let own = ListSubjectPermissionsRequest {
+            subject_id: String::new(),
+            organisation_id: id.to_owned(),
+        };
+        let (organisation, own) = tokio::try_join!(
+            organisations.get_organisation(GetOrganisationRequest { id: id.to_owned() }),
+            permissions.list_subject_permissions(own),
+        )?;
+        let organisation = organisation.into_inner().organisation;
+        let mut organisation = organisation.ok_or_else(|| Status::internal("no organisation"))?;
+        set_appearance(organisation.effective_appearance.clone());
+        let mut permissions = own.into_inner().permissions;
+        let is_platform = *id == kernel::Uuid::nil().to_string();
+        if is_platform {
+            // Its own name is that of the program, which is on every page.
+            organisation.display_name = translate("platform");
+        }
+        // Other organisations must not offer this permission for their roles.
+        if is_platform && user().is_some_and(|user| user.is_platform_owner) {
+            let permission = OWNER_ALONE.to_owned();
+            permissions.push(SubjectPermission { permission, grounds: None });
+        }
+        let tabs = Self { organisation, tab, permissions, is_platform };
+        let may_create =
+            tabs.organisation.can_have_sub_organisations && tabs.may("organisations.create");
+        change_navbar(|navbar| navbar.list_beside(&tabs.organisation, may_create));
+        Ok(tabs)
+    }
+
+    /// Returns the main action of the tab's list, which stands beside the title.
+    pub fn action(&self) -> Option<Action> {
+        let id = &self.organisation.id;
+        let action = |path, message| Some(Action { path, words: translate(message) });
+        match self.tab {
+            "members" | "invitations" if self.may("invitations.create") => {
+                action(format!("/invite/{id}"), "invite-people")
+            }
+            "applications" if self.may("applications.manage") => {
+                action(format!("/organisations/{id}/applications/new"), "application-add")
+            }
+            "directories" => action("/platform/directories/new".to_owned(), "directory-new"),
+            "service-accounts" => {
+                action("/platform/service-accounts/new".to_owned(), "account-new")
+            }
+            _ => None,
+        }
+    }
+
+    /// Returns true if the person has this permission at the organisation.
+    pub fn may(&self, permission: &str) -> bool {
+        self.permissions.iter().any(|held| held.permission == permission)
+    }
+
+    /// Refuses people without this permission (403), before they see a form that the service would refuse.
+    pub fn require(&self, permission: &str) -> Result<(), Problem> {
+        if self.may(permission) {
+            return Ok(());
+        }
+        let detail = "You lack the permission for this page.";
+        Err(Problem::new(StatusCode::FORBIDDEN, "PERMISSION_MISSING", detail))
+    }
+
+    /// Returns the path of a tab.
+    pub fn href(&self, tab: &Tab) -> String {
+        if self.is_platform {
+            tab.path.to_owned()
+        } else {
+            format!("/organisations/{}{}", self.organisation.id, tab.path)
+        }
+    }
+
+    /// Returns the tabs that the person may use.
+    pub fn visible(&self) -> impl Iterator<Item = &'static Tab> {
+        let tabs: &'static [Tab] = if self.is_platform { &PLATFORM_TABS } else { &TABS };
+        let organisation = &self.organisation;
+        let has_below = organisation.has_sub_organisations
+            || organisation.can_have_sub_organisations && self.may("organisations.create");
+        let is_useful =
+            move |tab: &&Tab| self.is_platform || has_below || tab.name != "organisations";
+        tabs.iter().filter(is_useful).filter(|tab| tab.permissions.iter().any(|it| self.may(it)))
+    }
+}
+
+/// Returns the name of a person, or the address if there is no name.
+pub(super) fn name_or_address<'a>(name: &'a str, address: &'a str) -> &'a str {
+    if name.is_empty() { address } else { name }
+}

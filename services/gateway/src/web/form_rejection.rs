@@ -1,0 +1,137 @@
+//! Turns the refusal of a form into sentences beside its fields.
+
+use axum::{
+    http::{StatusCode, header::RETRY_AFTER},
+    response::Response,
+};
+use tonic::Status;
+
+use super::{
+    form_errors::{FormErrors, waiting_time},
+    language::{self, translate_with_all},
+};
+use crate::http::problem::Problem;
+
+/// The reason why a form comes back to the person.
+pub(crate) enum FormRejection {
+    /// Nothing was sent to a service: the person had to sign in again, or wants only a preview.
+    Kept,
+    /// The page itself has found errors.
+    Invalid(FormErrors),
+    /// A service has refused a call.
+    Service(Problem),
+}
+
+/// A row of the table of refusals: the cause, the field of the form, and the message.
+///
+/// The cause is a wrong field of the request, or a reason. A reason can be followed by a space and a value of its
+/// metadata. The message can use all metadata as variables, and `wait`.
+pub(crate) type Row = (&'static str, &'static str, &'static str);
+
+impl FormRejection {
+    /// Returns true if a service has refused with this reason.
+    pub fn is(&self, reason: &str) -> bool {
+        matches!(self, Self::Service(problem) if problem.reason == reason)
+    }
+
+    /// Returns the errors that the form shows, or the problem if the rows have no sentence for it.
+    pub fn explain(self, rows: &[Row]) -> Result<FormErrors, Problem> {
+        self.explain_with(rows, |_, _| {})
+    }
+
+    /// Explains as [`Self::explain`] does. `more` adds sentences that depend on the page.
+    pub fn explain_with(
+        self,
+        rows: &[Row],
+        more: impl FnOnce(&Problem, &mut FormErrors),
+    ) -> Result<FormErrors, Problem> {
+        match self {
+            Self::Kept => Ok(FormErrors::default()),
+            Self::Invalid(errors) => Ok(errors),
+            Self::Service(problem) => {
+                let mut errors = sentences(&problem, rows);
+                more(&problem, &mut errors);
+                if errors.is_empty() { Err(problem) } else { Ok(errors) }
+            }
+        }
+    }
+
+    /// Returns the problem, for a button that has no form to show again.
+    pub fn fail_unless_kept(self) -> Result<(), Problem> {
+        self.explain(&[]).map(drop)
+    }
+
+    /// Changes a value of the metadata before the sentence uses it.
+    pub fn map_value(mut self, name: &str, change: impl FnOnce(&str) -> String) -> Self {
+        if let Self::Service(problem) = &mut self
+            && let Some(value) = problem.metadata.get_mut(name)
+        {
+            *value = change(value);
+        }
+        self
+    }
+}
+
+/// Returns the sentences that the rows have for a problem. Rows for wrong fields go before the row for its reason.
+pub(crate) fn sentences(problem: &Problem, rows: &[Row]) -> FormErrors {
+    let mut values = problem.metadata.clone();
+    values.insert("wait".to_owned(), waiting_time(problem.retry_after_seconds().unwrap_or(1)));
+    if let Some(role) = values.get_mut("role") {
+        *role = kernel::role_name(role, language::tag()).to_owned();
+    }
+    let is_reason = |(cause, ..): &&Row| match cause.split_once(' ') {
+        Some((reason, value)) => reason == problem.reason && values.values().any(|it| it == value),
+        None => *cause == problem.reason,
+    };
+    let fields = problem.errors.iter().filter_map(|wrong| wrong.field.split('[').next());
+    let mut found: Vec<_> =
+        fields.filter_map(|field| rows.iter().find(|(cause, ..)| *cause == field)).collect();
+    found.dedup();
+    if found.is_empty() {
+        found.extend(rows.iter().find(is_reason));
+    }
+    let mut errors = FormErrors::default();
+    for (_, field, message) in found {
+        errors.add(field, translate_with_all(message, &values));
+    }
+    errors
+}
+
+/// Shows a form that guards a secret again, with the status 422. If the person must wait, the status and
+/// `Retry-After` say so.
+pub(crate) fn show_again(
+    problem: Problem,
+    rows: &[Row],
+    show: impl FnOnce(FormErrors) -> Response,
+) -> Result<Response, Problem> {
+    let status = match &*problem.reason {
+        "TOO_MANY_ATTEMPTS" => StatusCode::TOO_MANY_REQUESTS,
+        "BUSY" => StatusCode::SERVICE_UNAVAILABLE,
+        _ => StatusCode::UNPROCESSABLE_ENTITY,
+    };
+    let seconds = problem.retry_after_seconds().unwrap_or(1);
+    let mut response = show(FormRejection::Service(problem).explain(rows)?);
+    *response.status_mut() = status;
+    if status != StatusCode::UNPROCESSABLE_ENTITY {
+        response.headers_mut().insert(RETRY_AFTER, seconds.into());
+    }
+    Ok(response)
+}
+
+impl From<FormErrors> for FormRejection {
+    fn from(errors: FormErrors) -> Self {
+        Self::Invalid(errors)
+    }
+}
+
+impl From<Problem> for FormRejection {
+    fn from(problem: Problem) -> Self {
+        Self::Service(problem)
+    }
+}
+
+impl From<Status> for FormRejection {
+    fn from(status: Status) -> Self {
+        Self::Service(status.into())
+    }
+}
