@@ -104,13 +104,13 @@ pub(crate) async fn run(service: Arc<Service>) {
 
 /// Mends the people whom either side knows. A failure for one does not stop the others.
 async fn sync_all(service: &Service) -> anyhow::Result<()> {
-    let reconciler = &Reconciler::prepare(service).await?;
+    let reconciler = &Reconciler::prepare(&service.realm).await?;
     let mut people = reconciler.people().await?;
     // Usher lists nobody while the application's organisation is archived, but it answers for each person.
     let listed = service.usher.people().await.map(|listed| people.extend(listed));
     let compared = people.len();
     let mut outcomes = stream::iter(people)
-        .map(|person| async move { (person, reconciler.reconcile(person).await) })
+        .map(|person| async move { (person, reconciler.reconcile(&service.usher, person).await) })
         .buffer_unordered(CONCURRENCY);
     let mut changed = 0;
     let mut failed = 0;

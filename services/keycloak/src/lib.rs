@@ -4,7 +4,8 @@
 //! - [`signature`]: the proof that a call comes from Usher.
 //! - [`desired`]: the users that Keycloak should have, as Usher describes them.
 //! - [`realm`]: the Admin API of Keycloak.
-//! - [`reconcile`]: brings the user of one person in step.
+//! - [`plan`]: decides which changes a user needs.
+//! - [`reconcile`]: makes those changes for one person.
 //! - [`full_sync`]: does that for everybody.
 //!
 //! It has no tables and no queue. It answers a call with 2xx only when Keycloak has the change, so Usher repeats
@@ -12,6 +13,7 @@
 
 mod desired;
 mod full_sync;
+mod plan;
 mod realm;
 mod reconcile;
 mod signature;
@@ -54,7 +56,7 @@ impl Service {
 /// Reads from Keycloak and from Usher as the service does, and changes nothing.
 pub async fn check(infra: &Infra) -> anyhow::Result<()> {
     let service = Service::new(infra)?;
-    Reconciler::prepare(&service).await?;
+    Reconciler::prepare(&service.realm).await?;
     let nobody = service.usher.desired(Uuid::nil()).await;
     nobody.map(drop).context(
         "the account keycloak needs members.read at the organisation of keycloak_application",

@@ -24,7 +24,7 @@ pub(crate) struct Profile {
     pub last_name: String,
 }
 
-#[derive(Deserialize)]
+#[derive(Clone, Deserialize)]
 pub(crate) struct User {
     pub id: String,
     pub username: String,

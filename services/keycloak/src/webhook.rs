@@ -55,7 +55,11 @@ async fn receive(
     };
     let work = async {
         match data.user_id {
-            Some(person) => Reconciler::prepare(&service).await?.reconcile(person).await.map(drop),
+            Some(person) => Reconciler::prepare(&service.realm)
+                .await?
+                .reconcile(&service.usher, person)
+                .await
+                .map(drop),
             None => service.full_syncs.wait_for(id).await,
         }
     };
