@@ -35,7 +35,7 @@ use crate::{
     },
     error::Error,
     grants::Holding,
-    invitations::acceptance,
+    offers,
 };
 use decider::RequestFacts;
 
@@ -64,7 +64,7 @@ async fn require_domain(
     }
     let policy = organisation::invitation_policy(change, organisation).await?;
     let person = person::Entity::find_by_id(requester).one(change.connection()).await?;
-    acceptance::require_domain(&policy, &person.ok_or(Error::UserNotFound)?.email)
+    offers::require_domain(&policy, &person.ok_or(Error::UserNotFound)?.email)
 }
 
 /// Refuses requests that are settled or expired.

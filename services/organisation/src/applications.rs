@@ -1,6 +1,5 @@
 //! Applications, and the access that users have to them.
 
-pub(crate) mod access_calls;
 pub(crate) mod callback;
 pub(crate) mod callback_url;
 pub(crate) mod create;
@@ -8,12 +7,8 @@ pub(crate) mod find_lost_access;
 pub(crate) mod get;
 pub(crate) mod get_client;
 pub(crate) mod get_person_access;
-pub(crate) mod grant_access;
 mod held;
-mod invited;
 pub(crate) mod list;
-pub(crate) mod list_access;
-pub(crate) mod list_own;
 pub(crate) mod remove;
 pub(crate) mod rotate_callback_secret;
 pub(crate) mod rotate_client_secret;
@@ -21,15 +16,11 @@ mod settings;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod update;
-pub(crate) mod withdraw_access;
 
-use api::organisation::v1::{
-    ApplicationAccessChanged,
-    ApplicationRegistration::{Everybody, Nobody},
-};
+use api::organisation::v1::ApplicationRegistration::{Everybody, Nobody};
 use kernel::{Fields, Malformed, Time, Uuid};
 use sea_orm::{ActiveValue::Set, DbErr, EntityTrait as _};
-use service::{Event, HttpClient};
+use service::HttpClient;
 use url::{Position, Url};
 
 use crate::{
@@ -37,10 +28,7 @@ use crate::{
     call::Call,
     change::Change,
     domain::{client_scope, permission::Permission, rights::Rights},
-    entity::{
-        application, application_access::AccessKey, organisation::PLATFORM, reach,
-        removed_application,
-    },
+    entity::{application, organisation::PLATFORM, reach, removed_application},
     error::Error,
 };
 
@@ -201,7 +189,7 @@ pub(crate) async fn find_visible_to(
 ///
 /// Its back end must be able to learn that nobody has access. It is false for callers without `members.read` at the
 /// application's organisation.
-async fn is_removed(
+pub(crate) async fn is_removed(
     connection: &db::Connection,
     call: &Call,
     id: Uuid,
@@ -212,19 +200,4 @@ async fn is_removed(
     };
     let rights = call.rights(connection, removed.organisation_id, now).await?;
     Ok(rights.allow_from(0, Permission::MembersRead))
-}
-
-/// Announces an event about the access of a subject at an organisation to an application. Calls its access URL.
-pub(crate) async fn announce_access(
-    change: &Change<'_>,
-    key: &'static str,
-    (subject, organisation, application): AccessKey,
-) -> Result<(), DbErr> {
-    let event = ApplicationAccessChanged {
-        application_id: application.to_string(),
-        organisation_id: organisation.to_string(),
-        subject_id: subject.to_string(),
-    };
-    change.publish([Event::optional(key, application, &event)]).await?;
-    access_calls::about_access(change, subject, application).await
 }

@@ -20,6 +20,9 @@
 //! probes two indexes for each of at most nine nodes, at every depth and for any number of memberships.
 
 mod access_requests;
+mod access_webhooks;
+mod announcements;
+mod application_access;
 mod applications;
 pub mod audit;
 mod call;
@@ -34,7 +37,9 @@ mod invitation_imports;
 mod invitations;
 mod memberships;
 mod migration;
+mod offers;
 mod organisations;
+mod people;
 mod permissions;
 mod rate_limits;
 mod roles;

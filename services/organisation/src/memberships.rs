@@ -15,7 +15,6 @@ pub(crate) mod get_sign_in_policy;
 pub(crate) mod list;
 pub(crate) mod list_own;
 pub(crate) mod list_removed;
-pub(crate) mod recipient;
 pub(crate) mod remove;
 pub(crate) mod remove_all;
 pub(crate) mod restore;

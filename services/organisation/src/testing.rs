@@ -37,8 +37,9 @@ use crate::{
         role::{RoleKey, Roles},
         span::Span,
     },
-    entity::{audit_record, organisation::PLATFORM, person, role},
+    entity::{audit_record, organisation::PLATFORM, role},
     grants::{Grant, Holding, Member, NewMember},
+    people,
 };
 
 /// The running service with its environment.
@@ -311,7 +312,7 @@ impl TestService {
         let roles: Roles = role::find(&tx, among, "roles", &keys).await.unwrap().unwrap();
         if !who.email.is_empty() {
             let name = who.email.split('@').next().unwrap_or_default();
-            person::remember(&tx, who.id, &who.email, name, self.now()).await.unwrap();
+            people::remember(&tx, who.id, &who.email, name, self.now()).await.unwrap();
         }
         let offer = Holding::new(roles, Span::default());
         add_unchecked(&tx, who.id, organisation, who.email.is_empty(), offer, &service.clock)

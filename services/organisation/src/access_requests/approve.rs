@@ -18,8 +18,10 @@ use crate::{
     },
     error::Error,
     grants::Holding,
-    invitations::{joining, settlement},
-    memberships::recipient::{Origin, Recipient},
+    offers::{
+        recipient::{Origin, Recipient, fulfil_invitation},
+        settlement,
+    },
 };
 
 /// Approves an access request and grants what it asks for.
@@ -59,7 +61,7 @@ pub(crate) async fn approve(
     if let Some(id) = found.invitation_id {
         let invitation = invitation::Entity::find_by_id(id).one(change.connection()).await?;
         let invitation = invitation.ok_or(Error::InvitationNotFound)?;
-        joining::fulfil(service, &change, &invitation, &grantor, offer).await?;
+        fulfil_invitation(service, &change, &invitation, &grantor, offer).await?;
     } else {
         let (subject, organisation) = (found.requester_id, found.organisation_id);
         let origin = Origin::AccessRequest(found.id);

@@ -16,8 +16,9 @@ use crate::{
         rights::{Denied, HeldRole, Rights},
         role::{Role, RoleKey, Roles},
     },
-    entity::{application, application_access, membership, organisation, person, role},
+    entity::{application, application_access, membership, organisation, role},
     error::Error,
+    people,
 };
 
 /// Asks for a role at an organisation, or for an application. Without a role, the application's default role
@@ -79,7 +80,7 @@ pub(crate) async fn create(
         deadlines: Deadlines::starting_at(change.now, service.request_periods),
     };
     // The mails contain the caller's name.
-    person::remember_caller(&change, call).await?;
+    people::remember_caller(&change, call).await?;
     if application.is_none() {
         require_domain(&change, requester, organisation).await?;
     }

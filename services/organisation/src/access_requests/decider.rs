@@ -21,7 +21,7 @@ use crate::{
     },
     error::Error,
     grants::{Grantor, Holding},
-    invitations::offer::ResolvedOffer,
+    offers::ResolvedOffer,
 };
 
 /// The facts about some requests that say who may decide on them.

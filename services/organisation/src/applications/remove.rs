@@ -5,10 +5,11 @@ use kernel::{Fields, Uuid, parse_id};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 use service::Event;
 
-use super::{access_calls, find_managed};
+use super::find_managed;
 use crate::{
     Organisations,
     access_requests::lifecycle::{self, Decision},
+    access_webhooks,
     audit::write::Record,
     call::Call,
     change::Change,
@@ -26,7 +27,7 @@ use crate::{
 /// Removes an application, with its roles and all access to it.
 ///
 /// Requests for it are withdrawn. Invitations that can still be accepted no longer contain it. Applications that had
-/// it as their API are their own API again. Its access URL gets a last call ([`access_calls::about_removal`]).
+/// it as their API are their own API again. Its access URL gets a last call ([`access_webhooks::about_removal`]).
 ///
 /// Needs `applications.manage` at its organisation. Event: `organisation.application.removed.v1`.
 pub(crate) async fn remove(
@@ -48,7 +49,7 @@ pub(crate) async fn remove(
     remove_from_invitations(&change, id).await?;
     remove_as_api(&change, &found).await?;
     withdrawal::delete_access(&change, application_access::Column::ApplicationId.eq(id)).await?;
-    access_calls::about_removal(&change, &found).await?;
+    access_webhooks::about_removal(&change, &found).await?;
     application::Entity::delete_by_id(id).exec(change.connection()).await?;
     role::Entity::delete_many()
         .filter(role::Column::OwnerId.eq(id))

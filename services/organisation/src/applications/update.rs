@@ -8,12 +8,12 @@ use sea_orm::{
 use service::Event;
 
 use super::{
-    OWN_API, access_calls, find_managed, lock_api, require_api, require_callable,
+    OWN_API, find_managed, lock_api, require_api, require_callable,
     settings::{FIELDS, Settings, check_access_host},
     settle_registration,
 };
 use crate::{
-    Organisations,
+    Organisations, access_webhooks,
     audit::write::Record,
     call::Call,
     entity::{
@@ -103,7 +103,7 @@ pub(crate) async fn update(
         || changed.default_role_id != found.default_role_id
         || changed.for_organisations_below != found.for_organisations_below
     {
-        access_calls::about_application(&change, id).await?;
+        access_webhooks::about_application(&change, id).await?;
     }
     let record = Record::of("application", id, changed.organisation_id);
     change.record(record.detail(mask.to_string())).await?;

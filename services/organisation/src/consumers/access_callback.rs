@@ -7,11 +7,8 @@ use serde_json::json;
 use service::{Consumer, HandlerError, Message, RootSlots};
 
 use crate::{
-    Organisations,
-    applications::{
-        access_calls,
-        callback::{self, Endpoint, retry},
-    },
+    Organisations, access_webhooks,
+    applications::callback::{self, Endpoint, retry},
     entity::{application, removed_application},
 };
 
@@ -76,7 +73,7 @@ async fn deliver(
         data["removed"] = true.into();
     }
     let timestamp = api::timestamp(message.time).to_string();
-    let body = json!({ "type": access_calls::TYPE, "timestamp": timestamp, "data": data });
+    let body = json!({ "type": access_webhooks::TYPE, "timestamp": timestamp, "data": data });
     callback::send(service, slots, message, &endpoint, body.to_string()).await
 }
 

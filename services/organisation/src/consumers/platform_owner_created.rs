@@ -8,8 +8,9 @@ use service::{Consumer, HandlerError, Message};
 
 use crate::{
     Organisations,
-    entity::{organisation::PLATFORM, person},
+    entity::organisation::PLATFORM,
     grants::{Grant, NewMember},
+    people,
 };
 
 const QUEUE: Queue = Queue {
@@ -37,7 +38,7 @@ async fn handle(service: &Organisations, message: Message) -> Result<(), Handler
     let now = service.clock.now();
     let tx = service.database.begin().await.map_err(retry)?;
     if db::inbox::claim(&tx, QUEUE.name, message.id, now).await.map_err(retry)? {
-        person::remember(&tx, id, &email, &display_name, now).await.map_err(retry)?;
+        people::remember(&tx, id, &email, &display_name, now).await.map_err(retry)?;
         let grant = Grant::of_founder(NewMember {
             subject: id,
             organisation: PLATFORM,

@@ -9,12 +9,12 @@ use prost::Message as _;
 use service::{Consumer, HandlerError, Message};
 
 use crate::{
-    Organisations,
-    applications::access_calls,
+    Organisations, access_webhooks,
     audit::write::{RemoteAction, record_remote_action},
     entity::{audit_record::ActorKind, organisation::PLATFORM, person},
-    invitations::settlement,
     memberships::changes,
+    offers::settlement,
+    people,
 };
 
 const QUEUE: Queue =
@@ -111,11 +111,11 @@ async fn follow(
     let change = service.begin_as_usher(action.action).await?;
     if db::inbox::claim(&change, QUEUE.name, event, change.now).await? {
         let as_of = user.updated_at.as_ref().and_then(api::time).unwrap_or(action.at);
-        person::remember(&change, id, &user.email, &user.display_name, as_of).await?;
+        people::remember(&change, id, &user.email, &user.display_name, as_of).await?;
         let is_suspended = user.status() == UserStatus::Suspended;
-        person::suspend(&change, id, is_suspended, as_of).await?;
+        people::suspend(&change, id, is_suspended, as_of).await?;
         if CHANGE_CLAIMS.contains(&action.action) {
-            access_calls::about_person(&change, id).await?;
+            access_webhooks::about_person(&change, id).await?;
         }
         if let Some(heir) = replaced_by {
             settlement::pass_on(&change, id, heir).await?;
@@ -248,13 +248,13 @@ mod tests {
         let database = fixture.service.database.write();
         let now = fixture.now();
         let hour = Duration::hours(1);
-        person::suspend(database, ada.id, true, now + hour).await.unwrap();
-        person::suspend(database, ada.id, false, now).await.unwrap();
+        people::suspend(database, ada.id, true, now + hour).await.unwrap();
+        people::suspend(database, ada.id, false, now).await.unwrap();
         assert!(!fixture.allows(&ada, &root, "members.read").await);
         // A token says nothing about the suspension, however new it is.
         let later = now + hour * 3;
-        person::remember(database, ada.id, "ada@example.com", "Ada L", later).await.unwrap();
-        person::suspend(database, ada.id, false, now + hour * 2).await.unwrap();
+        people::remember(database, ada.id, "ada@example.com", "Ada L", later).await.unwrap();
+        people::suspend(database, ada.id, false, now + hour * 2).await.unwrap();
         assert!(fixture.allows(&ada, &root, "members.read").await);
     }
 

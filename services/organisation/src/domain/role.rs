@@ -174,6 +174,11 @@ impl RoleKey {
         if fits { Ok(Self(text.to_owned())) } else { Err(expected) }
     }
 
+    /// Reads stored keys, which are separated by spaces.
+    pub(crate) fn parse_stored(text: &str) -> Vec<Self> {
+        text.split_whitespace().filter_map(|it| Self::parse(it).ok()).collect()
+    }
+
     /// Reads the role keys of a request. There may be none, and at most 20.
     pub(crate) fn read_all(
         fields: &mut Fields,

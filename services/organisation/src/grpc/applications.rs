@@ -4,7 +4,7 @@ use api::organisation::v1::{application_service_server::ApplicationService, *};
 use tonic::Request;
 
 use super::Answer;
-use crate::{Organisations, applications as slices, call::Call, error::Error};
+use crate::{Organisations, application_access, applications as slices, call::Call, error::Error};
 
 #[tonic::async_trait]
 impl ApplicationService for Organisations {
@@ -105,7 +105,7 @@ impl ApplicationService for Organisations {
         request: Request<ListOwnApplicationsRequest>,
     ) -> Answer<ListOwnApplicationsResponse> {
         let (call, request) = Call::read(request, "applications.list_own")?;
-        self.answer(&call, slices::list_own::list_own(self, &call, request)).await
+        self.answer(&call, application_access::list_own::list_own(self, &call, request)).await
     }
 
     async fn grant_application_access(
@@ -114,7 +114,7 @@ impl ApplicationService for Organisations {
     ) -> Answer<GrantApplicationAccessResponse> {
         let (call, request) =
             Call::change(request, "applications.grant_access", |it| &it.request_id)?;
-        self.answer(&call, slices::grant_access::grant_access(self, &call, request)).await
+        self.answer(&call, application_access::grant::grant(self, &call, request)).await
     }
 
     async fn withdraw_application_access(
@@ -123,7 +123,7 @@ impl ApplicationService for Organisations {
     ) -> Answer<WithdrawApplicationAccessResponse> {
         let (call, request) =
             Call::change(request, "applications.withdraw_access", |it| &it.request_id)?;
-        self.answer(&call, slices::withdraw_access::withdraw_access(self, &call, request)).await
+        self.answer(&call, application_access::withdraw::withdraw(self, &call, request)).await
     }
 
     async fn list_application_access(
@@ -131,6 +131,6 @@ impl ApplicationService for Organisations {
         request: Request<ListApplicationAccessRequest>,
     ) -> Answer<ListApplicationAccessResponse> {
         let (call, request) = Call::read(request, "applications.list_access")?;
-        self.answer(&call, slices::list_access::list_access(self, &call, request)).await
+        self.answer(&call, application_access::list::list(self, &call, request)).await
     }
 }

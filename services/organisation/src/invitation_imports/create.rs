@@ -13,10 +13,11 @@ use crate::{
     domain::permission::Permission,
     entity::{
         invitation_import::{Column, Entity, Model, State},
-        invitation_import_row, organisation, person,
+        invitation_import_row, organisation,
     },
     error::Error,
     invitations::offer::Offer,
+    people,
 };
 
 /// The time after which an import is deleted, with the names and addresses in its rows.
@@ -129,7 +130,7 @@ pub(crate) async fn create(
             .await?;
     }
     // The rows are checked and invited in the name of this person, who may be unknown here so far.
-    person::remember_caller(&change, call).await?;
+    people::remember_caller(&change, call).await?;
     change.record(Record::of("invitation_import", id, organisation)).await?;
     let invitation_import = to_proto(service, &change, import).await?;
     change.commit(CreateInvitationImportResponse { invitation_import }).await

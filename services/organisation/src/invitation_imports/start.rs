@@ -7,11 +7,9 @@ use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
-    entity::{
-        invitation_import::{Entity, State},
-        person,
-    },
+    entity::invitation_import::{Entity, State},
     error::Error,
+    people,
 };
 
 /// Starts an import, or lets a stopped one go on. The timer of [`super::run`] then invites the people.
@@ -46,7 +44,7 @@ pub(crate) async fn start(
         import.next_batch_at = Some(change.now);
         let row = import.clone().into_active_model().reset_all();
         Entity::update(row).exec(change.connection()).await?;
-        person::remember_caller(&change, call).await?;
+        people::remember_caller(&change, call).await?;
         change.record(Record::of("invitation_import", id, import.organisation_id)).await?;
     }
     let invitation_import = to_proto(service, &change, import).await?;

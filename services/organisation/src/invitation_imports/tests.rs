@@ -13,8 +13,9 @@ use tonic_types::StatusExt as _;
 
 use super::run::{Batch, call_of_inviter, claim, run};
 use crate::{
-    entity::{invitation, invitation_import, invitation_import_row, person},
-    invitations::settlement,
+    entity::{invitation, invitation_import, invitation_import_row},
+    offers::settlement,
+    people,
     testing::{Account, TestService, reason, violations},
 };
 
@@ -197,7 +198,7 @@ async fn a_batch_is_dropped_if_its_inviter_has_lost_the_right(test_infra: TestIn
     let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
     let (claimed, batch) = first_batch(&mut fixture, &admin, &root, 3).await;
     let database = fixture.service.database.write();
-    person::suspend(database, admin.id, true, fixture.now()).await.unwrap();
+    people::suspend(database, admin.id, true, fixture.now()).await.unwrap();
     batch.store(&fixture.service, &claimed).await.unwrap();
     let import = stored(&fixture).await;
     assert_eq!(import.state, invitation_import::State::Stopped);

@@ -6,7 +6,6 @@ use service::CallerKind;
 use super::{
     acceptance::{self, Acceptance, InviterRights, for_invitee},
     joining,
-    settlement::publish_settled,
 };
 use crate::{
     Organisations,
@@ -16,10 +15,12 @@ use crate::{
     entity::{
         application, directory,
         invitation::{self, Column, State},
-        membership, organisation, person, sign_in_policy,
+        membership, organisation, sign_in_policy,
     },
     error::Error,
     memberships::accounts::account_of,
+    offers::{self, recipient::fulfil_invitation, settlement::publish_settled},
+    people,
 };
 
 /// Accepts an invitation. The invitee is a member when this call returns.
@@ -71,12 +72,12 @@ pub(crate) async fn accept(
             .await?;
     let Acceptance { offer, policy } = evaluate(&change, &found, &inviter).await?;
     // The person's address may have changed since the invitation.
-    acceptance::require_domain(&policy, email.as_str())?;
+    offers::require_domain(&policy, email.as_str())?;
     if needs_directory {
         return Err(Error::DirectoryRequired);
     }
     call.require_strength(sign_in.strength())?;
-    person::remember_caller(&change, call).await?;
+    people::remember_caller(&change, call).await?;
     publish_settled(&change, &found, State::Accepted).await?;
     if policy.approval_required() {
         found.access_request_id =
@@ -84,7 +85,7 @@ pub(crate) async fn accept(
     }
     if found.access_request_id.is_none() {
         let grantor = acceptance::grantor_of(&found, &inviter);
-        joining::fulfil(service, &change, &found, &grantor, offer).await?;
+        fulfil_invitation(service, &change, &found, &grantor, offer).await?;
     }
     finish(service, change, found).await
 }

@@ -4,10 +4,10 @@
 use std::collections::{BTreeSet, HashMap};
 
 use api::organisation::v1 as proto;
-use kernel::{EmailAddress, Time, Uuid};
+use kernel::{Time, Uuid};
 use sea_orm::entity::prelude::*;
 
-use super::{joining::is_first_approver, offer::ResolvedOffer};
+use super::joining::is_first_approver;
 use crate::{
     call::Call,
     domain::{
@@ -25,6 +25,7 @@ use crate::{
     },
     error::Error,
     grants::{Grantor, Holding},
+    offers::{ResolvedOffer, require_domain},
 };
 
 /// The permissions to create, change and reissue an invitation. Each of these calls makes its caller the
@@ -290,19 +291,5 @@ impl Facts {
                 .find(application.as_ref()?.application.id, keys.split_whitespace())?,
         };
         Some(ResolvedOffer { roles: roles?, application, access })
-    }
-}
-
-/// Checks that the organisation and all organisations above it allow the address's domain.
-///
-/// The rule about password accounts counts for new offers and members. So [`Facts`] leaves it out.
-pub(crate) fn require_domain(policy: &InvitationPolicy, email: &str) -> Result<(), Error> {
-    let email = EmailAddress::parse(email).map_err(|error| Error::Internal(error.to_string()))?;
-    match policy.refused_domain(&email) {
-        Some(domain) => Err(Error::DomainNotAllowed { domain: domain.to_owned() }),
-        None if policy.lacks_directory(&email) => {
-            Err(Error::PasswordAccountsRefused { domain: email.domain().to_owned() })
-        }
-        None => Ok(()),
     }
 }

@@ -12,10 +12,9 @@ use tokio::sync::OnceCell;
 
 use super::{
     draft::{Destinations, Draft},
-    limits::ExceededLimit,
     store::{create_all, create_one},
 };
-use crate::{Organisations, call::Call, error::Error};
+use crate::{Organisations, call::Call, error::Error, offers::limits::ExceededLimit};
 
 /// Invites an address into an organisation.
 ///

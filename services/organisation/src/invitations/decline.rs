@@ -2,17 +2,14 @@ use api::organisation::v1::{DeclineInvitationRequest, DeclineInvitationResponse}
 use kernel::{Fields, parse_id};
 use sea_orm::entity::prelude::*;
 
-use super::{
-    acceptance::for_invitee,
-    joining,
-    settlement::{self, publish_settled},
-};
+use super::{acceptance::for_invitee, joining};
 use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
     entity::invitation::{self, Column, State},
     error::Error,
+    offers::settlement::{self, publish_settled},
 };
 
 /// Declines an invitation, and its link stops working. Declining twice has the same effect as declining once.

@@ -2,12 +2,12 @@ use api::organisation::v1::{DeclineInvitationLinkRequest, DeclineInvitationLinkR
 
 use sea_orm::entity::prelude::*;
 
-use super::settlement::{self, publish_settled};
 use crate::{
     Organisations,
     audit::write::Record,
     entity::invitation::{self, State},
     error::Error,
+    offers::settlement::{self, publish_settled},
 };
 
 /// Declines the invitation of a link, which then stops working. Declining twice has the same effect as

@@ -13,7 +13,7 @@ use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::{CallerKind, Peer};
 use tonic::{Code, Status};
 
-use super::offer::{Offer, ResolvedOffer};
+use super::offer::Offer;
 use crate::{
     Organisations,
     call::Call,
@@ -31,7 +31,7 @@ use crate::{
     },
     error::Error,
     grants::Grantor,
-    invitations::acceptance,
+    offers::{self, ResolvedOffer},
 };
 
 /// An invitation that was checked and may be created.
@@ -141,7 +141,7 @@ impl Draft {
         let grantor = Grantor { kind: call.giver(), rights, to_self: is_to_self(call, &email) };
         let roles = resolved.clone().authorise(&grantor, offer.span.expires_at)?.roles;
         offer.require_registered_urls(&resolved)?;
-        acceptance::require_domain(policy, email.as_str())?;
+        offers::require_domain(policy, email.as_str())?;
         let inviter = (call.subject, call.giver());
         let refuses_accounts = policy.refuses_accounts();
         Ok(Self {

@@ -15,10 +15,10 @@ use crate::{
     entity::{
         application_access,
         invitation::{self, Column, State},
-        invitation_word, membership, organisation, person, role,
+        invitation_word, membership, organisation, role,
     },
     error::Error,
-    invitations,
+    invitations, people,
 };
 
 /// A change of an invitation.
@@ -84,7 +84,7 @@ pub(crate) async fn apply(
         ..offer.apply_to(found.clone())
     };
     save(change, found, &changed).await?;
-    person::remember_caller(change, call).await?;
+    people::remember_caller(change, call).await?;
     let id = found.id;
     let event = InvitationUpdated {
         invitation_id: id.to_string(),

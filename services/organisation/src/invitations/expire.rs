@@ -1,10 +1,10 @@
 use sea_orm::DbErr;
 use service::Timer;
 
-use super::settlement;
 use crate::{
     Organisations,
     entity::invitation::{self, BATCH, Column},
+    offers::settlement,
 };
 
 /// Returns the timer that marks invitations as expired when their time is over.

@@ -1,9 +1,8 @@
-//! Turns an offer into a membership: the steps that accepting an invitation and approving it share.
+//! The checks before an invitee joins: who may answer the invitation, and whether an approval is needed.
 
 use kernel::{Time, Uuid};
 use sea_orm::{entity::prelude::*, sea_query::Expr};
 
-use super::settlement;
 use crate::{
     Organisations,
     access_requests::lifecycle::{self, NewAccessRequest},
@@ -16,8 +15,6 @@ use crate::{
     },
     entity::invitation,
     error::Error,
-    grants::{Grantor, Holding},
-    memberships::recipient::{Origin, Recipient},
 };
 
 /// Refuses everybody but the invitee.
@@ -35,31 +32,6 @@ pub(crate) async fn require_invitee(
     let rights = service.rights(call, change, found.organisation_id).await?;
     let can_read = rights.allow(Permission::InvitationsRead);
     Err(if can_read { Error::InviteeRequired } else { Error::InvitationNotFound })
-}
-
-/// Gives an invitee what an invitation offers.
-///
-/// A new member gets the roles for the time that the invitation states. An existing membership keeps its
-/// validity period. The invitee gets the roles in the application that the invitation names. Without any, they get
-/// its default role if it is assigned on invitation and they have no access yet. An invitation never reduces
-/// anybody's rights.
-///
-/// Other pending invitations of the invitee in the organisation are accepted if they offer nothing more.
-/// Events: see [`Recipient`].
-pub(crate) async fn fulfil(
-    service: &Organisations,
-    change: &Change<'_>,
-    found: &invitation::Model,
-    grantor: &Grantor<'_>,
-    offer: Holding,
-) -> Result<(), Error> {
-    let subject = found.invitee_id;
-    let organisation = found.organisation_id;
-    let origin = Origin::Invitation(found.id);
-    let keeps_access = found.application_roles.is_empty();
-    let invitee = Recipient { subject, organisation, origin, keeps_access };
-    invitee.give(service, change, grantor, Holding { span: found.span(), ..offer }).await?;
-    Ok(settlement::settle_offered(change, subject, organisation).await?)
 }
 
 /// Creates the access request that an acceptance waits for, and returns its id. Its approval fulfils the

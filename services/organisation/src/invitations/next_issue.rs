@@ -3,10 +3,7 @@
 use kernel::Time;
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 
-use super::{
-    acceptance::{self, InviterRights},
-    settlement,
-};
+use super::acceptance::{self, InviterRights};
 use crate::{
     Organisations,
     audit::write::Record,
@@ -17,6 +14,7 @@ use crate::{
         organisation,
     },
     error::Error,
+    offers::{self, settlement},
 };
 
 /// The inviter of the new link, with their rights at the organisation.
@@ -88,7 +86,7 @@ pub(super) async fn begin<'a>(
         return Err(error);
     }
     if has_expired {
-        acceptance::require_domain(&policy, &found.email)?;
+        offers::require_domain(&policy, &found.email)?;
     }
     change.publish([found.mail_event()]).await?;
     let record = Record::of("invitation", found.id, found.organisation_id).invitation(found.id);

@@ -7,7 +7,6 @@ use crate::{
     domain::{
         invitation::parse_source_id,
         note::Note,
-        rights::Denied,
         role::{RoleKey, Roles},
         span::Span,
     },
@@ -16,8 +15,8 @@ use crate::{
         invitation, role,
     },
     error::Error,
-    grants::{Grantor, Holding},
     memberships::span::{AFTER_BEGINNING, read_moment},
+    offers::{ResolvedOffer, find_access},
     roles,
 };
 
@@ -41,71 +40,6 @@ pub(crate) struct Offer {
     pub callback: Option<CallbackUrl>,
 }
 
-/// The roles and the application of an offer, loaded from the database.
-#[derive(Clone, Debug)]
-pub(crate) struct ResolvedOffer {
-    pub roles: Roles,
-    pub application: Option<UsableApplication>,
-    /// The roles in the application that the invitee gets on acceptance: those that the offer names, or else the
-    /// default role if it is assigned on invitation.
-    pub access: Roles,
-}
-
-impl ResolvedOffer {
-    /// Loads the application of an existing invitation. The caller has already loaded its roles.
-    ///
-    /// Errors: a role in the application no longer exists.
-    pub(crate) async fn of(
-        connection: &db::Connection,
-        invitation: &invitation::Model,
-        roles: Roles,
-    ) -> Result<Self, Error> {
-        let application = match invitation.application_id {
-            Some(id) => {
-                application::find_usable(connection, id, invitation.organisation_id).await?
-            }
-            None => None,
-        };
-        let keys = Offer::of(invitation).application_roles;
-        let access = find_access(connection, application.as_ref(), "", &keys).await?;
-        Ok(Self { roles, application, access: access.map_err(|_| Error::RoleNotFound)? })
-    }
-
-    /// Checks the grant ceiling for the whole offer, and returns all that the invitee would get.
-    ///
-    /// `until` is the end of the membership. `None` means that it has no end.
-    pub(crate) fn authorise(
-        self,
-        grantor: &Grantor<'_>,
-        until: Option<Time>,
-    ) -> Result<Holding, Denied> {
-        let mut offer = Holding::new(self.roles, Span { valid_from: None, expires_at: until });
-        if let Some(found) = &self.application {
-            offer = offer.with_access(found, self.access);
-        }
-        grantor.require(&offer)?;
-        Ok(offer)
-    }
-}
-
-/// Returns the roles that an invitee gets in an application. Each unknown key is a violation of `field`.
-async fn find_access(
-    connection: &db::Connection,
-    found: Option<&UsableApplication>,
-    field: &str,
-    keys: &[RoleKey],
-) -> Result<Result<Roles, Fields>, DbErr> {
-    match found.map(|found| &found.application) {
-        Some(application) if !keys.is_empty() => {
-            role::find(connection, role::of_application(application.id), field, keys).await
-        }
-        Some(application) if application.assign_on_invite => {
-            Ok(Ok(role::by_id(connection, [application.default_role_id]).await?))
-        }
-        _ => Ok(Ok(Roles::default())),
-    }
-}
-
 impl Offer {
     /// The fields of an offer, as a field mask names them.
     pub(crate) const FIELDS: [&str; 13] = [
@@ -126,11 +60,9 @@ impl Offer {
 
     /// Returns the offer of an existing invitation.
     pub(crate) fn of(row: &invitation::Model) -> Self {
-        let keys =
-            |text: &str| text.split_whitespace().filter_map(|it| RoleKey::parse(it).ok()).collect();
         Self {
-            roles: keys(&row.roles),
-            application_roles: keys(&row.application_roles),
+            roles: RoleKey::parse_stored(&row.roles),
+            application_roles: RoleKey::parse_stored(&row.application_roles),
             first_name: row.first_name.clone(),
             last_name: row.last_name.clone(),
             institution: row.institution.clone(),

@@ -7,9 +7,7 @@ use service::Event;
 
 use super::{
     draft,
-    entered::find_entered,
     next_issue::{self, Inviter},
-    offer::ResolvedOffer,
 };
 use crate::{
     Organisations,
@@ -18,10 +16,12 @@ use crate::{
     domain::permission::Permission,
     entity::{
         invitation::{self, State},
-        person, role,
+        role,
     },
     error::Error,
     invitations,
+    offers::{ResolvedOffer, target_application::find_entered},
+    people,
 };
 
 /// Sends a pending or expired invitation again, with a new link. The earlier link stops working.
@@ -54,7 +54,7 @@ pub(crate) async fn reissue(
     let roles = role::find_stored(&change, among, &found.roles).await?;
     let resolved = ResolvedOffer::of(&change, &found, roles.ok_or(Error::RoleNotFound)?).await?;
     resolved.authorise(&call.grantor(&rights, invitee), found.membership_expires_at)?;
-    person::remember_caller(&change, call).await?;
+    people::remember_caller(&change, call).await?;
     let inviter = Inviter { id: call.subject, kind: call.giver().into(), rights };
     let (change, found) = next_issue::begin(service, change, &found, inviter, invitee).await?;
     change.commit(ReissueInvitationResponse { invitation: Some(found.into_proto(now)) }).await
@@ -69,7 +69,7 @@ async fn remind_member(
     accepted: invitation::Model,
 ) -> Result<ReissueInvitationResponse, Error> {
     let change = service.begin(call).await?;
-    person::remember_caller(&change, call).await?;
+    people::remember_caller(&change, call).await?;
     let mail = MembershipMailDue {
         organisation_id: accepted.organisation_id.to_string(),
         user_id: accepted.invitee_id.to_string(),

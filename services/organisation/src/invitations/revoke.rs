@@ -2,7 +2,6 @@ use api::organisation::v1::{RevokeInvitationRequest, RevokeInvitationResponse};
 use kernel::{Fields, parse_id};
 use sea_orm::EntityTrait as _;
 
-use super::settlement::{self, publish_settled};
 use crate::{
     Organisations,
     audit::write::Record,
@@ -11,6 +10,7 @@ use crate::{
     entity::invitation::{self, State},
     error::Error,
     invitations,
+    offers::settlement::{self, publish_settled},
 };
 
 /// Revokes a pending or expired invitation, and its link stops working. Revoking twice has the same effect as

@@ -7,7 +7,7 @@ use kernel::{Uuid, parse_id};
 use sea_orm::{IntoActiveModel as _, QuerySelect as _, entity::prelude::*, sea_query::OnConflict};
 use service::batch;
 
-use super::{draft::Draft, settlement};
+use super::draft::Draft;
 use crate::{
     Organisations,
     audit::{
@@ -19,9 +19,11 @@ use crate::{
     entity::{
         application_access,
         invitation::{self, Column, Entity, Model},
-        invitation_word, membership, person,
+        invitation_word, membership,
     },
     error::Error,
+    offers::settlement,
+    people,
 };
 
 /// An invitation that is being created.
@@ -145,7 +147,7 @@ async fn record_created(
     created: &[&NewInvitation<'_>],
 ) -> Result<(), DbErr> {
     // The mail names the inviter.
-    person::remember_callers(change, created.iter().map(|it| &**it.call).collect()).await?;
+    people::remember_callers(change, created.iter().map(|it| &**it.call).collect()).await?;
     let mut events = Vec::with_capacity(created.len());
     let mut records = Vec::with_capacity(created.len());
     for NewInvitation { call, row, .. } in created {

@@ -19,9 +19,10 @@ use crate::{
     entity::{
         ancestor,
         invitation::{self, BATCH, Column, Model, State},
-        membership, person,
+        membership,
     },
     error::Error,
+    people,
 };
 
 /// Makes the caller the inviter of pending invitations whose inviter has left or lost the right to offer
@@ -42,7 +43,7 @@ pub(crate) async fn take_over(
     let change = service.begin(call).await?;
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::InvitationsUpdate)?;
-    person::remember_caller(&change, call).await?;
+    people::remember_caller(&change, call).await?;
     let mut after = Uuid::nil();
     let mut answer = TakeOverInvitationsResponse::default();
     loop {

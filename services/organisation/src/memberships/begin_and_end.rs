@@ -6,11 +6,11 @@ use sea_orm::{
 };
 use service::Timer;
 
-use super::changes;
 use crate::{
     Organisations,
     access_requests::leaving,
-    applications::access_calls,
+    access_webhooks,
+    announcements::{announce, announce_change},
     audit::write::Record,
     change::Change,
     entity::membership::{self, Column, Model, State},
@@ -72,7 +72,7 @@ async fn begin(change: &Change<'_>, row: &Model) -> Result<(), DbErr> {
     }
     if row.state == State::Active && !row.is_account_suspended {
         let key = "organisation.membership.begun.v1";
-        changes::announce_change(change, key, row.subject_id, row.organisation_id).await?;
+        announce_change(change, key, row.subject_id, row.organisation_id).await?;
     }
     bookkeeping::schedule_end(change, row).await
 }
@@ -84,10 +84,10 @@ async fn begin(change: &Change<'_>, row: &Model) -> Result<(), DbErr> {
 /// permanent owner.
 async fn end(change: &Change<'_>, row: &Model) -> Result<(), DbErr> {
     let (subject, organisation) = (row.subject_id, row.organisation_id);
-    access_calls::about_member(change, subject, organisation).await?;
+    access_webhooks::about_member(change, subject, organisation).await?;
     withdrawal::delete(change, row).await?;
     leaving::withdraw_of_former_member(change, subject, organisation).await?;
     let key = "organisation.membership.ended.v1";
-    changes::announce(change, key, row.subject_id, row.organisation_id).await?;
+    announce(change, key, row.subject_id, row.organisation_id).await?;
     change.record(Record::of("membership", row.subject_id, row.organisation_id)).await
 }

@@ -1,13 +1,12 @@
 //! Shared code of the use cases that change a membership.
 
-use api::organisation::v1::MembershipChanged;
 use kernel::{Time, Uuid};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::LockType};
-use service::Event;
 
 use crate::{
     access_requests::leaving,
-    applications::access_calls,
+    access_webhooks,
+    announcements::announce,
     audit::write::Record,
     change::Change,
     domain::role::Roles,
@@ -16,7 +15,7 @@ use crate::{
         organisation, removal,
     },
     grants::withdrawal,
-    invitations::settlement,
+    offers::settlement,
 };
 
 /// Returns true if the organisation still has the permanent owner that it needs after a change to a
@@ -49,7 +48,7 @@ pub(crate) async fn lock_and_check_owner(
 pub(crate) async fn end(change: &Change<'_>, found: &Model, roles: &Roles) -> Result<bool, DbErr> {
     let subject = found.subject_id;
     let organisation = found.organisation_id;
-    access_calls::about_member(change, subject, organisation).await?;
+    access_webhooks::about_member(change, subject, organisation).await?;
     withdrawal::delete(change, found).await?;
     // An earlier removal must not bring back a membership from before this one.
     removal::Entity::delete_by_id((subject, organisation)).exec(change.connection()).await?;
@@ -75,31 +74,6 @@ pub(crate) async fn end_all(change: &Change<'_>, subject: Uuid) -> Result<Vec<Uu
         }
     }
     Ok(ownerless)
-}
-
-/// Announces the change of a membership that stays, and calls the member's applications at their access URLs.
-pub(crate) async fn announce_change(
-    change: &Change<'_>,
-    key: &'static str,
-    subject: Uuid,
-    organisation: Uuid,
-) -> Result<(), DbErr> {
-    access_calls::about_member(change, subject, organisation).await?;
-    announce(change, key, subject, organisation).await
-}
-
-/// Announces an event about a membership.
-pub(crate) async fn announce(
-    change: &Change<'_>,
-    key: &'static str,
-    subject: Uuid,
-    organisation: Uuid,
-) -> Result<(), DbErr> {
-    let event = MembershipChanged {
-        organisation_id: organisation.to_string(),
-        subject_id: subject.to_string(),
-    };
-    change.publish([Event::optional(key, organisation, &event)]).await
 }
 
 /// Revokes the pending invitations that a subject has received, and withdraws their access requests, at an

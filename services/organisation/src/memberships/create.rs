@@ -4,13 +4,13 @@ use service::Event;
 
 use super::{
     accounts::{account_of, require_bound_above},
-    changes,
     consent::Addition,
     span::read_span,
     view,
 };
 use crate::{
     Organisations,
+    announcements::announce,
     audit::write::Record,
     call::Call,
     domain::{
@@ -18,11 +18,11 @@ use crate::{
         rights::Denied,
         role::{RoleKey, Roles},
     },
-    entity::{membership, organisation::PLATFORM, person, role},
+    entity::{membership, organisation::PLATFORM, role},
     error::Error,
     grants::{Holding, NewMember},
-    invitations::{acceptance, settlement},
-    roles,
+    offers::{self, settlement},
+    people, roles,
 };
 
 /// How long after creating their account a person expects to become a member, and needs no mail about it.
@@ -85,7 +85,7 @@ pub(crate) async fn create(
         let terms =
             addition.require_no_invitation(service.database.read(), account.as_ref().ok()).await?;
         let account = account?;
-        acceptance::require_domain(&terms.policy, &account.email)?;
+        offers::require_domain(&terms.policy, &account.email)?;
         service.count_invitation(call, organisation, &account.email).await?;
         account
     };
@@ -102,7 +102,7 @@ pub(crate) async fn create(
     if !is_service_account {
         let addition = Addition { call, rights: &rights, subject, organisation, now: change.now };
         let terms = addition.require_no_invitation(&change, Some(&account)).await?;
-        acceptance::require_domain(&terms.policy, &account.email)?;
+        offers::require_domain(&terms.policy, &account.email)?;
         lacks_consent = terms.lacks_consent;
     }
     let id = service.clock.new_id();
@@ -115,13 +115,13 @@ pub(crate) async fn create(
             && organisation != PLATFORM;
     let email = &account.email;
     let name = &account.display_name;
-    person::remember(&change, subject, email, name, account.as_of.unwrap_or(change.now)).await?;
+    people::remember(&change, subject, email, name, account.as_of.unwrap_or(change.now)).await?;
     if !grant.write(&change, change.now).await? {
         return Err(Error::AlreadyMember);
     }
     settlement::settle_offered(&change, subject, organisation).await?;
     let key = "organisation.membership.created.v1";
-    changes::announce(&change, key, subject, organisation).await?;
+    announce(&change, key, subject, organisation).await?;
     if !is_service_account && !is_registering {
         let mail = MembershipMailDue {
             organisation_id: organisation.to_string(),

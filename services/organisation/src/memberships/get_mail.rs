@@ -8,7 +8,7 @@ use crate::{
     call::Call,
     entity::{invitation, organisation, person},
     error::Error,
-    invitations::entered::find_entered,
+    offers::target_application::find_entered,
 };
 
 /// Returns the content of the mail to a person who was added to an organisation, or whose accepted invitation was

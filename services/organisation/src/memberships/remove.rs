@@ -10,7 +10,7 @@ use crate::{
     entity::removal,
     error::Error,
     grants::{Holding, Member},
-    invitations::settlement,
+    offers::settlement,
 };
 
 /// Removes a member from an organisation. If there is no such membership, it succeeds without a change.

@@ -6,11 +6,11 @@ use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
 use super::{
     accounts::{account_of, require_bound_above},
-    changes, parse_key, view,
+    parse_key, view,
 };
 use crate::{
     Organisations,
-    applications::announce_access,
+    announcements::{announce, announce_access},
     audit::write::Record,
     call::Call,
     change::Change,
@@ -22,7 +22,7 @@ use crate::{
     },
     error::Error,
     grants::{Holding, NewMember},
-    invitations::{acceptance, settlement},
+    offers::{self, settlement},
 };
 
 /// Undoes a removal within a day, with the member's roles, dates and access to applications.
@@ -81,7 +81,7 @@ pub(crate) async fn restore(
     }
     if !found.is_service_account {
         let policy = organisation::invitation_policy(&change, organisation).await?;
-        acceptance::require_domain(&policy, &account.email)?;
+        offers::require_domain(&policy, &account.email)?;
         if policy.approval_required() && found.removed_by != call.subject {
             return Err(Error::ApprovalRequired);
         }
@@ -90,7 +90,7 @@ pub(crate) async fn restore(
     if !grant.write(&change, change.now).await? {
         return Err(Error::AlreadyMember);
     }
-    changes::announce(&change, "organisation.membership.created.v1", subject, organisation).await?;
+    announce(&change, "organisation.membership.created.v1", subject, organisation).await?;
     let record = Record::of("membership", subject, organisation);
     change.record(record.detail(format!("roles={}", grant.holding().roles))).await?;
     for (id, access) in &grant.holding().access {

@@ -1,9 +1,9 @@
 use api::organisation::v1::{ResumeMembershipRequest, ResumeMembershipResponse};
 
-use super::{changes, parse_key, rules::Rules, view};
+use super::{parse_key, rules::Rules, view};
 use crate::{
-    Organisations, audit::write::Record, call::Call, domain::permission::Permission, error::Error,
-    grants::Member,
+    Organisations, announcements::announce_change, audit::write::Record, call::Call,
+    domain::permission::Permission, error::Error, grants::Member,
 };
 
 /// Makes a suspended membership active again. If it is not suspended, nothing changes.
@@ -27,7 +27,7 @@ pub(crate) async fn resume(
     if member.holding().is_suspended {
         change.write(&grant).await?;
         let key = "organisation.membership.resumed.v1";
-        changes::announce_change(&change, key, subject, organisation).await?;
+        announce_change(&change, key, subject, organisation).await?;
         change.record(Record::of("membership", subject, organisation)).await?;
     }
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;

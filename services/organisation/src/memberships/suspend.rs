@@ -3,12 +3,13 @@ use api::organisation::v1::{SuspendMembershipRequest, SuspendMembershipResponse}
 use super::{changes, parse_key, rules::Rules, view};
 use crate::{
     Organisations,
+    announcements::announce_change,
     audit::write::Record,
     call::Call,
     domain::permission::Permission,
     error::Error,
     grants::{Member, withdrawal},
-    invitations::settlement,
+    offers::settlement,
 };
 
 /// Suspends a membership: it gives no rights until it is resumed. If it is already suspended, nothing
@@ -44,7 +45,7 @@ pub(crate) async fn suspend(
         }
         changes::revoke_pending(&change, subject, organisation).await?;
         let key = "organisation.membership.suspended.v1";
-        changes::announce_change(&change, key, subject, organisation).await?;
+        announce_change(&change, key, subject, organisation).await?;
         change.record(Record::of("membership", subject, organisation)).await?;
     }
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;

@@ -10,6 +10,7 @@ use super::{
 };
 use crate::{
     Organisations,
+    announcements::announce_change,
     audit::write::Record,
     call::Call,
     domain::{permission::Permission, role::RoleKey, span::Span},
@@ -93,7 +94,7 @@ pub(crate) async fn update(
         return Err(Error::LastOwner);
     }
     let key = "organisation.membership.updated.v1";
-    changes::announce_change(&change, key, subject, organisation).await?;
+    announce_change(&change, key, subject, organisation).await?;
     let record = Record::of("membership", subject, organisation);
     let record = record.detail(format!("changed={mask}"));
     change

@@ -7,8 +7,7 @@ use service::Event;
 
 use super::view::find_proto;
 use crate::{
-    Organisations,
-    applications::access_calls,
+    Organisations, access_webhooks,
     audit::write::Record,
     call::Call,
     domain::permission::Permission,
@@ -59,7 +58,7 @@ pub(crate) async fn archive(
         .await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.archived.v1", id, &event)]).await?;
-    access_calls::about_subtree(&change, id).await?;
+    access_webhooks::about_subtree(&change, id).await?;
     change.record(Record::of("organisation", id, id)).await?;
     let answer = find_proto(&change, id, &rights).await?;
     change.commit(ArchiveOrganisationResponse { organisation: Some(answer) }).await

@@ -20,10 +20,10 @@ use crate::{
     entity::{
         ancestor,
         organisation::{self, ExistingAccount, PLATFORM},
-        person,
     },
     error::Error,
     grants::{Grant, NewMember},
+    people,
 };
 
 const POLICY: &str = "invitation_policy";
@@ -146,7 +146,7 @@ async fn make_owner(
     change: &Change<'_>,
     root: Uuid,
 ) -> Result<(), Error> {
-    person::remember_caller(change, call).await?;
+    people::remember_caller(change, call).await?;
     let grant = Grant::of_founder(NewMember {
         subject: call.subject,
         organisation: root,

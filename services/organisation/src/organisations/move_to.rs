@@ -7,12 +7,14 @@ use sea_orm::{
 };
 use service::Event;
 
-use super::move_plan::{self, MovePlan};
-use super::view::find_proto;
+use super::{
+    move_plan::{self, MovePlan},
+    view::find_proto,
+};
 use crate::{
     Organisations,
     access_requests::lifecycle::{self, Decision},
-    applications::announce_access,
+    announcements::announce_access,
     audit::write::Record,
     call::Call,
     change::Change,

@@ -7,8 +7,7 @@ use service::Event;
 
 use super::view::find_proto;
 use crate::{
-    Organisations,
-    applications::access_calls,
+    Organisations, access_webhooks,
     audit::write::Record,
     call::Call,
     domain::{permission::Permission, rights::Denied},
@@ -56,7 +55,7 @@ pub(crate) async fn restore(
         .await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.restored.v1", id, &event)]).await?;
-    access_calls::about_subtree(&change, id).await?;
+    access_webhooks::about_subtree(&change, id).await?;
     change.record(Record::of("organisation", id, id)).await?;
     // The caller has their full rights again.
     let rights = service.rights(call, &change, id).await?;

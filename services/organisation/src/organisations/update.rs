@@ -14,8 +14,7 @@ use super::{
     write_error,
 };
 use crate::{
-    Organisations,
-    applications::access_calls,
+    Organisations, access_webhooks,
     audit::write::Record,
     call::Call,
     change::Change,
@@ -126,7 +125,7 @@ pub(crate) async fn update(
     let only_this = (!expected.is_empty()).then_some(found.version);
     let is_renamed = name.as_ref().is_some_and(|it| it.as_str() != found.display_name);
     if is_renamed || external_id.as_ref().is_some_and(|it| *it != found.external_id) {
-        access_calls::about_organisation(&change, id).await?;
+        access_webhooks::about_organisation(&change, id).await?;
     }
     write(&change, id, only_this, name, external_id, policy, columns).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };

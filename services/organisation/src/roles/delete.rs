@@ -7,7 +7,7 @@ use super::{VisibleRole, usage};
 use crate::{
     Organisations,
     access_requests::lifecycle::{self, Decision},
-    applications::access_calls,
+    access_webhooks,
     audit::write::Record,
     call::Call,
     change::Change,
@@ -84,7 +84,7 @@ pub(crate) async fn delete(
     let event = RoleChanged { role_id: id.to_string() };
     change.publish([Event::optional("organisation.role.deleted.v1", id, &event)]).await?;
     if found.role.is_application_role {
-        access_calls::about_application(&change, found.role.owner_id).await?;
+        access_webhooks::about_application(&change, found.role.owner_id).await?;
     }
     change.record(record).await?;
     change.commit(DeleteRoleResponse {}).await

@@ -5,8 +5,7 @@ use service::Event;
 
 use super::{VisibleRole, definition};
 use crate::{
-    Organisations,
-    applications::access_calls,
+    Organisations, access_webhooks,
     audit::write::Record,
     call::Call,
     domain::{
@@ -93,7 +92,7 @@ pub(crate) async fn update(
     let event = RoleChanged { role_id: id.to_string() };
     change.publish([Event::optional("organisation.role.updated.v1", id, &event)]).await?;
     if changed.is_application_role {
-        access_calls::about_application(&change, changed.owner_id).await?;
+        access_webhooks::about_application(&change, changed.owner_id).await?;
     }
     change.record(record(&found, &changed)).await?;
     let answer = VisibleRole { role: changed, ..found }.into_proto();

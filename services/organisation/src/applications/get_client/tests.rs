@@ -11,8 +11,8 @@ use crate::{
     entity::{
         audit_record,
         membership::{self, Column as Membership},
-        person,
     },
+    people,
     testing::{Account, TestService, reason},
 };
 
@@ -129,7 +129,7 @@ async fn t12_only_an_active_member_has_access(test_infra: TestInfra) {
     };
     owner.memberships().suspend_membership(request).await.unwrap();
     let locked_out = member("locked-out").await;
-    person::suspend(database, locked_out.id, true, now).await.unwrap();
+    people::suspend(database, locked_out.id, true, now).await.unwrap();
     for who in [suspended, locked_out] {
         let left = access(&fixture, &application, &who, "").await;
         assert!(left.is_empty(), "{}: {left:?}", who.email);

@@ -9,8 +9,9 @@ use tonic_types::StatusExt as _;
 
 use super::*;
 use crate::{
-    entity::{invitation, person},
+    entity::invitation,
     invitations::tests::accept,
+    people,
     testing::{TestService, reason},
 };
 
@@ -58,9 +59,9 @@ async fn the_last_owner_must_name_a_successor(test_infra: TestInfra) {
     assert!(get(&owner, &root, &owner).await.is_ok(), "nothing has changed");
     // Suspending the account first does not help: it can be resumed.
     let database = fixture.service.database.write();
-    person::suspend(database, owner.id, true, fixture.now()).await.unwrap();
+    people::suspend(database, owner.id, true, fixture.now()).await.unwrap();
     assert_eq!(reason(remove_all(&platform, &owner).await), "LAST_OWNER");
-    person::suspend(database, owner.id, false, fixture.now()).await.unwrap();
+    people::suspend(database, owner.id, false, fixture.now()).await.unwrap();
     set_roles(&owner, &root, &ada, &["owner"]).await.unwrap();
     remove_all(&owner, &owner).await.unwrap();
 }

@@ -2,9 +2,9 @@ use api::organisation::v1::{WithdrawApplicationAccessRequest, WithdrawApplicatio
 use kernel::{Fields, parse_id};
 use sea_orm::{ColumnTrait as _, ExprTrait as _};
 
-use super::announce_access;
 use crate::{
     Organisations,
+    announcements::announce_access,
     audit::write::Record,
     call::Call,
     domain::permission::Permission,
@@ -19,7 +19,7 @@ use crate::{
 ///
 /// Needs `applications.grant` at the organisation of the membership. Event:
 /// `organisation.application_access.withdrawn.v1`.
-pub(crate) async fn withdraw_access(
+pub(crate) async fn withdraw(
     service: &Organisations,
     call: &Call,
     request: WithdrawApplicationAccessRequest,

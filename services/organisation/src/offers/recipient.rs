@@ -3,12 +3,13 @@
 use kernel::Uuid;
 use sea_orm::DbErr;
 
-use super::changes;
+use super::settlement;
 use crate::{
-    Organisations,
-    applications::{access_calls, announce_access},
+    Organisations, access_webhooks,
+    announcements::{announce, announce_access, announce_change},
     audit::write::Record,
     change::Change,
+    entity::invitation,
     error::Error,
     grants::{Grantor, Holding, Member, NewMember, bookkeeping, withdrawal},
 };
@@ -29,6 +30,31 @@ pub(crate) enum Origin {
     Invitation(Uuid),
     /// An approved access request.
     AccessRequest(Uuid),
+}
+
+/// Gives an invitee what an invitation offers.
+///
+/// A new member gets the roles for the time that the invitation states. An existing membership keeps its
+/// validity period. The invitee gets the roles in the application that the invitation names. Without any, they get
+/// its default role if it is assigned on invitation and they have no access yet. An invitation never reduces
+/// anybody's rights.
+///
+/// Other pending invitations of the invitee in the organisation are accepted if they offer nothing more.
+/// Events: see [`Recipient`].
+pub(crate) async fn fulfil_invitation(
+    service: &Organisations,
+    change: &Change<'_>,
+    found: &invitation::Model,
+    grantor: &Grantor<'_>,
+    offer: Holding,
+) -> Result<(), Error> {
+    let subject = found.invitee_id;
+    let organisation = found.organisation_id;
+    let origin = Origin::Invitation(found.id);
+    let keeps_access = found.application_roles.is_empty();
+    let invitee = Recipient { subject, organisation, origin, keeps_access };
+    invitee.give(service, change, grantor, Holding { span: found.span(), ..offer }).await?;
+    Ok(settlement::settle_offered(change, subject, organisation).await?)
 }
 
 impl Recipient {
@@ -77,7 +103,7 @@ impl Recipient {
     async fn lock(&self, change: &Change<'_>) -> Result<Option<Member>, DbErr> {
         match Member::lock(change, self.subject, self.organisation).await? {
             Some(ended) if ended.row().expires_at.is_some_and(|end| end <= change.now) => {
-                access_calls::about_member(change, self.subject, self.organisation).await?;
+                access_webhooks::about_member(change, self.subject, self.organisation).await?;
                 withdrawal::delete(change, ended.row()).await?;
                 Ok(None)
             }
@@ -95,10 +121,10 @@ impl Recipient {
         if !offer.roles.is_empty() {
             if is_new {
                 let key = "organisation.membership.created.v1";
-                changes::announce(change, key, subject, organisation).await?;
+                announce(change, key, subject, organisation).await?;
             } else {
                 let key = "organisation.membership.updated.v1";
-                changes::announce_change(change, key, subject, organisation).await?;
+                announce_change(change, key, subject, organisation).await?;
             }
             change
                 .record(self.record("membership").detail(format!("roles={}", offer.roles)))

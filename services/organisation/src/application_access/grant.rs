@@ -2,9 +2,10 @@ use api::organisation::v1::{GrantApplicationAccessRequest, GrantApplicationAcces
 use kernel::{Fields, parse_id};
 use sea_orm::EntityTrait as _;
 
-use super::{announce_access, invited};
+use super::invited;
 use crate::{
     Organisations,
+    announcements::announce_access,
     audit::write::Record,
     call::Call,
     change::Change,
@@ -30,7 +31,7 @@ use crate::{
 ///
 /// The membership need not be active now: the access is active when the membership is. Event:
 /// `organisation.application_access.granted.v1`.
-pub(crate) async fn grant_access(
+pub(crate) async fn grant(
     service: &Organisations,
     call: &Call,
     request: GrantApplicationAccessRequest,

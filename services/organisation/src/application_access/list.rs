@@ -11,9 +11,10 @@ use sea_orm::{
     sea_query::{Expr, Query, SelectStatement},
 };
 
-use super::{invited, is_removed};
+use super::invited;
 use crate::{
     Organisations,
+    applications::is_removed,
     call::Call,
     domain::permission::Permission,
     entity::{
@@ -34,7 +35,7 @@ use crate::{
 /// Without an application, it lists the access of one user to all applications that the organisation can use.
 ///
 /// Needs `members.read` at the organisation, except for the caller's own access.
-pub(crate) async fn list_access(
+pub(crate) async fn list(
     service: &Organisations,
     call: &Call,
     request: ListApplicationAccessRequest,

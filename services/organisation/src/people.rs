@@ -1,0 +1,111 @@
+//! Keeps the copies of accounts in sync with the identity service: name, email address and suspension.
+
+use std::cmp::Reverse;
+
+use kernel::{Time, fold};
+use sea_orm::{
+    ActiveValue::{NotSet, Set},
+    ExprTrait as _,
+    entity::prelude::*,
+    sea_query::{Expr, OnConflict},
+};
+use service::{Caller, CallerKind};
+
+use crate::{
+    entity::person::{self, ActiveModel, Column, Entity, WORDS},
+    grants::bookkeeping,
+};
+
+/// Stores the name and address from a person's access token. Does nothing for a service account.
+pub(crate) async fn remember_caller(tx: &db::Connection, caller: &Caller) -> Result<(), DbErr> {
+    match &caller.kind {
+        CallerKind::Person { email, display_name, .. } => {
+            let as_of = caller.issued_at();
+            remember(tx, caller.subject, email.as_str(), display_name, as_of).await
+        }
+        CallerKind::Service { .. } => Ok(()),
+    }
+}
+
+/// Does what [`remember_caller`] does for each caller. One query is enough if nothing has changed.
+pub(crate) async fn remember_callers(
+    tx: &db::Connection,
+    mut callers: Vec<&Caller>,
+) -> Result<(), DbErr> {
+    // All transactions write in the same order, so that they cannot deadlock. The newest token counts.
+    callers.sort_by_key(|caller| (caller.subject, Reverse(caller.issued_at())));
+    callers.dedup_by_key(|caller| caller.subject);
+    callers.retain(|caller| matches!(caller.kind, CallerKind::Person { .. }));
+    if callers.is_empty() {
+        return Ok(());
+    }
+    let known =
+        person::of(tx, &callers.iter().map(|caller| caller.subject).collect::<Vec<_>>()).await?;
+    for caller in callers {
+        if let CallerKind::Person { email, display_name } = &caller.kind
+            && !known.get(&caller.subject).is_some_and(|it| it.has(email.as_str(), display_name))
+        {
+            remember_caller(tx, caller).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Applies whether an account is suspended, and the time of its newest change. Memberships of a suspended
+/// user give no rights. Nothing changes if the copy is from a later time.
+///
+/// This locks the row, so that changes of one account are applied one after another.
+pub(crate) async fn suspend(
+    tx: &db::Connection,
+    user_id: Uuid,
+    is_suspended: bool,
+    as_of: Time,
+) -> Result<(), DbErr> {
+    let applied = Entity::update_many()
+        .col_expr(Column::SuspensionAsOf, Expr::value(as_of))
+        .col_expr(Column::IsSuspended, Expr::value(is_suspended))
+        .filter(Column::UserId.eq(user_id))
+        .filter(Column::SuspensionAsOf.is_null().or(Column::SuspensionAsOf.lte(as_of)))
+        .exec(tx)
+        .await?;
+    if applied.rows_affected == 0 {
+        return Ok(());
+    }
+    bookkeeping::copy_suspension(tx, user_id, is_suspended).await
+}
+
+/// Stores the name and address of a user or service account, as the identity service knew them at a time.
+///
+/// If they have not changed, it writes nothing, so that transactions of the same person do not wait for each
+/// other. An access token can be ten minutes old, so what is older than the copy is ignored.
+pub(crate) async fn remember(
+    tx: &db::Connection,
+    user_id: Uuid,
+    email: &str,
+    display_name: &str,
+    as_of: Time,
+) -> Result<(), DbErr> {
+    let known = Entity::find_by_id(user_id).one(tx).await?;
+    if known.is_some_and(|it| it.as_of > as_of || it.has(email, display_name)) {
+        return Ok(());
+    }
+    let row = ActiveModel {
+        user_id: Set(user_id),
+        email: Set(email.to_owned()),
+        display_name: Set(display_name.to_owned()),
+        search_email: Set(fold(email).into_bytes()),
+        as_of: Set(as_of),
+        is_suspended: NotSet,
+        suspension_as_of: NotSet,
+    };
+    let anew = OnConflict::column(Column::UserId)
+        .update_columns([Column::Email, Column::DisplayName, Column::SearchEmail, Column::AsOf])
+        .action_and_where(Expr::col((Entity, Column::AsOf)).lte(as_of))
+        .to_owned();
+    // Another call may have stored a later copy since.
+    if Entity::insert(row).on_conflict(anew).exec_without_returning(tx).await? == 0 {
+        return Ok(());
+    }
+    WORDS.replace(tx, user_id, display_name).await?;
+    bookkeeping::copy_name(tx, user_id, display_name).await
+}
