@@ -100,7 +100,7 @@ impl Usher {
             Err(status) => return Err(explain(status)),
         };
         let application =
-            found.into_inner().application.context("Usher has sent no application")?;
+            found.into_inner().application.context("Usher returned no application")?;
         let mut request = ListApplicationAccessRequest {
             application_id: application.id,
             organisation_id: application.organisation_id,
@@ -131,7 +131,7 @@ fn has_reason(status: &Status, reason: &str) -> bool {
 }
 
 fn explain(status: Status) -> anyhow::Error {
-    anyhow!("Usher answers: {}", status.message())
+    anyhow!("Usher returned an error: {}", status.message())
 }
 
 #[cfg(test)]

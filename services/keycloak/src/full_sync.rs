@@ -16,25 +16,25 @@ use tokio::{
 
 use crate::{Service, reconcile::Reconciler};
 
-/// The pause between comparisons that no call has asked for.
+/// The time between full syncs that no webhook has requested.
 const INTERVAL: Duration = Duration::from_secs(3600);
 const RETRY_INTERVAL: Duration = Duration::from_secs(300);
 const CONCURRENCY: usize = 4;
 const REMEMBERED_WEBHOOKS: usize = 1000;
 
-/// The comparisons of everybody, numbered from 1. They run one after the other.
+/// The full syncs, numbered from 1. They run one after the other.
 ///
-/// One can take longer than Usher waits for an answer. It then goes on, and the repeated call finds it done.
+/// One can take longer than Usher waits for a response. It then goes on, and the retried webhook finds it done.
 #[derive(Default)]
 pub(crate) struct FullSyncs {
     started: AtomicU64,
     last: watch::Sender<LastSync>,
     requested: Notify,
-    /// The identifiers of recent calls, each with the number of the first comparison that began after it.
+    /// The identifiers of recent webhooks, each with the number of the first full sync that began after it.
     webhooks: Mutex<VecDeque<(String, u64)>>,
 }
 
-/// The numbers of the last comparison that has ended, and of the last that has left no difference.
+/// The numbers of the last full sync that has ended, and of the last that has left no difference.
 #[derive(Clone, Copy, Default)]
 struct LastSync {
     ended: u64,
@@ -42,7 +42,7 @@ struct LastSync {
 }
 
 impl FullSyncs {
-    /// Waits for a comparison that has begun after the first attempt of a call. Fails if that one fails.
+    /// Waits for a full sync that has begun after the first attempt of a webhook. Fails if that one fails.
     pub(crate) async fn wait_for(&self, webhook: &str) -> anyhow::Result<()> {
         let needed = self.needed_by(webhook);
         let mut last = self.last.subscribe();
@@ -50,13 +50,13 @@ impl FullSyncs {
         if before.succeeded >= needed {
             return Ok(());
         }
-        // A repeated call waits for the comparison that is running for it.
+        // A retried webhook waits for the full sync that is running for it.
         let started = self.started.load(Ordering::SeqCst);
         if started < needed || started == before.ended {
             self.requested.notify_one();
         }
         let now = *last.wait_for(|it| it.ended > before.ended && it.ended >= needed).await?;
-        ensure!(now.succeeded >= needed, "the comparison is incomplete");
+        ensure!(now.succeeded >= needed, "the full sync is incomplete");
         Ok(())
     }
 
@@ -81,7 +81,7 @@ impl FullSyncs {
     }
 }
 
-/// Compares everybody at once, then whenever a call asks for it, and at least every hour.
+/// Runs a full sync at startup, then whenever a webhook requests one, and at least every hour.
 pub(crate) async fn run(service: Arc<Service>) {
     let full_syncs = &service.full_syncs;
     loop {
@@ -93,7 +93,7 @@ pub(crate) async fn run(service: Arc<Service>) {
             Err(error) => {
                 tracing::warn!(
                     error = format!("{error:#}"),
-                    "the comparison with Keycloak is incomplete"
+                    "the full sync with Keycloak is incomplete"
                 );
                 RETRY_INTERVAL
             }
@@ -102,7 +102,7 @@ pub(crate) async fn run(service: Arc<Service>) {
     }
 }
 
-/// Mends the people whom either side knows. A failure for one does not stop the others.
+/// Reconciles the people whom either side knows. A failure for one does not stop the others.
 async fn sync_all(service: &Service) -> anyhow::Result<()> {
     let reconciler = &Reconciler::prepare(&service.realm).await?;
     let mut people = reconciler.people().await?;
@@ -119,12 +119,12 @@ async fn sync_all(service: &Service) -> anyhow::Result<()> {
             Ok(has_changed) => changed += usize::from(has_changed),
             Err(error) => {
                 failed += 1;
-                tracing::warn!(user = %person, error = format!("{error:#}"), "a user in Keycloak was not mended");
+                tracing::warn!(user = %person, error = format!("{error:#}"), "a Keycloak user could not be reconciled");
             }
         }
     }
-    tracing::info!(compared, changed, failed, "everybody was compared with Keycloak");
-    ensure!(failed == 0, "{failed} users were not mended");
+    tracing::info!(compared, changed, failed, "the full sync with Keycloak has finished");
+    ensure!(failed == 0, "{failed} users could not be reconciled");
     listed
 }
 

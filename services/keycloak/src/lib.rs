@@ -1,15 +1,15 @@
-//! The Keycloak service: it gives each person with access to one application a user in a realm of Keycloak.
+//! Keycloak sync: provisions a user in a Keycloak realm for each person with access to one application.
 //!
-//! - [`webhook`]: the calls that Usher makes at the application's access URL.
-//! - [`signature`]: the proof that a call comes from Usher.
+//! - [`webhook`]: receives the application's access webhook.
+//! - [`signature`]: verifies that a webhook comes from Usher.
 //! - [`desired`]: the users that Keycloak should have, as Usher describes them.
 //! - [`realm`]: the Admin API of Keycloak.
 //! - [`plan`]: decides which changes a user needs.
 //! - [`reconcile`]: makes those changes for one person.
-//! - [`full_sync`]: does that for everybody.
+//! - [`full_sync`]: reconciles everybody.
 //!
-//! It has no tables and no queue. It answers a call with 2xx only when Keycloak has the change, so Usher repeats
-//! the calls that have failed.
+//! It has no tables and no queue. It acknowledges a webhook only when Keycloak has the change, so Usher retries
+//! the webhooks that have failed.
 
 mod desired;
 mod full_sync;
@@ -63,10 +63,10 @@ pub async fn check(infra: &Infra) -> anyhow::Result<()> {
     )
 }
 
-/// Builds the service, and begins to compare everybody.
+/// Builds the service, and starts the first full sync.
 pub fn build(infra: &Infra) -> anyhow::Result<Module> {
     let service = Arc::new(Service::new(infra)?);
-    // A comparison can be interrupted at any point, so it just ends with the process.
+    // A full sync can be interrupted at any point, so it just ends with the process.
     tokio::spawn(full_sync::run(service.clone()));
     Ok(Module { http: Some(webhook::routes(service)), ..Module::new(NAME) })
 }

@@ -10,6 +10,7 @@ use service::{HttpClient, Settings};
 use tokio::{sync::Mutex, time::timeout};
 use url::{Url, form_urlencoded};
 
+/// Time for one request to Keycloak's Admin API.
 const KEYCLOAK_TIMEOUT: Duration = Duration::from_secs(10);
 const PAGE_SIZE: usize = 200;
 
@@ -76,7 +77,7 @@ impl Realm {
         check(&response, path)?;
         serde_json::from_slice(response.body())
             .ok()
-            .with_context(|| format!("Keycloak's answer for {} is malformed", path.join("/")))
+            .with_context(|| format!("Keycloak's response for {} is malformed", path.join("/")))
     }
 
     /// Reads all pages of a list.
@@ -155,7 +156,7 @@ impl Realm {
                 .header(header::CONTENT_TYPE, "application/x-www-form-urlencoded");
         let response = self.fetch(request.body(form.into())?).await?;
         let token = serde_json::from_slice::<Token>(response.body()).ok().with_context(|| {
-            format!("Keycloak answers {} for a token: check keycloak_url, keycloak_client_id and keycloak_client_secret", response.status())
+            format!("Keycloak returned {} for a token: check keycloak_url, keycloak_client_id and keycloak_client_secret", response.status())
         })?;
         *known = Some((
             token.access_token.clone(),
@@ -168,7 +169,7 @@ impl Realm {
         let ca_certificates = self.settings.keycloak_ca.as_deref().unwrap_or_default();
         let response = timeout(KEYCLOAK_TIMEOUT, self.http.fetch(request, ca_certificates)).await;
         response
-            .context("Keycloak does not answer")?
+            .context("the request to Keycloak timed out")?
             .context("Keycloak cannot be reached at keycloak_url")
     }
 }
@@ -177,7 +178,7 @@ impl Realm {
 fn check(response: &Response<Vec<u8>>, path: &[&str]) -> anyhow::Result<()> {
     ensure!(
         response.status().is_success(),
-        "Keycloak answers {} for {}",
+        "Keycloak returned {} for {}",
         response.status(),
         path.join("/")
     );

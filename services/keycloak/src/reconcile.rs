@@ -11,11 +11,11 @@ use crate::{
     realm::{Group, Realm, Role, User},
 };
 
-/// Brings users in step. It changes only the groups below one group, and the roles of one client.
+/// Keeps users in sync. It changes only the groups below one group, and the roles of one client.
 pub(crate) struct Reconciler<'a> {
     realm: &'a Realm,
     scope: Scope,
-    /// The beginning of each user name: the provider's alias and a hyphen. The person's identifier follows it.
+    /// The prefix of each username: the provider's alias and a hyphen. The person's identifier follows it.
     ///
     /// Users with other names are never changed.
     prefix: String,
@@ -59,9 +59,9 @@ impl<'a> Reconciler<'a> {
             .collect())
     }
 
-    /// Brings the user of a person in step with Usher. Logs the differences, and returns true if there were any.
+    /// Reconciles the user of a person with Usher. Logs the differences, and returns true if there were any.
     ///
-    /// It asks Usher again after it has written. So if two calls overlap, the older state never stays.
+    /// It asks Usher again after it has written. So if two runs overlap, the older state never stays.
     pub(crate) async fn reconcile(&self, usher: &Usher, person: Uuid) -> anyhow::Result<bool> {
         let mut desired = usher.desired(person).await?;
         for round in 0..5 {
@@ -70,7 +70,7 @@ impl<'a> Reconciler<'a> {
             if changed.is_empty() {
                 return outcome.map(|()| round > 0);
             }
-            tracing::info!(user = %person, differences = changed.join(", "), "a user in Keycloak was mended");
+            tracing::info!(user = %person, differences = changed.join(", "), "a Keycloak user was reconciled");
             outcome?;
             let newer = usher.desired(person).await?;
             if newer == desired {
@@ -179,7 +179,7 @@ impl<'a> Reconciler<'a> {
         self.realm.create(&path, json!({ "name": name })).await?;
         find()
             .await?
-            .with_context(|| format!("Keycloak does not take the name {name:?} for a group"))
+            .with_context(|| format!("Keycloak does not accept the name {name:?} for a group"))
     }
 
     fn role_path<'b>(&'b self, user: &'b User) -> [&'b str; 5] {

@@ -1,4 +1,4 @@
-//! Signatures according to Standard Webhooks.
+//! Webhook signatures according to Standard Webhooks.
 
 use anyhow::Context as _;
 use base64::{Engine as _, engine::general_purpose::STANDARD};
@@ -7,10 +7,10 @@ use kernel::Time;
 use ring::hmac;
 use secrecy::{ExposeSecret as _, SecretString};
 
-/// The largest difference between the time of a call and the clock, in seconds.
-const TOLERANCE: u64 = 300;
+/// Seconds between a webhook's timestamp and the clock of the Keycloak service.
+const MAX_CLOCK_SKEW_SECONDS: u64 = 300;
 
-/// The callback secret of the application.
+/// The webhook (callback) secret of the application.
 pub(crate) struct Secret(hmac::Key);
 
 impl Secret {
@@ -21,7 +21,7 @@ impl Secret {
         Ok(Self(hmac::Key::new(hmac::HMAC_SHA256, &key)))
     }
 
-    /// Returns the identifier of a call, if the call is recent and has a valid signature.
+    /// Returns the identifier of a webhook, if it is recent and has a valid signature.
     pub(crate) fn verify<'a>(
         &self,
         headers: &'a HeaderMap,
@@ -36,7 +36,7 @@ impl Secret {
             .split(' ')
             .filter_map(|signature| STANDARD.decode(signature.strip_prefix("v1,")?).ok())
             .any(|tag| hmac::verify(&self.0, signed.as_bytes(), &tag).is_ok());
-        (is_valid && now.timestamp().abs_diff(sent_at) <= TOLERANCE).then_some(id)
+        (is_valid && now.timestamp().abs_diff(sent_at) <= MAX_CLOCK_SKEW_SECONDS).then_some(id)
     }
 }
 

@@ -55,27 +55,27 @@ struct Webhook {
 #[derive(Deserialize)]
 struct AccessChange {
     application_id: Uuid,
-    /// `None` asks for a comparison of everybody.
+    /// `None` requests a full sync.
     user_id: Option<Uuid>,
 }
 
 /// `POST /access` → 204: Keycloak has the change.
 ///
-/// Errors: 401 without a valid signature; 400 for another kind of call; 503 if Keycloak does not have the change yet.
+/// Errors: 401 without a valid signature; 400 for another kind of webhook; 503 if Keycloak does not have the change yet.
 async fn receive(
     State(service): State<Arc<Service>>,
     headers: HeaderMap,
     body: String,
 ) -> StatusCode {
     let Some(id) = service.secret.verify(&headers, &body, service.clock.now()) else {
-        tracing::warn!("a call has a wrong signature, or is older than five minutes");
+        tracing::warn!("a webhook has an invalid signature, or is older than five minutes");
         return StatusCode::UNAUTHORIZED;
     };
     let webhook = serde_json::from_str::<Webhook>(&body).ok();
     let Some(Webhook { data }) =
         webhook.filter(|it| it.data.application_id == service.usher.application)
     else {
-        tracing::warn!("a call is not about the access to the application of keycloak_application");
+        tracing::warn!("a webhook is not an access webhook of keycloak_application");
         return StatusCode::BAD_REQUEST;
     };
     let work = async {
@@ -95,7 +95,7 @@ async fn receive(
             tracing::warn!(
                 user,
                 error = format!("{error:#}"),
-                "Keycloak does not have a change yet"
+                "a webhook could not be applied to Keycloak"
             );
             StatusCode::SERVICE_UNAVAILABLE
         }
