@@ -118,7 +118,7 @@ impl RabbitMq {
         match declared {
             Err(error) if error.is_conflict() => {
                 let DeclareError { name, error } = error;
-                tracing::error!(name, %error, "it exists with other arguments; see docs/operate/upgrades.md");
+                tracing::error!(name, %error, "the queue or exchange exists with other arguments; see docs/operate/upgrades.md");
                 obstacles.insert(owner, name.clone());
             }
             Err(_) => {}

@@ -153,7 +153,7 @@ impl Cache {
         let policy = memory.ok().and_then(|memory| memory.get::<String>("maxmemory_policy"));
         Ok(policy.filter(|policy| policy != "noeviction").map(|policy| {
             format!(
-                "Redis forgets ended sessions and limits when its memory is full: \
+                "Redis evicts ended sessions and rate limits when its memory is full: \
                  change its maxmemory-policy from {policy} to noeviction"
             )
         }))

@@ -15,7 +15,7 @@ use crate::{Malformed, visible};
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct EmailAddress(String);
 
-const EXPECTED: Malformed = Malformed("a mail address such as ada@example.com");
+const EXPECTED: Malformed = Malformed("an email address such as ada@example.com");
 
 impl EmailAddress {
     /// Parses an email address and normalises it.
@@ -57,7 +57,7 @@ pub struct MailDomain(String);
 impl MailDomain {
     /// Parses an email domain and normalises it.
     pub fn parse(text: &str) -> Result<Self, Malformed> {
-        let expected = Malformed("a mail domain such as example.com");
+        let expected = Malformed("an email domain such as example.com");
         if text.len() > 1_000 {
             return Err(expected);
         }

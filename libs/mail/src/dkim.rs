@@ -100,7 +100,7 @@ impl Dkim {
             return raw;
         }
         let Some(signature) = self.signature(&raw, now) else {
-            tracing::error!("a mail could not be signed, and goes out without a signature");
+            tracing::error!("DKIM signing failed, so an email is sent unsigned");
             return raw;
         };
         [signature.as_bytes(), raw.as_slice()].concat()

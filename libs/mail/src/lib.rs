@@ -135,9 +135,9 @@ impl Mail {
         let mail = Message::builder()
             .from(mailbox(from))
             .to(mailbox(to))
-            .subject("Usher can send mails")
+            .subject("Usher can send email")
             .header(ContentType::TEXT_PLAIN)
-            .body("An operator has sent this mail with `usher doctor`.\r\n".to_owned());
+            .body("An operator has sent this email with `usher doctor`.\r\n".to_owned());
         let impossible = |error| MailError::Refused(io::Error::other(error).into());
         self.send(mail.map_err(impossible)?).await
     }

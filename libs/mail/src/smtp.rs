@@ -279,7 +279,7 @@ async fn start_mail(
             !raw.is_ascii(),
             Extension::EightBitMime,
             MailParameter::Body(MailBodyParameter::EightBitMime),
-            "the mail server does not accept mails with non-ASCII characters (8BITMIME)",
+            "the mail server does not accept emails with non-ASCII characters (8BITMIME)",
         ),
     ] {
         if is_needed && !session.server_info().supports_feature(extension) {
@@ -309,7 +309,7 @@ async fn start_data(
 
 /// Sends the email itself.
 async fn transmit(session: &mut AsyncSmtpConnection, raw: &[u8]) -> Result<(), CommandError> {
-    let taken = ask(timeouts::MESSAGE, "the mail", session.command(DotStuffed(raw))).await?;
+    let taken = ask(timeouts::MESSAGE, "the email", session.command(DotStuffed(raw))).await?;
     let is_taken = taken.code().severity == Severity::PositiveCompletion;
     if is_taken { Ok(()) } else { Err(CommandError::Unexpected) }
 }

@@ -122,7 +122,7 @@ async fn execute<T: Batched>(batch: Vec<(T, Waiter<T::Answer>)>, context: Arc<T:
         match <[T; 1]>::try_from(calls) {
             Ok([call]) => vec![Some(call.run_one(&context).await)],
             Err(calls) => T::run_batch(calls, &context).await.unwrap_or_else(|error| {
-                tracing::info!(%error, "a batch has failed, so each call runs alone");
+                tracing::info!(%error, "a batch failed, so its calls run one by one");
                 Vec::new()
             }),
         }

@@ -184,7 +184,7 @@ impl Peers {
                     }
                     // Otherwise a person who signs in would be told that their own password is wrong.
                     let why = "the identity service refuses the secret of this service";
-                    tracing::error!("{why}: correct it, and start again");
+                    tracing::error!("{why}: correct it, and restart");
                     Status::unavailable(why)
                 })
             }

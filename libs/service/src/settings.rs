@@ -105,7 +105,7 @@ pub struct SettingsError(Vec<String>);
 
 impl fmt::Display for SettingsError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "the settings are not right:")?;
+        write!(f, "the settings are invalid:")?;
         self.0.iter().try_for_each(|line| write!(f, "\n  {line}"))
     }
 }

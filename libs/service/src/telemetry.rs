@@ -193,7 +193,7 @@ pub(crate) struct Instruments {
 pub(crate) fn record_version(version: &'static str) {
     global::meter("usher")
         .u64_gauge("usher_build_info")
-        .with_description("Always 1. The label tells the version of the process")
+        .with_description("Always 1. The label has the version of the process")
         .build()
         .record(1, &[label("version", version)]);
 }
@@ -221,19 +221,22 @@ impl Instruments {
         Self {
             rpc: histogram("usher_rpc_server_duration", "Duration of gRPC calls"),
             refusals: counter("usher_rpc_refusals", "Refused gRPC calls by documented reason"),
-            consumed: counter("usher_messages_consumed", "Messages that a consumer has had"),
-            handling: histogram("usher_message_handling", "Duration of the handling of messages"),
+            consumed: counter(
+                "usher_messages_consumed",
+                "Messages that consumers processed, by outcome",
+            ),
+            handling: histogram("usher_message_handling", "Duration of message handling"),
             redelivered: counter(
                 "usher_messages_redelivered",
-                "Messages that came again after a crash or a lost connection",
+                "Messages that were redelivered after a crash or a lost connection",
             ),
-            published: counter("usher_messages_published", "Events that were sent to the bus"),
+            published: counter("usher_messages_published", "Events published to the bus"),
             publishing: histogram("usher_publish", "Duration of publishing a batch of events"),
-            dead_letters: counter("usher_dead_letters", "Messages that were given up"),
-            timer_runs: counter("usher_timer_runs", "Runs of the timers"),
-            outbox_waiting: gauge("usher_outbox_waiting", "Events that wait in the outbox"),
-            outbox_refused: gauge("usher_outbox_refused", "Events that no queue takes"),
-            outbox_dead: gauge("usher_outbox_dead", "Events that were given up"),
+            dead_letters: counter("usher_dead_letters", "Dead-lettered messages"),
+            timer_runs: counter("usher_timer_runs", "Timer runs, by outcome"),
+            outbox_waiting: gauge("usher_outbox_waiting", "Events waiting in the outbox"),
+            outbox_refused: gauge("usher_outbox_refused", "Outbox events that no queue accepts"),
+            outbox_dead: gauge("usher_outbox_dead", "Dead-lettered events in the outbox"),
             outbox_oldest: meter
                 .f64_gauge("usher_outbox_oldest")
                 .with_description("Age of the oldest event in the outbox")

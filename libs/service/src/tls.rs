@@ -97,7 +97,7 @@ fn roots(pem: &[u8]) -> anyhow::Result<RootCertStore> {
     for authority in certificates(pem)? {
         roots.add(authority)?;
     }
-    ensure!(!roots.is_empty(), "the file of the authorities is empty");
+    ensure!(!roots.is_empty(), "the CA file is empty");
     Ok(roots)
 }
 
@@ -114,10 +114,10 @@ pub fn certificate_end(pem: &[u8]) -> anyhow::Result<Time> {
 
 fn validities(pem: &[u8]) -> anyhow::Result<Vec<RangeInclusive<Time>>> {
     let validity = |certificate: CertificateDer<'_>| {
-        let (_, certificate) =
-            X509Certificate::from_der(&certificate).map_err(|_| anyhow!("it is no certificate"))?;
+        let (_, certificate) = X509Certificate::from_der(&certificate)
+            .map_err(|_| anyhow!("it is not a certificate"))?;
         let time = |time: ASN1Time| {
-            Time::from_timestamp(time.timestamp(), 0).context("its validity is no valid time")
+            Time::from_timestamp(time.timestamp(), 0).context("its validity period is invalid")
         };
         Ok(time(certificate.validity().not_before)?..=time(certificate.validity().not_after)?)
     };
@@ -132,7 +132,7 @@ fn require_valid(pem: &Pem, now: Time) -> anyhow::Result<()> {
     }
     if let Some(authorities) = &pem.authorities {
         let has_valid = validities(authorities)?.iter().any(|validity| validity.contains(&now));
-        ensure!(has_valid, "none of the authorities is valid now");
+        ensure!(has_valid, "no CA certificate is valid now");
     }
     Ok(())
 }
@@ -179,7 +179,7 @@ impl<T> FromFiles<T> {
         match self.renew(&last.pem) {
             Ok(None) => last.warning.clear(),
             Ok(Some((pem, made))) => {
-                tracing::info!("the certificates have changed");
+                tracing::info!("the certificates were reloaded");
                 (last.pem, last.made) = (pem, Arc::new(made));
             }
             Err(error) => {
@@ -253,7 +253,7 @@ fn client_endpoint(url: &str, pem: &Pem) -> anyhow::Result<Endpoint> {
     if !url.starts_with("https:") {
         return Ok(endpoint);
     }
-    let host = endpoint.uri().host().context("a URL without a host")?;
+    let host = endpoint.uri().host().context("the URL has no host")?;
     let host = host.trim_matches(['[', ']']);
     let tls = ClientTlsConfig::new().domain_name(host).timeout(HANDSHAKE_TIMEOUT);
     let tls = match &pem.authorities {
@@ -263,7 +263,7 @@ fn client_endpoint(url: &str, pem: &Pem) -> anyhow::Result<Endpoint> {
     let tls = match (&pem.certificate, &pem.key) {
         (Some(certificate), Some(key)) => tls.identity(Identity::from_pem(certificate, key)),
         (None, None) => tls,
-        _ => bail!("a certificate and its key belong together"),
+        _ => bail!("a certificate and its key must be set together"),
     };
     Ok(endpoint.tls_config(tls)?)
 }
@@ -374,7 +374,7 @@ mod tests {
             (expired, now, "expired at 2020-02-01"),
             (pem([&[good[0], EXPIRED.certificate].concat(), good[1], &both]), now, "expired at"),
             (pem([good[0], good[1], FIRST.authority]), Time::UNIX_EPOCH, "not valid until"),
-            (pem([good[0], good[1], EXPIRED.certificate]), now, "none of the authorities"),
+            (pem([good[0], good[1], EXPIRED.certificate]), now, "no CA certificate"),
         ] {
             let error = require_valid(&pem, now).unwrap_err().to_string();
             assert!(error.contains(expected), "{error}");

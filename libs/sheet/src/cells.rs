@@ -24,7 +24,7 @@ pub(crate) fn address(text: &str) -> Result<String, String> {
     let (label, text) = bracketed.unwrap_or(("", text));
     let text = text.trim_start_matches("mailto:");
     if text.matches('@').nth(1).is_some() || label.contains('@') && label.trim() != text {
-        return Err("the cell has several mail addresses. Keep one of them".to_owned());
+        return Err("the cell has several email addresses. Keep one of them".to_owned());
     }
     EmailAddress::parse(text).map(|_| text.to_owned()).map_err(|it| it.to_string())
 }

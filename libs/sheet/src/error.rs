@@ -56,7 +56,7 @@ pub enum SheetError {
         found: String,
     },
     /// Several columns could have the email addresses.
-    #[error("several columns could have the mail addresses")]
+    #[error("several columns could have the email addresses")]
     SeveralAddresses {
         /// The columns to choose from.
         candidates: Vec<Heading>,

@@ -161,7 +161,7 @@ impl Rows {
         for (index, column) in self.columns.iter().copied() {
             let text = one_line(record.cell(index));
             let outcome = match &*text {
-                "" if column.name == "email" => Err("the mail address is missing".to_owned()),
+                "" if column.name == "email" => Err("the email address is missing".to_owned()),
                 "" => Ok(()),
                 _ if text.contains(char::REPLACEMENT_CHARACTER) => {
                     Err(format!("{:?} has a damaged letter. Type it again", excerpt(&text)))

@@ -115,7 +115,7 @@ impl RabbitMq {
             let begun = Instant::now();
             match self.receive_once(subscription, stop, &slots).await {
                 Ok(link) if stop.is_cancelled() => return Some(link),
-                Ok(_) => tracing::info!(queue, "the broker ended the consumer"),
+                Ok(_) => tracing::info!(queue, "the broker cancelled the consumer"),
                 Err(error) => tracing::warn!(queue, %error, "the consumer lost the broker"),
             }
             if begun.elapsed() > Duration::from_secs(30) {
@@ -201,7 +201,7 @@ impl RabbitMq {
             Err(payload) => {
                 tracing::error!(
                     queue = queue.name,
-                    "a message without the headers of Usher becomes a dead letter"
+                    "a message without Usher's headers is dead-lettered"
                 );
                 let error = "it is not an Usher message".to_owned();
                 let queue = queue.name.to_owned();

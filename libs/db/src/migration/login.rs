@@ -50,7 +50,7 @@ pub(super) fn explain(error: DbErr) -> MigrationError {
         "3D000" => "create it, or correct database_url",
         "42501" => "the user in database_url must be allowed to create schemas",
         "08P01" if message.starts_with("unsupported startup parameter") => return pooler(message),
-        code if code.starts_with("28") => "correct database_url, or let this user in",
+        code if code.starts_with("28") => "correct database_url, or allow this user to connect",
         _ => return error.into(),
     };
     MigrationError::Refused(format!("{message}: {remedy}"))

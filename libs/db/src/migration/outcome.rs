@@ -57,7 +57,7 @@ pub enum MigrationError {
     /// The tables were changed by a version that was never released.
     #[error(
         "the tables of the {service} service were made by {version}, which was never released, and no other \
-         version can use them: go on with that version, or set another database_url"
+         version can use them: keep using that version, or set another database_url"
     )]
     Unreleased {
         /// The service.
@@ -67,7 +67,7 @@ pub enum MigrationError {
     },
     /// Data of format 0 cannot be converted while an old process may write to them.
     #[error(
-        "the tables of the {service} service must be converted, but other programs use them{programs}: stop \
+        "the tables of the {service} service must be converted, but other processes use them{programs}: stop \
          all processes of Usher first"
     )]
     InUse {
@@ -77,7 +77,7 @@ pub enum MigrationError {
         programs: String,
     },
     /// A file cannot be copied.
-    #[error("{}: the tables could not be copied before the upgrade: {cause}", path.display())]
+    #[error("{}: the backup before the upgrade failed: {cause}", path.display())]
     Copy {
         /// The copy.
         path: PathBuf,

@@ -127,7 +127,7 @@ async fn the_time_limit_of_each_answer_follows_the_rfc() {
         (&[GREETED, KNOWN], "MAIL", 5),
         (&[GREETED, KNOWN, ("MAIL", OK)], "RCPT", 5),
         (&[GREETED, KNOWN, ("MAIL", OK), ("RCPT", OK)], "DATA", 2),
-        (&[GREETED, KNOWN, ("MAIL", OK), ("RCPT", OK), ("DATA", "354 go on")], "the mail", 10),
+        (&[GREETED, KNOWN, ("MAIL", OK), ("RCPT", OK), ("DATA", "354 go on")], "the email", 10),
     ] {
         let smtp = server(lines).await;
         let begun = Instant::now();

@@ -103,7 +103,7 @@ impl Caller {
             "identity.usher",
             Code::PermissionDenied,
             "APPLICATION_REFUSED",
-            "an application cannot do this for a person; they can do it themselves, at Usher",
+            "an application cannot do this on behalf of a user; the user can do it in Usher",
             &[],
             None,
         ))

@@ -55,7 +55,7 @@ impl Attempts {
         let refused = FailedAttempt { consumer: queue.name, event_id, for_good, is_replayed, why };
         let counting =
             attempts::count(&self.database, refused, self.steps.0.len(), self.clock.now());
-        let late = || Err(DbErr::Custom("counting took longer than 15 s".to_owned()));
+        let late = || Err(DbErr::Custom("counting the attempt timed out after 15 s".to_owned()));
         let counted = deadline::within(COUNT_TIMEOUT, counting).await.unwrap_or_else(late);
         let min_pause = refusal.min_pause();
         match (counted, refusal) {

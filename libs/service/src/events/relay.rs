@@ -171,7 +171,7 @@ impl Relay {
         if matches!(self.bus, Bus::Memory(_))
             && let Err(error) = outbox::release(&self.database, self.clock.now()).await
         {
-            tracing::warn!(service = self.service, %error, "old claims must expire first");
+            tracing::warn!(service = self.service, %error, "stale claims cannot be released, and must expire");
         }
     }
 
@@ -202,7 +202,11 @@ impl Relay {
         let turn = turns.acquire().await;
         if claimed.elapsed() > LONGEST_WAIT / u32::from(fault::haste()) {
             drop(turn);
-            tracing::info!(service = self.service, events = rows.len(), "events waited too long");
+            tracing::info!(
+                service = self.service,
+                events = rows.len(),
+                "claimed events waited too long to be published"
+            );
             // After the lease has expired, another relay may have claimed them.
             if claimed.elapsed() < self.lease().to_std().unwrap_or_default() {
                 self.put_back(&rows).await;
@@ -233,7 +237,7 @@ impl Relay {
                     "refused"
                 }
                 Err(PublishError::Defer(pause, why)) => {
-                    tracing::info!(service = self.service, event_id = %row.id, why, "an event waits");
+                    tracing::info!(service = self.service, event_id = %row.id, why, "an event is deferred");
                     self.postpone(&[row.id], pause).await;
                     "postponed"
                 }
@@ -243,7 +247,7 @@ impl Relay {
                     "returned"
                 }
                 Err(error @ PublishError::Unpublishable(_)) => {
-                    tracing::error!(service = self.service, event_id = %row.id, %error, "set aside");
+                    tracing::error!(service = self.service, event_id = %row.id, %error, "dead-lettered");
                     let why = error.to_string();
                     self.write_outcome(|| outbox::bury(&self.database, row.id, &why)).await;
                     "buried"
@@ -307,7 +311,7 @@ impl Relay {
             match bounded(write()).await {
                 Ok(written) => return Some(written),
                 Err(error) => {
-                    tracing::warn!(service = self.service, %error, "outcomes are not written yet")
+                    tracing::warn!(service = self.service, %error, "publish outcomes are not saved yet; retrying")
                 }
             }
             sleep(*pause).await;

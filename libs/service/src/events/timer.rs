@@ -87,7 +87,7 @@ fn pause_after(failures: u32) -> Duration {
 }
 
 async fn bounded(run: impl Future<Output = Result<bool, DbErr>>) -> Result<bool, DbErr> {
-    let late = || Err(DbErr::Custom("the run took longer than 45 s".to_owned()));
+    let late = || Err(DbErr::Custom("the run timed out after 45 s".to_owned()));
     deadline::within(RUN_TIMEOUT, run).await.unwrap_or_else(late)
 }
 

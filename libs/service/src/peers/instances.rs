@@ -77,7 +77,7 @@ impl Instance {
     /// Notes that the instance is unreachable. Others are tried first for a while.
     pub fn rest(&self, error: &ConnectError) {
         if !self.is_resting() {
-            tracing::warn!(address = %self.address, %error, "a process cannot be connected");
+            tracing::warn!(address = %self.address, %error, "an instance is unreachable");
         }
         let end = Instant::now() + REST;
         *self.rests_until.lock().unwrap_or_else(PoisonError::into_inner) = Some(end);
@@ -88,7 +88,7 @@ impl Instances {
     pub fn new(url: &str, files: &TlsFiles) -> anyhow::Result<Self> {
         let endpoint = tls::peer(url, files)?;
         let uri: Uri = url.parse()?;
-        let host = uri.host().context("a URL without a host")?.trim_matches(['[', ']']).to_owned();
+        let host = uri.host().context("the URL has no host")?.trim_matches(['[', ']']).to_owned();
         let is_encrypted = uri.scheme_str() == Some("https");
         let port = uri.port_u16().unwrap_or(if is_encrypted { 443 } else { 80 });
         Ok(Self::with(
@@ -148,7 +148,7 @@ impl Instances {
         *looked_up = Some(Instant::now());
         let endpoint = self.endpoint.get();
         let mut addresses = found.unwrap_or_else(|error| {
-            tracing::warn!(url = %endpoint.uri(), %error, "the name was not found");
+            tracing::warn!(url = %endpoint.uri(), %error, "the DNS lookup failed");
             Vec::new()
         });
         if addresses.is_empty() {

@@ -66,7 +66,7 @@ impl Service<Request<Body>> for RetryingChannel {
                     next.extend(instances.others().await);
                 }
                 let Some(instance) = next.pop_front() else {
-                    let text = format!("no process of the service can be connected: {why}");
+                    let text = format!("no instance of the service is reachable: {why}");
                     return Err(Status::unavailable(text));
                 };
                 let request = Request::from_parts(head.clone(), Body::new(body.clone()));

@@ -79,7 +79,7 @@ pub(crate) async fn guard(
         match deadline::within(time, boundary.pass(&path, request, next)).await {
             Some(response) => correct_decode_error(response),
             None => refuse(Status::deadline_exceeded(
-                "the call took longer than its deadline, but may have had its effect; repeat it with the same \
+                "the call took longer than its deadline, but may have had its effect; retry it with the same \
                  request_id",
             )),
         }
@@ -158,7 +158,7 @@ impl GrpcMiddleware {
             Ok(Some(has_ended)) => return Ok(has_ended),
             Ok(None) => {}
             Err(error) => {
-                tracing::warn!(%error, "the cache does not say which sessions have ended")
+                tracing::warn!(%error, "the cache is unavailable for the session check")
             }
         }
         if let Some(has_ended) = &self.has_ended {
@@ -178,7 +178,10 @@ impl GrpcMiddleware {
             Some(Err(status)) if status.code() == Code::Unauthenticated => Ok(true),
             answer => {
                 let code = answer.and_then(Result::err).map(|status| status.code());
-                tracing::warn!(?code, "nobody says which sessions have ended");
+                tracing::warn!(
+                    ?code,
+                    "the session check is unavailable, so tokens stay valid until they expire"
+                );
                 *self.silent_until.lock().unwrap_or_else(PoisonError::into_inner) =
                     Some(Instant::now() + SILENCE);
                 Ok(false)

@@ -127,7 +127,8 @@ impl Readiness {
 async fn failures(checks: &[(&'static str, Check)]) -> Vec<String> {
     let asked = checks.iter().map(|(name, check)| async move {
         let answer = tokio::time::timeout(Duration::from_secs(2), check()).await;
-        let what = answer.unwrap_or_else(|_| Err("no answer within 2 s".to_owned())).err()?;
+        let what =
+            answer.unwrap_or_else(|_| Err("the check timed out after 2 s".to_owned())).err()?;
         Some(format!("{name}: {what}"))
     });
     futures::future::join_all(asked).await.into_iter().flatten().collect()

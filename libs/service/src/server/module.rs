@@ -80,7 +80,7 @@ impl Drain {
             let (count, seconds) = (self.work.len(), self.timeout.as_secs());
             tracing::warn!(
                 count,
-                "work that may be repeated is still unfinished after {seconds} s"
+                "work is still in flight after {seconds} s, and may be done twice"
             );
         }
     }
@@ -197,7 +197,7 @@ where
         Some(outcome) => outcome,
         None => {
             let minutes = limit.as_secs() / 60;
-            Err(HandlerError::Retry(format!("handling took longer than {minutes} minutes")))
+            Err(HandlerError::Retry(format!("the handler timed out after {minutes} minutes")))
         }
     };
     let word = match &outcome {

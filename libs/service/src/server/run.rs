@@ -233,7 +233,7 @@ async fn do_chores(
             done.push(job().await);
         }
         for error in done.into_iter().filter_map(Result::err) {
-            tracing::warn!(service, %error, "a job was not done");
+            tracing::warn!(service, %error, "a periodic job failed");
         }
         let _ = tokio::time::timeout(CHORE_INTERVAL, stop.cancelled()).await;
     }
@@ -258,7 +258,7 @@ fn checks(module: &Module, bus: &Bus) -> Vec<(&'static str, Check)> {
         checks.push(Arc::new(move || {
             let database = database.clone();
             Box::pin(async move {
-                database.ping().await.map_err(|_| "its database does not answer".to_owned())
+                database.ping().await.map_err(|_| "its database is unavailable".to_owned())
             })
         }));
     }

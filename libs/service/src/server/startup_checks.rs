@@ -29,7 +29,7 @@ impl StartupChecks {
         // The identity service does not wait for itself: others find it only when it is ready.
         let has_account = !matches!(process_kind, ProcessKind::Identity | ProcessKind::AllInOne);
         let servers = [BROKER, CACHE].into_iter().chain(has_account.then_some(IDENTITY));
-        let missing = servers.map(|server| (server, "no answer yet".to_owned()));
+        let missing = servers.map(|server| (server, "not connected yet".to_owned()));
         Self(Arc::new(Mutex::new(missing.collect())))
     }
 
@@ -78,7 +78,7 @@ impl StartupChecks {
             if server != CACHE {
                 self.lock().insert(server, error);
             } else if self.lock().remove(server).is_some() {
-                tracing::warn!(%error, "the cache does not answer: each process counts rate limits alone");
+                tracing::warn!(%error, "the cache is unavailable: each process counts rate limits locally");
             }
             tokio::time::sleep(Duration::from_secs(1)).await;
         }

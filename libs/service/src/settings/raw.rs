@@ -62,7 +62,7 @@ impl RawSettings {
             match value {
                 toml::Value::String(text) => self.put(name, text, place),
                 toml::Value::Integer(number) => self.put(name, number.to_string(), place),
-                _ => wrong.push(format!("{place}: expected a text or a whole number")),
+                _ => wrong.push(format!("{place}: expected a string or an integer")),
             }
         }
     }

@@ -43,9 +43,9 @@ pub struct Setting {
 
 /// Settings of earlier versions that have no effect any more, each with a hint. A start with them only warns.
 pub(super) const RETIRED: [(&str, &str); 4] = [
-    ("bounce_folder", "pass returned mails to `usher deliveries bounce`"),
-    ("mails_at_once_per_domain", "the mail server sorts mails by domain"),
-    ("mails_per_domain_minute", "the mail server sorts mails by domain"),
+    ("bounce_folder", "pass bounces to `usher deliveries bounce`"),
+    ("mails_at_once_per_domain", "the mail server throttles emails by domain"),
+    ("mails_per_domain_minute", "the mail server throttles emails by domain"),
     ("rpc_timeout_seconds", "set rpc_timeout, such as 10s"),
 ];
 
@@ -101,163 +101,163 @@ macro_rules! settings {
 settings! {
     environment: Environment = |it| it.parse(parse_environment);
         plain("production or development", "production", ALL),
-        "In production, Usher refuses embedded parts";
+        "Kind of deployment. Production refuses embedded parts and the example secrets";
     allow_embedded: Vec<String> = |it| it.parse_or(parse_parts, Vec::new());
         plain("some of database, bus, cache, mail, separated by commas", "", ALL),
         "Embedded parts that are allowed in production";
     database_url: DatabaseUrl = |it| it.needed(DatabaseUrl::parse, DatabaseUrl::Sqlite(PathBuf::new()));
         secret("postgres://USER:PASSWORD@HOST[,HOST…]/DATABASE or sqlite:DIRECTORY", "", STORING),
-        "The database. Of several hosts, the primary is used. Each service uses the schema (or file) of its own name";
+        "Database. With several hosts, Usher connects to the primary. Each service uses the schema (or file) of its own name";
     bus_url: BusUrl = |it| it.needed(BusUrl::parse, BusUrl::Memory);
         secret("amqp://USER:PASSWORD@HOST[,HOST…]/VHOST, amqps://… or memory:", "", QUEUEING),
-        "The message broker. Of several nodes, any that answers is used";
+        "Message broker (RabbitMQ). With several nodes, Usher connects to any that responds";
     bus_ca: Option<String> = |it| it.optional(parse_certificates);
         secret("certificates in PEM", "", QUEUEING),
-        "Certificate authorities that the broker may use, in addition to the public ones";
+        "Certificate authorities (CAs) to trust for the broker, in addition to the public ones";
     cache_url: CacheUrl = |it| it.needed(CacheUrl::parse, CacheUrl::Memory);
         secret("redis://USER:PASSWORD@HOST/DB, redis+sentinel://USER:PASSWORD@HOST[,HOST…]/NAME/DB, the same with rediss, or memory:", "", CACHING),
-        "The cache. With +sentinel, the hosts are Sentinels, and NAME is their name for the primary";
+        "Cache (Redis) for rate limits and ended sessions. With +sentinel, the hosts are Sentinels, and NAME is their name for the primary";
     cache_ca: Option<String> = |it| it.optional(parse_certificates);
         secret("certificates in PEM", "", CACHING),
-        "Certificate authorities that the cache may use, instead of the public ones";
+        "CAs to trust for the cache, instead of the public ones";
     smtp_url: MailUrl = |it| it.needed(MailUrl::parse, MailUrl::Mailbox(PathBuf::new()));
         secret("smtps://USER:PASSWORD@HOST:PORT, smtp://USER:PASSWORD@HOST:PORT?tls=required (without a password also tls=opportunistic or tls=none; on this machine tls is optional) or mailbox:DIRECTORY", "", &[Mailer]),
-        "The mail server, or a mailbox that a browser can read";
+        "Mail server (SMTP), or a mailbox that a browser can read";
     smtp_ca: Option<Certificate> = |it| it.optional(parse_mail_certificates);
         secret("certificates in PEM", "", &[Mailer]),
-        "Certificate authorities that the mail server may use, in addition to the public ones";
+        "CAs to trust for the mail server, in addition to the public ones";
     smtp_hello_name: Option<MailDomain> = |it| it.optional(MailDomain::parse);
         plain("a host name such as mail.example.com", "the host of public_url, or else the name of the machine", &[Mailer]),
-        "The name with which Usher greets the mail server (EHLO)";
+        "Host name that Usher sends to the mail server in EHLO";
     smtp_shutdown_timeout: Duration = |it| it.parse(parse_shutdown_timeout);
-        plain("a span from 1s to 15m such as 60s", "60s", &[Mailer]),
-        "After SIGTERM, how long the mailer waits for the mail server to confirm the mails that it has received. Allow the process ten seconds more before it is killed";
+        plain("a duration from 1s to 15m such as 60s", "60s", &[Mailer]),
+        "Time after SIGTERM for which the mailer waits for the mail server to confirm emails in flight. Allow the process ten seconds more before it is killed";
     bounce_address: Option<Address> = |it| it.optional(ReturnTag::parse_address);
-        plain("a mail address with at most 15 characters before the @", "", &[Mailer]),
-        "Mails are returned to this address, with +TAG before the @ (VERP). Set it if the mail server replaces the Message-ID";
+        plain("an email address with at most 15 characters before the @", "", &[Mailer]),
+        "Address for bounces, to which Usher adds +TAG before the @ (VERP). Set it if the mail server replaces the Message-ID";
     sms_url: Option<SmsUrl> = |it| it.optional(SmsUrl::parse);
         secret("https://USER:PASSWORD@HOST/PATH or mailbox:", "", &[Identity, Mailer]),
-        "The gateway for text messages, which gets them as JSON. mailbox: shows them with the mails. Without it, codes go to mail addresses only";
+        "SMS gateway, which receives each SMS as JSON. mailbox: shows them with the emails. Without it, codes are sent by email only";
     mail_from: EmailAddress = |it| it.parse(EmailAddress::parse);
-        plain("a mail address such as usher@example.com", "usher@localhost.localdomain", &[Notification, Mailer]),
-        "The sender address of mails, unless an organisation has its own";
+        plain("an email address such as usher@example.com", "usher@localhost.localdomain", &[Notification, Mailer]),
+        "Sender address of emails, unless an organisation has its own";
     mail_sender_domains: Vec<MailDomain> = |it| it.parse_or(parse_domains, Vec::new());
-        plain("mail domains such as example.com, separated by commas", "the domain of mail_from", &[Notification]),
+        plain("email domains such as example.com, separated by commas", "the domain of mail_from", &[Notification]),
         "Domains that organisations may use for their own sender addresses";
     dkim_key: Option<Arc<DkimKey>> = |it| it.optional(|text| DkimKey::parse(text).map(Arc::new));
         secret("an RSA (2048 to 4096 bits) or Ed25519 private key in PEM, with dkim_selector", "", &[Mailer]),
-        "The key that signs mails (DKIM); without it, mails are not signed";
+        "DKIM key that signs emails. Without it, emails are not signed";
     dkim_selector: Option<String> = |it| it.optional(parse_selector);
         plain("a name such as mails2026, with dkim_key", "", &[Mailer]),
-        "The name of the key in the DNS: its public half is at SELECTOR._domainkey.DOMAIN";
+        "DKIM selector. Publish the public key in the DNS at SELECTOR._domainkey.DOMAIN";
     dkim_domain: Option<MailDomain> = |it| it.optional(MailDomain::parse);
-        plain("a mail domain such as example.com", "the domain of mail_from", &[Mailer]),
-        "The domain that signs. Mails from other domains are not signed";
+        plain("an email domain such as example.com", "the domain of mail_from", &[Mailer]),
+        "DKIM signing domain. Emails from other domains are not signed";
     mails_at_once: u16 = |it| it.number();
         number!(1..=1000, "48", &[Mailer]),
-        "Invitation mails that one mailer sends at the same time; of each other kind it sends an eighth. Allow it one and a half times as many connections to the mail server, and four more";
+        "Invitation emails that one mailer sends concurrently; each other kind gets an eighth of this. The mail server must allow one and a half times as many connections, plus four";
     public_url: String = |it| it.parse(parse_origin);
         plain("http://HOST or https://HOST, without a path", "http://127.0.0.1:8080", ALL),
-        "The address of the gateway for people; links in mails begin with it";
+        "Public URL of the gateway. Links in emails begin with it";
     listen: SocketAddr = |it| it.address(|ports| ports.0);
         plain("ADDRESS:PORT", "127.0.0.1 and 50051 identity, 50052 organisation, 50053 notification, 8080 gateway", ALL),
-        "The address at which the service listens. The keycloak service has the port 8081";
+        "Listen address of the service. The keycloak service uses port 8081";
     trusted_proxies: Vec<IpNet> = |it| it.parse_or(parse_networks, Vec::new());
         plain("none, or addresses and networks such as 10.0.0.0/8, separated by commas", "none in development; production needs it", &[Gateway]),
-        "The proxies in front of the gateway. Usher takes the IP addresses of people from their X-Forwarded-For";
+        "Reverse proxies in front of the gateway. Usher takes the client's IP address from their X-Forwarded-For";
     unlimited_networks: Vec<IpNet> = |it| it.parse_or(parse_networks, Vec::new());
         plain("none, or addresses and networks such as 192.0.2.0/24, separated by commas", "none", &[Identity]),
-        "Networks that many people share, such as that of a school. Wrong passwords from there count only for each account, and people there can ask for 1,000 mails an hour instead of 30";
+        "Shared networks, such as a school's, with relaxed rate limits. Wrong passwords from there count only for each account, and users there can request 1,000 emails an hour instead of 30";
     help_contact: Option<String> = |it| it.optional(|text| kernel::DisplayName::parse(text).map(String::from));
         plain("one line, such as help@example.com", "", &[Gateway]),
-        "The contact that the sign-in page names to people whose account is suspended";
+        "Support contact that the sign-in page shows to users whose account is suspended";
     management_listen: SocketAddr = |it| it.address(|ports| ports.1);
         plain("ADDRESS:PORT", "127.0.0.1 and 9464 identity, 9465 organisation, 9466 notification, 9467 mailer, 9468 gateway", ALL),
-        "The address of /livez, /readyz and /metrics (plain HTTP). The keycloak service has the port 9469";
+        "Listen address of /livez, /readyz and /metrics (plain HTTP). The keycloak service uses port 9469";
     identity_url: String = |it| it.parse(parse_origin);
         plain("http://HOST:PORT or https://HOST:PORT", "http://127.0.0.1:50051", ALL),
-        "The identity service";
+        "gRPC address of the identity service";
     organisation_url: String = |it| it.parse(parse_origin);
         plain("http://HOST:PORT or https://HOST:PORT", "http://127.0.0.1:50052", ALL),
-        "The organisation service";
+        "gRPC address of the organisation service";
     notification_url: String = |it| it.parse(parse_origin);
         plain("http://HOST:PORT or https://HOST:PORT", "http://127.0.0.1:50053", ALL),
-        "The notification service";
+        "gRPC address of the notification service";
     tls_certificate_file: Option<PathBuf> = |it| it.optional(parse_certificate_file);
         plain("the path of a certificate in PEM, with tls_key_file", "", ALL),
-        "The certificate of the service. With it, gRPC calls to the service need TLS. The service also shows it to others";
+        "TLS certificate of the service. With it, gRPC calls to the service require TLS. It is also the client certificate for calls to other services";
     tls_key_file: Option<PathBuf> = |it| it.optional(parse_key_file);
         plain("the path of a private key in PEM, with tls_certificate_file", "", ALL),
-        "The key of the certificate";
+        "Private key of the TLS certificate";
     tls_authority_file: Option<PathBuf> = |it| it.optional(parse_certificate_file);
         plain("the path of certificates in PEM", "", ALL),
-        "Certificate authorities that other services may use, instead of the public ones";
+        "CAs to trust for other services, instead of the public ones";
     tls_client_authority_file: Option<PathBuf> = |it| it.optional(parse_certificate_file);
         plain("the path of certificates in PEM, with tls_certificate_file", "", STORING),
-        "Certificate authorities of callers. With it, callers need a certificate";
+        "CAs to trust for callers. With it, callers need a client certificate (mutual TLS)";
     secret_key: SecretString = |it| it.needed(parse_secret, SecretString::default());
         secret("at least 32 characters", "", &[Identity, Organisation, Notification]),
-        "Signs access and refresh tokens (identity) and seals links (organisation, notification). Give each service its own";
+        "Key that signs access and refresh tokens (identity) and seals links (organisation, notification). Give each service its own";
     earlier_secret_keys: Vec<SecretString> = |it| it.parse_or(parse_secret_keys, Vec::new());
         secret("secrets of at least 32 characters without commas, separated by commas", "", &[Identity, Organisation, Notification]),
-        "Earlier values of secret_key. What was signed or sealed with them stays valid";
+        "Earlier values of secret_key, for key rotation. Tokens and links that were signed or sealed with them stay valid";
     service_secret: SecretString = |it| it.account_secret();
         secret("at least 32 characters", "", &[Organisation, Notification, Mailer, Gateway, Keycloak]),
-        "The secret of the service's own account";
+        "Secret of the service's own account";
     service_secrets: Vec<(String, SecretString)> = |it| it.needed(parse_secrets, Vec::new());
         secret("NAME=SECRET pairs, separated by commas; a secret has at least 32 characters and no comma", "", &[Identity]),
-        "The secrets of the accounts organisation, notification, mailer and gateway";
+        "Secrets of the service accounts organisation, notification, mailer and gateway";
     owner_email: EmailAddress = |it| it.parse(EmailAddress::parse);
-        plain("a mail address such as ada@example.com", "owner@usher.localhost.localdomain", &[Identity]),
-        "The address of the platform owner, who is created at the first start";
+        plain("an email address such as ada@example.com", "owner@usher.localhost.localdomain", &[Identity]),
+        "Email address of the platform owner, who is created at the first start";
     owner_password: Option<SecretString> = |it| it.optional(parse_password);
         secret("15 to 128 characters", "", &[Identity]),
-        "The password of the platform owner. Without it, Usher generates one and prints it once";
+        "Password of the platform owner. Without it, Usher generates one and prints it once";
     log_format: LogFormat = |it| it.parse(parse_log_format);
         plain("pretty or json", "pretty", ALL),
-        "Log lines for people, or JSON for programs";
+        "Log format: human-readable text or JSON";
     log_filter: String = |it| it.parse(parse_filter);
         plain("tracing directives such as info,organisation=debug", "info,lapin=error", ALL),
-        "The events that are logged";
+        "Log level, overall and for each module";
     otlp_endpoint: Option<String> = |it| it.optional(parse_origin);
         plain("http://HOST:4317", "", ALL),
-        "The collector of traces (OTLP over gRPC); without it, there are none";
+        "OpenTelemetry collector for traces (OTLP over gRPC). Without it, no traces are exported";
     database_pool: u32 = |it| it.number();
         number!(1..=500, "16", STORING),
-        "Connections of each service to the database";
+        "Size of each service's database connection pool";
     hashing_permits: usize = |it| it.number();
         number!(1..=64, "2", &[Identity]),
-        "Passwords that are hashed at the same time; each takes 19 MiB and a core";
+        "Concurrent password hashes. Each takes 19 MiB and a core";
     session_idle: kernel::Duration = |it| it.parse(parse_session);
-        plain("a span such as 30m, 12h or 7d, from 5m to 90d", "12h", &[Identity]),
-        "A person is signed out in a browser after this time without use";
+        plain("a duration such as 30m, 12h or 7d, from 5m to 90d", "12h", &[Identity]),
+        "Idle timeout of a browser session";
     session_life: kernel::Duration = |it| it.parse(parse_session);
-        plain("a span such as 12h or 30d, from 5m to 90d", "30d", &[Identity]),
-        "A person is signed out in a browser after this time in any case";
+        plain("a duration such as 12h or 30d, from 5m to 90d", "30d", &[Identity]),
+        "Maximum lifetime of a browser session, even if it is in use";
     rpc_timeout: Duration = |it| it.parse(parse_timeout);
-        plain("a span from 1s to 60s such as 10s", "10s", ALL),
-        "The longest duration of a call; a caller's shorter deadline counts instead";
+        plain("a duration from 1s to 60s such as 10s", "10s", ALL),
+        "Timeout of a call. A caller's shorter deadline takes precedence";
     concurrent_streams: u32 = |it| it.number();
         number!(1..=10000, "256", ALL),
-        "gRPC calls at the same time on one connection";
+        "Concurrent gRPC calls on one connection";
     message_bytes: usize = |it| it.number();
         number!(1024..=16777216, "1048576", ALL),
-        "The largest gRPC message";
+        "Maximum size of a gRPC message, in bytes";
     body_bytes: usize = |it| it.number();
         number!(1024..=16777216, "65536", &[Gateway]),
-        "The largest HTTP body";
+        "Maximum size of an HTTP request body, in bytes";
     retry_steps: RetrySteps = |it| it.parse(RetrySteps::parse);
-        plain("1 to 20 spans from 1s to 1d, separated by commas, such as 5s,1m,2h", "5s,1m,5m,30m,2h,5h,10h", QUEUEING),
-        "The waiting times before the second and each further attempt to handle a message or to send a mail. After the last, a message is given up. For a delayed mail the last repeats: until its link or code ends, at most five days, and otherwise for 30 hours";
+        plain("1 to 20 durations from 1s to 1d, separated by commas, such as 5s,1m,2h", "5s,1m,5m,30m,2h,5h,10h", QUEUEING),
+        "Retry backoff: the delay before each retry of a message or an email. After the last retry, a message is dead-lettered. For a delayed email the last step repeats: until its link or code expires, at most five days, and otherwise for 30 hours";
     relay_window: u64 = |it| it.number();
         number!(1..=5000, "500", STORING),
-        "Events that are published before Usher waits for their confirmations";
+        "Events that the outbox relay publishes before it waits for the broker's confirmations";
     organisation_depth: u32 = |it| it.number();
         number!(1..=8, "2", &[Organisation]),
-        "Levels of the organisation tree";
+        "Maximum depth of the organisation tree";
     invitation_life: kernel::Duration = |it| it.parse(parse_lifetime);
-        plain("a span such as 48h or 14d, from 1h to 90d", "48h", &[Organisation]),
-        "The time for which an invitation's link works";
+        plain("a duration such as 48h or 14d, from 1h to 90d", "48h", &[Organisation]),
+        "Lifetime of an invitation link";
     access_request_overdue_days: i64 = |it| it.number();
         number!(2..=60 and "less than access_request_expiry_days", "5", &[Organisation]),
         "Days after which an undecided access request is overdue";
@@ -265,45 +265,45 @@ settings! {
         number!(1..=365, "90", &[Organisation]),
         "Days after which an undecided access request expires";
     invitation_reminder: kernel::Duration = |it| it.parse(parse_reminder);
-        plain("0, or a span such as 90m, 24h or 3d, at most 30d", "24h", &[Organisation]),
-        "The reminder is sent this long before an invitation expires, if the invitation lives at least twice as long; 0 for none";
+        plain("0, or a duration such as 90m, 24h or 3d, at most 30d", "24h", &[Organisation]),
+        "Time before an invitation expires at which its reminder is sent, if its lifetime is at least twice as long; 0 for no reminder";
     invitations_per_inviter_hour: u64 = |it| it.number();
         number!(1..=1000000000, "20000", &[Organisation]),
-        "Invitations, reissues and direct additions by one person or service account in an hour";
+        "Rate limit: invitations, resends and direct additions by one user or service account in an hour";
     invitations_per_organisation_day: u64 = |it| it.number();
         number!(1..=1000000000, "50000", &[Organisation]),
-        "Invitations, reissues and direct additions of one organisation in a day";
+        "Rate limit: invitations, resends and direct additions of one organisation in a day";
     mails_per_recipient_day: u64 = |it| it.number();
         number!(1..=1000000000, "20", &[Organisation, Notification]),
-        "Mails to one address in a day that somebody asks for: invitations, reissues, additions and repeated mails";
+        "Rate limit: emails that users cause to one address in a day, by invitations, additions and resends";
     callback_private_networks: bool = |it| it.parse(bool::from_str);
         plain("true or false", "false", &[Identity, Organisation]),
-        "True if callbacks and logout tokens may go to private and local addresses. In development, they may always go to this machine if public_url names it";
+        "Allows webhooks and back-channel logout to private and local addresses, which the SSRF guard otherwise refuses. In development, this machine is always allowed if public_url names it";
     keycloak_url: String = |it| it.needed(parse_realm_url, String::new());
         plain("https://HOST/realms/REALM", "", &[Keycloak]),
-        "The realm that gets the users";
+        "Keycloak realm to which users are synchronised";
     keycloak_ca: Option<String> = |it| it.optional(parse_certificates);
         secret("certificates in PEM", "", &[Keycloak]),
-        "Authorities that are trusted for Keycloak, beside those of the machine";
+        "CAs to trust for Keycloak, in addition to the machine's";
     keycloak_client_id: String = |it| it.parse(String::from_str);
         plain("the client ID of a client in the realm", "usher", &[Keycloak]),
-        "The client that writes to Keycloak. Its service account has the role manage-users, and no other";
+        "Client with which Usher writes to Keycloak. Its service account needs the role manage-users, and no other";
     keycloak_client_secret: SecretString = |it| it.needed(parse_secret, SecretString::default());
         secret("at least 32 characters", "", &[Keycloak]),
-        "The secret of that client";
+        "Secret of the client in keycloak_client_id";
     keycloak_provider: String = |it| it.parse(String::from_str);
         plain("the alias of an identity provider in the realm", "usher", &[Keycloak]),
-        "The identity provider through which people sign in with Usher. Each application needs its own";
+        "Identity provider through which users sign in with Usher. Each application needs its own provider alias and process, and its own realm if applications share users";
     keycloak_group: String = |it| it.needed(parse_group_path, String::new());
         plain("the path of a group, such as /trusts", "", &[Keycloak]),
-        "Each organisation becomes a group below this one, named by its external identifier";
+        "Parent group. Each organisation becomes a group below it, named by its external ID";
     keycloak_role_client: Uuid = |it| it.needed(parse_id, Uuid::nil());
         plain("the UUID of a client in the realm, not its client ID", "", &[Keycloak]),
-        "The client whose roles have the keys of the application's roles";
+        "Client whose roles are named by the keys of the application's roles";
     keycloak_application: Uuid = |it| it.needed(parse_id, Uuid::nil());
-        plain("the identifier of an application in Usher", "", &[Keycloak]),
-        "The application whose people get users in Keycloak";
+        plain("the ID of an application in Usher", "", &[Keycloak]),
+        "Application whose users are synchronised to Keycloak";
     keycloak_callback_secret: SecretString = |it| it.needed(parse_secret, SecretString::default());
         secret("whsec_…", "", &[Keycloak]),
-        "The callback secret of that application";
+        "Webhook secret of the application in keycloak_application";
 }

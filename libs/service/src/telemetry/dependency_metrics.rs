@@ -28,9 +28,8 @@ pub const MAIL_QUEUES: [&str; 5] = [
 /// Returns the measurement of the mailer's queues. Another service does it, because the mailer may be dead.
 pub fn measure_mail_queues(bus: &Bus) -> PeriodicJob {
     let bus = bus.clone();
-    let messages =
-        Gauge::new("usher_queue_messages", "Messages that wait in a queue of the mailer");
-    let consumers = Gauge::new("usher_queue_consumers", "Mailers that take messages from a queue");
+    let messages = Gauge::new("usher_queue_messages", "Messages waiting in a queue of the mailer");
+    let consumers = Gauge::new("usher_queue_consumers", "Mailers that consume a queue");
     Arc::new(move || {
         let bus = bus.clone();
         let messages = messages.clone();
@@ -111,7 +110,7 @@ pub(crate) fn watch_certificates(settings: &Settings) {
     let files = [tls_certificate_file, tls_authority_file, tls_client_authority_file];
     global::meter("usher")
         .i64_observable_gauge("usher_certificate_expiry_timestamp_seconds")
-        .with_description("When a certificate between services ends, in seconds since 1970")
+        .with_description("Expiry of a TLS certificate between services, as Unix time")
         .with_callback(move |gauge| {
             for file in files.iter().flatten() {
                 let end = fs::read(file).ok().and_then(|pem| certificate_end(&pem).ok());
@@ -127,7 +126,7 @@ pub(crate) fn watch_certificates(settings: &Settings) {
 pub(crate) fn count_refused_writes() {
     Gauge::read(
         "usher_database_write_refused_timestamp_seconds",
-        "When a database last refused a write, in seconds since 1970",
+        "Unix time at which a database last refused a write",
         || db::last_refusal() as f64,
     );
     global::meter("usher")
@@ -153,17 +152,17 @@ fn tell_about(service: &'static str, database: Database) {
     let [in_use, limit, events] = [0; 3].map(|_| (database.clone(), of_service.clone()));
     meter
         .u64_observable_gauge("usher_database_connections")
-        .with_description("Connections to the database that are in use")
+        .with_description("Database connections in use")
         .with_callback(move |gauge| gauge.observe(in_use.0.connections()[0].into(), &in_use.1))
         .build();
     meter
         .u64_observable_gauge("usher_database_connections_limit")
-        .with_description("The most connections to the database that the service opens")
+        .with_description("Size of the database connection pool")
         .with_callback(move |gauge| gauge.observe(limit.0.connections()[1].into(), &limit.1))
         .build();
     meter
         .u64_observable_counter("usher_events")
-        .with_description("Events of committed changes")
+        .with_description("Events committed to the outbox")
         .with_callback(move |counter| {
             let counts = events.0.published();
             for event in api::events(service) {

@@ -48,7 +48,7 @@ impl Gauge {
 
     /// Returns the gauge `usher_connected{service,to}`.
     pub fn connected() -> Self {
-        Self::new("usher_connected", "1 if a server answers the service, otherwise 0")
+        Self::new("usher_connected", "1 if the service can reach a dependency, otherwise 0")
     }
 
     /// Sets the value.

@@ -38,11 +38,11 @@ fn empty_rows_are_skipped_and_footers_are_named() {
 fn a_wrong_row_is_refused_alone() {
     for (line, problem) in [
         (&b"Bo Lind"[..], "address is missing"),
-        (b"\nBo,nobody", "expected a mail address"),
+        (b"\nBo,nobody", "expected an email address"),
         (b"\"Bo,bo@example.com", "quotation mark (\") is not closed"),
         (b"Lind, Bo,bo@example.com", "more cells"),
         (b"M\xfcller,bo@example.com", "damaged letter"),
-        (b"Bo,bo@example.com; cy@example.com", "several mail addresses"),
+        (b"Bo,bo@example.com; cy@example.com", "several email addresses"),
     ] {
         let text = [b"name,email\n", line, "\n \"Löwe, Ada\",ada@example.com".as_bytes()].concat();
         let outcomes = outcomes(&sheet(text));
