@@ -4,6 +4,7 @@
 
 mod bounce_report;
 pub(crate) mod claim;
+mod claim_request;
 pub(crate) mod extend;
 pub(crate) mod get;
 pub(crate) mod get_cause;
@@ -15,7 +16,6 @@ pub(crate) mod report_bounce;
 pub(crate) mod resend;
 mod retry;
 pub(crate) mod retry_now;
-mod wanted;
 pub(crate) mod withdraw;
 
 use api::notification::v1::{Delivery, DeliveryChanged, DeliveryState};
@@ -28,7 +28,7 @@ use crate::{
     domain::delivery::message_id,
     entity::delivery::{self, Model, State},
     error::Error,
-    rights::{self, may, runs_the_platform},
+    rights::{self, has_permission, is_operator},
 };
 
 /// The scope for sending mails and recording their outcome.
@@ -47,7 +47,7 @@ pub(crate) async fn find_to_resend(
     // The organisation of the delivery decides who may send it, so it is loaded first.
     let database = notification.database.read();
     let row = delivery::find(database, id).await?.ok_or(Error::DeliveryNotFound)?;
-    if !rights::may(notification, caller, row.organisation_id, RESEND).await? {
+    if !rights::has_permission(notification, caller, row.organisation_id, RESEND).await? {
         let sees_it = may_read(notification, caller, row.organisation_id).await?;
         let missing = Error::PermissionMissing(RESEND);
         return Err(if sees_it { missing } else { Error::DeliveryNotFound });
@@ -61,7 +61,7 @@ async fn may_read(
     caller: &Caller,
     organisation_id: Uuid,
 ) -> Result<bool, Error> {
-    may(notification, caller, organisation_id, READ).await
+    has_permission(notification, caller, organisation_id, READ).await
 }
 
 /// Returns true if the caller may see all fields of a delivery. No transaction may be open.
@@ -71,7 +71,7 @@ async fn may_read(
 /// all organisations. They do not see either which of the two invitation mails was sent. It would tell them
 /// whether the invitee has an account.
 async fn may_see_all(notification: &Notification, caller: &Caller) -> Result<bool, Error> {
-    Ok(caller.has_scope(WRITE) || runs_the_platform(notification, caller).await?)
+    Ok(caller.has_scope(WRITE) || is_operator(notification, caller).await?)
 }
 
 /// Refuses callers who may not send mails.

@@ -109,7 +109,7 @@ impl Engine {
         language: &Language,
         variables: &Variables,
     ) -> Result<Rendered, Error> {
-        self.draw(source, language, variables, |_, _| Ok(()))
+        self.render_checked(source, language, variables, |_, _| Ok(()))
     }
 
     /// Fills an override, in which every link and code must stand alone.
@@ -122,12 +122,12 @@ impl Engine {
         language: &Language,
         variables: &Variables,
     ) -> Result<Rendered, Error> {
-        self.draw(source, language, variables, |subject, events| {
+        self.render_checked(source, language, variables, |subject, events| {
             require_alone(subject, events, variables)
         })
     }
 
-    fn draw(
+    fn render_checked(
         &self,
         source: &str,
         language: &Language,
@@ -139,8 +139,8 @@ impl Engine {
         let body = self.0.body(body, language, variables)?;
         let events = markup::parse(&body)?;
         check(&subject, &events)?;
-        let content = html::draw(&events, language.copy_hint())?;
-        let text = text::draw(&events, variables)?;
+        let content = html::render(&events, language.copy_hint())?;
+        let text = text::render(&events, variables)?;
         let html = self.0.layout(language, &subject, content)?;
         Ok(Rendered { subject, text, html })
     }

@@ -11,7 +11,7 @@
 //!
 //! The events are documented in `notification/v1/events.proto`.
 
-mod brands;
+mod branding;
 mod dead_letters;
 mod deliveries;
 mod domain;
@@ -42,7 +42,8 @@ use kernel::{Clock, MailDomain, SealKey};
 use service::{Gauge, Infra, Module, Peers, PeriodicJob, measure_mail_queues};
 
 use crate::{
-    brands::Brands, engine::Engine, entity::sender::SenderSettings, instruments::Instruments,
+    branding::BrandingCache, engine::Engine, entity::sender::SenderSettings,
+    instruments::Instruments,
 };
 
 const NAME: &str = "notification";
@@ -72,7 +73,7 @@ struct Notification {
     cache: Cache,
     peers: Peers,
     engine: Engine,
-    brands: Brands,
+    branding: BrandingCache,
     instruments: Instruments,
     /// The waiting times between delayed attempts.
     retry_steps: RetrySteps,
@@ -96,7 +97,7 @@ impl Notification {
             cache: infra.cache.clone(),
             peers: infra.peers(NAME)?,
             engine: Engine::load()?,
-            brands: Brands::new(),
+            branding: BrandingCache::new(),
             instruments: Instruments::new(),
             retry_steps: infra.settings.retry_steps.clone(),
             sender_domains: infra.settings.mail_sender_domains.clone(),

@@ -27,23 +27,23 @@ pub(crate) async fn require_operator(
     notification: &Notification,
     caller: &Caller,
 ) -> Result<(), Error> {
-    let may = runs_the_platform(notification, caller).await?;
-    if may { Ok(()) } else { Err(Error::PermissionMissing(OPERATE)) }
+    let has_permission = is_operator(notification, caller).await?;
+    if has_permission { Ok(()) } else { Err(Error::PermissionMissing(OPERATE)) }
 }
 
 /// Returns true if the caller runs the platform. No transaction may be open.
-pub(crate) async fn runs_the_platform(
+pub(crate) async fn is_operator(
     notification: &Notification,
     caller: &Caller,
 ) -> Result<bool, Error> {
-    may(notification, caller, PLATFORM, OPERATE).await
+    has_permission(notification, caller, PLATFORM, OPERATE).await
 }
 
 /// Returns true if the caller holds a permission at an organisation. No transaction may be open.
 ///
 /// The scope of the same name is enough. Without it this asks the organisation service, with the caller's own
 /// token.
-pub(crate) async fn may(
+pub(crate) async fn has_permission(
     notification: &Notification,
     caller: &Caller,
     organisation_id: Uuid,
@@ -54,7 +54,7 @@ pub(crate) async fn may(
 
 /// Returns, for each of several organisations, true if the caller holds a permission there. It takes one
 /// call.
-pub(crate) async fn may_at_each(
+pub(crate) async fn has_permission_at_each(
     notification: &Notification,
     caller: &Caller,
     organisation_ids: &[Uuid],
@@ -81,7 +81,7 @@ pub(crate) async fn require_read(
     caller: &Caller,
     organisation_id: Uuid,
 ) -> Result<(), Error> {
-    if may(notification, caller, organisation_id, READ_TEMPLATES).await? {
+    if has_permission(notification, caller, organisation_id, READ_TEMPLATES).await? {
         Ok(())
     } else {
         Err(Error::OrganisationNotFound)
@@ -95,7 +95,7 @@ pub(crate) async fn require_update(
     caller: &Caller,
     organisation_id: Uuid,
 ) -> Result<(), Error> {
-    if may(notification, caller, organisation_id, UPDATE_TEMPLATES).await? {
+    if has_permission(notification, caller, organisation_id, UPDATE_TEMPLATES).await? {
         return Ok(());
     }
     require_read(notification, caller, organisation_id).await?;

@@ -11,7 +11,7 @@ use service::Event;
 use crate::{
     Notification,
     deliveries::publish,
-    domain::delivery::{Reason, clean_words},
+    domain::delivery::{Reason, sanitise_reply},
     entity::{
         attempt,
         dead_letter::{self, Model, State},
@@ -43,7 +43,7 @@ pub(crate) async fn keep(notification: &Notification, dead: DeadLetter) -> Resul
         event_id: None,
         queue,
         reason: reason.as_str().to_owned(),
-        error: clean_words(&error),
+        error: sanitise_reply(&error),
         routing_key: String::new(),
         source: String::new(),
         subject: None,

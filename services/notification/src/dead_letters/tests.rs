@@ -24,7 +24,7 @@ testkit::on_both_databases!(
     a_dead_letter_is_stored_with_all_its_details,
     a_replayed_message_that_fails_again_waits_for_an_operator_again,
     a_replay_page_by_page_meets_each_dead_letter_once,
-    an_event_that_two_queues_gave_up_is_replayed_to_one_after_the_other,
+    an_event_that_two_queues_dead_lettered_is_replayed_to_one_after_the_other,
     one_of_two_parallel_decisions_wins,
     a_discarded_dead_letter_stays_discarded,
     an_unreadable_dead_letter_can_only_be_discarded,
@@ -88,7 +88,7 @@ fn message(fixture: &TestService) -> Message {
     }
 }
 
-async fn give_up(fixture: &TestService, message: Message) {
+async fn dead_letter(fixture: &TestService, message: Message) {
     let answers = fixture.test_infra.infra.bus.publish(vec![message]).await;
     assert_eq!(answers, [Ok(())]);
 }
@@ -105,8 +105,8 @@ async fn a_dead_letter_is_stored_with_all_its_details(test_infra: TestInfra) {
     let operator = fixture.account("operations.manage");
     let message = message(&fixture);
     // The message is given up twice, but stored once.
-    give_up(&fixture, message.clone()).await;
-    give_up(&fixture, message.clone()).await;
+    dead_letter(&fixture, message.clone()).await;
+    dead_letter(&fixture, message.clone()).await;
     let listed = list(&operator, DeadLetterState::Unspecified).await;
     assert_eq!(listed.len(), 1);
     let now = Some(api::timestamp(fixture.test_infra.infra.clock.now()));
@@ -138,7 +138,7 @@ async fn a_replayed_message_that_fails_again_waits_for_an_operator_again(test_in
     let consumer = TestConsumer::listen(&fixture).await;
     let operator = fixture.account("operations.manage");
     let first = message(&fixture);
-    give_up(&fixture, first.clone()).await;
+    dead_letter(&fixture, first.clone()).await;
     let id = list(&operator, DeadLetterState::Waiting).await.remove(0).id;
     let replay = ReplayDeadLetterRequest { id: id.clone() };
     // The dead letter waits again a moment before its event has left the outbox.
@@ -182,7 +182,7 @@ async fn a_replay_page_by_page_meets_each_dead_letter_once(test_infra: TestInfra
     let mut operator = fixture.account("operations.manage").dead_letters();
     let messages: Vec<_> = (0..5).map(|_| message(&fixture)).collect();
     for message in &messages {
-        given_up(&fixture, QUEUE.name, message.clone()).await;
+        dead_lettered(&fixture, QUEUE.name, message.clone()).await;
     }
     let (mut met, mut request) =
         (Vec::new(), ListDeadLettersRequest { page_size: 2, ..Default::default() });
@@ -193,7 +193,7 @@ async fn a_replay_page_by_page_meets_each_dead_letter_once(test_infra: TestInfra
             operator.replay_dead_letter(replay).await.unwrap();
             // The message fails again before the last page is read.
             let again = messages.iter().find(|it| it.id.to_string() == letter.event_id).unwrap();
-            given_up(&fixture, QUEUE.name, again.clone()).await;
+            dead_lettered(&fixture, QUEUE.name, again.clone()).await;
             met.push(again.id);
         }
         request.page_token = page.next_page_token;
@@ -204,7 +204,7 @@ async fn a_replay_page_by_page_meets_each_dead_letter_once(test_infra: TestInfra
     assert_eq!(met, messages.iter().map(|message| message.id).collect::<Vec<_>>());
 }
 
-async fn an_event_that_two_queues_gave_up_is_replayed_to_one_after_the_other(
+async fn an_event_that_two_queues_dead_lettered_is_replayed_to_one_after_the_other(
     test_infra: TestInfra,
 ) {
     let fixture = TestService::set(test_infra).await;
@@ -212,7 +212,7 @@ async fn an_event_that_two_queues_gave_up_is_replayed_to_one_after_the_other(
     let message = message(&fixture);
     // Neither queue has a consumer, so a replayed message stays in the outbox.
     for queue in ["test.one", "test.other"] {
-        given_up(&fixture, queue, message.clone()).await;
+        dead_lettered(&fixture, queue, message.clone()).await;
     }
     let letters = list(&operator, DeadLetterState::Waiting).await;
     let replay = async |letter: &DeadLetter| {
@@ -231,7 +231,7 @@ async fn one_of_two_parallel_decisions_wins(test_infra: TestInfra) {
     let consumer = TestConsumer::listen(&fixture).await;
     let operator = fixture.account("operations.manage");
     for _ in 0..50 {
-        give_up(&fixture, message(&fixture)).await;
+        dead_letter(&fixture, message(&fixture)).await;
         let id = list(&operator, DeadLetterState::Waiting).await.remove(0).id;
         let before = consumer.seen().len();
         *consumer.refuses.lock().unwrap() = false;
@@ -259,11 +259,11 @@ async fn a_discarded_dead_letter_stays_discarded(test_infra: TestInfra) {
     let _consumer = TestConsumer::listen(&fixture).await;
     let operator = fixture.account("operations.manage");
     let message = message(&fixture);
-    give_up(&fixture, message.clone()).await;
+    dead_letter(&fixture, message.clone()).await;
     let id = list(&operator, DeadLetterState::Waiting).await.remove(0).id;
     operator.dead_letters().discard_dead_letter(DiscardDeadLetterRequest { id }).await.unwrap();
     // The broker sends a dead letter again if its acknowledgement was lost.
-    give_up(&fixture, message).await;
+    dead_letter(&fixture, message).await;
     assert!(list(&operator, DeadLetterState::Waiting).await.is_empty());
     assert!(!list(&operator, DeadLetterState::Discarded).await[0].decided_by.is_empty());
 }
@@ -292,7 +292,7 @@ async fn an_unreadable_dead_letter_can_only_be_discarded(test_infra: TestInfra) 
 }
 
 /// Stores a message that a queue gave up.
-async fn given_up(fixture: &TestService, queue: &str, message: Message) {
+async fn dead_lettered(fixture: &TestService, queue: &str, message: Message) {
     let dead = bus::DeadLetter {
         queue: queue.to_owned(),
         reason: FailureReason::Exhausted,
@@ -323,12 +323,12 @@ async fn a_dead_letter_fails_the_delivery_that_waits_for_it(test_infra: TestInfr
     // One delivery waits for its next attempt, one has lost its worker, and one waits to be sent again.
     let delayed = fixture.new_mail();
     let waits = fixture.attempt(&delayed, AttemptOutcome::Delayed, "delayed").await;
-    given_up(&fixture, "mailer.invitations", cause(&fixture, &delayed.event_id)).await;
+    dead_lettered(&fixture, "mailer.invitations", cause(&fixture, &delayed.event_id)).await;
     assert_eq!(fixture.delivery_changes(&waits.id).await, [failed()]);
     let left = fixture.new_mail();
     let lapsed = fixture.claim(&left).await.delivery.unwrap();
     fixture.pass(CLAIM_LIFETIME);
-    given_up(&fixture, "mailer.invitations", cause(&fixture, &left.event_id)).await;
+    dead_lettered(&fixture, "mailer.invitations", cause(&fixture, &left.event_id)).await;
     assert_eq!(fixture.delivery_changes(&lapsed.id).await, [failed()]);
     assert_eq!(fixture.look_at(&lapsed.id).await.attempts[0].outcome(), AttemptOutcome::Lost);
     let resent = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Failed, "refused").await;
@@ -341,7 +341,7 @@ async fn a_dead_letter_fails_the_delivery_that_waits_for_it(test_infra: TestInfr
         payload: b"\xff\xff".to_vec(),
         ..message(&fixture)
     };
-    given_up(&fixture, "mailer.resends", queued).await;
+    dead_lettered(&fixture, "mailer.resends", queued).await;
     assert_eq!(fixture.delivery_changes(&resent.id).await.last(), Some(&failed()));
 
     // The mail is sent only after a replay.
@@ -369,7 +369,7 @@ async fn an_invitation_mail_without_a_delivery_is_published_as_failed(test_infra
         [(event.encode_to_vec(), 3), (malformed.encode_to_vec(), 0), (b"\xff\xff".to_vec(), 0)]
     {
         let message = of(payload);
-        given_up(&fixture, "mailer.invitations", message.clone()).await;
+        dead_lettered(&fixture, "mailer.invitations", message.clone()).await;
         assert_eq!(fixture.delivery_changes(&invitation.to_string()).await, [failed()]);
         let change = fixture.last_change();
         let expected = DeliveryChanged {
@@ -396,18 +396,18 @@ async fn a_dead_letter_does_not_change_claimed_finished_or_unrelated_deliveries(
     let fixture = TestService::set(test_infra).await;
     let (held, over, other) = (fixture.new_mail(), fixture.new_mail(), fixture.new_mail());
     let works_on = fixture.claim(&held).await;
-    given_up(&fixture, "mailer.invitations", cause(&fixture, &held.event_id)).await;
+    dead_lettered(&fixture, "mailer.invitations", cause(&fixture, &held.event_id)).await;
     let mut mailer = fixture.account("deliveries.write").deliveries();
     mailer.record_attempt(record_of(&works_on, AttemptOutcome::Sent, "")).await.unwrap();
     let sent = fixture.delivery_changes(&works_on.delivery.unwrap().id).await;
     assert_eq!(sent, [("sent".to_owned(), String::new())]);
     let done = fixture.attempt(&over, AttemptOutcome::Failed, "refused").await;
-    given_up(&fixture, "mailer.invitations", cause(&fixture, &over.event_id)).await;
+    dead_lettered(&fixture, "mailer.invitations", cause(&fixture, &over.event_id)).await;
     assert_eq!(fixture.delivery_changes(&done.id).await.len(), 1);
     let waits = fixture.attempt(&other, AttemptOutcome::Delayed, "delayed").await;
     let foreign =
         Message { subject: waits.id.parse().unwrap(), ..cause(&fixture, &other.event_id) };
-    given_up(&fixture, "organisation.deliveries", foreign).await;
+    dead_lettered(&fixture, "organisation.deliveries", foreign).await;
     assert_eq!(fixture.delivery_changes(&waits.id).await, []);
     // No service stores the state of mails about access requests.
     let request = Message {
@@ -415,7 +415,7 @@ async fn a_dead_letter_does_not_change_claimed_finished_or_unrelated_deliveries(
         ..cause(&fixture, &fixture.id().to_string())
     };
     let subject = request.subject.to_string();
-    given_up(&fixture, "mailer.access-requests", request).await;
+    dead_lettered(&fixture, "mailer.access-requests", request).await;
     assert_eq!(fixture.delivery_changes(&subject).await, []);
 }
 
@@ -434,7 +434,7 @@ async fn every_dead_letter_is_announced(test_infra: TestInfra) {
     });
     tokio::spawn(fixture.test_infra.infra.bus.consume(KEPT, handler, CancellationToken::new()));
     let message = message(&fixture);
-    given_up(&fixture, "organisation.callbacks", message.clone()).await;
+    dead_lettered(&fixture, "organisation.callbacks", message.clone()).await;
     let expected = DeadLetterKept {
         event_id: message.id.to_string(),
         queue: "organisation.callbacks".to_owned(),
@@ -449,8 +449,8 @@ async fn only_decided_dead_letters_are_deleted_after_thirty_days(test_infra: Tes
     let fixture = TestService::set(test_infra).await;
     let _consumer = TestConsumer::listen(&fixture).await;
     let operator = fixture.account("operations.manage");
-    give_up(&fixture, message(&fixture)).await;
-    give_up(&fixture, message(&fixture)).await;
+    dead_letter(&fixture, message(&fixture)).await;
+    dead_letter(&fixture, message(&fixture)).await;
     let id = list(&operator, DeadLetterState::Waiting).await.remove(0).id;
     let discard = DiscardDeadLetterRequest { id };
     operator.dead_letters().discard_dead_letter(discard).await.unwrap();
@@ -467,7 +467,7 @@ async fn only_decided_dead_letters_are_deleted_after_thirty_days(test_infra: Tes
 async fn only_operators_see_dead_letters_and_decide_about_them(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let _consumer = TestConsumer::listen(&fixture).await;
-    give_up(&fixture, message(&fixture)).await;
+    dead_letter(&fixture, message(&fixture)).await;
     let id =
         list(&fixture.account("operations.manage"), DeadLetterState::Waiting).await.remove(0).id;
     // The permission at an organisation is not enough: it is needed at the platform.

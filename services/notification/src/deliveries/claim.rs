@@ -8,7 +8,7 @@ use db::Transaction;
 use kernel::{Sealed, Time};
 use service::{Caller, batch};
 
-use super::{event, new_message_id, require_worker, to_api, wanted::WantedMail};
+use super::{claim_request::ClaimRequest, event, new_message_id, require_worker, to_api};
 use crate::{
     Notification,
     domain::{
@@ -42,7 +42,7 @@ pub(crate) async fn claim_delivery(
     caller: &Caller,
     request: ClaimDeliveryRequest,
 ) -> Result<ClaimDeliveryResponse, Error> {
-    let mail = WantedMail::parse(caller, request)?;
+    let mail = ClaimRequest::parse(caller, request)?;
     batch::only(claim_all(notification, &[mail]).await?)
 }
 
@@ -55,7 +55,7 @@ pub(crate) async fn claim_deliveries(
     let BatchClaimDeliveriesRequest { requests } = request;
     batch::require_at_most(&requests, batch::MAX_REQUESTS)?;
     require_worker(caller)?;
-    let (indices, mails) = batch::parse(requests, |request| WantedMail::parse(caller, request));
+    let (indices, mails) = batch::parse(requests, |request| ClaimRequest::parse(caller, request));
     let outcomes = claim_all(notification, &mails).await?;
     Ok(BatchClaimDeliveriesResponse { responses: batch::responses(indices, outcomes) })
 }
@@ -63,7 +63,7 @@ pub(crate) async fn claim_deliveries(
 /// Returns an outcome for each mail. New deliveries need three statements, however many there are.
 async fn claim_all(
     notification: &Notification,
-    mails: &[WantedMail],
+    mails: &[ClaimRequest],
 ) -> Result<Vec<Result<ClaimDeliveryResponse, Error>>, Error> {
     let now = notification.clock.now();
     let tx = notification.database.begin_for(mails.len()).await?;
@@ -115,11 +115,11 @@ impl Claims<'_> {
     async fn claim_again(
         &mut self,
         tx: &Transaction,
-        mail: &WantedMail,
+        mail: &ClaimRequest,
         row: &mut Model,
     ) -> Result<ClaimDeliveryResponse, Error> {
         if row.state.is_final() && !fault::is_off("record") {
-            let starts_again = mail.replayed && row.is_given_up();
+            let starts_again = mail.replayed && row.is_abandoned();
             // A delivery that failed as lost continues, because its message has turned up.
             if !starts_again && !row.is_lost() {
                 let delivery = Some(to_api(row.clone(), true));
@@ -140,7 +140,7 @@ impl Claims<'_> {
     }
 
     /// Claims a delivery, or ends it if it may not be sent.
-    fn claim_or_end(&self, mail: &WantedMail, row: &mut Model) {
+    fn claim_or_end(&self, mail: &ClaimRequest, row: &mut Model) {
         let template = mail.template.key();
         let suppressed = self.suppressed.get(&row.recipient).filter(|why| why.blocks(template));
         if row.losses >= MOST_CRASHES {

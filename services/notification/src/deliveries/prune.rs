@@ -14,7 +14,7 @@ use crate::{
 const KEPT: Duration = Duration::days(180);
 
 /// The number of deliveries that are deleted in one transaction.
-const BATCH: u64 = 1_000;
+const BATCH_SIZE: u64 = 1_000;
 
 /// Deletes the deliveries whose mail was asked for more than 180 days ago, unless it is still to be sent.
 pub(crate) async fn prune(notification: &Notification) -> Result<(), DbErr> {
@@ -27,7 +27,7 @@ pub(crate) async fn prune(notification: &Notification) -> Result<(), DbErr> {
             .filter(Column::Id.lt(oldest_kept))
             .filter(Column::State.is_not_in([State::Queued, State::Sending]))
             .order_by_asc(Column::Id)
-            .limit(BATCH);
+            .limit(BATCH_SIZE);
         let old: Vec<Uuid> = old.into_tuple().all(&*tx).await?;
         if old.is_empty() {
             return Ok(());

@@ -10,7 +10,7 @@ use service::{Caller, batch};
 use super::{event, require_worker, retry::next_attempt, to_api};
 use crate::{
     Notification,
-    domain::delivery::{Outcome, QUEUE_GRACE, Reason, Reply, words_without_message_id},
+    domain::delivery::{Outcome, QUEUE_GRACE, Reason, Reply, redact_message_id},
     entity::{
         attempt,
         delivery::{self, Model, State},
@@ -168,7 +168,7 @@ fn without_secrets(message_id: &str, mut reply: Reply) -> Reply {
     if let Some(tag) = ReturnTag::of(message_id) {
         reply.words = reply.words.replace(&tag.to_string(), "…");
     }
-    Reply { words: words_without_message_id(message_id, &reply.words), ..reply }
+    Reply { words: redact_message_id(message_id, &reply.words), ..reply }
 }
 
 /// Counts the delivery, and measures the time from an invitation's event to its mail.

@@ -11,7 +11,7 @@ use crate::{
     domain::delivery::{CLAIM_GRACE, LOST_AFTER, MOST_CRASHES, QUEUE_GRACE, Reason},
     entity::{
         attempt,
-        delivery::{self, BATCH, Model, State},
+        delivery::{self, BATCH_SIZE, Model, State},
     },
 };
 
@@ -74,7 +74,7 @@ pub(crate) async fn recover(notification: &Notification) -> Result<bool, DbErr> 
     for id in &overdue {
         recover_one(notification, *id, now, now).await?;
     }
-    Ok(overdue.len() == BATCH)
+    Ok(overdue.len() == BATCH_SIZE)
 }
 
 async fn recover_one(

@@ -1,4 +1,3 @@
-
 use api::{
     notification::v1::{ResendDeliveryRequest, ResendDeliveryResponse},
     organisation::v1::{

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use kernel::EmailAddress;
 
 use super::{
-    delivery::{Reason, clean_words},
+    delivery::{Reason, sanitise_reply},
     status::EnhancedStatus,
 };
 
@@ -118,7 +118,7 @@ fn recipient(group: &HashMap<String, String>) -> Recipient {
         addresses: addresses.into_iter().flatten().collect(),
         has_failed: field("action").eq_ignore_ascii_case("failed"),
         status,
-        words: clean_words(if diagnosis.is_empty() { &status_text } else { diagnosis }),
+        words: sanitise_reply(if diagnosis.is_empty() { &status_text } else { diagnosis }),
     }
 }
 

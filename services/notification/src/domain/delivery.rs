@@ -153,7 +153,7 @@ pub(crate) struct Reply {
     pub code: i32,
     /// The enhanced status code (RFC 3463). `None` if the server gave none.
     pub status: Option<EnhancedStatus>,
-    /// The text of the answer. [`words_without_message_id`] cleans and shortens it before it is stored.
+    /// The text of the answer. [`redact_message_id`] cleans and shortens it before it is stored.
     pub words: String,
 }
 
@@ -201,9 +201,9 @@ pub(crate) fn delivery_id_of(message_id: &str) -> Option<Uuid> {
 ///
 /// More people may read the answer than may know the `Message-ID`. It is removed before the answer is
 /// shortened, because otherwise a part of it could stay.
-pub(crate) fn words_without_message_id(message_id: &str, words: &str) -> String {
+pub(crate) fn redact_message_id(message_id: &str, words: &str) -> String {
     let local = without_brackets(message_id).split('@').next().unwrap_or_default();
-    clean_words(&words.replace(local, "…"))
+    sanitise_reply(&words.replace(local, "…"))
 }
 
 /// Returns a `Message-ID` without its angle brackets, which some servers remove.
@@ -240,7 +240,7 @@ impl Cause {
 
 /// Returns the first 500 characters of a mail server's answer or of a consumer's error, without control
 /// characters. A database or a terminal could fail on those.
-pub(crate) fn clean_words(words: &str) -> String {
+pub(crate) fn sanitise_reply(words: &str) -> String {
     words.chars().map(|c| if c.is_control() { ' ' } else { c }).take(500).collect()
 }
 
@@ -250,19 +250,19 @@ mod tests {
 
     #[test]
     fn a_mail_servers_answer_is_cleaned_and_shortened() {
-        assert_eq!(clean_words("550 5.1.1\r\nno\0such user"), "550 5.1.1  no such user");
-        assert_eq!(clean_words(&"\u{e9}".repeat(600)).chars().count(), 500);
+        assert_eq!(sanitise_reply("550 5.1.1\r\nno\0such user"), "550 5.1.1  no such user");
+        assert_eq!(sanitise_reply(&"\u{e9}".repeat(600)).chars().count(), 500);
     }
 
     #[test]
     fn no_part_of_a_message_id_is_kept() {
         let id = message_id(Uuid::from_u128(7), "a-secret_", "example.com");
         assert_eq!(
-            words_without_message_id(&id, &format!("250 queued {id}")),
+            redact_message_id(&id, &format!("250 queued {id}")),
             "250 queued <…@example.com>"
         );
         for before in 430..500 {
-            let words = words_without_message_id(&id, &format!("{}{id}", "x".repeat(before)));
+            let words = redact_message_id(&id, &format!("{}{id}", "x".repeat(before)));
             assert!(!words.contains("a-"), "{words}");
         }
     }

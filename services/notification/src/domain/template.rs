@@ -226,7 +226,7 @@ impl Language {
 
     /// Formats a moment in the style of this language. It is in UTC and says so, because the time zone of the
     /// reader is not known.
-    pub(crate) fn moment(&self, time: Time) -> String {
+    pub(crate) fn format_time(&self, time: Time) -> String {
         kernel::write_date_and_time(&time, kernel::TimeZone::default(), self.tag())
     }
 
@@ -272,8 +272,8 @@ mod tests {
     #[test]
     fn a_moment_is_written_in_the_style_of_the_language() {
         let time: Time = "2026-06-04T14:05:59Z".parse().unwrap();
-        assert_eq!(language("en-GB").moment(time), "4 June 2026, 14:05 UTC");
-        assert_eq!(language("de-AT").moment(time), "04.06.2026, 14:05 Uhr (UTC)");
-        assert_eq!(language("fr").moment(time), "2026-06-04 14:05 UTC");
+        assert_eq!(language("en-GB").format_time(time), "4 June 2026, 14:05 UTC");
+        assert_eq!(language("de-AT").format_time(time), "04.06.2026, 14:05 Uhr (UTC)");
+        assert_eq!(language("fr").format_time(time), "2026-06-04 14:05 UTC");
     }
 }

@@ -5,19 +5,19 @@ use super::{
     variable::{Kind, Variable},
 };
 
-const fn needed(name: &'static str, kind: Kind) -> Variable {
-    Variable { name, kind, is_needed: true }
+const fn required(name: &'static str, kind: Kind) -> Variable {
+    Variable { name, kind, is_required: true }
 }
 
 const fn optional(name: &'static str, kind: Kind) -> Variable {
-    Variable { name, kind, is_needed: false }
+    Variable { name, kind, is_required: false }
 }
 
 const INVITATION: &[Variable] = &[
-    needed("organisation_name", Kind::Line),
-    needed("roles", Kind::Line),
-    needed("link", Kind::Link),
-    needed("expires_at", Kind::Moment),
+    required("organisation_name", Kind::Line),
+    required("roles", Kind::Line),
+    required("link", Kind::Link),
+    required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
     optional("inviter_name", Kind::Line),
     optional("application_name", Kind::Line),
@@ -26,10 +26,10 @@ const INVITATION: &[Variable] = &[
 
 /// A member who has accepted already gets this mail, too. Its link then leads to the application, and has no end.
 const EXISTING: &[Variable] = &[
-    needed("organisation_name", Kind::Line),
-    needed("roles", Kind::Line),
-    needed("link", Kind::Link),
-    optional("expires_at", Kind::Moment),
+    required("organisation_name", Kind::Line),
+    required("roles", Kind::Line),
+    required("link", Kind::Link),
+    optional("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
     optional("inviter_name", Kind::Line),
     optional("application_name", Kind::Line),
@@ -37,34 +37,34 @@ const EXISTING: &[Variable] = &[
 ];
 
 const RECEIVED: &[Variable] = &[
-    needed("organisation_name", Kind::Line),
-    needed("wanted", Kind::Line),
-    needed("link", Kind::Link),
+    required("organisation_name", Kind::Line),
+    required("wanted", Kind::Line),
+    required("link", Kind::Link),
     optional("recipient_name", Kind::Line),
     optional("proposed_by", Kind::Line),
     optional("invited_by", Kind::Line),
     optional("undecidable", Kind::Flag),
     optional("reason", Kind::Quotation),
-    optional("expires_at", Kind::Moment),
+    optional("expires_at", Kind::Timestamp),
 ];
 
 const ASKED: &[Variable] = &[
-    needed("requester_name", Kind::Line),
-    needed("organisation_name", Kind::Line),
-    needed("wanted", Kind::Line),
-    needed("link", Kind::Link),
+    required("requester_name", Kind::Line),
+    required("organisation_name", Kind::Line),
+    required("wanted", Kind::Line),
+    required("link", Kind::Link),
     optional("recipient_name", Kind::Line),
     optional("proposed_by", Kind::Line),
     optional("invited_by", Kind::Line),
     optional("reason", Kind::Quotation),
-    optional("due_at", Kind::Moment),
+    optional("due_at", Kind::Timestamp),
 ];
 
 const DECIDED: &[Variable] = &[
-    needed("organisation_name", Kind::Line),
-    needed("wanted", Kind::Line),
-    needed("outcome", Kind::Outcome),
-    needed("link", Kind::Link),
+    required("organisation_name", Kind::Line),
+    required("wanted", Kind::Line),
+    required("outcome", Kind::Outcome),
+    required("link", Kind::Link),
     optional("recipient_name", Kind::Line),
     optional("proposed_by", Kind::Line),
     optional("invited_by", Kind::Line),
@@ -73,11 +73,11 @@ const DECIDED: &[Variable] = &[
 ];
 
 const SETTLED: &[Variable] = &[
-    needed("requester_name", Kind::Line),
-    needed("organisation_name", Kind::Line),
-    needed("wanted", Kind::Line),
-    needed("outcome", Kind::Outcome),
-    needed("link", Kind::Link),
+    required("requester_name", Kind::Line),
+    required("organisation_name", Kind::Line),
+    required("wanted", Kind::Line),
+    required("outcome", Kind::Outcome),
+    required("link", Kind::Link),
     optional("recipient_name", Kind::Line),
     optional("proposed_by", Kind::Line),
     optional("decided_by", Kind::Line),
@@ -85,102 +85,102 @@ const SETTLED: &[Variable] = &[
 ];
 
 const UNDECIDABLE: &[Variable] = &[
-    needed("requester_name", Kind::Line),
-    needed("organisation_name", Kind::Line),
-    needed("wanted", Kind::Line),
-    needed("link", Kind::Link),
+    required("requester_name", Kind::Line),
+    required("organisation_name", Kind::Line),
+    required("wanted", Kind::Line),
+    required("link", Kind::Link),
     optional("recipient_name", Kind::Line),
 ];
 
 const EXPIRED: &[Variable] = &[
-    needed("organisation_name", Kind::Line),
+    required("organisation_name", Kind::Line),
     optional("recipient_name", Kind::Line),
     optional("inviter_name", Kind::Line),
     optional("application_name", Kind::Line),
-    optional("expires_at", Kind::Moment),
+    optional("expires_at", Kind::Timestamp),
 ];
 
 const ADDED: &[Variable] = &[
-    needed("organisation_name", Kind::Line),
-    needed("roles", Kind::Line),
-    needed("link", Kind::Link),
+    required("organisation_name", Kind::Line),
+    required("roles", Kind::Line),
+    required("link", Kind::Link),
     optional("recipient_name", Kind::Line),
     optional("added_by", Kind::Line),
-    optional("begins_at", Kind::Moment),
-    optional("expires_at", Kind::Moment),
+    optional("begins_at", Kind::Timestamp),
+    optional("expires_at", Kind::Timestamp),
 ];
 
 const UNFINISHED: &[Variable] = &[
-    needed("organisation_name", Kind::Line),
+    required("organisation_name", Kind::Line),
     optional("recipient_name", Kind::Line),
     optional("application_name", Kind::Line),
     optional("link", Kind::Link),
 ];
 
 const CODE: &[Variable] = &[
-    needed("code", Kind::Code),
-    needed("expires_at", Kind::Moment),
+    required("code", Kind::Code),
+    required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
     optional("organisation_name", Kind::Line),
     optional("application_name", Kind::Line),
 ];
 
 const RESET: &[Variable] = &[
-    needed("link", Kind::Link),
-    needed("expires_at", Kind::Moment),
+    required("link", Kind::Link),
+    required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
 ];
 
 const CHANGED: &[Variable] = &[
-    needed("changed_at", Kind::Moment),
+    required("changed_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
     optional("link", Kind::Link),
 ];
 
 const MOVED: &[Variable] = &[
-    needed("new_address", Kind::Line),
-    needed("link", Kind::Link),
-    needed("expires_at", Kind::Moment),
+    required("new_address", Kind::Line),
+    required("link", Kind::Link),
+    required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
 ];
 
 const REPLACED: &[Variable] = &[
-    needed("new_address", Kind::Line),
-    needed("link", Kind::Link),
-    needed("expires_at", Kind::Moment),
+    required("new_address", Kind::Line),
+    required("link", Kind::Link),
+    required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
-    optional("changed_at", Kind::Moment),
+    optional("changed_at", Kind::Timestamp),
 ];
 
 const RECLAIMED: &[Variable] = &[
-    needed("other_address", Kind::Line),
-    needed("link", Kind::Link),
-    needed("expires_at", Kind::Moment),
+    required("other_address", Kind::Line),
+    required("link", Kind::Link),
+    required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
 ];
 
 const DISPUTED: &[Variable] = &[
-    needed("other_address", Kind::Line),
+    required("other_address", Kind::Line),
     optional("recipient_name", Kind::Line),
-    optional("settled_at", Kind::Moment),
+    optional("settled_at", Kind::Timestamp),
 ];
 
 const DEVICE: &[Variable] = &[
-    needed("signed_in_at", Kind::Moment),
-    needed("link", Kind::Link),
+    required("signed_in_at", Kind::Timestamp),
+    required("link", Kind::Link),
     optional("recipient_name", Kind::Line),
     optional("device", Kind::Line),
 ];
 
 const SIGN_IN: &[Variable] = &[
-    needed("code", Kind::Code),
-    needed("expires_at", Kind::Moment),
+    required("code", Kind::Code),
+    required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
 ];
 
 const FACTORS: &[Variable] = &[
-    needed("changed_at", Kind::Moment),
-    needed("link", Kind::Link),
+    required("changed_at", Kind::Timestamp),
+    required("link", Kind::Link),
     optional("recipient_name", Kind::Line),
     optional("factor_name", Kind::Line),
     optional("added", Kind::Flag),
@@ -191,18 +191,19 @@ const FACTORS: &[Variable] = &[
     optional("all_removed", Kind::Flag),
 ];
 
-const KNOWN: &[Variable] = &[needed("link", Kind::Link), needed("application_name", Kind::Line)];
+const KNOWN: &[Variable] =
+    &[required("link", Kind::Link), required("application_name", Kind::Line)];
 
 const CREATION: &[Variable] = &[
-    needed("link", Kind::Link),
-    needed("expires_at", Kind::Moment),
-    needed("application_name", Kind::Line),
+    required("link", Kind::Link),
+    required("expires_at", Kind::Timestamp),
+    required("application_name", Kind::Line),
 ];
 
 const ANONYMOUS: &[Variable] = &[
-    needed("organisation_name", Kind::Line),
-    needed("link", Kind::Link),
-    needed("expires_at", Kind::Moment),
+    required("organisation_name", Kind::Line),
+    required("link", Kind::Link),
+    required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
     optional("application_name", Kind::Line),
 ];

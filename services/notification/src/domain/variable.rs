@@ -17,7 +17,7 @@ pub(crate) enum Kind {
     /// An `https` or `http` address.
     Link,
     /// A moment (RFC 3339). A mail shows it in the style of its language.
-    Moment,
+    Timestamp,
     /// The outcome of an access request: `approved`, `rejected`, `expired` or `withdrawn`.
     Outcome,
     /// `yes`, or nothing. A mail does not show it, but chooses its words by it.
@@ -34,7 +34,7 @@ pub(crate) const OUTCOMES: [&str; 4] = ["approved", "rejected", "expired", "with
 pub(crate) struct Variable {
     pub(crate) name: &'static str,
     pub(crate) kind: Kind,
-    pub(crate) is_needed: bool,
+    pub(crate) is_required: bool,
 }
 
 /// The value of a variable.
@@ -44,7 +44,7 @@ pub(crate) enum Value {
     Line(String),
     /// Lines that are separated by `\n`, without other control characters.
     Quotation(String),
-    Moment(Time),
+    Timestamp(Time),
 }
 
 /// The values of every variable of a template, by name.
@@ -68,7 +68,7 @@ impl Variables {
         let value = |variable: &Variable| {
             let text = match variable.kind {
                 Kind::Outcome => outcome,
-                _ if with_optional || variable.is_needed => variable.sample(),
+                _ if with_optional || variable.is_required => variable.sample(),
                 _ => "",
             };
             // A test checks that every sample is valid.
@@ -177,7 +177,7 @@ impl Variable {
 
     /// Returns true if a mail without this variable would be useless to its reader.
     pub(crate) fn must_be_shown(&self) -> bool {
-        self.is_needed && matches!(self.kind, Kind::Link | Kind::Code)
+        self.is_required && matches!(self.kind, Kind::Link | Kind::Code)
     }
 
     fn parse(&self, text: &str) -> Result<Value, &'static str> {
@@ -186,16 +186,16 @@ impl Variable {
         }
         let nothing = Ok(Value::Line(String::new()));
         match self.kind {
-            _ if text.trim().is_empty() && !self.is_needed => nothing,
+            _ if text.trim().is_empty() && !self.is_required => nothing,
             Kind::Line if text.trim().is_empty() => Err("expected a text"),
             Kind::Line if text.chars().any(ends_a_line) => Err("expected one line of text"),
             Kind::Line => Ok(Value::Line(text.to_owned())),
             Kind::Quotation => Ok(Value::Quotation(lines(text))),
             Kind::Link if is_link(text) => Ok(Value::Line(text.to_owned())),
             Kind::Link => Err("expected an https:// or http:// address"),
-            Kind::Moment => text
+            Kind::Timestamp => text
                 .parse()
-                .map(Value::Moment)
+                .map(Value::Timestamp)
                 .map_err(|_| "expected a moment such as 2026-01-31T12:00:00Z"),
             Kind::Outcome if OUTCOMES.contains(&text) => Ok(Value::Line(text.to_owned())),
             Kind::Outcome => Err("expected approved, rejected, expired or withdrawn"),

@@ -11,7 +11,7 @@ use super::{
 };
 
 /// Draws a mail. `hint` is the sentence above each link that can be copied.
-pub(super) fn draw(events: &[Event<'_>], hint: Option<&str>) -> Result<String, Error> {
+pub(super) fn render(events: &[Event<'_>], hint: Option<&str>) -> Result<String, Error> {
     let mut page =
         Page { out: String::new(), closes: Vec::new(), address: None, is_small: false, hint };
     let mut rest = events;

@@ -81,8 +81,8 @@ fn check_sample(
     let body = engine.0.body(parts.body, language, variables).and_then(|body| {
         let events = markup::parse(&body)?;
         require_alone(&subject, &events, variables)?;
-        html::draw(&events, language.copy_hint())?;
-        text::draw(&events, variables)
+        html::render(&events, language.copy_hint())?;
+        text::render(&events, variables)
     });
     match body {
         Ok(text) => {

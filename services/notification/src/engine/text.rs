@@ -16,7 +16,7 @@ use super::{
 use crate::domain::variable::Variables;
 
 /// Draws a mail.
-pub(super) fn draw(events: &[Event<'_>], variables: &Variables) -> Result<String, Error> {
+pub(super) fn render(events: &[Event<'_>], variables: &Variables) -> Result<String, Error> {
     let mut page = Page { open: vec![Block::new(Kind::Mail)], address: None };
     let mut rest = events;
     while let Some((event, behind)) = rest.split_first() {
@@ -101,7 +101,7 @@ impl Block {
     }
 
     /// Returns the block as the block around it shows it.
-    fn drawn(&self) -> String {
+    fn rendered(&self) -> String {
         let (first, others) = match self.kind {
             Kind::Mail | Kind::List(_) => return self.text.clone(),
             Kind::Quotation => (">".to_owned(), ">".to_owned()),
@@ -190,7 +190,7 @@ impl Page {
                     {
                         self.last().add_behind("\n", &text)
                     }
-                    Some(block) => self.last().add(&block.drawn()),
+                    Some(block) => self.last().add(&block.rendered()),
                     None => Ok(()),
                 }
             }

@@ -70,7 +70,7 @@ pub(crate) fn claim_end(now: Time) -> Time {
 }
 
 /// The number of overdue deliveries that are recovered at once.
-pub(crate) const BATCH: usize = 50;
+pub(crate) const BATCH_SIZE: usize = 50;
 
 /// The state of a delivery: `queued → sending | failed | suppressed`, `sending → sent | queued | failed |
 /// bounced | suppressed` and `sent → bounced`.
@@ -124,7 +124,7 @@ impl Model {
 
     /// Returns true if Usher gave the delivery up: after too many delays or crashes, because its message was
     /// lost, or because its message became a dead letter.
-    pub(crate) fn is_given_up(&self) -> bool {
+    pub(crate) fn is_abandoned(&self) -> bool {
         let words = [Reason::Exhausted, Reason::CrashLoop, Reason::Lost, Reason::SetAside]
             .map(Reason::as_str);
         self.state == State::Failed && words.contains(&self.reason.as_str())
@@ -235,7 +235,7 @@ pub(crate) async fn lock_unfinished(tx: &Transaction, event_id: Uuid) -> Result<
 
 /// Returns the unfinished deliveries whose message counts as lost by now.
 pub(crate) async fn overdue(connection: &db::Connection, now: Time) -> Result<Vec<Uuid>, DbErr> {
-    let ids = overdue_query(now).select_only().column(Column::Id).limit(BATCH as u64);
+    let ids = overdue_query(now).select_only().column(Column::Id).limit(BATCH_SIZE as u64);
     ids.into_tuple().all(connection).await
 }
 
@@ -247,7 +247,13 @@ pub(crate) async fn queued_overdue(
     let queued = overdue_query(time)
         .filter(Column::State.eq(State::Queued))
         .filter(Column::Reason.ne(Reason::Recovered.as_str()));
-    queued.select_only().column(Column::Id).limit(BATCH as u64).into_tuple().all(connection).await
+    queued
+        .select_only()
+        .column(Column::Id)
+        .limit(BATCH_SIZE as u64)
+        .into_tuple()
+        .all(connection)
+        .await
 }
 
 /// Returns the query for overdue deliveries.

@@ -42,7 +42,8 @@ pub(crate) async fn get_sender(
     };
     let from = row.organisation_id;
     let is_visible = from != PLATFORM
-        && (from == at || rights::may(notification, caller, from, READ_TEMPLATES).await?);
+        && (from == at
+            || rights::has_permission(notification, caller, from, READ_TEMPLATES).await?);
     let origin = if from == PLATFORM { Origin::Platform } else { Origin::Organisation };
     Ok(GetSenderResponse {
         etag: if from == at { db::etag(row.version) } else { String::new() },

@@ -53,7 +53,7 @@ pub(crate) async fn update_sender(
         from_address: from.map(String::from).unwrap_or_default(),
     };
     let may_set_address = settings.from_address.is_empty()
-        || rights::may(notification, caller, PLATFORM, UPDATE_TEMPLATES).await?;
+        || rights::has_permission(notification, caller, PLATFORM, UPDATE_TEMPLATES).await?;
     let now = notification.clock.now();
 
     let tx = notification.database.begin().await?;

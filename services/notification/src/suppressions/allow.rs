@@ -1,4 +1,3 @@
-
 use api::notification::v1::{AllowMailsRequest, AllowMailsResponse};
 use cache::RateLimited;
 use kernel::{Fields, Malformed, parse_id};

@@ -48,8 +48,10 @@ pub(crate) async fn get_template(
     let at = (key.organisation_id, key.application_id);
     let database = notification.database.read();
     let with_variables = |template: ApiTemplate| {
-        let to_api =
-            |it: &Variable| TemplateVariable { name: it.name.to_owned(), optional: !it.is_needed };
+        let to_api = |it: &Variable| TemplateVariable {
+            name: it.name.to_owned(),
+            optional: !it.is_required,
+        };
         ApiTemplate { variables: key.template.variables().iter().map(to_api).collect(), ..template }
     };
     if version > 0 {
@@ -69,7 +71,7 @@ pub(crate) async fn get_template(
         Some(row) => {
             let from = row.organisation_id;
             let is_visible = from == key.organisation_id
-                || rights::may(notification, caller, from, READ_TEMPLATES).await?;
+                || rights::has_permission(notification, caller, from, READ_TEMPLATES).await?;
             to_api(row, at, is_visible)
         }
         None => {

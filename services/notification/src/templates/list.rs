@@ -71,7 +71,8 @@ async fn visible(
 ) -> Result<HashMap<Uuid, bool>, Error> {
     let ids: BTreeSet<_> = rows.iter().map(|row| row.organisation_id).collect();
     let ids: Vec<_> = ids.into_iter().collect();
-    let allowed = rights::may_at_each(notification, caller, &ids, READ_TEMPLATES).await?;
+    let allowed =
+        rights::has_permission_at_each(notification, caller, &ids, READ_TEMPLATES).await?;
     Ok(ids.into_iter().zip(allowed).collect())
 }
 

@@ -6,7 +6,7 @@ use service::Caller;
 use super::{application, fill, parse_key};
 use crate::{
     Notification,
-    brands::{self, Brand},
+    branding::{self, Branding},
     domain::{place::Place, variable::Variables},
     engine::{self, Rendered},
     entity::template,
@@ -49,7 +49,7 @@ pub(crate) async fn preview_template(
         }
         notification.engine.render(&source, &key.language, &variables)?
     };
-    let Brand { colour, logo } = brands::read(&notification.peers, key.organisation_id).await;
+    let Branding { colour, logo } = branding::read(&notification.peers, key.organisation_id).await;
     let logo = logo.map(|png| format!("data:image/png;base64,{}", BASE64_STANDARD.encode(png)));
     Ok(PreviewTemplateResponse {
         subject,

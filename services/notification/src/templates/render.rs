@@ -8,7 +8,7 @@ use service::{Caller, batch};
 use super::fill;
 use crate::{
     Notification,
-    brands::Brand,
+    branding::Branding,
     deliveries::require_worker,
     domain::{
         place::Place,
@@ -54,7 +54,7 @@ pub(crate) async fn render_mails(
 
 /// The values that decide which template and which sender apply to a mail.
 #[derive(PartialEq)]
-struct Choice {
+struct TemplateSelector {
     place: Place,
     template: Template,
     languages: Vec<Language>,
@@ -63,21 +63,21 @@ struct Choice {
 /// Returns an outcome for each mail. Mails with the same choice share their query.
 async fn render_all(
     notification: &Notification,
-    mails: &[(Choice, Variables)],
+    mails: &[(TemplateSelector, Variables)],
 ) -> Result<Vec<Result<RenderMailResponse, Error>>, DbErr> {
     let database = notification.database.read();
     let mut chosen = Vec::new();
     let mut outcomes = Vec::with_capacity(mails.len());
-    for (choice @ Choice { place, template, languages }, variables) in mails {
-        let index = chosen.iter().position(|(known, _)| *known == choice).unwrap_or(chosen.len());
+    for (selector @ TemplateSelector { place, template, languages }, variables) in mails {
+        let index = chosen.iter().position(|(known, _)| *known == selector).unwrap_or(chosen.len());
         if index == chosen.len() {
             let found = template::find_applying_with_sender(database, place, *template, languages);
-            chosen.push((choice, found.await?));
+            chosen.push((selector, found.await?));
         }
         let (_, (found, settings)) = &chosen[index];
         let filled = fill(notification, *template, languages, found.as_ref(), variables);
-        let Brand { colour, logo } =
-            notification.brands.recent(&notification.peers, place.organisation()).await;
+        let Branding { colour, logo } =
+            notification.branding.recent(&notification.peers, place.organisation()).await;
         outcomes.push(filled.map(|Rendered { subject, text, html }| {
             let sender = Some(notification.sender(settings.clone()));
             let html = engine::brand(html, colour, logo.is_some().then_some("cid:logo@usher"));
@@ -87,7 +87,10 @@ async fn render_all(
     Ok(outcomes)
 }
 
-fn parse(caller: &Caller, request: RenderMailRequest) -> Result<(Choice, Variables), Error> {
+fn parse(
+    caller: &Caller,
+    request: RenderMailRequest,
+) -> Result<(TemplateSelector, Variables), Error> {
     let RenderMailRequest {
         template,
         locale,
@@ -110,7 +113,7 @@ fn parse(caller: &Caller, request: RenderMailRequest) -> Result<(Choice, Variabl
     let (Some(template), Some(variables)) = (template, variables) else {
         return Err(Error::TemplateNotFound);
     };
-    Ok((Choice { place, template, languages: locale.languages() }, variables))
+    Ok((TemplateSelector { place, template, languages: locale.languages() }, variables))
 }
 
 #[cfg(test)]
@@ -299,14 +302,14 @@ mod tests {
     async fn a_mail_reads_well_without_the_optional_variables(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;
         for (template, mut request) in requests() {
-            for variable in template.variables().iter().filter(|variable| !variable.is_needed) {
+            for variable in template.variables().iter().filter(|variable| !variable.is_required) {
                 request.variables.insert(variable.name.to_owned(), " ".to_owned());
             }
             let empty = render(&fixture, request.clone()).await;
-            let is_needed = |name: &String| {
-                template.variables().iter().any(|it| it.is_needed && it.name == *name)
+            let is_required = |name: &String| {
+                template.variables().iter().any(|it| it.is_required && it.name == *name)
             };
-            request.variables.retain(|name, _| is_needed(name));
+            request.variables.retain(|name, _| is_required(name));
             assert_eq!(render(&fixture, request).await, empty);
             let visible = read(&empty.html).text;
             for gap in ["  ", " ,", " .", ": \n", "\n\n\n", ">", "{", "}"] {
@@ -397,7 +400,7 @@ mod tests {
                         Kind::Line => attack.to_owned(),
                         Kind::Quotation => format!("{attack}\n{attack}"),
                         Kind::Link => format!("https://a.example/{}", attack.replace(' ', "")),
-                        Kind::Moment | Kind::Outcome | Kind::Flag | Kind::Code => continue,
+                        Kind::Timestamp | Kind::Outcome | Kind::Flag | Kind::Code => continue,
                     };
                     let mail = render(&fixture, with(&request, variable.name, &given)).await;
                     let page = read(&mail.html);
@@ -457,7 +460,7 @@ mod tests {
         );
         for (template, request) in requests() {
             let nothing = RenderMailRequest { variables: [].into(), ..request.clone() };
-            let needed = template.variables().iter().filter(|variable| variable.is_needed);
+            let needed = template.variables().iter().filter(|variable| variable.is_required);
             let paths: Vec<_> = needed.map(|it| format!("variables[{}]", it.name)).collect();
             assert_eq!(refused(&fixture, nothing).await, paths);
             let unknown = with(&request, "recipients_name", "Ada");

@@ -121,7 +121,7 @@ async fn a_mail_that_crashes_every_worker_fails_and_is_published_once(test_infra
     let fixture = TestService::set(test_infra).await;
     let mail = fixture.new_mail();
     let mut claims = 0;
-    let given_up = loop {
+    let dead_lettered = loop {
         let claim = fixture.claim(&mail).await;
         if claim.claim_id.is_empty() {
             break claim.delivery.unwrap();
@@ -131,11 +131,14 @@ async fn a_mail_that_crashes_every_worker_fails_and_is_published_once(test_infra
         fixture.pass(CLAIM_LIFETIME);
     };
     assert_eq!(claims, MOST_CRASHES);
-    assert_eq!((given_up.state(), given_up.reason.as_str()), (DeliveryState::Failed, "crash_loop"));
+    assert_eq!(
+        (dead_lettered.state(), dead_lettered.reason.as_str()),
+        (DeliveryState::Failed, "crash_loop")
+    );
     assert_eq!(fixture.claim(&mail).await.claim_id, "");
     let changes = [("failed".to_owned(), "crash_loop".to_owned())];
-    assert_eq!(fixture.delivery_changes(&given_up.id).await, changes);
-    let attempts = fixture.look_at(&given_up.id).await.attempts;
+    assert_eq!(fixture.delivery_changes(&dead_lettered.id).await, changes);
+    let attempts = fixture.look_at(&dead_lettered.id).await.attempts;
     assert!(attempts.iter().all(|it| it.outcome() == AttemptOutcome::Lost));
 }
 
@@ -159,15 +162,18 @@ async fn a_failed_delivery_starts_again_only_after_a_replay(test_infra: TestInfr
         fixture.pass(kernel::Duration::hours(3));
         fixture.attempt(&mail, AttemptOutcome::Delayed, "unreachable").await;
     }
-    let given_up = fixture.claim(&mail).await;
-    assert_eq!(given_up.claim_id, "");
-    let given_up = given_up.delivery.unwrap();
-    assert_eq!((given_up.state(), given_up.reason.as_str()), (DeliveryState::Failed, "exhausted"));
+    let dead_lettered = fixture.claim(&mail).await;
+    assert_eq!(dead_lettered.claim_id, "");
+    let dead_lettered = dead_lettered.delivery.unwrap();
+    assert_eq!(
+        (dead_lettered.state(), dead_lettered.reason.as_str()),
+        (DeliveryState::Failed, "exhausted")
+    );
 
     let replayed = ClaimDeliveryRequest { replayed: true, ..mail.clone() };
     let again = fixture.attempt(&replayed, AttemptOutcome::Delayed, "unreachable").await;
     assert_eq!((again.state(), again.generation), (DeliveryState::Queued, 2));
-    assert_ne!(again.message_id, given_up.message_id);
+    assert_ne!(again.message_id, dead_lettered.message_id);
     // Other copies of the event, replayed or not, continue the same delivery.
     let sent = fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
     assert_eq!(sent.message_id, again.message_id);

@@ -13,40 +13,40 @@ use crate::rights::PLATFORM;
 
 /// The colour and the logo of an organisation. The default is Usher's own look.
 #[derive(Clone, Default)]
-pub(crate) struct Brand {
+pub(crate) struct Branding {
     pub colour: Option<Colour>,
     /// A PNG file.
     pub logo: Option<Vec<u8>>,
 }
 
 /// The brands of the organisations that have just sent mails. Many mails at once then need only one call.
-pub(crate) struct Brands(moka::future::Cache<Uuid, Brand>);
+pub(crate) struct BrandingCache(moka::future::Cache<Uuid, Branding>);
 
 const KEPT: Duration = Duration::from_secs(5);
 const MAX_KEPT: u64 = 200;
 const TIME: Duration = Duration::from_secs(2);
 
-impl Brands {
+impl BrandingCache {
     pub(crate) fn new() -> Self {
         Self(moka::future::Cache::builder().time_to_live(KEPT).max_capacity(MAX_KEPT).build())
     }
 
     /// Returns the brand of an organisation, as it was at most five seconds ago.
-    pub(crate) async fn recent(&self, peers: &Peers, organisation: Uuid) -> Brand {
+    pub(crate) async fn recent(&self, peers: &Peers, organisation: Uuid) -> Branding {
         self.0.get_with(organisation, read(peers, organisation)).await
     }
 }
 
 /// Returns the brand of an organisation. Without an answer it is Usher's own: that is better than no mail.
-pub(crate) async fn read(peers: &Peers, organisation: Uuid) -> Brand {
+pub(crate) async fn read(peers: &Peers, organisation: Uuid) -> Branding {
     if organisation == PLATFORM {
-        return Brand::default();
+        return Branding::default();
     }
-    let answer = deadline::within(TIME, ask(peers, organisation)).await;
+    let answer = deadline::within(TIME, fetch(peers, organisation)).await;
     answer.and_then(Result::ok).unwrap_or_default()
 }
 
-async fn ask(peers: &Peers, organisation: Uuid) -> Result<Brand, Status> {
+async fn fetch(peers: &Peers, organisation: Uuid) -> Result<Branding, Status> {
     let mut client = OrganisationServiceClient::new(peers.organisation(Auth::Anonymous));
     let request =
         GetAppearanceRequest { organisation_id: organisation.to_string(), ..Default::default() };
@@ -56,5 +56,5 @@ async fn ask(peers: &Peers, organisation: Uuid) -> Result<Brand, Status> {
         id if id.is_empty() => None,
         id => Some(client.get_logo(GetLogoRequest { id }).await?.into_inner().png),
     };
-    Ok(Brand { colour: Colour::parse(&appearance.colour).ok(), logo })
+    Ok(Branding { colour: Colour::parse(&appearance.colour).ok(), logo })
 }

@@ -16,7 +16,7 @@ use crate::{
 };
 
 /// A mail that a worker wants to send.
-pub(super) struct WantedMail {
+pub(super) struct ClaimRequest {
     pub event_id: Uuid,
     organisation_id: Uuid,
     topic: MailTopic,
@@ -30,7 +30,7 @@ pub(super) struct WantedMail {
     pub replayed: bool,
 }
 
-impl WantedMail {
+impl ClaimRequest {
     /// Parses the request of a caller, who needs the scope `deliveries.write`.
     pub(super) fn parse(caller: &Caller, request: ClaimDeliveryRequest) -> Result<Self, Error> {
         let ClaimDeliveryRequest {
