@@ -33,7 +33,7 @@ use crate::http::bounds;
 pub(crate) fn apply(router: Router, clock: Clock) -> Router {
     router
         .layer(from_fn(error_page::show_problems_as_pages))
-        .layer(from_fn_with_state(clock, request_context::follow_user))
+        .layer(from_fn_with_state(clock, layout::render_pages))
         // Pages are rendered in the layer above, after their handlers have returned.
         .layer(bounds::catch_panics())
         .layer(from_fn(language::follow_reader))

@@ -19,8 +19,7 @@ use crate::{
         language,
         layout::page,
         notice::notice,
-        request_context::set_user,
-        session::{end_by_cookie, end_session, forget_session},
+        session::{end_by_cookie, end_session, forget_session, set_user},
     },
 };
 

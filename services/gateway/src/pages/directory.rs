@@ -16,7 +16,7 @@ use service::Auth;
 use url::form_urlencoded;
 
 use super::{
-    invitation,
+    invitation::{join::join_from_directory, link::LinkToken},
     second_factor::{self, ReturnTo},
 };
 use crate::{
@@ -118,7 +118,7 @@ pub(super) fn failed(
         why: translate_with(&format!("directory-failed.{message}"), "directory", directory),
         again: if is_from_account {
             "/account".to_owned()
-        } else if invitation::token_in(next).is_some() {
+        } else if LinkToken::in_path(next).is_some() {
             next.to_owned()
         } else {
             sign_in_path(next)
@@ -178,18 +178,18 @@ async fn come_back(
     // A device keeps its token only for the person who has signed in there last.
     let is_same_person = answer.device_token == visitor.device_token;
     let session = NewSession::new(answer.tokens, answer.device_token, answer.user)?;
-    let response =
-        match invitation::token_in(&return_to.next).filter(|_| !return_to.kept.is_empty()) {
-            Some(token) => {
-                return Ok(invitation::join_from_directory(&gateway, token, session, earlier)
-                    .await
-                    .into_response());
-            }
-            None if is_same_person && !return_to.kept.is_empty() => {
-                allow_redirects(page(StatusCode::OK, KeptForm { return_to }))
-            }
-            None => Redirect::to(&return_to.next).into_response(),
-        };
+    let response = match LinkToken::in_path(&return_to.next).filter(|_| !return_to.kept.is_empty())
+    {
+        Some(token) => {
+            return Ok(join_from_directory(&gateway, token, session, earlier)
+                .await
+                .into_response());
+        }
+        None if is_same_person && !return_to.kept.is_empty() => {
+            allow_redirects(page(StatusCode::OK, KeptForm { return_to }))
+        }
+        None => Redirect::to(&return_to.next).into_response(),
+    };
     Ok(session.keep(&gateway, earlier, response).await)
 }
 

@@ -7,23 +7,16 @@ mod accept;
 mod decline;
 mod directory;
 mod enrol;
-mod error;
+pub(super) mod error;
 mod forms;
-mod join;
-mod link;
+pub(super) mod join;
+pub(super) mod link;
 mod open;
 mod renew;
 mod sign_in;
-mod terms;
+pub(super) mod terms;
 
 use axum::{Router, routing::get};
-
-pub(super) use {
-    directory::{join_from_directory, token_in},
-    error::{DeadEnd, LinkError},
-    link::{Link, LinkToken},
-    terms::terms,
-};
 
 use crate::http::clients::Gateway;
 

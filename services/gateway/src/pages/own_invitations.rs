@@ -16,7 +16,10 @@ use service::Auth;
 use tonic::Status;
 
 use super::{
-    invitation::{DeadEnd, LinkError, terms},
+    invitation::{
+        error::{DeadEnd, LinkError},
+        terms::terms,
+    },
     rights::role_list,
     second_factor::{ReturnTo, step_up},
 };

@@ -11,7 +11,10 @@ use tonic::Status;
 use crate::{
     http::{clients::Gateway, problem::Problem},
     translate,
-    web::request_context::{change_navbar, set_appearance, user},
+    web::{
+        navbar,
+        request_context::{set_appearance, user},
+    },
 };
 
 /// The tabs of an organisation. People see a tab if they have one of its permissions.
@@ -153,7 +156,7 @@ impl Tabs {
         let tabs = Self { organisation, tab, permissions, is_platform };
         let may_create =
             tabs.organisation.can_have_sub_organisations && tabs.may("organisations.create");
-        change_navbar(|navbar| navbar.list_beside(&tabs.organisation, may_create));
+        navbar::change(|calls| calls.list_beside(&tabs.organisation, may_create));
         Ok(tabs)
     }
 

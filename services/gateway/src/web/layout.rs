@@ -4,18 +4,21 @@ use askama::{DynTemplate, Template};
 use axum::{
     Extension,
     body::Body,
+    extract::{Request, State},
     http::{StatusCode, header::CONTENT_LENGTH},
+    middleware::Next,
     response::{Html, IntoResponse as _, Response},
 };
+use kernel::Clock;
 
-use super::navbar::Navbar;
+use super::{navbar, request_context};
 use crate::http::problem::Problem;
 
 /// A page that is not rendered yet, because it waits for the bar at its top.
 #[derive(Clone)]
-pub(super) struct Page(Arc<dyn DynTemplate + Send + Sync>);
+struct Page(Arc<dyn DynTemplate + Send + Sync>);
 
-/// Answers with a page. The middleware [`super::request_context::follow_user`] renders it.
+/// Answers with a page. The middleware [`render_pages`] renders it.
 pub(crate) fn page(
     status: StatusCode,
     template: impl Template + Send + Sync + 'static,
@@ -23,10 +26,18 @@ pub(crate) fn page(
     (status, Extension(Page(Arc::new(template))), Html("")).into_response()
 }
 
-impl Page {
-    /// Renders the page as the body of its response. Askama escapes every value in a template.
-    pub fn render(self, mut response: Response, navbar: Option<Navbar>) -> Response {
-        match self.0.dyn_render_with_values(&("navbar", &navbar as &dyn std::any::Any)) {
+/// A middleware that gives each request its context, and renders its page with the navbar.
+pub(super) async fn render_pages(
+    State(clock): State<Clock>,
+    request: Request,
+    next: Next,
+) -> Response {
+    let answer = async {
+        let mut response = next.run(request).await;
+        let Some(Page(template)) = response.extensions_mut().remove() else { return response };
+        let navbar = navbar::finish().await;
+        // Askama escapes every value in a template.
+        match template.dyn_render_with_values(&("navbar", &navbar as &dyn std::any::Any)) {
             Ok(html) => {
                 response.headers_mut().remove(CONTENT_LENGTH);
                 response.map(|_| Body::from(kernel::isolate_in_html(html)))
@@ -36,5 +47,6 @@ impl Page {
                 Problem::internal().into_response()
             }
         }
-    }
+    };
+    request_context::scope(clock.now(), navbar::scope(answer)).await
 }

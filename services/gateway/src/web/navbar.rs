@@ -3,6 +3,8 @@
 //! Its calls run at the same time as those of the page. Without an answer in time the bar shows less, and the
 //! page is as usual.
 
+use std::cell::RefCell;
+
 use api::organisation::v1::{ListAccessRequestsRequest, ListOrganisationsRequest, Organisation};
 use askama::Template;
 use service::{Auth, deadline};
@@ -11,6 +13,11 @@ use tracing::Instrument as _;
 
 use super::request_context;
 use crate::http::clients::{Gateway, OPTIONAL_CALL_TIME};
+
+tokio::task_local! {
+    /// The calls for the navbar of the current request. `None` without a session.
+    static CALLS: RefCell<Option<Calls>>;
+}
 
 #[derive(Template)]
 #[template(path = "navbar.html")]
@@ -46,6 +53,27 @@ pub(crate) struct Calls {
     parent: Option<String>,
     organisations: Option<JoinHandle<Menu>>,
     waiting: Option<JoinHandle<i32>>,
+}
+
+/// Runs a request whose handlers may call [`set`] and [`change`].
+pub(super) fn scope<F: Future>(request: F) -> impl Future<Output = F::Output> {
+    CALLS.scope(RefCell::default(), request)
+}
+
+/// Sets the calls for the navbar.
+pub(super) fn set(calls: Calls) {
+    let _ = CALLS.try_with(|current| current.replace(Some(calls)));
+}
+
+/// Changes the calls for the navbar, if there is one.
+pub(crate) fn change(change: impl FnOnce(&mut Calls)) {
+    let _ = CALLS.try_with(|calls| calls.borrow_mut().as_mut().map(change));
+}
+
+/// Returns the navbar of the current request. `None` if nobody is signed in.
+pub(super) async fn finish() -> Option<Navbar> {
+    let (person, calls) = request_context::person().zip(CALLS.with(RefCell::take))?;
+    Some(calls.finish(person).await)
 }
 
 impl Calls {
@@ -86,7 +114,7 @@ impl Calls {
     }
 
     /// Waits for all answers, and begins the calls that have not begun.
-    pub(super) async fn finish(mut self, person: String) -> Navbar {
+    async fn finish(mut self, person: String) -> Navbar {
         if self.organisations.is_none() {
             self.list_own();
         }

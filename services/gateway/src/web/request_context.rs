@@ -6,14 +6,7 @@
 use std::cell::RefCell;
 
 use api::{identity::v1::User, organisation::v1::Appearance};
-use axum::{
-    extract::{Request, State},
-    middleware::Next,
-    response::Response,
-};
-use kernel::{Clock, Time, TimeZone};
-
-use super::{language, layout::Page, navbar::Calls};
+use kernel::{Time, TimeZone};
 
 tokio::task_local! {
     static CONTEXT: RequestContext;
@@ -26,42 +19,16 @@ struct RequestContext {
     appearance: RefCell<Appearance>,
     /// The text for links that do not work.
     help: RefCell<String>,
-    /// The calls for the bar. `None` without a session.
-    navbar: RefCell<Option<Calls>>,
 }
 
-/// A middleware that lets the pages of a request know who is signed in, and renders them with the bar.
-pub(crate) async fn follow_user(
-    State(clock): State<Clock>,
-    request: Request,
-    next: Next,
-) -> Response {
-    let answer = async {
-        let mut response = next.run(request).await;
-        let Some(page) = response.extensions_mut().remove::<Page>() else { return response };
-        let navbar = match person().zip(CONTEXT.with(|context| context.navbar.take())) {
-            Some((person, calls)) => Some(calls.finish(person).await),
-            None => None,
-        };
-        page.render(response, navbar)
-    };
-    CONTEXT.scope(RequestContext { now: clock.now(), ..RequestContext::default() }, answer).await
+/// Runs a request that began at `now` with a context of its own.
+pub(super) fn scope<F: Future>(now: Time, request: F) -> impl Future<Output = F::Output> {
+    CONTEXT.scope(RequestContext { now, ..RequestContext::default() }, request)
 }
 
-/// Notes who is signed in now. `None` means that the person has signed out.
-pub(crate) fn set_user(user: Option<User>) {
-    language::follow_account(user.as_ref().map_or("", |user| &user.locale));
+/// Stores the signed-in user. Handlers call [`super::session::set_user`], which also sets the language.
+pub(super) fn store_user(user: Option<User>) {
     let _ = CONTEXT.try_with(|context| context.user.replace(user));
-}
-
-/// Sets the calls for the bar.
-pub(crate) fn set_navbar(calls: Calls) {
-    let _ = CONTEXT.try_with(|context| context.navbar.replace(Some(calls)));
-}
-
-/// Changes the calls for the bar, if there is one.
-pub(crate) fn change_navbar(change: impl FnOnce(&mut Calls)) {
-    let _ = CONTEXT.try_with(|context| context.navbar.borrow_mut().as_mut().map(change));
 }
 
 /// Returns the signed-in user.

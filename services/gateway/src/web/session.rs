@@ -20,11 +20,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use service::Auth;
 use tonic::Code;
 
-use super::{
-    navbar,
-    request_context::{set_navbar, set_user},
-    second_factor::challenge_of,
-};
+use super::{language, navbar, request_context, second_factor::challenge_of};
 use crate::http::{clients::Gateway, cookies, problem::Problem};
 
 /// The tokens that a browser gets when a person signs in.
@@ -61,7 +57,7 @@ impl NewSession {
             let successor_refresh_token = self.refresh_token.clone();
             revoke(gateway, earlier, RevokeCurrentSessionRequest { successor_refresh_token }).await;
         }
-        set_navbar(navbar::Calls::prepare(gateway, &self.auth));
+        navbar::set(navbar::Calls::prepare(gateway, &self.auth));
         for (name, token, days) in [
             (cookies::session_name(gateway), &self.refresh_token, 90),
             (cookies::device_name(gateway), &self.device_token, 180),
@@ -103,7 +99,7 @@ impl FromRequestParts<Gateway> for Session {
                         calls.list_own();
                     }
                 }
-                set_navbar(calls);
+                navbar::set(calls);
                 Ok(Self(Some(person)))
             }
             Err(status) if status.code() == Code::Unauthenticated => Ok(Self(None)),
@@ -134,6 +130,12 @@ impl FromRequestParts<Gateway> for SignedIn {
             Err(problem) => Err(problem.into_response()),
         }
     }
+}
+
+/// Sets the signed-in user of this request, and their language. `None` after a sign-out.
+pub(crate) fn set_user(user: Option<User>) {
+    language::follow_account(user.as_ref().map_or("", |user| &user.locale));
+    request_context::store_user(user);
 }
 
 /// Redirects to the sign-in page (303), which leads back to the page `next`.

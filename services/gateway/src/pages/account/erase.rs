@@ -9,8 +9,10 @@ use crate::{
         second_factor::{ReturnTo, lead},
     },
     web::{
-        form::Submitted, notice::notice, request_context::set_user,
-        second_factor::challenge_behind, session::forget_session,
+        form::Submitted,
+        notice::notice,
+        second_factor::challenge_behind,
+        session::{forget_session, set_user},
     },
 };
 

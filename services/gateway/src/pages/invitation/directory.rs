@@ -1,17 +1,14 @@
 use api::identity::v1::{DirectoryFailure, begin_directory_sign_in_request::Person};
-use axum::{
-    extract::State,
-    response::{IntoResponse, Redirect, Response},
-};
+use axum::{extract::State, response::Response};
 
-use super::{Link, LinkError, LinkToken, join::join_after_sign_in};
+use super::{
+    error::LinkError,
+    link::{Link, LinkToken},
+};
 use crate::{
     http::{clients::Gateway, visitor::Visitor},
     pages::directory,
-    web::{
-        form::Form,
-        session::{NewSession, Session},
-    },
+    web::form::Form,
 };
 
 /// `POST /invitations/{token}/directory`: leads the invitee to their directory (303). They accept when they come back.
@@ -35,26 +32,5 @@ pub(super) async fn lead(
             false,
         )),
         led => Ok(led?),
-    }
-}
-
-/// Returns the token of a link, if the page `next` accepts its invitation.
-pub(in crate::pages) fn token_in(next: &str) -> Option<LinkToken> {
-    Some(LinkToken(next.strip_prefix("/invitations/")?.strip_suffix("/accept")?.to_owned()))
-}
-
-/// Accepts the invitation for an invitee who has come back from their directory.
-pub(in crate::pages) async fn join_from_directory(
-    gateway: &Gateway,
-    token: LinkToken,
-    session: NewSession,
-    earlier: Session,
-) -> Result<Response, LinkError> {
-    match Link::submitted(gateway, token).await {
-        Ok(link) if link.is_signed_in() => {
-            join_after_sign_in(gateway, &link, session, earlier).await
-        }
-        // The invitation has ended, or is on its way to the person's account. The start page shows those that wait.
-        _ => Ok(session.keep(gateway, earlier, Redirect::to("/").into_response()).await),
     }
 }

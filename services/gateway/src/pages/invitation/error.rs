@@ -111,6 +111,15 @@ struct DeadEndPage {
     button: Option<(String, String)>,
 }
 
+/// The page of an expired link. Others may read an old email, so it does not say what was offered to whom.
+#[derive(Template)]
+#[template(path = "invitation/expired.html")]
+pub(super) struct Expired {
+    pub token: String,
+    pub organisation: String,
+    pub inviter: String,
+}
+
 impl From<DeadEnd> for LinkError {
     fn from(end: DeadEnd) -> Self {
         Self::DeadEnd(end)

@@ -4,11 +4,15 @@ use api::organisation::v1::{
 use askama::Template;
 use axum::{
     http::{HeaderValue, StatusCode, header::LOCATION},
-    response::{IntoResponse as _, Response},
+    response::{IntoResponse as _, Redirect, Response},
 };
 use service::Auth;
 
-use super::{error::LinkError, link::Link, terms::terms};
+use super::{
+    error::LinkError,
+    link::{Link, LinkToken},
+    terms::terms,
+};
 use crate::{
     http::{
         clients::Gateway,
@@ -25,8 +29,7 @@ use crate::{
     web::{
         language,
         layout::page,
-        request_context::set_user,
-        session::{NewSession, Session, end_session},
+        session::{NewSession, Session, end_session, set_user},
     },
 };
 
@@ -76,6 +79,22 @@ struct Waiting {
     no_approvers: bool,
     /// The beginning and the end of the membership, each as a sentence.
     dates: Vec<String>,
+}
+
+/// Accepts the invitation for an invitee who has come back from their directory.
+pub(in crate::pages) async fn join_from_directory(
+    gateway: &Gateway,
+    token: LinkToken,
+    session: NewSession,
+    earlier: Session,
+) -> Result<Response, LinkError> {
+    match Link::submitted(gateway, token).await {
+        Ok(link) if link.is_signed_in() => {
+            join_after_sign_in(gateway, &link, session, earlier).await
+        }
+        // The invitation has ended, or is on its way to the person's account. The start page shows those that wait.
+        _ => Ok(session.keep(gateway, earlier, Redirect::to("/").into_response()).await),
+    }
 }
 
 /// Accepts the invitation in the name of the invitee, who has just signed in.

@@ -6,15 +6,14 @@ use api::{
 };
 use axum::{
     extract::{FromRequestParts, Path},
-    http::request::Parts,
+    http::{StatusCode, request::Parts},
 };
 use service::Auth;
 use tonic::{Code, Status};
 use tonic_types::StatusExt as _;
 
 use super::{
-    error::{DeadEnd, LinkError},
-    renew,
+    error::{DeadEnd, Expired, LinkError},
     terms::terms,
 };
 use crate::{
@@ -24,12 +23,20 @@ use crate::{
     pages::{rights::role_list, second_factor::ReturnTo},
     web::{
         language,
+        layout::page,
         request_context::{person, set_appearance, set_help, user},
     },
 };
 
 /// The token at the end of an invitation's link, not yet checked.
 pub(in crate::pages) struct LinkToken(pub String);
+
+impl LinkToken {
+    /// Returns the token of a link, if the page `next` accepts its invitation.
+    pub fn in_path(next: &str) -> Option<Self> {
+        Some(Self(next.strip_prefix("/invitations/")?.strip_suffix("/accept")?.to_owned()))
+    }
+}
 
 impl<S: Send + Sync> FromRequestParts<S> for LinkToken {
     type Rejection = LinkError;
@@ -116,12 +123,9 @@ impl Link {
             InvitationState::Declined => return Err(DeadEnd::Declined.into()),
             InvitationState::Revoked => return Err(DeadEnd::Revoked.into()),
             InvitationState::Expired => {
-                return Err(renew::offer(
-                    token,
-                    answer.organisation_display_name,
-                    answer.inviter_display_name,
-                )
-                .into());
+                let organisation = answer.organisation_display_name;
+                let expired = Expired { token, organisation, inviter: answer.inviter_display_name };
+                return Err(page(StatusCode::GONE, expired).into());
             }
             InvitationState::Unspecified => return Err(Problem::internal().into()),
         }

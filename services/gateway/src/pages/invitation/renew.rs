@@ -1,26 +1,12 @@
 use api::organisation::v1::RenewInvitationLinkRequest;
-use askama::Template;
 use axum::{extract::State, http::StatusCode, response::Response};
 use service::Auth;
 
-use super::{LinkError, LinkToken};
+use super::{error::LinkError, link::LinkToken};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    web::{form::Form, layout::page, notice::notice},
+    web::{form::Form, notice::notice},
 };
-
-#[derive(Template)]
-#[template(path = "invitation/expired.html")]
-struct Expired {
-    token: String,
-    organisation: String,
-    inviter: String,
-}
-
-/// The page of an expired link (410). Others may read an old mail, so it does not say what was offered to whom.
-pub(super) fn offer(token: String, organisation: String, inviter: String) -> Response {
-    page(StatusCode::GONE, Expired { token, organisation, inviter })
-}
 
 /// `POST /invitations/{token}/renew`: mails a new link to the invited address. The page never shows that link.
 ///

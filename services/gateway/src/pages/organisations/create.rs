@@ -22,8 +22,8 @@ use crate::{
         form_errors::FormErrors,
         form_rejection::FormRejection,
         layout::page,
-        request_context::{set_user, user},
-        session::SignedIn,
+        request_context::user,
+        session::{SignedIn, set_user},
     },
 };
 

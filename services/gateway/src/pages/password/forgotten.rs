@@ -7,7 +7,10 @@ use crate::{
     openid::application_of,
     pages::{
         form_messages,
-        invitation::{Link, LinkError, LinkToken},
+        invitation::{
+            error::LinkError,
+            link::{Link, LinkToken},
+        },
     },
     web::{
         form::Form, form_errors::FormErrors, form_rejection::show_again, layout::page,
