@@ -1,8 +1,12 @@
+//! The device and the network that a call comes from.
+
+pub(crate) mod network;
+
 use api::identity::v1 as proto;
 use kernel::{DisplayName, Fields};
 use tonic::Request;
 
-use crate::{error::Error, source::Source};
+use crate::{device::network::Source, error::Error};
 
 /// The device with which a person signs in.
 pub(crate) struct Device {

@@ -6,21 +6,19 @@ pub(crate) mod finish;
 pub(crate) mod get;
 pub(crate) mod start;
 
-
 use kernel::{Sealed, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::Caller;
 
 use crate::{
     Identity,
-    backoff::Backoff,
     domain::user_code::UserCode,
     entity::{
         device_login::{self, Column, Entity},
         session,
     },
     error::Error,
-    rate_limits::DEVICE_CODES,
+    rate_limits::{DEVICE_CODES, backoff::Backoff},
     sessions::own_session,
 };
 

@@ -8,10 +8,10 @@
 //! | `ldap` | the search |
 //! | `settings`, `secrets`, `findings` | the fields of a directory, its encrypted ones, and its tests |
 
+mod account_match;
 pub(crate) mod begin_sign_in;
 pub(crate) mod check;
 pub(crate) mod check_all;
-mod choice;
 mod claims;
 pub(crate) mod create;
 pub(crate) mod delete;
@@ -20,16 +20,15 @@ pub(crate) mod find;
 mod findings;
 pub(crate) mod finish_sign_in;
 pub(crate) mod get;
-pub(crate) mod joining;
 mod ldap;
 pub(crate) mod list;
+mod pending_authorisation;
 mod provider;
 pub(crate) mod remove_identity;
 pub(crate) mod search;
 pub(crate) mod secrets;
 mod settings;
 pub(crate) mod update;
-mod visit;
 
 use std::sync::Arc;
 

@@ -1,7 +1,7 @@
-mod challenges;
 mod device_logins;
 mod directories;
 mod factors;
+mod links;
 mod open_id;
 mod sessions;
 
@@ -22,8 +22,9 @@ use service::Caller;
 use tonic::{Request, Response, Status, service::Routes};
 
 use crate::{
-    Identity, device::Device, disputes, keys, service_accounts, source::Source, users,
-    verifications,
+    Identity,
+    device::{Device, network::Source},
+    email_changes, keys, service_accounts, users, verifications,
 };
 
 pub(crate) fn routes(identity: Identity, limit: usize) -> Routes {
@@ -173,7 +174,10 @@ impl UserService for Identity {
         request: Request<DecideEmailDisputeRequest>,
     ) -> Result<Response<DecideEmailDisputeResponse>, Status> {
         let caller = Caller::of(&request)?;
-        Ok(Response::new(disputes::decide::decide(self, &caller, request.into_inner()).await?))
+        Ok(Response::new(
+            email_changes::decide_dispute::decide_dispute(self, &caller, request.into_inner())
+                .await?,
+        ))
     }
 
     async fn dispose_unused_users(

@@ -14,39 +14,39 @@
 //! - `keys/`: the keys that verify access tokens.
 //! - `owner/`: the platform owner, created at the first start.
 
-mod backoff;
-mod challenges;
+mod authenticators;
 mod consumers;
 mod device;
 mod device_logins;
 mod directories;
-mod disputes;
 mod domain;
-mod encryption;
+mod email_changes;
 mod entity;
 mod error;
 mod factors;
-mod gate;
 mod grpc;
-mod hashing;
 mod keys;
+mod links;
 mod migration;
 mod openid;
 mod owner;
+mod password_resets;
+mod passwords;
 mod rate_limits;
 mod service_accounts;
 mod sessions;
-mod source;
-#[cfg(test)]
-mod testing;
-mod tokens;
+mod sign_in;
+mod sign_up;
 mod users;
 mod verifications;
 
-pub use challenges::recover::recover;
+#[cfg(test)]
+mod testing;
+
 pub use directories::check_all::check_all_directories;
 pub use factors::reset_at_once::reset_factors_at_once;
 pub use owner::create::Owner;
+pub use password_resets::recover::recover;
 
 use std::sync::Arc;
 
@@ -58,7 +58,7 @@ use ipnet::IpNet;
 use kernel::{Clock, Duration, SealKey};
 use service::{Gauge, HttpClient, Infra, Module, Peers, PeriodicJob, Signer, VerifyingKey};
 
-use crate::hashing::Hashing;
+use crate::passwords::hashing::Hashing;
 
 const NAME: &str = "identity";
 
@@ -189,7 +189,8 @@ impl Identity {
             new_app_key: infra.seal_key("new-authenticator-app"),
             app_key: infra.seal_key("authenticator-app"),
             recovery_key: infra.seal_key("recovery-codes"),
-            webauthn: factors::passkey::relying_party(&infra.settings.public_url).map(Arc::new),
+            webauthn: authenticators::passkey::relying_party(&infra.settings.public_url)
+                .map(Arc::new),
             openid: Arc::new(openid::Provider::open(infra)),
             directories: Arc::new(directories::Connections::open(infra)),
             hashing: Arc::new(Hashing::new(infra.settings.hashing_permits)),
@@ -227,8 +228,8 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
     module.jobs = vec![forget(&identity), dispose(&identity), rotate_keys(&identity)];
     module.timers = vec![
         sessions::ended::timer(identity.clone()),
-        disputes::end_due::timer(identity.clone()),
-        challenges::replace_due::timer(identity.clone()),
+        email_changes::end_due_disputes::timer(identity.clone()),
+        email_changes::replace_due::timer(identity.clone()),
         factors::reset_due::timer(identity.clone()),
     ];
     module.consumers = vec![
@@ -282,7 +283,7 @@ fn rotate_keys(identity: &Identity) -> PeriodicJob {
             rotated.map_err(|error| not_done("the keys of ID tokens stay", error))?;
             let renewed = directories::secrets::encrypt_anew(&identity).await;
             renewed.map_err(|error| not_done("directories need the earlier secret key", error))?;
-            let renewed = factors::app::encrypt_anew(&identity).await;
+            let renewed = authenticators::totp::encrypt_anew(&identity).await;
             renewed
                 .map_err(|error| not_done("authenticator apps need the earlier secret key", error))
         })

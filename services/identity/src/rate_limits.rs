@@ -2,6 +2,8 @@
 //!
 //! Wrong MFA codes are not counted here but in the user's row, so that their lockout holds without Redis.
 
+pub(crate) mod backoff;
+
 use cache::{
     Outage::{CountLocally, Refuse},
     RateLimit,

@@ -1,19 +1,16 @@
 //! Sessions: sign-in, refresh, sign-out.
 
-pub(crate) mod admission;
-mod attempts;
 pub(crate) mod check;
-pub(crate) mod create;
 pub(crate) mod ended;
 mod ending;
 pub(crate) mod list;
-pub(crate) mod password;
-pub(crate) mod refresh;
+pub(crate) mod methods;
 pub(crate) mod revoke;
 pub(crate) mod revoke_by_token;
 pub(crate) mod revoke_current;
 pub(crate) mod revoke_of_user;
 pub(crate) mod revoke_others;
+pub(crate) mod tokens;
 
 use kernel::Uuid;
 use service::Caller;

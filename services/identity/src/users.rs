@@ -10,7 +10,6 @@ pub(crate) mod erase;
 pub(crate) mod get;
 pub(crate) mod get_current;
 pub(crate) mod get_mail;
-pub(crate) mod invitee;
 pub(crate) mod list;
 pub(crate) mod rename_invited;
 pub(crate) mod resume;

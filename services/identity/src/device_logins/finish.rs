@@ -7,11 +7,10 @@ use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use super::INTERVAL;
 use crate::{
     Identity,
-    device::Device,
+    device::{Device, network::Source},
     entity::{device_login, session, user},
     error::Error,
-    gate::{self, Rules},
-    source::Source,
+    sign_in::{self, Rules},
 };
 
 /// Returns the tokens of a new session, if the person has approved the device login.
@@ -71,7 +70,7 @@ async fn sign_in(
     let user = user.filter(|user| user.status == user::Status::Active);
     let open = session::open(now).filter(session::Column::Id.eq(approver.id)).one(&*tx).await?;
     let (Some(user), Some(approver)) = (user, open) else { return Ok(None) };
-    let Some(proof) = gate::pass_program(rules, &user, &approver) else { return Ok(None) };
+    let Some(proof) = sign_in::pass_program(rules, &user, &approver) else { return Ok(None) };
     let device = Device {
         from: Source::PLATFORM,
         token: String::new(),

@@ -7,12 +7,11 @@ use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use super::{INTERVAL, hashed};
 use crate::{
     Identity,
-    backoff::Backoff,
+    device::network::Source,
     domain::user_code::UserCode,
     entity::device_login::{self, Column, Entity},
     error::Error,
-    rate_limits::DEVICE_LOGINS,
-    source::Source,
+    rate_limits::{DEVICE_LOGINS, backoff::Backoff},
 };
 
 /// How long the codes work.

@@ -5,11 +5,16 @@ use api::identity::v1::{
 use kernel::{EmailAddress, Fields, Locale, Malformed, parse_id};
 use service::Caller;
 
-use super::{provider::Provider, visit::Visit};
+use super::{pending_authorisation::Visit, provider::Provider};
 use crate::{
-    Identity, backoff::count_anonymous, challenges::parse_token, device::Device, entity::directory,
-    error::Error, gate::strengthening::require_recent_factor, rate_limits::SSO_SIGN_INS,
-    sessions::own_session, users::invitee,
+    Identity,
+    device::Device,
+    entity::directory,
+    error::Error,
+    links::parse_token,
+    rate_limits::{SSO_SIGN_INS, backoff::count_anonymous},
+    sessions::own_session,
+    sign_in::{invitee, step_up::require_recent_factor},
 };
 
 /// The length of the secret that ties a sign-in to its browser.

@@ -8,21 +8,22 @@ use sea_orm::EntityTrait;
 
 use super::{
     CLOCK_TOLERANCE,
-    choice::{self, Choice},
+    account_match::{self, Choice},
     claims::Claims,
     failure::Failure,
-    joining::Arrival,
+    pending_authorisation::Visit,
     provider::Provider,
-    visit::Visit,
 };
 use crate::{
     Identity,
     device::Device,
     entity::{directory, user},
     error::Error,
-    factors::remembering,
-    gate::{self, Challenge, Goal, Method, Progress, Term},
-    sessions::admission::admit,
+    sessions::methods::Method,
+    sign_in::{
+        self, Challenge, Goal, Progress, Term, admission::admit, linking::Arrival,
+        remembered_browsers,
+    },
     users::activation,
 };
 
@@ -140,7 +141,7 @@ async fn sign_in(
         needs_code,
         invited_phone,
         signed_up_with,
-    } = match choice::choose(identity, row, visit, &claims).await? {
+    } = match account_match::choose(identity, row, visit, &claims).await? {
         Ok(choice) => choice,
         Err(failure) => return Ok(Err(failure)),
     };
@@ -196,6 +197,6 @@ async fn sign_in(
     });
     let mut challenge = Challenge::new(identity, user, progress);
     challenge.row.locale.clone_from(&visit.locale);
-    remembering::apply(identity, &tx, &mut challenge, &device).await?;
-    admit(identity, gate::pass(identity, tx, challenge).await?, device).await.map(Ok)
+    remembered_browsers::apply(identity, &tx, &mut challenge, &device).await?;
+    admit(identity, sign_in::pass(identity, tx, challenge).await?, device).await.map(Ok)
 }

@@ -20,7 +20,8 @@ use serde_json::Value;
 use service::{HttpClient, HttpError};
 
 use super::{
-    CLOCK_TOLERANCE, claims::Claims, failure::Failure, redirect_url, secrets, visit::Visit,
+    CLOCK_TOLERANCE, claims::Claims, failure::Failure, pending_authorisation::Visit, redirect_url,
+    secrets,
 };
 use crate::{Identity, domain::issuer::IssuerKind, entity::directory};
 

@@ -1,4 +1,3 @@
-
 use api::identity::v1::{SearchDirectoriesRequest, SearchDirectoriesResponse};
 use cache::RateLimited;
 use futures::future::join_all;

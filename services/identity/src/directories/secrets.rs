@@ -5,9 +5,10 @@ use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, sea_query::Expr};
 use secrecy::SecretString;
 
 use crate::{
-    Identity, encryption,
+    Identity,
     entity::directory::{self, Column},
     error::Error,
+    keys::encryption,
 };
 
 /// Encrypts a secret of a directory.

@@ -5,7 +5,7 @@ use kernel::{ViolationReason, normalise_password};
 /// A new password that a person may choose.
 ///
 /// Rule: 15 to 128 characters as long as there is no second factor. There are no composition rules (NIST SP
-/// 800-63B-4). [`Hashing::hash_new`](crate::hashing::Hashing::hash_new) refuses those that are easily
+/// 800-63B-4). [`Hashing::hash_new`](crate::passwords::hashing::Hashing::hash_new) refuses those that are easily
 /// guessed.
 pub(crate) struct NewPassword(String);
 

@@ -35,7 +35,7 @@ pub(crate) struct Model {
     pub wrong_codes: i32,
     /// The address that the account gets when this undo link expires unused. Empty for all other links.
     pub replacement: String,
-    /// The [`crate::gate::Progress`] as JSON, an encrypted visit to a directory, or the change that a notice names.
+    /// The [`crate::sign_in::Progress`] as JSON, an encrypted visit to a directory, or the change that a notice names.
     pub state: String,
     /// The session that a second factor strengthens.
     pub session_id: Option<Uuid>,

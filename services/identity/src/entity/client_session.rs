@@ -37,7 +37,7 @@ pub(crate) struct Model {
     pub code_challenge: String,
     /// The time at which the person has signed in, here or at their directory.
     pub signed_in_at: DateTimeUtc,
-    /// The [`crate::gate::Methods`] of that session, when the code was issued.
+    /// The [`crate::sessions::methods::Methods`] of that session, when the code was issued.
     pub methods: String,
     pub created_at: DateTimeUtc,
     /// The generation of the only current token. 0 is the code. After its use, there are refresh tokens.

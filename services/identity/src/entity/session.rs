@@ -32,7 +32,7 @@ pub(crate) struct Model {
     /// The end unless the session is used again.
     pub expires_at: DateTimeUtc,
     pub revoked_at: Option<DateTimeUtc>,
-    /// The [`crate::gate::Methods`] by which the person has proved who they are.
+    /// The [`crate::sessions::methods::Methods`] by which the person has proved who they are.
     pub methods: String,
     /// The time of the last proof. `None` if another session or a remembered browser stands for it.
     pub proved_at: Option<DateTimeUtc>,

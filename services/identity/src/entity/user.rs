@@ -43,7 +43,7 @@ pub(crate) struct Model {
     /// The time at which Usher asked for the mail that the registration has expired.
     pub expiry_mailed_at: Option<DateTimeUtc>,
     /// An earlier address whose reader wants the account back. Empty if there is no dispute
-    /// ([`crate::disputes`]).
+    /// ([`crate::email_changes::disputes`]).
     pub former_email: String,
     /// The time at which that address gets the account. `None` if an administrator must decide.
     pub dispute_ends_at: Option<DateTimeUtc>,

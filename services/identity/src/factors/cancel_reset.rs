@@ -5,12 +5,12 @@ use service::Caller;
 use super::resets;
 use crate::{
     Identity,
-    challenges::{find_by_token, require_pending},
     entity::{
         challenge::{self, Purpose},
         user,
     },
     error::Error,
+    links::{find_by_token, require_pending},
     users::own_or_managed,
 };
 

@@ -7,7 +7,7 @@ use crate::{
     Identity,
     entity::{factor, remembered_browser, user},
     error::Error,
-    gate::Rules,
+    sign_in::Rules,
     users::own_or_managed,
 };
 

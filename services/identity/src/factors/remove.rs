@@ -3,16 +3,16 @@ use kernel::{Fields, Strength, parse_id};
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter};
 use service::Caller;
 
-use super::changes::{self, Change};
 use crate::{
     Identity,
+    authenticators::changes::{self, Change},
     entity::{
         factor::{self, Column},
         user,
     },
     error::Error,
-    gate::strengthening::{self, require_recent_factor},
     sessions::own_session,
+    sign_in::step_up::{self, require_recent_factor},
 };
 
 /// Removes one of the caller's factors. The recovery codes go with the last one. The other sessions end, because a
@@ -43,7 +43,7 @@ pub(crate) async fn remove(
         factor::Entity::delete_many().filter(Column::UserId.eq(user.id)).exec(&*tx).await?;
         user.first_factor_at = None;
         user::save_factors(&tx, &user).await?;
-        strengthening::forget_factors(&tx, current).await?;
+        step_up::forget_factors(&tx, current).await?;
     }
     changes::announce(identity, &tx, &user, Change::Removed(&removed.display_name), Some(caller))
         .await?;

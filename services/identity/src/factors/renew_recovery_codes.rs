@@ -3,18 +3,18 @@ use kernel::random_id;
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter};
 use service::Caller;
 
-use super::{
-    changes::{self, Change},
-    recovery_codes,
-};
 use crate::{
     Identity,
+    authenticators::{
+        changes::{self, Change},
+        recovery_codes,
+    },
     entity::{
         factor::{self, Column, Kind},
         user,
     },
     error::Error,
-    gate::strengthening::require_recent_factor,
+    sign_in::step_up::require_recent_factor,
 };
 
 /// Replaces the caller's recovery codes by ten new ones.

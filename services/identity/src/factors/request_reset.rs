@@ -2,11 +2,13 @@ use api::identity::v1::{AccountMail, RequestFactorResetRequest, RequestFactorRes
 use kernel::{Fields, Malformed, parse_id};
 use service::Caller;
 
-use super::{changes, resets};
+use super::resets;
 use crate::{
-    Identity, challenges,
+    Identity,
+    authenticators::changes,
     entity::{challenge::Purpose, user},
     error::Error,
+    links,
     sessions::own_session,
     users::require_manager,
 };
@@ -45,7 +47,7 @@ pub(crate) async fn request_reset(
         if requester.is_some() {
             for link in changes::to_all_addresses(identity, &user, Purpose::KeepFactors) {
                 user.reset_due_at = Some(link.expires_at);
-                challenges::send(identity, &tx, link, AccountMail::FactorReset).await?;
+                links::send(identity, &tx, link, AccountMail::FactorReset).await?;
             }
         }
         resets::save(identity, &tx, &user, Some(caller)).await?;

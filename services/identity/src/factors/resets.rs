@@ -6,9 +6,9 @@ use kernel::{Duration, Time, Uuid};
 use sea_orm::{ColumnTrait, DbErr, EntityTrait, QueryFilter};
 use service::Caller;
 
-use super::changes::{self, Change};
 use crate::{
     Identity,
+    authenticators::changes::{self, Change},
     entity::{
         challenge::{self, Purpose},
         factor, user,

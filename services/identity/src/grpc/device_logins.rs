@@ -2,7 +2,7 @@ use api::identity::v1::{device_login_service_server::DeviceLoginService, *};
 use service::Caller;
 use tonic::{Request, Response, Status};
 
-use crate::{Identity, device_logins, source::Source};
+use crate::{Identity, device::network::Source, device_logins};
 
 #[tonic::async_trait]
 impl DeviceLoginService for Identity {

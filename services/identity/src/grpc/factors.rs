@@ -2,7 +2,7 @@ use api::identity::v1::{factor_service_server::FactorService, *};
 use service::Caller;
 use tonic::{Request, Response, Status};
 
-use crate::{Identity, device::Device, factors};
+use crate::{Identity, device::Device, factors, sign_in};
 
 #[tonic::async_trait]
 impl FactorService for Identity {
@@ -12,7 +12,7 @@ impl FactorService for Identity {
     ) -> Result<Response<BeginFactorChallengeResponse>, Status> {
         let caller = Caller::of(&request)?;
         Ok(Response::new(
-            factors::begin_challenge::begin_challenge(self, &caller, request.into_inner()).await?,
+            sign_in::begin_challenge::begin_challenge(self, &caller, request.into_inner()).await?,
         ))
     }
 
@@ -21,7 +21,7 @@ impl FactorService for Identity {
         request: Request<BeginLinkChallengeRequest>,
     ) -> Result<Response<BeginLinkChallengeResponse>, Status> {
         Ok(Response::new(
-            factors::begin_link_challenge::begin_link_challenge(self, request.into_inner()).await?,
+            sign_in::begin_link_challenge::begin_link_challenge(self, request.into_inner()).await?,
         ))
     }
 
@@ -29,14 +29,14 @@ impl FactorService for Identity {
         &self,
         request: Request<GetFactorChallengeRequest>,
     ) -> Result<Response<GetFactorChallengeResponse>, Status> {
-        Ok(Response::new(factors::get_challenge::get_challenge(self, request.into_inner()).await?))
+        Ok(Response::new(sign_in::get_challenge::get_challenge(self, request.into_inner()).await?))
     }
 
     async fn send_factor_code(
         &self,
         request: Request<SendFactorCodeRequest>,
     ) -> Result<Response<SendFactorCodeResponse>, Status> {
-        Ok(Response::new(factors::send_code::send_code(self, request.into_inner()).await?))
+        Ok(Response::new(sign_in::send_code::send_code(self, request.into_inner()).await?))
     }
 
     async fn prepare_passkey(
@@ -45,7 +45,7 @@ impl FactorService for Identity {
     ) -> Result<Response<PreparePasskeyResponse>, Status> {
         let device = Device::of(&request, request.get_ref().device.as_ref())?;
         Ok(Response::new(
-            factors::prepare_passkey::prepare_passkey(self, device, request.into_inner()).await?,
+            sign_in::prepare_passkey::prepare_passkey(self, device, request.into_inner()).await?,
         ))
     }
 
@@ -55,7 +55,7 @@ impl FactorService for Identity {
     ) -> Result<Response<AnswerFactorChallengeResponse>, Status> {
         let device = Device::of(&request, request.get_ref().device.as_ref())?;
         Ok(Response::new(
-            factors::answer_challenge::answer_challenge(self, device, request.into_inner()).await?,
+            sign_in::answer_challenge::answer_challenge(self, device, request.into_inner()).await?,
         ))
     }
 
@@ -65,7 +65,7 @@ impl FactorService for Identity {
     ) -> Result<Response<CompleteFactorChallengeResponse>, Status> {
         let device = Device::of(&request, request.get_ref().device.as_ref())?;
         Ok(Response::new(
-            factors::complete_challenge::complete_challenge(self, device, request.into_inner())
+            sign_in::complete_challenge::complete_challenge(self, device, request.into_inner())
                 .await?,
         ))
     }

@@ -2,7 +2,7 @@ use api::identity::v1::{session_service_server::SessionService, *};
 use service::Caller;
 use tonic::{Request, Response, Status};
 
-use crate::{Identity, device::Device, sessions};
+use crate::{Identity, device::Device, sessions, sign_in};
 
 #[tonic::async_trait]
 impl SessionService for Identity {
@@ -11,14 +11,18 @@ impl SessionService for Identity {
         request: Request<CreateSessionRequest>,
     ) -> Result<Response<CreateSessionResponse>, Status> {
         let device = Device::of(&request, request.get_ref().device.as_ref())?;
-        Ok(Response::new(sessions::create::create(self, device, request.into_inner()).await?))
+        Ok(Response::new(
+            sign_in::create_session::create_session(self, device, request.into_inner()).await?,
+        ))
     }
 
     async fn refresh_session(
         &self,
         request: Request<RefreshSessionRequest>,
     ) -> Result<Response<RefreshSessionResponse>, Status> {
-        Ok(Response::new(sessions::refresh::refresh(self, request.into_inner()).await?))
+        Ok(Response::new(
+            sign_in::refresh_session::refresh_session(self, request.into_inner()).await?,
+        ))
     }
 
     async fn revoke_current_session(

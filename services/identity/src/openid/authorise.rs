@@ -24,7 +24,8 @@ use crate::{
     },
     entity::{client_session, session},
     error::Error,
-    gate::{Goal, Methods, Rules, strengthening},
+    sessions::methods::Methods,
+    sign_in::{Goal, Rules, step_up},
 };
 
 /// How long a code is valid.
@@ -86,9 +87,9 @@ async fn next_step(
         if wanted.is_silent {
             return Ok(wanted.refuse("login_required", "the person must prove a second factor"));
         }
-        let challenge = strengthening::begin_own(identity, person, Goal::Strengthen, rules).await?;
+        let challenge = step_up::begin_own(identity, person, Goal::Strengthen, rules).await?;
         return Ok(Next::ChallengeToken(
-            strengthening::store(identity, challenge).await?.token(identity),
+            step_up::store(identity, challenge).await?.token(identity),
         ));
     }
     Ok(admit(identity, client, session, wanted).await?)

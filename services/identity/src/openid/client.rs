@@ -14,7 +14,8 @@ use crate::{
     domain::client_scope,
     entity::{client_session, id_token_key::Algorithm},
     error::Error,
-    gate::{Methods, Rules},
+    sessions::methods::Methods,
+    sign_in::Rules,
 };
 
 /// An application that signs people in, and the access of one person to it.

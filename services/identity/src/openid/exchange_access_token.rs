@@ -2,7 +2,7 @@ use api::identity::v1::{ExchangeAccessTokenRequest, ExchangeAccessTokenResponse}
 use service::{Caller, Claims};
 
 use super::{access_token, client};
-use crate::{Identity, domain::client_scope::API, error::Error, gate::Methods};
+use crate::{Identity, domain::client_scope::API, error::Error, sessions::methods::Methods};
 
 /// The scope that only the gateway has.
 const NEEDED: &str = "sessions.forward";

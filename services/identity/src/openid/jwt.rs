@@ -6,7 +6,7 @@ use sea_orm::ActiveEnum as _;
 use serde_json::{Value, json};
 
 use super::keys::{self, Key};
-use crate::{Identity, entity::client_session, error::Error, gate::Methods};
+use crate::{Identity, entity::client_session, error::Error, sessions::methods::Methods};
 
 /// Returns the claims that the ID token and the access token of a sign-in share. Both last ten minutes at most.
 pub(super) fn claims_of(identity: &Identity, session: &client_session::Model) -> Value {

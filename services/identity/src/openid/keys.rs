@@ -18,9 +18,10 @@ use sea_orm::{
 
 use super::key_pair::{self, KeyPair};
 use crate::{
-    Identity, encryption,
+    Identity,
     entity::id_token_key::{Algorithm, Column, Entity, Model},
     error::Error,
+    keys::encryption,
 };
 
 /// How long a key is published before it signs.

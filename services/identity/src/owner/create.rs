@@ -6,10 +6,10 @@ use service::{Event, Settings};
 
 use crate::{
     Identity,
+    device::network::Source,
     domain::password::{NewPassword, PasswordError},
     entity::user,
     error::Error,
-    source::Source,
 };
 
 /// The platform owner, whom the start has found or created.

@@ -11,12 +11,11 @@ use tonic::Status;
 
 use crate::{
     Identity,
-    challenges::request_password_reset::request_password_reset,
-    device::Device,
+    device::{Device, network::Source},
     entity::{session, user},
     error::Error,
-    sessions::password::lock_own,
-    source::Source,
+    password_resets::request::request as request_password_reset,
+    passwords::current::lock_own,
     testing::{Caller, OWNER, TestService, reason},
 };
 
@@ -165,7 +164,8 @@ async fn t18_known_and_unknown_addresses_cause_the_same_work(test_infra: TestInf
             password: "a wrong password".to_owned(),
             device: None,
         };
-        let answer = super::create::create(&identity, device(), request).await;
+        let answer =
+            crate::sign_in::create_session::create_session(&identity, device(), request).await;
         assert!(matches!(answer, Err(Error::CredentialsInvalid)), "{answer:?}");
         signing_in.push(work());
         let request = RequestPasswordResetRequest { email: email.to_owned(), ..Default::default() };

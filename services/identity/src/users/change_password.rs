@@ -5,15 +5,13 @@ use service::{Caller, CallerKind};
 use super::publish_change;
 use crate::{
     Identity,
+    device::network::Source,
     domain::password::{NewPassword, PasswordError},
     entity::{challenge, user},
     error::Error,
-    gate::strengthening::require_recent_factor,
-    sessions::{
-        own_session,
-        password::{lock_own, parse_current},
-    },
-    source::Source,
+    passwords::current::{lock_own, parse_current},
+    sessions::own_session,
+    sign_in::step_up::require_recent_factor,
 };
 
 /// Changes the caller's own password. A person with a second factor needs a recent proof of it.

@@ -15,7 +15,7 @@ use secrecy::SecretString;
 use service::{Caller, batch};
 
 use super::activation::new_row;
-use crate::{Identity, domain::password, entity::user, error::Error, source::Source};
+use crate::{Identity, device::network::Source, domain::password, entity::user, error::Error};
 
 /// One parsed request for an account.
 struct AccountRequest {
@@ -329,7 +329,7 @@ mod tests {
         let fixture = TestService::set(test_infra).await;
         invite(&fixture, wanted("ada@example.com", true)).await;
         // Nobody knows the password, so the test replaces it with one that it knows.
-        let hash = crate::hashing::Hashing::new(1)
+        let hash = crate::passwords::hashing::Hashing::new(1)
             .hash(Source::PLATFORM, SecretString::from(PASSWORD))
             .await;
         let set_status = async |status: user::Status| {

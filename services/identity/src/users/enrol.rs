@@ -1,14 +1,14 @@
 use api::identity::v1::{EnrolUserRequest, EnrolUserResponse};
 use kernel::{DisplayName, Fields, Locale, parse_phone};
 
-use super::{activation::activate, invitee};
+use super::activation::activate;
 use crate::{
     Identity,
-    challenges::parse_token,
     device::Device,
     domain::password::NewPassword,
     error::Error,
-    gate::{self, Passage},
+    links::parse_token,
+    sign_in::{self, Passage, invitee},
 };
 
 /// Gives an invited user a name and a password, and signs them in.
@@ -58,7 +58,7 @@ pub(crate) async fn enrol(
     let mut challenge = invitee.lock(identity, &tx, phone).await?;
     challenge.row.locale = locale.as_str().to_owned();
     let challenge = challenge.resume(identity, &tx, &challenge_token).await?;
-    let Passage { tx, user, proof, .. } = gate::pass(identity, tx, challenge).await?;
+    let Passage { tx, user, proof, .. } = sign_in::pass(identity, tx, challenge).await?;
     let user = activate(identity, &tx, user.id, &name, hash, &locale).await?;
     let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
     tx.commit().await?;

@@ -13,11 +13,11 @@ use tonic_types::StatusExt as _;
 use super::{publish_change, require_manager};
 use crate::{
     Identity,
+    device::network::Source,
     entity::{challenge, former_user, session, user},
     error::Error,
-    gate::strengthening::require_recent_factor,
-    sessions::password::lock_own,
-    source::Source,
+    passwords::current::lock_own,
+    sign_in::step_up::require_recent_factor,
 };
 
 /// Removes an account for good. Only its identifier is kept, for the history.

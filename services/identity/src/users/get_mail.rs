@@ -7,13 +7,14 @@ use service::Caller;
 
 use super::{disposal, organisation_path};
 use crate::{
-    Identity, challenges,
+    Identity,
     entity::{
         challenge::{self, Purpose},
         session,
         user::{self, Status},
     },
     error::Error,
+    links,
     verifications::{code_of, is_phone},
 };
 
@@ -272,7 +273,7 @@ type Variables = Vec<(&'static str, String)>;
 
 /// Returns the link of a challenge to a page of the gateway, and its end.
 fn link_variables(identity: &Identity, link: &challenge::Model, page: &str) -> Variables {
-    let token = challenges::link_token(identity, link.id);
+    let token = links::link_token(identity, link.id);
     vec![
         ("link", format!("{}/{page}/{token}", identity.public_url)),
         ("expires_at", stamp(link.expires_at)),

@@ -280,8 +280,8 @@ async fn an_old_hash_is_renewed_at_sign_in(test_infra: TestInfra) {
     let weaker = Argon2::new(Algorithm::Argon2id, Version::V0x13, weaker);
     let old = weaker.hash_password(OWNER.1.as_bytes()).unwrap().to_string();
     let before = user::Entity::find().one(fixture.database.read()).await.unwrap().unwrap();
-    assert!(!crate::hashing::is_outdated(before.password_hash.as_ref().unwrap()));
-    assert!(crate::hashing::is_outdated(&old));
+    assert!(!crate::passwords::hashing::is_outdated(before.password_hash.as_ref().unwrap()));
+    assert!(crate::passwords::hashing::is_outdated(&old));
     let weak = user::ActiveModel {
         id: sea_orm::ActiveValue::Unchanged(before.id),
         password_hash: sea_orm::ActiveValue::Set(Some(old)),
@@ -291,7 +291,7 @@ async fn an_old_hash_is_renewed_at_sign_in(test_infra: TestInfra) {
     for _ in 0..2 {
         fixture.sign_in(OWNER).await.unwrap();
         let after = user::Entity::find().one(fixture.database.read()).await.unwrap().unwrap();
-        assert!(!crate::hashing::is_outdated(after.password_hash.as_ref().unwrap()));
+        assert!(!crate::passwords::hashing::is_outdated(after.password_hash.as_ref().unwrap()));
         assert_eq!(after.password_changed_at, before.password_changed_at);
     }
 }

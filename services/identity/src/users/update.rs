@@ -6,15 +6,15 @@ use service::Caller;
 use super::{publish_fields, require_manager};
 use crate::{
     Identity,
+    authenticators::changes::{self, Change},
+    device::network::Source,
     entity::{
         challenge,
         user::{self, Column},
     },
     error::Error,
-    factors::changes::{self, Change},
-    gate::{PHONE_REQUIRED, strengthening::require_recent_factor},
-    sessions::password::lock_own,
-    source::Source,
+    passwords::current::lock_own,
+    sign_in::{PHONE_REQUIRED, step_up::require_recent_factor},
 };
 
 /// The paths that the mask can contain.

@@ -4,9 +4,9 @@ use url::Url;
 
 use crate::{
     Identity,
-    challenges::{find_by_token, parse_token, require_pending},
     entity::challenge::{self, Purpose},
     error::Error,
+    links::{find_by_token, parse_token, require_pending},
 };
 
 /// Confirms a registration, and returns the URL of the application that the person goes back to.

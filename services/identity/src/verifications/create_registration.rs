@@ -4,9 +4,10 @@ use service::Caller;
 
 use super::{Application, into_registration, require_scope};
 use crate::{
-    Identity, challenges,
+    Identity,
     entity::challenge::{self, Purpose},
     error::Error,
+    links,
 };
 
 /// Mails a link to a person who registers with an application, without a password or an account.
@@ -36,8 +37,7 @@ pub(crate) async fn create_registration(
     let return_to = registered.find(|url| redirect_url.is_empty() || **url == redirect_url);
     let return_to = return_to.cloned().ok_or(Error::RedirectNotRegistered)?;
     let by = caller.subject.to_string();
-    let retry_after =
-        challenges::admit(identity, Purpose::Registration, email.as_str(), &by).await?;
+    let retry_after = links::admit(identity, Purpose::Registration, email.as_str(), &by).await?;
     if !retry_after.is_zero() {
         return Err(Error::TooManyAttempts { retry_after });
     }
@@ -52,7 +52,7 @@ pub(crate) async fn create_registration(
     });
     let registration = Some(into_registration(link.clone()));
     let tx = identity.database.begin().await?;
-    challenges::send(identity, &tx, link, AccountMail::Registration).await?;
+    links::send(identity, &tx, link, AccountMail::Registration).await?;
     tx.commit().await?;
     Ok(CreateRegistrationResponse { registration })
 }

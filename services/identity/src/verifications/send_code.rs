@@ -6,9 +6,10 @@ use super::{
     Application, is_phone, pending_codes, read_address, require_guesses_left, require_scope,
 };
 use crate::{
-    Identity, challenges,
+    Identity,
     entity::challenge::{self, Purpose},
     error::Error,
+    links,
 };
 
 /// Sends a code of six digits to a mail address or a phone.
@@ -41,7 +42,7 @@ pub(crate) async fn send_code(
     // After too many wrong codes, another code would not help.
     require_guesses_left(&sent, now)?;
     let by = caller.subject.to_string();
-    let retry_after = challenges::admit(identity, Purpose::Code, &address, &by).await?;
+    let retry_after = links::admit(identity, Purpose::Code, &address, &by).await?;
     if !retry_after.is_zero() {
         return Err(Error::TooManyAttempts { retry_after });
     }
@@ -57,7 +58,7 @@ pub(crate) async fn send_code(
         None => code,
     };
     let tx = identity.database.begin().await?;
-    challenges::send(identity, &tx, code, AccountMail::VerificationCode).await?;
+    links::send(identity, &tx, code, AccountMail::VerificationCode).await?;
     tx.commit().await?;
     Ok(SendVerificationCodeResponse { expires_at })
 }

@@ -104,7 +104,8 @@ async fn nobody_notices_that_the_secret_key_changes(mut test_infra: TestInfra) {
     let identity = Identity::open(&infra, scene.fixture.database.clone()).unwrap();
     let renewed = issue_tokens(&identity, refresh(&tokens.refresh_token)).await.unwrap();
     let request = RefreshSessionRequest { refresh_token: scene.browser.refresh_token.clone() };
-    let browser = crate::sessions::refresh::refresh(&identity, request).await.unwrap();
+    let browser =
+        crate::sign_in::refresh_session::refresh_session(&identity, request).await.unwrap();
     // The other processes still have the settings of the first step.
     assert_eq!(scene.use_both(&renewed).await, ["OK", "OK"]);
     let mut users = scene.fixture.caller(&browser.tokens.unwrap().access_token).users();

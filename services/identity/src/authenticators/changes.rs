@@ -1,0 +1,150 @@
+//! Changes of the factors, and their consequences. The user's row must be locked.
+
+use api::identity::v1::{AccountMail, UserChange};
+use db::Transaction;
+use kernel::Uuid;
+use sea_orm::{DbErr, EntityTrait, IntoActiveModel};
+use service::Caller;
+
+use crate::{
+    Identity,
+    entity::{
+        challenge::{self, Purpose},
+        factor, remembered_browser, user,
+    },
+    error::Error,
+    links,
+    sign_in::Challenge,
+    users::publish_names,
+};
+
+/// A change of a person's second factors.
+#[derive(Clone, Copy)]
+pub(crate) enum Change<'a> {
+    /// The factor with this name was added.
+    Added(&'a str),
+    Removed(&'a str),
+    Phone,
+    CodesRenewed,
+    CodeUsed,
+    AllRemoved,
+}
+
+/// Stores the number and the factor that the person has entered in a challenge. Returns the sessions that have ended.
+///
+/// The first strong factor ends the other sessions, because a thief of the password may have one.
+pub(crate) async fn store(
+    identity: &Identity,
+    tx: &Transaction,
+    challenge: &mut Challenge,
+) -> Result<Vec<Uuid>, Error> {
+    let Challenge { row, user, progress } = challenge;
+    let before = user.clone();
+    if let Some(phone) = progress.phone.take() {
+        if progress.is_phone_confirmed {
+            user.confirmed_phone.clone_from(&phone);
+        } else if phone != user.phone {
+            user.confirmed_phone.clear();
+        }
+        user.phone = phone;
+    }
+    user.first_factor_at =
+        user.first_factor_at.or(progress.new_factors.first().map(|it| it.created_at));
+    if *user != before {
+        user.updated_at = identity.clock.now();
+        user::save_factors(tx, user).await?;
+    }
+
+    if user.confirmed_phone != before.confirmed_phone {
+        announce(identity, tx, user, Change::Phone, None).await?;
+    }
+    if user.phone != before.phone && user.status == user::Status::Active {
+        publish_names(identity, tx, UserChange::Updated, user.id, vec!["phone".to_owned()], None)
+            .await?;
+    }
+    if let Some(added) = progress.new_factors.first() {
+        insert(tx, &progress.new_factors).await?;
+        announce(identity, tx, user, Change::Added(&added.display_name), None).await?;
+    }
+    if user.has_strong_factor() == before.has_strong_factor() {
+        return Ok(Vec::new());
+    }
+    Ok(identity.end_sessions(tx, user.id, row.session_id).await?)
+}
+
+pub(crate) async fn insert(tx: &Transaction, factors: &[factor::Model]) -> Result<(), DbErr> {
+    let rows = factors.iter().cloned().map(IntoActiveModel::into_active_model);
+    factor::Entity::insert_many(rows).exec_without_returning(&**tx).await.map(drop)
+}
+
+/// Announces a change of the factors, by mail and in the history. An enrolment needs neither.
+///
+/// No browser stays remembered, and open challenges end.
+///
+/// Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
+pub(crate) async fn announce(
+    identity: &Identity,
+    tx: &Transaction,
+    user: &user::Model,
+    change: Change<'_>,
+    by: Option<&Caller>,
+) -> Result<(), DbErr> {
+    remembered_browser::forget_all(tx, user.id).await?;
+    challenge::end_purpose(tx, user.id, Purpose::SecondFactor, identity.clock.now()).await?;
+    if user.status == user::Status::Invited {
+        return Ok(());
+    }
+    let field = if matches!(change, Change::AllRemoved) { "all_factors" } else { "factors" };
+    publish_names(identity, tx, UserChange::Updated, user.id, vec![field.to_owned()], by).await?;
+    notify(identity, tx, user, change).await
+}
+
+/// Mails a change to all addresses of a person.
+pub(crate) async fn notify(
+    identity: &Identity,
+    tx: &Transaction,
+    user: &user::Model,
+    change: Change<'_>,
+) -> Result<(), DbErr> {
+    // These are the variables of the template `factors-changed`.
+    let (flag, name) = match change {
+        Change::Added(name) => ("added", name),
+        Change::Removed(name) => ("removed", name),
+        Change::Phone => ("phone_changed", ""),
+        Change::CodesRenewed => ("codes_renewed", ""),
+        Change::CodeUsed => ("code_used", ""),
+        Change::AllRemoved => ("all_removed", ""),
+    };
+    for notice in to_all_addresses(identity, user, Purpose::FactorNotice) {
+        let notice =
+            challenge::Model { state: flag.to_owned(), display_name: name.to_owned(), ..notice };
+        links::send(identity, tx, notice, AccountMail::FactorsChanged).await?;
+    }
+    Ok(())
+}
+
+/// Returns a new challenge for the address of a user, and one for their recovery address.
+pub(crate) fn to_all_addresses(
+    identity: &Identity,
+    user: &user::Model,
+    purpose: Purpose,
+) -> Vec<challenge::Model> {
+    let addresses = [&user.email, &user.recovery_email].into_iter().filter(|it| !it.is_empty());
+    addresses.map(|address| challenge_to(identity, user, address, purpose)).collect()
+}
+
+/// Returns a new challenge for one address of a user.
+pub(crate) fn challenge_to(
+    identity: &Identity,
+    user: &user::Model,
+    address: &str,
+    purpose: Purpose,
+) -> challenge::Model {
+    let new = challenge::Model::new(
+        identity.clock.new_id(),
+        purpose,
+        address.to_owned(),
+        identity.clock.now(),
+    );
+    challenge::Model { user_id: Some(user.id), locale: user.locale.clone(), ..new }
+}

@@ -1,0 +1,122 @@
+//! Passkeys (WebAuthn). Each must verify its user, so it is complete without a password.
+
+use base64::{Engine, engine::general_purpose::URL_SAFE_NO_PAD};
+use kernel::Uuid;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use webauthn_rs::prelude::{
+    DiscoverableAuthentication, Passkey, PasskeyRegistration, PublicKeyCredential, Url, Webauthn,
+    WebauthnBuilder,
+};
+
+use crate::{
+    Identity,
+    entity::{
+        factor::{self, Kind},
+        user,
+    },
+    error::Error,
+    sign_in::Challenge,
+};
+
+/// The question that a browser has got for a passkey. It lies in the challenge, and works once.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) enum Ceremony {
+    Creation(PasskeyRegistration),
+    Use(DiscoverableAuthentication),
+}
+
+/// Returns the verifier for this site. `None` if its URL has no host name, because browsers refuse passkeys then.
+pub(crate) fn relying_party(public_url: &str) -> Option<Webauthn> {
+    let origin = Url::parse(public_url).ok()?;
+    WebauthnBuilder::new(origin.domain()?, &origin).ok()?.build().ok()
+}
+
+/// Returns the question for a new passkey, and the options for the browser.
+pub(crate) fn begin_creation(
+    identity: &Identity,
+    user: &user::Model,
+    present: &[factor::Model],
+) -> Result<(Ceremony, Value), Error> {
+    let excluded = keys(present).map(|(_, key)| key.cred_id().clone()).collect();
+    let name = if user.display_name.is_empty() { &user.email } else { &user.display_name };
+    let begun =
+        webauthn(identity)?.start_passkey_registration(user.id, &user.email, name, Some(excluded));
+    let (options, state) = begun.map_err(|error| Error::Internal(error.to_string()))?;
+    let mut options = json!(options.public_key);
+    // Only a key that the device keeps can sign in without an address.
+    options["authenticatorSelection"]["residentKey"] = json!("preferred");
+    Ok((Ceremony::Creation(state), options))
+}
+
+/// Returns the question for one of these passkeys, or for any if there are none, and the options for the browser.
+pub(crate) fn begin_use(
+    identity: &Identity,
+    allowed: &[factor::Model],
+) -> Result<(Ceremony, Value), Error> {
+    let begun = webauthn(identity)?.start_discoverable_authentication();
+    let (options, state) = begun.map_err(|error| Error::Internal(error.to_string()))?;
+    let mut options = json!(options.public_key);
+    let name = |(_, key): (_, Passkey)| json!({"type": "public-key", "id": URL_SAFE_NO_PAD.encode(key.cred_id())});
+    options["allowCredentials"] = keys(allowed).map(name).collect();
+    Ok((Ceremony::Use(state), options))
+}
+
+/// Returns the new factor, if the browser's credential answers the question of this challenge.
+pub(crate) fn finish_creation(
+    identity: &Identity,
+    challenge: &Challenge,
+    credential: &str,
+) -> Result<factor::Model, Error> {
+    let Some(Ceremony::Creation(state)) = &challenge.progress.ceremony else {
+        return Err(Error::PasskeyInvalid);
+    };
+    let credential = serde_json::from_str(credential).map_err(|_| Error::PasskeyInvalid)?;
+    let key = webauthn(identity)?
+        .finish_passkey_registration(&credential, state)
+        .map_err(|_| Error::PasskeyInvalid)?;
+    Ok(factor::Model::new(
+        &identity.clock,
+        challenge.user.id,
+        Kind::Passkey,
+        json!(key).to_string().into(),
+    ))
+}
+
+/// Returns the passkey that has signed the question, with its new counter.
+pub(crate) fn finish_use(
+    identity: &Identity,
+    ceremony: Option<&Ceremony>,
+    present: &[factor::Model],
+    credential: &str,
+) -> Result<factor::Model, Error> {
+    let Some(Ceremony::Use(state)) = ceremony else { return Err(Error::PasskeyInvalid) };
+    let credential = parse(credential)?;
+    let used =
+        keys(present).find(|(_, key)| key.cred_id().as_slice() == credential.get_credential_id());
+    let (row, mut key) = used.ok_or(Error::PasskeyInvalid)?;
+    let verified =
+        webauthn(identity)?.finish_discoverable_authentication_v2(&credential, state.clone(), &key);
+    key.update_credential(&verified.map_err(|_| Error::PasskeyInvalid)?);
+    Ok(factor::Model { data: json!(key).to_string().into(), ..row.clone() })
+}
+
+/// Returns the user that a credential names. Nothing is verified yet.
+pub(crate) fn named_user(identity: &Identity, credential: &str) -> Result<Uuid, Error> {
+    let credential = parse(credential)?;
+    let named = webauthn(identity)?.identify_discoverable_authentication(&credential);
+    named.map(|(user, _)| user).map_err(|_| Error::PasskeyInvalid)
+}
+
+fn webauthn(identity: &Identity) -> Result<&Webauthn, Error> {
+    identity.webauthn.as_deref().ok_or(Error::PasskeysUnsupported)
+}
+
+fn parse(credential: &str) -> Result<PublicKeyCredential, Error> {
+    serde_json::from_str(credential).map_err(|_| Error::PasskeyInvalid)
+}
+
+fn keys(factors: &[factor::Model]) -> impl Iterator<Item = (&factor::Model, Passkey)> {
+    let passkeys = factors.iter().filter(|row| row.kind == Kind::Passkey);
+    passkeys.filter_map(|row| Some((row, serde_json::from_slice(&row.data).ok()?)))
+}

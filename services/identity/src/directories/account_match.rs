@@ -1,0 +1,165 @@
+//! The account that a person of a directory gets.
+//!
+//! | The sign-in began | The account is |
+//! |---|---|
+//! | on the page of an account | that one, if the token has its subject or claims its address |
+//! | with the link of an invitation | the invitee's, if the token has its subject or claims the invited address |
+//! | with an address | the one with the token's subject, or else the one with the address that the token vouches for |
+//!
+//! An unverified address alone finds no account: in many directories, people can type any address.
+
+use api::identity::v1::DirectoryFailure::{AddressUnverified, NoAccount, OtherPerson};
+use kernel::{EmailAddress, Uuid};
+
+use super::{claims::Claims, failure::Failure, pending_authorisation::Visit};
+use crate::{
+    Identity,
+    domain::issuer::IssuerKind,
+    entity::{directory, directory_domain, user},
+    error::Error,
+    openid::client,
+    sign_in::{Rules, invitee},
+    users::disposal,
+};
+
+/// The account that a person of a directory gets.
+#[derive(Default)]
+pub(super) struct Choice {
+    /// `None` if it must be created.
+    pub account: Option<user::Model>,
+    pub rules: Rules,
+    /// The person's address, if the directory vouches for it and has its domain.
+    pub vouched_email: Option<EmailAddress>,
+    /// True if the link of an invitation has proved the mailbox of an account that is not in use.
+    pub has_link: bool,
+    /// True if a mailed code must prove the mailbox first. An old or forwarded link must not take an account in use.
+    pub needs_code: bool,
+    /// The number that the inviter has named. May be empty.
+    pub invited_phone: String,
+    /// The application whose registration lets the person in.
+    pub signed_up_with: Option<Uuid>,
+}
+
+/// Chooses the account. This calls the organisation service, so no transaction may be open.
+pub(super) async fn choose(
+    identity: &Identity,
+    row: &directory::Model,
+    visit: &Visit,
+    claims: &Claims,
+) -> Result<Result<Choice, Failure>, Error> {
+    let database = identity.database.read();
+    let known = user::of_subject(row.id, &claims.subject).one(database).await?;
+    let domains = directory_domain::of(database, row.id).await?;
+    let is_own = |email: &&EmailAddress| domains.iter().any(|it| it == email.domain());
+    let vouched_email =
+        claims.email.as_ref().filter(is_own).filter(|_| claims.is_verified == Some(true)).cloned();
+    let mut choice = Choice { vouched_email, ..Choice::default() };
+
+    if let Some(session) = visit.session {
+        let (_, user) = identity.find_signed_in(session).await?.ok_or(Error::ChallengeInvalid)?;
+        let is_same_person = match known {
+            Some(known) => known.id == user.id,
+            None => claims.email.as_ref().is_some_and(|it| it.as_str() == user.email),
+        };
+        if !is_same_person {
+            return Ok(Err(Failure::new(
+                OtherPerson,
+                "a person wanted to connect their account to the identity of another one",
+            )));
+        }
+        choice.account = Some(user);
+    } else if let Some(invitee) = find_invitee(identity, visit).await? {
+        let invited =
+            claims.email.as_ref().filter(is_own).filter(|it| it.as_str() == invitee.email);
+        let holder = match invited {
+            Some(email) => {
+                user::of_email(email).one(database).await?.filter(|it| it.id == invitee.id)
+            }
+            None => None,
+        };
+        let is_unused = holder.as_ref().is_some_and(|it| it.status == user::Status::Invited);
+        let is_vouched = choice.vouched_email.is_some();
+        choice.account = match known {
+            Some(known) if known.id == invitee.id => Some(known),
+            // The person has a new address, and was invited at that. Their account takes the invitation over.
+            Some(known) => Some(known).filter(|_| is_unused && is_vouched),
+            None => {
+                choice.has_link = is_unused;
+                choice.needs_code = !is_unused && !is_vouched;
+                holder
+            }
+        };
+        if choice.account.as_ref().is_some_and(|it| it.id == invitee.id) {
+            return Ok(Ok(Choice { rules: invitee.rules, invited_phone: invitee.phone, ..choice }));
+        }
+        if choice.account.is_none() {
+            return Ok(Err(Failure::new(
+                OtherPerson,
+                "the token is not that of the invited address",
+            )));
+        }
+    } else if known.is_some() {
+        choice.account = known;
+    } else {
+        let Some(email) = &choice.vouched_email else { return Ok(Err(unverified(row, claims))) };
+        choice.account = user::of_email(email).one(database).await?;
+        if !is_expected(identity, choice.account.as_ref()).await? {
+            match visit.application {
+                Some(id) if client::registers_directory_people(identity, id).await? => {
+                    choice.signed_up_with = Some(id)
+                }
+                _ => {
+                    return Ok(Err(Failure::new(
+                        NoAccount,
+                        "the person has no account and no invitation, and registration is off",
+                    )));
+                }
+            }
+        }
+    }
+    if let Some(account) = &choice.account {
+        choice.rules = Rules::ask(identity, account.id, None).await?;
+    }
+    Ok(Ok(choice))
+}
+
+/// Returns the invitee of the link with which the sign-in began, if the invitation is still pending.
+async fn find_invitee(
+    identity: &Identity,
+    visit: &Visit,
+) -> Result<Option<invitee::Invitee>, Error> {
+    if visit.link_token.is_empty() {
+        return Ok(None);
+    }
+    match invitee::find(identity, visit.link_token.clone()).await {
+        Err(Error::LinkInvalid | Error::LinkExpired | Error::LinkRevoked | Error::LinkUsed) => {
+            Ok(None)
+        }
+        found => found.map(Some),
+    }
+}
+
+/// Returns true if an account is in use, or an invitation waits for it.
+///
+/// An account whose only invitation was revoked lets nobody in.
+async fn is_expected(identity: &Identity, account: Option<&user::Model>) -> Result<bool, Error> {
+    Ok(match account {
+        Some(user) if user.status == user::Status::Invited => {
+            disposal::find_unused(identity, [user.id]).await?.is_empty()
+        }
+        account => account.is_some(),
+    })
+}
+
+fn unverified(row: &directory::Model, claims: &Claims) -> Failure {
+    let claim = IssuerKind::of(&row.issuer).unwrap_or(IssuerKind::Standard).address_claim();
+    let reason = match (&claims.email, claims.is_verified) {
+        (None, _) => "the token has no address".to_owned(),
+        (_, None) => format!("the token has no {claim}"),
+        (_, Some(false)) => format!("the token does not vouch for its address with {claim}"),
+        (Some(email), Some(true)) => {
+            format!("the directory does not have the domain {}", email.domain())
+        }
+    };
+    Failure::new(AddressUnverified, reason)
+}

@@ -1,0 +1,86 @@
+use api::identity::v1::{AccountMail, ReplaceEmailRequest, ReplaceEmailResponse, UserChange};
+use kernel::{Duration, EmailAddress, Fields, Malformed, parse_id};
+use sea_orm::{ColumnTrait as _, ExprTrait as _};
+use service::Caller;
+
+use crate::{
+    Identity,
+    device::network::Source,
+    entity::{
+        challenge::{self, Column, Purpose},
+        user,
+    },
+    error::Error,
+    links::{find_invited_holder, send},
+    passwords::current::parse_current,
+    users::{publish_names, require_owner},
+};
+
+/// How long the present address can object.
+const WAIT: Duration = Duration::hours(24);
+
+/// Begins to give another address to a person who has lost their password and their mailbox.
+///
+/// The reader of the new address gets the account. So only the platform owner can do this, with their own password.
+/// The present address can object for 24 hours. After that, [`super::replace_due`] makes the change.
+///
+/// Events: `identity.account.mail.v1`, `identity.user.changed.v1`.
+pub(crate) async fn replace(
+    identity: &Identity,
+    caller: &Caller,
+    from: Source,
+    request: ReplaceEmailRequest,
+) -> Result<ReplaceEmailResponse, Error> {
+    let ReplaceEmailRequest { user_id, email, password } = request;
+    let mut fields = Fields::default();
+    let id = fields.read("user_id", parse_id(&user_id));
+    let email = fields.read("email", EmailAddress::parse(&email));
+    let password = fields.read("password", parse_current(&password));
+    let (Some(id), Some(email), Some(password)) = (id, email, password) else {
+        return Err(Error::Invalid(fields));
+    };
+    require_owner(identity, caller).await?;
+    identity.require_password(caller, from, password).await?;
+
+    let now = identity.clock.now();
+    let tx = identity.database.begin().await?;
+    let user = user::lock(&tx, id).await?.ok_or(Error::UserNotFound)?;
+    match user.status {
+        _ if user.is_platform_owner => return Err(Error::PlatformOwner),
+        _ if user.is_disputed() => return Err(Error::EmailDisputed),
+        user::Status::Invited => return Err(Error::NotEnrolled),
+        // A suspended account gets no mail, so nobody could object.
+        user::Status::Suspended => {
+            return Err(
+                Fields::rejected("user_id", Malformed("an account that is not suspended")).into()
+            );
+        }
+        user::Status::Active => {}
+    }
+    if user.email == email.as_str() {
+        return Err(
+            Fields::rejected("email", Malformed("another address than the present one")).into()
+        );
+    }
+    find_invited_holder(&tx, &email, id).await?;
+
+    challenge::use_where(&tx, Column::UserId.eq(id).and(Column::Replacement.ne("")), now).await?;
+    let objection = challenge::Model {
+        user_id: Some(id),
+        replacement: email.into(),
+        expires_at: now + WAIT,
+        ..challenge::Model::new(identity.clock.new_id(), Purpose::UndoEmail, user.email, now)
+    };
+    send(identity, &tx, objection, AccountMail::EmailReplaced).await?;
+    publish_names(
+        identity,
+        &tx,
+        UserChange::Updated,
+        id,
+        vec!["email_replacement".to_owned()],
+        Some(caller),
+    )
+    .await?;
+    tx.commit().await?;
+    Ok(ReplaceEmailResponse {})
+}

@@ -1,0 +1,205 @@
+//! Challenges: links that prove that a person reads the mails to an address.
+
+pub(crate) mod inspect;
+
+use std::{net::IpAddr, time::Duration};
+
+use api::identity::v1::{AccountMail, ChallengeState, UserChange};
+use db::{DbErr, Transaction};
+use kernel::{EmailAddress, Malformed, Sealed, Time, Uuid};
+use sea_orm::{
+    ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, QueryFilter as _, QuerySelect as _,
+    sea_query::{Expr, LockType},
+};
+
+use crate::{
+    Identity,
+    device::network::Source,
+    entity::{
+        challenge::{self, Purpose},
+        user,
+    },
+    error::Error,
+    rate_limits::{
+        MESSAGES_PER_ADDRESS, MESSAGES_PER_REQUESTER, MESSAGES_PER_SHARED_NETWORK, backoff::Backoff,
+    },
+    users::publish_change,
+};
+
+/// The link to a challenge has this generation. There are no others.
+const GENERATION: i32 = 1;
+
+const HOUR: Duration = Duration::from_secs(3_600);
+
+/// Returns the token at the end of a challenge's link.
+pub(crate) fn link_token(identity: &Identity, challenge: Uuid) -> String {
+    identity.challenge_key.seal(Sealed { id: challenge, generation: GENERATION })
+}
+
+/// Parses the token of a link. It has 70 characters, but a wrong one is an invalid link rather than a
+/// malformed field.
+pub(crate) fn parse_token(text: String) -> Result<String, Malformed> {
+    match text.len() {
+        1..=200 => Ok(text),
+        _ => Err(Malformed("the token at the end of the mailed link")),
+    }
+}
+
+/// Parses the path of a page of the gateway, or the empty text.
+pub(crate) fn parse_return_path(text: String) -> Result<String, Malformed> {
+    let is_path = text.starts_with('/') && text.len() <= 8_000 && !text.contains(char::is_control);
+    if text.is_empty() || is_path { Ok(text) } else { Err(Malformed("a path such as /invite")) }
+}
+
+/// Returns the challenge that a link belongs to. A link for another purpose is invalid.
+pub(crate) async fn find_by_token(
+    identity: &Identity,
+    token: &str,
+    purposes: &[Purpose],
+) -> Result<challenge::Model, Error> {
+    let sealed = identity.challenge_key.open(token).ok_or(Error::LinkInvalid)?;
+    let found = challenge::Entity::find_by_id(sealed.id).one(identity.database.read()).await?;
+    found.filter(|found| purposes.contains(&found.purpose)).ok_or(Error::LinkInvalid)
+}
+
+/// Refuses a link that was used or has expired.
+pub(crate) fn require_pending(challenge: &challenge::Model, now: Time) -> Result<(), Error> {
+    match challenge.state_at(now) {
+        ChallengeState::Pending => Ok(()),
+        ChallengeState::Expired => Err(Error::LinkExpired),
+        ChallengeState::Used | ChallengeState::Unspecified => Err(Error::LinkUsed),
+    }
+}
+
+/// Locks the active user of a challenge, and uses the challenge up. Of several simultaneous calls, one
+/// succeeds.
+pub(crate) async fn use_link(
+    tx: &Transaction,
+    challenge: &challenge::Model,
+    now: Time,
+) -> Result<user::Model, Error> {
+    let user = user::lock(tx, challenge.user_id.ok_or(Error::LinkInvalid)?).await?;
+    let user = user.filter(|user| user.status == user::Status::Active);
+    let user = user.ok_or(Error::LinkInvalid)?;
+    if challenge::use_one(tx, challenge.id, now).await? { Ok(user) } else { Err(Error::LinkUsed) }
+}
+
+/// Stores a challenge, and asks the mailer to send its message.
+///
+/// Event: `identity.account.mail.v1`.
+pub(crate) async fn send(
+    identity: &Identity,
+    tx: &Transaction,
+    challenge: challenge::Model,
+    mail: AccountMail,
+) -> Result<(), DbErr> {
+    let id = challenge.id;
+    challenge::Entity::insert(challenge.into_active_model()).exec_without_returning(&**tx).await?;
+    identity.publish_mail(tx, mail, id).await
+}
+
+/// Mails a link for a new password to a user who has not asked for it.
+pub(crate) async fn send_password_link(
+    identity: &Identity,
+    tx: &Transaction,
+    user: &user::Model,
+) -> Result<(), DbErr> {
+    let (id, now) = (identity.clock.new_id(), identity.clock.now());
+    let link = challenge::Model::new(id, Purpose::Password, user.email.clone(), now);
+    let link = challenge::Model { user_id: Some(user.id), locale: user.locale.clone(), ..link };
+    send(identity, tx, link, AccountMail::PasswordReset).await
+}
+
+/// Counts a message to an address. Returns how long the next one for the same purpose must wait.
+///
+/// After three messages in a day, there is a pause before each further one. It is at most an hour, and never
+/// longer than the message works. So there is always one that works, however many somebody else asks for.
+///
+/// `by` is the network that asks for a new password or an account, or else the person or the service. More than thirty
+/// requests an hour by one network or person are refused, and more than 1,000 from one of the `unlimited_networks`.
+/// A service has no such limit.
+pub(crate) async fn admit(
+    identity: &Identity,
+    purpose: Purpose,
+    address: &str,
+    by: &str,
+) -> Result<Duration, Error> {
+    let of = match purpose {
+        Purpose::Password | Purpose::SignUp => format!("{purpose:?} to {address}"),
+        // Nobody can use up what others may ask for.
+        _ => format!("{purpose:?} to {address} by {by}"),
+    };
+    let longest = purpose.life().to_std().unwrap_or(HOUR);
+    let address = Backoff::new(MESSAGES_PER_ADDRESS, &of).with_longest_pause(longest);
+    let is_service = [Purpose::Code, Purpose::Registration].contains(&purpose);
+    let is_shared =
+        by.parse::<IpAddr>().is_ok_and(|ip| Source::from(ip).is_in(&identity.unlimited_networks));
+    if !is_service {
+        let limit = if is_shared { MESSAGES_PER_SHARED_NETWORK } else { MESSAGES_PER_REQUESTER };
+        Backoff::new(limit, by).require(&identity.cache).await?;
+    }
+    Ok(address.enter(&identity.cache).await.1)
+}
+
+/// Stores the addresses of a user, the dispute about them, and whether the person must choose a new password. The
+/// row must be locked.
+///
+/// A person who must choose a new password is getting their account back. So it is separated from its directory: the
+/// thief may have joined it.
+///
+/// Errors: another account has one of the addresses.
+pub(crate) async fn set_addresses(
+    tx: &Transaction,
+    user: &user::Model,
+    now: Time,
+) -> Result<(), Error> {
+    let changed = user::Entity::update_many()
+        .col_expr(user::Column::Email, Expr::value(user.email.as_str()))
+        .col_expr(user::Column::RecoveryEmail, Expr::value(user.recovery_email.as_str()))
+        .col_expr(user::Column::MustChangePassword, Expr::value(user.must_change_password))
+        .col_expr(user::Column::FormerEmail, Expr::value(user.former_email.as_str()))
+        .col_expr(user::Column::DisputeEndsAt, Expr::value(user.dispute_ends_at))
+        .col_expr(user::Column::UpdatedAt, Expr::value(now))
+        .filter(user::Column::Id.eq(user.id))
+        .exec(&**tx)
+        .await;
+    if changed.as_ref().is_err_and(db::is_unique_violation) {
+        return Err(Error::EmailTaken);
+    }
+    changed?;
+    if user.must_change_password {
+        user::separate(tx, user::Column::Id.eq(user.id), now).await?;
+    }
+    Ok(())
+}
+
+/// Makes a mail address free for a user who has just confirmed it.
+///
+/// If it belongs to a person who was invited but has never enrolled, that account is removed, and its
+/// invitations go to the user. Any other account keeps its address.
+pub(crate) async fn free_address(
+    identity: &Identity,
+    tx: &Transaction,
+    email: &EmailAddress,
+    taker: Uuid,
+) -> Result<(), Error> {
+    let Some(holder) = find_invited_holder(tx, email, taker).await? else { return Ok(()) };
+    user::remove(tx, &holder, identity.clock.now()).await?;
+    publish_change(identity, tx, holder.id, UserChange::Disposed, None, Some(taker)).await?;
+    Ok(())
+}
+
+/// Returns the person who was invited at a mail address but has never enrolled, if there is one.
+///
+/// Errors: another account than that of `taker` has the address and was used.
+pub(crate) async fn find_invited_holder(
+    tx: &Transaction,
+    email: &EmailAddress,
+    taker: Uuid,
+) -> Result<Option<user::Model>, Error> {
+    let holder = user::of_email(email).lock(LockType::Update).one(&**tx).await?;
+    match holder.filter(|holder| holder.id != taker) {
+        Some(holder) if holder.status != user::Status::Invited => Err(Error::EmailTaken),
+        holder => Ok(holder),
+    }
+}

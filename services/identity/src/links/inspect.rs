@@ -1,0 +1,49 @@
+use api::identity::v1::{
+    ChallengeState, InspectChallengeLinkRequest, InspectChallengeLinkResponse,
+};
+use kernel::Fields;
+use sea_orm::EntityTrait as _;
+
+use super::{find_by_token, parse_token};
+use crate::{
+    Identity,
+    entity::{challenge::Purpose, user},
+    error::Error,
+};
+
+/// The purposes that have links.
+const WITH_LINKS: [Purpose; 7] = [
+    Purpose::Password,
+    Purpose::Email,
+    Purpose::RecoveryEmail,
+    Purpose::UndoEmail,
+    Purpose::Registration,
+    Purpose::SignUp,
+    Purpose::KeepFactors,
+];
+
+/// Returns the challenge that a mailed link belongs to, with its state. This changes nothing.
+pub(crate) async fn inspect(
+    identity: &Identity,
+    request: InspectChallengeLinkRequest,
+) -> Result<InspectChallengeLinkResponse, Error> {
+    let InspectChallengeLinkRequest { link_token } = request;
+    let token = Fields::only("link_token", parse_token(link_token))?;
+    let found = find_by_token(identity, &token, &WITH_LINKS).await?;
+    let purpose = found.purpose;
+    let id = found.user_id.filter(|_| matches!(purpose, Purpose::Password | Purpose::UndoEmail));
+    let mut challenge = found.into_proto(identity.clock.now());
+    if let Some(id) = id
+        && let Some(user) = user::Entity::find_by_id(id).one(identity.database.read()).await?
+    {
+        if purpose == Purpose::UndoEmail {
+            // The link of an even earlier address begins a dispute of its own.
+            let is_party = [&user.email, &user.former_email].contains(&&challenge.email);
+            challenge.email_dispute = user.dispute().filter(|_| is_party);
+        } else if challenge.state() == ChallengeState::Pending {
+            // The link may have gone to the recovery address.
+            challenge.email = user.email;
+        }
+    }
+    Ok(InspectChallengeLinkResponse { challenge: Some(challenge) })
+}

@@ -1,0 +1,88 @@
+use anyhow::{Context as _, anyhow, bail};
+use kernel::EmailAddress;
+use sea_orm::{ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, QueryFilter as _};
+use service::Infra;
+use tonic::Status;
+
+use crate::{
+    Identity, NAME,
+    email_changes::disputes,
+    entity::{
+        challenge::{self, Purpose},
+        user,
+    },
+    links::link_token,
+};
+
+/// Returns a link with which a person can choose a new password, for an operator who has access to the
+/// database.
+///
+/// It is for a lone administrator who has forgotten the password, while no mail can be sent. The service need
+/// not run. The link works once, for an hour.
+///
+/// If two addresses want the account, the one that is named gets it. The account is separated from its directory.
+pub async fn recover(infra: &Infra, email: &str) -> anyhow::Result<String> {
+    let email = EmailAddress::parse(email)?;
+    let identity = Identity::open(infra, infra.database(NAME).await?)?;
+    let database = identity.database.read();
+    let user = match user::of_email(&email).one(database).await? {
+        Some(user) if user.status != user::Status::Invited => Some(user),
+        // An account that was never used gives way to one that this address wants back.
+        invited => {
+            let wanted = user::Entity::find().filter(user::Column::FormerEmail.eq(email.as_str()));
+            wanted.one(database).await?.or(invited)
+        }
+    };
+    let unknown = || format!("no account has the address {email}");
+    let id = user.with_context(unknown)?.id;
+    let tx = identity.database.begin().await?;
+    let user = user::lock(&tx, id).await?.with_context(unknown)?;
+    match user.status {
+        user::Status::Active => {}
+        user::Status::Suspended => {
+            bail!("the account is suspended; an administrator can resume it")
+        }
+        user::Status::Invited => {
+            bail!("this person has not enrolled; send the invitation again")
+        }
+    }
+    if user.is_disputed() {
+        let ended = disputes::end(&identity, &tx, &user, &email, None).await;
+        ended.map_err(|error| anyhow!(Status::from(error).message().to_owned()))?;
+    }
+    let (id, now) = (identity.clock.new_id(), identity.clock.now());
+    user::separate(&tx, user::Column::Id.eq(user.id), now).await?;
+    let link = challenge::Model {
+        user_id: Some(user.id),
+        ..challenge::Model::new(id, Purpose::Password, email.into(), now)
+    };
+    challenge::Entity::insert(link.into_active_model()).exec_without_returning(&*tx).await?;
+    tx.commit().await?;
+    Ok(format!("{}/new-password/{}", identity.public_url, link_token(&identity, id)))
+}
+
+#[cfg(test)]
+mod tests {
+    use api::identity::v1::ResetPasswordRequest;
+    use testkit::TestInfra;
+
+    use super::*;
+    use crate::testing::{OWNER, TestService};
+
+    testkit::on_both_databases!(an_operator_can_let_a_lone_administrator_in);
+
+    async fn an_operator_can_let_a_lone_administrator_in(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let unknown = recover(&fixture.test_infra.infra, "nobody@example.com").await.unwrap_err();
+        assert!(unknown.to_string().contains("no account"));
+        let link = recover(&fixture.test_infra.infra, " Owner@Example.com").await.unwrap();
+        let request = ResetPasswordRequest {
+            challenge_token: String::new(),
+            link_token: link.rsplit('/').next().unwrap().to_owned(),
+            password: "an old grey mare".to_owned(),
+            device: None,
+        };
+        fixture.challenges().reset_password(request).await.unwrap();
+        fixture.sign_in((OWNER.0, "an old grey mare")).await.unwrap();
+    }
+}

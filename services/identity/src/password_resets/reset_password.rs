@@ -1,0 +1,75 @@
+use api::identity::v1::{AccountMail, ResetPasswordRequest, ResetPasswordResponse, UserChange};
+use kernel::Fields;
+use sea_orm::EntityTrait as _;
+
+use crate::{
+    Identity,
+    device::Device,
+    domain::password::{NewPassword, PasswordError},
+    entity::{
+        challenge::{self, Purpose},
+        user,
+    },
+    error::Error,
+    links::{find_by_token, parse_token, require_pending},
+    sign_in::{self, Passage, Rules, reset_link},
+    users::publish_change,
+};
+
+/// Sets a new password with a mailed link, and signs the person in.
+///
+/// The link proves that the person reads the mails to an address of their account. It works once: the
+/// challenge is used up in the same transaction. That also ends all sessions and all other links for a new
+/// password. The account must still be active and have the address that the link was sent to. No other address may
+/// want it ([`crate::email_changes::disputes`]). If the person needs a second factor, nothing changes before its challenge is done.
+///
+/// Events: `identity.user.changed.v1`, and `identity.account.mail.v1` for the mail about it.
+pub(crate) async fn reset_password(
+    identity: &Identity,
+    device: Device,
+    request: ResetPasswordRequest,
+) -> Result<ResetPasswordResponse, Error> {
+    let ResetPasswordRequest { link_token, password, device: _, challenge_token } = request;
+    let mut fields = Fields::default();
+    let token = fields.read("link_token", parse_token(link_token));
+    let password = fields.read("password", NewPassword::parse(&password));
+    let (Some(token), Some(password)) = (token, password) else {
+        return Err(Error::Invalid(fields));
+    };
+    let found = find_by_token(identity, &token, &[Purpose::Password]).await?;
+    let now = identity.clock.now();
+    require_pending(&found, now)?;
+    let id = found.user_id.ok_or(Error::LinkInvalid)?;
+    let user = user::Entity::find_by_id(id).one(identity.database.read()).await?;
+    let user = user.ok_or(Error::LinkInvalid)?;
+    if user.must_change_password {
+        // Somebody else may know the earlier one.
+        let (typed, earlier) = (password.as_str().into(), user.password_hash.clone());
+        if identity.hashing.verify(device.from, typed, earlier).await? {
+            return Err(Fields::rejected("password", PasswordError::Unchanged).into());
+        }
+    }
+    let about = [user.email.as_str(), &user.display_name];
+    let hash = identity.hashing.hash_new(device.from, password, &about, "password").await?;
+
+    let rules = Rules::ask(identity, id, None).await?;
+
+    let tx = identity.database.begin().await?;
+    let challenge = reset_link::lock(identity, &tx, &found, rules).await?;
+    let challenge = challenge.resume(identity, &tx, &challenge_token).await?;
+    let Passage { tx, user, proof, mut ended, .. } = sign_in::pass(identity, tx, challenge).await?;
+    challenge::end_all(&tx, user.id, now).await?;
+    user::set_password(&tx, &user, hash, now).await?;
+    ended.extend(identity.end_sessions(&tx, user.id, None).await?);
+    let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
+    publish_change(identity, &tx, user.id, UserChange::Password, None, None).await?;
+    identity.publish_mail(&tx, AccountMail::PasswordChanged, user.id).await?;
+    tx.commit().await?;
+
+    identity.mark_ended(&ended).await;
+    let tokens = identity.tokens(&user, &session)?;
+    let device_token = identity.new_device(user.id, device.is_browser);
+    let user =
+        user::Model { updated_at: now, must_change_password: false, has_password: true, ..user };
+    Ok(ResetPasswordResponse { user: Some(user.into()), tokens: Some(tokens), device_token })
+}

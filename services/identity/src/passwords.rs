@@ -1,0 +1,5 @@
+//! Password checks: hashing and the login lockout. A forgotten password is in [`crate::password_resets`].
+
+pub(crate) mod current;
+pub(crate) mod hashing;
+pub(crate) mod lockout;

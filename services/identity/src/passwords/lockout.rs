@@ -1,0 +1,216 @@
+//! The login lockout: limits on guessing passwords.
+//!
+//! `rate_limits.rs` has the four limits.
+//! Above one, the next attempt must wait 30 s, the one after it a minute, and so on, up to an hour. A device
+//! that has signed in before has its own count: other people's wrong passwords never delay it.
+//!
+//! Many people may share a source. So its pause does not apply to accounts that have signed in from there. An account
+//! keeps up to 20 such sources, each for 30 days. Operators can also name networks that have no limit of their own.
+
+use std::time::Duration;
+
+use cache::Cache;
+use ipnet::IpNet;
+use kernel::EmailAddress;
+use service::rate_limits::hashed;
+
+use crate::{
+    device::network::Source,
+    error::Error,
+    rate_limits::{
+        ACCOUNTS_PER_NETWORK, PASSWORDS_PER_ACCOUNT, PASSWORDS_PER_ACCOUNT_AND_NETWORK,
+        PASSWORDS_PER_DEVICE, backoff::Backoff,
+    },
+};
+
+const FAMILIAR: Duration = Duration::from_secs(30 * 24 * 3_600);
+/// The most sources that an account becomes known at within that time.
+const MAX_SOURCES: u64 = 20;
+
+/// An attempt to sign in. It counts as failed until it succeeds, so that simultaneous guesses count too.
+pub(crate) struct Attempt<'a> {
+    cache: &'a Cache,
+    /// Failures of the device, or of the account from this source.
+    own: Backoff,
+    /// Failures of the account and of the source. `None` if the device is known.
+    others: Option<[Backoff; 2]>,
+    /// The number of failures in `own`, this attempt included.
+    count: u64,
+    /// The key that says that the account has signed in from this source.
+    familiar: String,
+    /// The key of the number of such sources.
+    sources: String,
+    /// The pause of the source, if the attempt goes on in spite of it.
+    skipped_pause: Duration,
+}
+
+impl<'a> Attempt<'a> {
+    /// Counts an attempt, and refuses it if there were too many.
+    ///
+    /// Errors: [`Error::TooManyAttempts`] with the time to wait.
+    pub(crate) async fn begin(
+        cache: &'a Cache,
+        email: &EmailAddress,
+        from: Source,
+        device: Option<i32>,
+        unlimited: &[IpNet],
+    ) -> Result<Self, Error> {
+        let email = email.as_str();
+        let mut per_network = ACCOUNTS_PER_NETWORK;
+        if from.is_in(unlimited) {
+            per_network.maximum = u64::MAX;
+        }
+        let (own, others) = match device {
+            Some(device) => {
+                (Backoff::new(PASSWORDS_PER_DEVICE, &format!("{email} by {device}")), None)
+            }
+            None => (
+                Backoff::new(PASSWORDS_PER_ACCOUNT_AND_NETWORK, &format!("{email} from {from}")),
+                Some([
+                    Backoff::new(PASSWORDS_PER_ACCOUNT, email),
+                    Backoff::new(per_network, &from.to_string()),
+                ]),
+            ),
+        };
+        let familiar = per_network.key(hashed(&format!("{email} known at {from}")));
+        let sources = per_network.key(hashed(&format!("sources of {email}")));
+        let mut attempt =
+            Self { cache, own, others, count: 0, familiar, sources, skipped_pause: Duration::ZERO };
+        match attempt.admit().await {
+            Duration::ZERO => Ok(attempt),
+            retry_after => Err(Error::TooManyAttempts { retry_after }),
+        }
+    }
+
+    /// Returns how long the attempt must wait.
+    async fn admit(&mut self) -> Duration {
+        let Self { cache, own, others, count, familiar, skipped_pause, .. } = self;
+        let Some([account, source]) = others else {
+            let (counted, left) = own.enter(cache).await;
+            *count = counted;
+            return left;
+        };
+        let limits = cache.counters();
+        let pauses = [own.pause(), account.pause(), source.pause()];
+        let [first, second, third] = pauses.each_ref().map(|pause| limits.remaining(pause));
+        let (first, second, third) = tokio::join!(first, second, third);
+        let mut left = first.max(second);
+        if !third.is_zero() && limits.value(familiar).await > 0 {
+            *skipped_pause = third;
+        } else {
+            left = left.max(third);
+        }
+        if !left.is_zero() {
+            return left;
+        }
+        *count = limits.count(&own.key, own.limit.window).await;
+        let left = own.admit(cache, *count).await;
+        if !left.is_zero() {
+            return left;
+        }
+        // An attempt that was refused above is no guess at the account's password.
+        let all = limits.count(&account.key, account.limit.window).await;
+        account.admit(cache, all).await
+    }
+
+    /// Records that the password was wrong, and returns the error. During a pause of the source it is the same as for
+    /// an unknown address.
+    ///
+    /// Only the first failure of a source at an account counts against the source. Many people may share one
+    /// IP address, and each mistypes a password now and then.
+    pub(crate) async fn fail(self) -> Error {
+        if let Some([_, source]) = self.others.as_ref().filter(|_| self.count == 1) {
+            let count = self.cache.counters().count(&source.key, source.limit.window).await;
+            source.admit(self.cache, count).await;
+        }
+        match self.skipped_pause {
+            Duration::ZERO => Error::CredentialsInvalid,
+            retry_after => Error::TooManyAttempts { retry_after },
+        }
+    }
+
+    /// Takes the attempt back: the password was not checked, so this was no guess.
+    pub(crate) async fn take_back(self) {
+        let limits = self.cache.counters();
+        limits.lower(&self.own.key).await;
+        if let Some([account, _]) = &self.others {
+            limits.lower(&account.key).await;
+        }
+    }
+
+    /// Records that the password was right.
+    ///
+    /// Earlier failures of the device, or of this source for the account, no longer count. They stay in the
+    /// count of the account from all sources together.
+    pub(crate) async fn succeed(self) {
+        tokio::join!(self.own.clear(self.cache), self.become_familiar());
+        let Some([account, source]) = &self.others else { return };
+        let limits = self.cache.counters();
+        limits.lower(&account.key).await;
+        if self.count > 1 {
+            limits.lower(&source.key).await;
+        }
+    }
+
+    /// Remembers the source for the account. These are counters, because marks must keep their room in the cache.
+    async fn become_familiar(&self) {
+        let Self { cache, familiar, sources, .. } = self;
+        let limits = cache.counters();
+        if limits.value(familiar).await == 0 && limits.count(sources, FAMILIAR).await <= MAX_SOURCES
+        {
+            limits.count(familiar, FAMILIAR).await;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::IpAddr;
+
+    use cache::CacheUrl;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn an_attempt_that_is_taken_back_does_not_count() {
+        let cache = Cache::open(&CacheUrl::Memory, None).unwrap();
+        let ada = EmailAddress::parse("ada@example.com").unwrap();
+        let from = Source::from(IpAddr::from([192, 0, 2, 7]));
+        for device in [None, Some(1)] {
+            for _ in 0..20 {
+                Attempt::begin(&cache, &ada, from, device, &[]).await.unwrap().take_back().await;
+            }
+            for _ in 0..10 {
+                Attempt::begin(&cache, &ada, from, device, &[]).await.unwrap().fail().await;
+            }
+            let eleventh = Attempt::begin(&cache, &ada, from, device, &[]).await;
+            assert!(matches!(eleventh, Err(Error::TooManyAttempts { .. })), "{device:?}");
+        }
+    }
+
+    #[tokio::test]
+    async fn people_of_one_building_do_not_wait_for_the_mistakes_of_strangers() {
+        let from = Source::from(IpAddr::from([192, 0, 2, 7]));
+        for (networks, is_limited) in
+            [(Vec::new(), true), (vec!["192.0.2.0/24".parse().unwrap()], false)]
+        {
+            let cache = Cache::open(&CacheUrl::Memory, None).unwrap();
+            let begin = async |name: &str| {
+                let email = EmailAddress::parse(&format!("{name}@example.com")).unwrap();
+                Attempt::begin(&cache, &email, from, None, &networks).await
+            };
+            begin("ada").await.unwrap().succeed().await;
+            for number in 0..30 {
+                begin(&format!("stranger{number}")).await.unwrap().fail().await;
+            }
+            assert_eq!(begin("newcomer").await.is_err(), is_limited);
+            begin("ada").await.unwrap().succeed().await;
+            // A wrong password does not tell that the account is known here. Its own limit stays.
+            for _ in 0..10 {
+                let error = begin("ada").await.unwrap().fail().await;
+                assert_eq!(matches!(error, Error::TooManyAttempts { .. }), is_limited);
+            }
+            assert!(begin("ada").await.is_err());
+        }
+    }
+}

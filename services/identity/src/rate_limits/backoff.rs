@@ -1,0 +1,95 @@
+//! Exponential backoff after a rate limit is reached.
+
+use std::time::Duration;
+
+use cache::{Cache, RateLimit};
+use service::rate_limits::hashed;
+
+use crate::{Identity, device::network::Source, error::Error};
+
+const FIRST_PAUSE: Duration = Duration::from_secs(30);
+const LONGEST_PAUSE: Duration = Duration::from_secs(3_600);
+
+/// Counts a sign-in that anybody can begin, and that stores a row.
+pub(crate) async fn count_anonymous(
+    identity: &Identity,
+    limit: RateLimit,
+    from: Source,
+) -> Result<(), Error> {
+    if from.is_in(&identity.unlimited_networks) {
+        return Ok(());
+    }
+    Backoff::new(limit, &from.to_string()).require(&identity.cache).await
+}
+
+/// A counter of attempts in the cache, and the pauses that follow too many of them.
+///
+/// The first pause lasts 30 seconds. Each further one is twice as long, up to an hour.
+pub(crate) struct Backoff {
+    /// The key in the cache.
+    pub(crate) key: String,
+    pub(crate) limit: RateLimit,
+    longest_pause: Duration,
+}
+
+impl Backoff {
+    /// Creates the counter of a subject, such as a mail address.
+    pub(crate) fn new(limit: RateLimit, subject: &str) -> Self {
+        Self { key: limit.key(hashed(subject)), limit, longest_pause: LONGEST_PAUSE }
+    }
+
+    /// Shortens the longest pause.
+    pub(crate) fn with_longest_pause(mut self, pause: Duration) -> Self {
+        self.longest_pause = self.longest_pause.min(pause);
+        self
+    }
+
+    pub(crate) fn pause(&self) -> String {
+        format!("{}:pause", self.key)
+    }
+
+    fn pauses(&self) -> String {
+        format!("{}:pauses", self.key)
+    }
+
+    /// Counts an attempt, and refuses it if it must wait.
+    pub(crate) async fn require(&self, cache: &Cache) -> Result<(), Error> {
+        match self.enter(cache).await {
+            (_, Duration::ZERO) => Ok(()),
+            (_, retry_after) => Err(Error::TooManyAttempts { retry_after }),
+        }
+    }
+
+    /// Counts an attempt, unless there is a pause. Returns the count, and how long this attempt must wait.
+    pub(crate) async fn enter(&self, cache: &Cache) -> (u64, Duration) {
+        let left = cache.counters().remaining(&self.pause()).await;
+        if !left.is_zero() {
+            return (0, left);
+        }
+        let count = cache.counters().count(&self.key, self.limit.window).await;
+        (count, self.admit(cache, count).await)
+    }
+
+    /// Begins a pause if `count` is too high. Returns how long this attempt must wait.
+    ///
+    /// Of many attempts at once, only one may go on.
+    pub(crate) async fn admit(&self, cache: &Cache, count: u64) -> Duration {
+        if count < self.limit.maximum {
+            return Duration::ZERO;
+        }
+        let limits = cache.counters();
+        let before = limits.value(&self.pauses()).await.min(7);
+        let pause = (FIRST_PAUSE * (1 << before)).min(self.longest_pause);
+        if limits.count(&self.pause(), pause).await > 1 {
+            return limits.remaining(&self.pause()).await;
+        }
+        limits.count(&self.pauses(), self.limit.window).await;
+        Duration::ZERO
+    }
+
+    /// Forgets all attempts and pauses.
+    pub(crate) async fn clear(&self, cache: &Cache) {
+        let (limits, pause, pauses) = (cache.counters(), self.pause(), self.pauses());
+        tokio::join!(limits.clear(&self.key), limits.clear(&pause), limits.clear(&pauses));
+    }
+}

@@ -1,0 +1,169 @@
+use api::identity::v1::{AccountMail, AccountMailDue, SessionTokens};
+use db::{DbErr, Transaction};
+use kernel::{Duration, SealKey, Sealed, Time, Uuid};
+use sea_orm::{
+    ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, QueryFilter as _, sea_query::Expr,
+};
+use service::{Auth, Claims, Event, LIFETIME_SECONDS};
+
+use super::{ended, methods::Methods};
+use crate::{
+    Identity,
+    device::Device,
+    entity::{session, user},
+    error::Error,
+    sign_in::Proof,
+};
+
+/// How long a program's session lasts without a refresh.
+pub(crate) const PROGRAM_IDLE: Duration = Duration::days(14);
+
+/// How often the last use of a browser's session is written at most. Every page refreshes the session.
+const USE_INTERVAL: Duration = Duration::minutes(5);
+
+impl Identity {
+    /// Begins a session of a user on a device. The proof comes from the [`crate::sign_in`].
+    pub(crate) async fn begin_session(
+        &self,
+        tx: &Transaction,
+        user_id: Uuid,
+        device: &Device,
+        proof: &Proof,
+    ) -> Result<session::Model, DbErr> {
+        let now = self.clock.now();
+        let (generation, expires_at) = match device.is_browser {
+            true => (session::BROWSER, self.browser_expiry(now, now)),
+            false => (1, now + PROGRAM_IDLE),
+        };
+        let mut session = session::Model {
+            id: self.clock.new_id(),
+            user_id,
+            generation,
+            device_name: device.name.clone(),
+            created_at: now,
+            last_used_at: now,
+            expires_at,
+            revoked_at: None,
+            methods: proof.methods().to_string(),
+            proved_at: proof.proved_at(),
+            authenticated_at: proof.term().and_then(|it| it.authenticated_at),
+            ends_at: proof.term().map(|it| it.ends_at),
+        };
+        session.expires_at = session.limit(expires_at);
+        let row = session.clone().into_active_model();
+        session::Entity::insert(row).exec_without_returning(&**tx).await?;
+        Ok(session)
+    }
+
+    /// Returns a session that has not ended, with its active user.
+    pub(crate) async fn find_signed_in(
+        &self,
+        id: Uuid,
+    ) -> Result<Option<(session::Model, user::Model)>, DbErr> {
+        let database = self.database.read();
+        let open = session::open(self.clock.now()).filter(session::Column::Id.eq(id));
+        let Some(session) = open.one(database).await? else { return Ok(None) };
+        let user = user::Entity::find_by_id(session.user_id)
+            .filter(user::Column::Status.eq(user::Status::Active));
+        Ok(user.one(database).await?.map(|user| (session, user)))
+    }
+
+    /// Issues the tokens for the current generation of a session.
+    pub(crate) fn tokens(
+        &self,
+        user: &user::Model,
+        session: &session::Model,
+    ) -> Result<SessionTokens, Error> {
+        let email = user.email.clone();
+        let name = user.display_name.clone();
+        let claims = Claims::person(user.id, session.id, email, name, self.clock.new_id());
+        let acr = Methods::read(&session.methods).strength().acr().to_owned();
+        // Every token has the same lifetime. So the last ones of a session with a fixed end are dated back.
+        let now = self.clock.now();
+        let lifetime = Duration::seconds(LIFETIME_SECONDS);
+        let end = session.limit(now + lifetime);
+        let access_token = self.signer.sign(Claims { acr, ..claims }, end - lifetime);
+        let sealed = Sealed { id: session.id, generation: session.generation };
+        Ok(SessionTokens {
+            access_token: access_token.map_err(|error| Error::Internal(error.to_string()))?,
+            expires_in: Some(prost_types::Duration {
+                seconds: (end - now).num_seconds(),
+                nanos: 0,
+            }),
+            refresh_token: self.refresh_key.seal(sealed),
+        })
+    }
+
+    /// Returns the key that seals the tokens of browsers, or that for programs. They differ, so that the
+    /// token of a program does not make a browser known.
+    pub(crate) fn device_key(&self, is_browser: bool) -> &SealKey {
+        if is_browser { &self.browser_key } else { &self.program_key }
+    }
+
+    /// Creates the token of a device on which a user has signed in.
+    ///
+    /// A user may have many devices. The number in the token tells them apart, and reveals nothing else.
+    pub(crate) fn new_device(&self, user: Uuid, is_browser: bool) -> String {
+        let [.., a, b, c, d] = self.clock.new_id().into_bytes();
+        let generation = i32::from_be_bytes([a, b, c, d]);
+        self.device_key(is_browser).seal(Sealed { id: user, generation })
+    }
+
+    /// Returns the time at which a browser's session ends if it is not used again.
+    pub(crate) fn browser_expiry(&self, created_at: Time, now: Time) -> Time {
+        std::cmp::min(now + self.session_idle, created_at + self.session_life)
+    }
+
+    /// Prolongs the session of a browser, because the person has used it or an application that they signed in to.
+    pub(crate) async fn prolong(&self, session: &session::Model) -> Result<(), DbErr> {
+        let now = self.clock.now();
+        let interval = std::cmp::min(USE_INTERVAL, self.session_idle / 10);
+        if session.generation != session::BROWSER || now < session.last_used_at + interval {
+            return Ok(());
+        }
+        let until = session.limit(self.browser_expiry(session.created_at, now));
+        session::Entity::update_many()
+            .col_expr(session::Column::LastUsedAt, Expr::value(now))
+            .col_expr(session::Column::ExpiresAt, Expr::value(until))
+            .filter(session::Column::Id.eq(session.id))
+            .exec(self.database.write())
+            .await?;
+        Ok(())
+    }
+
+    /// Asks the mailer to send a mail about an account. The kind of mail says what its subject is.
+    ///
+    /// Event: `identity.account.mail.v1`.
+    pub(crate) async fn publish_mail(
+        &self,
+        tx: &Transaction,
+        mail: AccountMail,
+        subject: Uuid,
+    ) -> Result<(), DbErr> {
+        let event = AccountMailDue { mail: mail.into(), subject_id: subject.to_string() };
+        service::publish(
+            tx,
+            &self.clock,
+            [Event::required("identity.account.mail.v1", subject, &event)],
+        )
+        .await
+    }
+
+    /// Tells every service that the access tokens of these sessions are invalid.
+    ///
+    /// If the cache is down, the services ask this service instead ([`crate::sessions::ended`]).
+    pub(crate) async fn mark_ended(&self, sessions: &[Uuid]) {
+        if let Err(error) = ended::mark(&self.cache, sessions).await {
+            tracing::warn!(%error, "the end of a session is not in the cache yet");
+        }
+    }
+
+    /// Returns the authorisation for a call to another service in the name of this service.
+    pub(crate) fn own_auth(&self, scope: &str) -> Result<Auth, Error> {
+        let name = "identity".to_owned();
+        let id = self.clock.new_id();
+        let claims = Claims::service(Uuid::nil(), name, scope.to_owned(), None, id);
+        let token = self.signer.sign(claims, self.clock.now());
+        Ok(Auth::Bearer(token.map_err(|error| Error::Internal(error.to_string()))?.into()))
+    }
+}

@@ -1,0 +1,37 @@
+//! The gate: every way to a session passes it.
+//!
+//! 1. The use case asks for the person's [`Rules`], before its transaction.
+//! 2. It describes what the person has proved so far: the [`Progress`] of a [`Challenge`].
+//! 3. [`pass`] returns the [`Proof`] that [`Identity::begin_session`] needs. If a [`Step`] is missing, it stores the
+//!    challenge instead, and the person answers it ([`crate::factors`]).
+
+pub(crate) mod admission;
+pub(crate) mod answer_challenge;
+pub(crate) mod begin_challenge;
+pub(crate) mod begin_link_challenge;
+mod challenge;
+mod codes;
+pub(crate) mod complete_challenge;
+pub(crate) mod create_session;
+pub(crate) mod get_challenge;
+pub(crate) mod invitee;
+pub(crate) mod linking;
+mod policy;
+pub(crate) mod prepare_passkey;
+mod progress;
+mod proof;
+pub(crate) mod refresh_session;
+pub(crate) mod remembered_browsers;
+pub(crate) mod reset_link;
+pub(crate) mod send_code;
+pub(crate) mod step_up;
+#[cfg(test)]
+mod tests;
+mod view;
+
+pub(crate) use self::{
+    challenge::Challenge,
+    policy::{PHONE_REQUIRED, Rules},
+    progress::{Goal, Progress, Step},
+    proof::{Passage, Proof, Term, pass, pass_program},
+};

@@ -1,0 +1,81 @@
+//! The end of a sign-in, with a password, a passkey or a directory.
+
+use api::identity::v1::{AccountMail, CreateSessionResponse};
+use db::Transaction;
+
+use super::Passage;
+use crate::{
+    Identity,
+    device::Device,
+    entity::{challenge::Purpose, user},
+    error::Error,
+    links,
+};
+
+/// Returns true if a person who must change their password gets a link for that. It counts like one that they have
+/// asked for. Call this before the transaction.
+pub(crate) async fn may_mail_link(
+    identity: &Identity,
+    user: &user::Model,
+    device: &Device,
+) -> bool {
+    if !user.must_change_password || user.is_disputed() {
+        return true;
+    }
+    let by = device.from.to_string();
+    let wait = links::admit(identity, Purpose::Password, &user.email, &by).await;
+    wait.is_ok_and(|wait| wait.is_zero())
+}
+
+/// Refuses a locked user whom two addresses want, or who must change their password. Otherwise returns the transaction.
+pub(crate) async fn require_usable(
+    identity: &Identity,
+    tx: Transaction,
+    user: &user::Model,
+    may_mail: bool,
+) -> Result<Transaction, Error> {
+    if user.is_disputed() {
+        return Err(Error::EmailDisputed);
+    }
+    if !user.must_change_password {
+        return Ok(tx);
+    }
+    if may_mail {
+        links::send_password_link(identity, &tx, user).await?;
+    }
+    tx.commit().await?;
+    Err(Error::PasswordChangeRequired)
+}
+
+/// Returns the number of a device on which this user has signed in before.
+pub(crate) fn known_device(
+    identity: &Identity,
+    device: &Device,
+    user: &user::Model,
+) -> Option<i32> {
+    let known = identity.device_key(device.is_browser).open(&device.token)?;
+    (known.id == user.id).then_some(known.generation)
+}
+
+/// Begins the session of a person who has passed the gate, and commits.
+///
+/// Event: `identity.account.mail.v1`, if a browser is new and the account is not.
+pub(crate) async fn admit(
+    identity: &Identity,
+    passage: Passage,
+    device: Device,
+) -> Result<CreateSessionResponse, Error> {
+    let Passage { tx, user, proof, ended, is_new } = passage;
+    let is_known = known_device(identity, &device, &user).is_some();
+    let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
+    if device.is_browser && !is_known && !is_new {
+        identity.publish_mail(&tx, AccountMail::NewDevice, session.id).await?;
+    }
+    tx.commit().await?;
+    identity.mark_ended(&ended).await;
+
+    let tokens = identity.tokens(&user, &session)?;
+    let device_token =
+        if is_known { device.token } else { identity.new_device(user.id, device.is_browser) };
+    Ok(CreateSessionResponse { tokens: Some(tokens), user: Some(user.into()), device_token })
+}

@@ -1,0 +1,168 @@
+//! The codes that people type: from a mail, a text message, an app or their list of recovery codes.
+
+use api::identity::v1::AccountMail;
+use db::Transaction;
+use kernel::{Duration, Malformed, Time, is_blank};
+use sea_orm::{ActiveModelTrait, ColumnTrait, DbErr, EntityTrait, IntoActiveModel, QueryFilter};
+
+use super::{Challenge, Step};
+use crate::{
+    Identity,
+    authenticators::{
+        changes::{self, Change},
+        recovery_codes, totp,
+    },
+    entity::{
+        challenge::{self, Purpose},
+        factor::{self, Kind},
+        user,
+    },
+    error::Error,
+    links,
+    sessions::methods::Method,
+    verifications::is_code_of,
+};
+
+/// How many wrong codes an account may have before the first lockout.
+const ALLOWED: i32 = 5;
+
+/// Parses a typed code. People type spaces, hyphens and capitals.
+pub(super) fn parse(typed: &str) -> Result<String, Malformed> {
+    let code: String = typed.chars().filter(|c| !is_blank(*c) && *c != '-').take(101).collect();
+    match code.len() {
+        1..=100 => Ok(code.to_lowercase()),
+        _ => Err(Malformed("six digits, or a recovery code")),
+    }
+}
+
+/// Returns the address or the number to which the code of this step goes. `None` for a step without one.
+pub(super) fn recipient(challenge: &Challenge, step: Step) -> Option<&str> {
+    match step {
+        Step::Code(Method::Phone) => Some(&challenge.user.phone),
+        Step::Code(_) => Some(&challenge.user.email),
+        Step::ConfirmPhone => challenge.progress.phone.as_deref(),
+        _ => None,
+    }
+}
+
+/// Returns the codes of this challenge that were sent for this step, and still work.
+pub(super) async fn find_sent(
+    connection: &db::Connection,
+    challenge: &Challenge,
+    step: Step,
+    now: Time,
+) -> Result<Vec<challenge::Model>, DbErr> {
+    use challenge::Column;
+    let Some(recipient) = recipient(challenge, step) else { return Ok(Vec::new()) };
+    challenge::Entity::find()
+        .filter(Column::Id.is_in(challenge.progress.codes.iter().copied()))
+        .filter(Column::Address.eq(recipient))
+        .filter(Column::UsedAt.is_null())
+        .filter(Column::ExpiresAt.gt(now))
+        .all(connection)
+        .await
+}
+
+/// Uses up the code of a step. Returns its method, or `None` if it is wrong. Commit in both cases.
+///
+/// Wrong codes are counted in the locked row of the user, so the limit holds for all sources, and without the cache.
+/// The first lockout lasts 30 seconds. Each further one is twice as long, up to an hour. The first one is
+/// announced by email (`identity.account.mail.v1`).
+///
+/// Errors: [`Error::TooManyAttempts`] during a lockout.
+pub(super) async fn use_code(
+    identity: &Identity,
+    tx: &Transaction,
+    challenge: &mut Challenge,
+    step: Step,
+    code: &str,
+) -> Result<Option<Method>, Error> {
+    let now = identity.clock.now();
+    // Nobody can guess a recovery code. So it lets the person in, even if a thief of the password keeps up the lockout.
+    let is_recovery_code =
+        step == Step::Strong && use_recovery_code(identity, tx, &challenge.user, code).await?;
+    if !is_recovery_code
+        && let Some(until) = challenge.user.codes_paused_until.filter(|until| now < *until)
+    {
+        return Err(Error::TooManyAttempts {
+            retry_after: (until - now).to_std().unwrap_or_default(),
+        });
+    }
+    let method = match step {
+        Step::Strong if is_recovery_code => Some(Method::RecoveryCode),
+        Step::Strong => use_app_code(identity, tx, &challenge.user, code).await?,
+        _ => use_sent_code(identity, tx, challenge, step, code).await?,
+    };
+    let user = &mut challenge.user;
+    if method.is_none() || user.wrong_codes > 0 {
+        user.wrong_codes = if method.is_some() { 0 } else { user.wrong_codes.saturating_add(1) };
+        user.codes_paused_until = pause_after(user.wrong_codes).map(|pause| now + pause);
+        user::save_factors(tx, user).await?;
+    }
+    if user.wrong_codes == ALLOWED && user.status == user::Status::Active {
+        // Nobody is asked for a code without a first factor. So if this is not the owner, they must act.
+        let notice = changes::challenge_to(identity, user, &user.email, Purpose::FactorNotice);
+        links::send(identity, tx, notice, AccountMail::CodeLockout).await?;
+    }
+    Ok(method)
+}
+
+fn pause_after(wrong_codes: i32) -> Option<Duration> {
+    let beyond = u32::try_from(wrong_codes - ALLOWED).ok()?;
+    Some(Duration::seconds(30 << beyond.min(7)).min(Duration::hours(1)))
+}
+
+async fn use_sent_code(
+    identity: &Identity,
+    tx: &Transaction,
+    challenge: &Challenge,
+    step: Step,
+    code: &str,
+) -> Result<Option<Method>, Error> {
+    let now = identity.clock.now();
+    let sent = find_sent(tx, challenge, step, now).await?;
+    if !sent.iter().any(|it| is_code_of(identity, it.id, code)) {
+        return Ok(None);
+    }
+    challenge::use_where(tx, challenge::Column::Id.is_in(sent.iter().map(|it| it.id)), now).await?;
+    Ok(Some(if let Step::Code(channel) = step { channel } else { Method::Phone }))
+}
+
+/// Errors: [`Error::CodeWrong`] for a code of an app that was used before. That is no guess, so it is not counted.
+async fn use_app_code(
+    identity: &Identity,
+    tx: &Transaction,
+    user: &user::Model,
+    code: &str,
+) -> Result<Option<Method>, Error> {
+    for row in factor::of_user(tx, user.id).await? {
+        if row.kind == Kind::App
+            && let Some(last_step) = totp::check(identity, &row, code)
+        {
+            if last_step <= row.last_step {
+                return Err(Error::CodeWrong);
+            }
+            let used = factor::Model { last_step, last_used_at: Some(identity.clock.now()), ..row };
+            used.into_active_model().reset_all().update(&**tx).await?;
+            return Ok(Some(Method::App));
+        }
+    }
+    Ok(None)
+}
+
+async fn use_recovery_code(
+    identity: &Identity,
+    tx: &Transaction,
+    user: &user::Model,
+    code: &str,
+) -> Result<bool, DbErr> {
+    let used = factor::Entity::delete_many()
+        .filter(factor::Column::UserId.eq(user.id))
+        .filter(factor::Column::Kind.eq(Kind::RecoveryCode))
+        .filter(factor::Column::Data.eq(recovery_codes::hash(user.id, code)));
+    let is_used = used.exec(&**tx).await?.rows_affected > 0;
+    if is_used {
+        changes::notify(identity, tx, user, Change::CodeUsed).await?;
+    }
+    Ok(is_used)
+}

@@ -1,0 +1,113 @@
+use api::identity::v1::{CreateSessionRequest, CreateSessionResponse};
+use kernel::{EmailAddress, Fields};
+use sea_orm::{
+    QuerySelect as _,
+    entity::prelude::*,
+    sea_query::{Expr, LockType},
+};
+use secrecy::SecretString;
+
+use super::{
+    Challenge, Goal, Progress, Rules,
+    admission::{admit, known_device, may_mail_link, require_usable},
+    pass, remembered_browsers,
+};
+use crate::{
+    Identity,
+    device::Device,
+    entity::user,
+    error::Error,
+    passwords::{current::parse_current, hashing::is_outdated, lockout::Attempt},
+    sessions::methods::Method,
+};
+
+/// Signs a user in with mail address and password.
+///
+/// An unknown address and a wrong password get the same answer, after the same time. Only the right password
+/// shows that an account is suspended. [`crate::passwords::lockout`] limits how often a password may be wrong.
+///
+/// If the hash of the password was made with earlier parameters, the password is hashed anew. A person who
+/// must change their password gets a link for that by mail. Nobody can sign in while two addresses want the account
+/// ([`crate::email_changes::disputes`]). If a second factor is wanted, the person gets a challenge instead of a session.
+///
+/// Event: `identity.account.mail.v1`, if a browser is new, or if the password must be changed.
+pub(crate) async fn create_session(
+    identity: &Identity,
+    device: Device,
+    request: CreateSessionRequest,
+) -> Result<CreateSessionResponse, Error> {
+    let CreateSessionRequest { email, password, device: _ } = request;
+    let mut fields = Fields::default();
+    let email = fields.read("email", EmailAddress::parse(&email));
+    let password = fields.read("password", parse_current(&password));
+    let (Some(email), Some(password)) = (email, password) else {
+        return Err(Error::Invalid(fields));
+    };
+    identity.hashing.ensure_place()?;
+    let user = user::of_email(&email).one(identity.database.read()).await?;
+    let number = user.as_ref().and_then(|user| known_device(identity, &device, user));
+    let attempt =
+        Attempt::begin(&identity.cache, &email, device.from, number, &identity.unlimited_networks)
+            .await?;
+
+    let user = user.filter(|user| user.status != user::Status::Invited);
+    let hash = user.as_ref().and_then(|user| user.password_hash.clone());
+    let matches = match identity.hashing.verify(device.from, password.clone(), hash).await {
+        Ok(matches) => matches,
+        Err(error) => {
+            attempt.take_back().await;
+            return Err(error);
+        }
+    };
+    let Some(user) = user.filter(|_| matches) else {
+        return Err(attempt.fail().await);
+    };
+    if user.status == user::Status::Suspended {
+        attempt.take_back().await;
+        return Err(Error::AccountSuspended);
+    }
+
+    attempt.succeed().await;
+    if let Err(error) = renew_hash(identity, &device, &user, password).await {
+        // The next sign-in can do it.
+        tracing::warn!(?error, "a password is not hashed anew");
+    }
+    let rules = Rules::ask(identity, user.id, None).await?;
+    let may_mail = may_mail_link(identity, &user, &device).await;
+
+    let tx = identity.database.begin().await?;
+    // The account may have been suspended, or got another password, while this one was hashed.
+    let current = user::Entity::find_by_id(user.id)
+        .filter(user::Column::Status.eq(user::Status::Active))
+        .filter(user::Column::PasswordChangedAt.eq(user.password_changed_at))
+        .lock(LockType::Share)
+        .one(&*tx)
+        .await?;
+    let user = current.ok_or(Error::CredentialsInvalid)?;
+    let tx = require_usable(identity, tx, &user, may_mail).await?;
+    let progress = Progress::new(Goal::SignIn, rules, &[Method::Password], identity.clock.now());
+    let mut challenge = Challenge::new(identity, user, progress);
+    remembered_browsers::apply(identity, &tx, &mut challenge, &device).await?;
+    admit(identity, pass(identity, tx, challenge).await?, device).await
+}
+
+/// Hashes the password anew if its hash was made with earlier parameters.
+async fn renew_hash(
+    identity: &Identity,
+    device: &Device,
+    user: &user::Model,
+    password: SecretString,
+) -> Result<(), Error> {
+    let Some(hash) = user.password_hash.as_deref().filter(|hash| is_outdated(hash)) else {
+        return Ok(());
+    };
+    let renewed = identity.hashing.hash(device.from, password).await?;
+    user::Entity::update_many()
+        .col_expr(user::Column::PasswordHash, Expr::value(renewed))
+        .filter(user::Column::Id.eq(user.id))
+        // Another call may have changed the password since.
+        .filter(user::Column::PasswordHash.eq(hash))
+        .exec(identity.database.write())
+        .await?;
+    Ok(())
+}

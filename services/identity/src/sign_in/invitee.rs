@@ -1,0 +1,90 @@
+use api::organisation::v1::{
+    InspectInvitationLinkRequest, InvitationState,
+    invitation_service_client::InvitationServiceClient,
+};
+use db::Transaction;
+use kernel::{EmailAddress, Uuid, parse_id};
+use service::Auth;
+use tonic::Code;
+
+use super::{Challenge, Progress, Rules};
+use crate::{
+    Identity,
+    entity::{directory, user},
+    error::Error,
+};
+
+/// The person whom a pending invitation is for.
+pub(crate) struct Invitee {
+    pub id: Uuid,
+    pub email: String,
+    /// The number that the inviter has named. May be empty.
+    pub phone: String,
+    /// The rules of the invitation's organisation, and of those that the person is in.
+    pub rules: Rules,
+    /// True if the organisation refuses password accounts.
+    pub wants_directory: bool,
+}
+
+/// Returns the invitee of a link whose invitation is still pending.
+pub(crate) async fn find(identity: &Identity, link_token: String) -> Result<Invitee, Error> {
+    let mut client = InvitationServiceClient::new(identity.peers.organisation(Auth::Anonymous));
+    let answer = client.inspect_invitation_link(InspectInvitationLinkRequest { link_token }).await;
+    let answer = match answer {
+        Ok(answer) => answer.into_inner(),
+        Err(status) if status.code() == Code::NotFound => return Err(Error::LinkInvalid),
+        Err(status) => return Err(Error::Peer(Box::new(status))),
+    };
+    let wants_directory = answer.sign_in_policy.is_some_and(|it| it.refuses_password_accounts());
+    let invitation = answer.invitation.ok_or(Error::LinkInvalid)?;
+    match invitation.state() {
+        // The invitation cannot be accepted, so nobody should choose a password for it.
+        InvitationState::Pending if !invitation.obstacle.is_empty() => Err(Error::LinkRevoked),
+        InvitationState::Pending => {
+            let id = parse_id(&invitation.invitee_id).map_err(|_| Error::LinkInvalid)?;
+            let rules =
+                Rules::ask(identity, id, parse_id(&invitation.organisation_id).ok()).await?;
+            Ok(Invitee {
+                id,
+                email: invitation.email,
+                phone: invitation.phone,
+                rules,
+                wants_directory,
+            })
+        }
+        InvitationState::Expired => Err(Error::LinkExpired),
+        InvitationState::Accepted => Err(Error::LinkUsed),
+        InvitationState::Revoked | InvitationState::Declined => Err(Error::LinkRevoked),
+        InvitationState::Unspecified => Err(Error::LinkInvalid),
+    }
+}
+
+impl Invitee {
+    /// Locks the user, and begins the challenge of their enrolment. `phone` is the number that they have entered.
+    ///
+    /// Errors: [`Error::AlreadyEnrolled`]. The link of an invitation proves nothing about an account that is in use.
+    /// [`Error::DirectoryRequired`] if the organisation refuses password accounts, and the address has a directory.
+    pub(crate) async fn lock(
+        self,
+        identity: &Identity,
+        tx: &Transaction,
+        phone: Option<String>,
+    ) -> Result<Challenge, Error> {
+        let user = user::lock(tx, self.id).await?.ok_or(Error::LinkInvalid)?;
+        if user.status != user::Status::Invited {
+            return Err(Error::AlreadyEnrolled);
+        }
+        if self.wants_directory
+            && let Ok(email) = EmailAddress::parse(&user.email)
+            && directory::of_address(tx, &email).await?.is_some()
+        {
+            return Err(Error::DirectoryRequired);
+        }
+        let progress = Progress::of_link(self.rules, &user, &self.email, identity.clock.now());
+        Ok(Challenge::new(
+            identity,
+            user,
+            Progress { phone, invited_phone: self.phone, ..progress },
+        ))
+    }
+}

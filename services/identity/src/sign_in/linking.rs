@@ -1,0 +1,140 @@
+//! The changes to an account when its person comes from a directory. The gate makes them, after any second factor.
+
+use api::identity::v1::{AccountMail, UserChange};
+use db::Transaction;
+use kernel::{EmailAddress, Uuid};
+use sea_orm::{ActiveModelTrait, EntityTrait, IntoActiveModel, QuerySelect, sea_query::LockType};
+use serde::{Deserialize, Serialize};
+
+use super::Term;
+use crate::{
+    Identity,
+    entity::{challenge, directory, user},
+    error::Error,
+    links,
+    passwords::hashing::random_hash,
+    users::{publish_fields, publish_names},
+};
+
+/// A person whom a directory has identified, on the way through the gate.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct Arrival {
+    pub directory: Uuid,
+    pub subject: String,
+    /// True if the account had this identity when it was chosen.
+    pub was_joined: bool,
+    /// True if a mailed code must prove the mailbox first.
+    pub needs_code: bool,
+    /// The address that the account had then.
+    pub account_email: String,
+    /// The person's address, if the directory vouches for it and has its domain.
+    pub vouched_email: Option<String>,
+    /// The name, the language and the application for an account that is not in use yet.
+    pub name: Option<String>,
+    pub locale: String,
+    pub signed_up_with: Option<Uuid>,
+    pub term: Term,
+}
+
+impl Arrival {
+    /// Joins a locked account to the directory, or else lets its address follow that there. Returns the ended sessions.
+    ///
+    /// Errors: the account or the directory has changed while the person answered a challenge.
+    pub(crate) async fn apply(
+        self,
+        identity: &Identity,
+        tx: &Transaction,
+        user: &mut user::Model,
+    ) -> Result<Vec<Uuid>, Error> {
+        if user.is_disputed() {
+            return Err(Error::EmailDisputed);
+        }
+        let is_joined = user.directory_id == Some(self.directory);
+        if is_joined && user.directory_subject == self.subject {
+            self.follow_address(identity, tx, user).await?;
+            return Ok(Vec::new());
+        }
+        let has_directory = directory::Entity::find_by_id(self.directory)
+            .lock(LockType::KeyShare)
+            .one(&**tx)
+            .await?
+            .is_some();
+        if is_joined || self.was_joined || !has_directory || user.email != self.account_email {
+            return Err(Error::ChallengeInvalid);
+        }
+        self.join(identity, tx, user).await
+    }
+
+    /// Gives the account its identity. Every earlier way into it ends, so that the directory can lock a leaver out.
+    ///
+    /// Events: `identity.user.changed.v1`, and `identity.account.mail.v1` if the account was in use.
+    async fn join(
+        self,
+        identity: &Identity,
+        tx: &Transaction,
+        user: &mut user::Model,
+    ) -> Result<Vec<Uuid>, Error> {
+        let now = identity.clock.now();
+        if user.status == user::Status::Invited {
+            user.status = user::Status::Active;
+            user.locale = self.locale;
+            user.signed_up_with = self.signed_up_with;
+            user.signed_up_at = self.signed_up_with.map(|_| now);
+            let invited_name = Some(user.display_name.clone()).filter(|it| !it.is_empty());
+            let local_part = || user.email.split('@').next().unwrap_or_default().to_owned();
+            user.display_name = self.name.or(invited_name).unwrap_or_else(local_part);
+            user::WORDS.replace(tx, user.id, &user.display_name).await?;
+        } else {
+            identity.publish_mail(tx, AccountMail::DirectoryJoined, user.id).await?;
+        }
+        user.directory_id = Some(self.directory);
+        user.directory_subject = self.subject;
+        user.updated_at = now;
+        if user.needs_directory() {
+            user.has_password = false;
+            user.password_hash = Some(random_hash()?);
+            // A sign-in that is checking the earlier password at this moment notices the new time.
+            user.password_changed_at = Some(now);
+            user.must_change_password = false;
+            user.recovery_email.clear();
+        }
+        let saved = user.clone().into_active_model().reset_all().update(&**tx).await;
+        if saved.as_ref().is_err_and(db::is_unique_violation) {
+            return Err(Error::ChallengeInvalid);
+        }
+        saved?;
+        challenge::end_all(tx, user.id, now).await?;
+        publish_names(
+            identity,
+            tx,
+            UserChange::Updated,
+            user.id,
+            vec!["directory_id".to_owned()],
+            None,
+        )
+        .await?;
+        Ok(identity.end_sessions(tx, user.id, None).await?)
+    }
+
+    /// Gives the account the address that the person has in the directory now, unless an account in use has it.
+    ///
+    /// The person has no password with which they could change it. Event: `identity.user.changed.v1`.
+    async fn follow_address(
+        self,
+        identity: &Identity,
+        tx: &Transaction,
+        user: &mut user::Model,
+    ) -> Result<(), Error> {
+        let email = self.vouched_email.filter(|it| *it != user.email && user.needs_directory());
+        let Some(email) = email.and_then(|it| EmailAddress::parse(&it).ok()) else { return Ok(()) };
+        match links::free_address(identity, tx, &email, user.id).await {
+            Err(Error::EmailTaken) => return Ok(()),
+            freed => freed?,
+        }
+        let before = user.clone();
+        user.email = email.into();
+        user.updated_at = identity.clock.now();
+        links::set_addresses(tx, user, user.updated_at).await?;
+        Ok(publish_fields(identity, tx, UserChange::Email, &before, user, None).await?)
+    }
+}

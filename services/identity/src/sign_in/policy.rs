@@ -1,0 +1,121 @@
+use api::organisation::v1::{
+    GetSignInPolicyRequest, GetSignInPolicyResponse, SignInFactor, SignInPolicy,
+    membership_service_client::MembershipServiceClient,
+};
+use kernel::{Malformed, Strength, Uuid};
+use serde::{Deserialize, Serialize};
+use tonic::Code;
+
+use crate::{
+    Identity,
+    entity::user,
+    error::Error,
+    sessions::methods::{Method, Methods},
+};
+
+/// The violation for an empty number under [`Rules::requires_phone`].
+pub(crate) const PHONE_REQUIRED: Malformed = Malformed("a number: your organisation requires one");
+
+/// The demands that organisations, or an application, make on a sign-in.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Rules {
+    #[serde(with = "StoredStrength")]
+    pub strength: Strength,
+    pub requires_phone: bool,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Strength")]
+enum StoredStrength {
+    Password,
+    Code,
+    Strong,
+}
+
+impl Rules {
+    /// Asks the organisation service for the rules of a person, who may be about to join another organisation.
+    ///
+    /// This is a remote call, so no transaction may be open. If it fails, nobody signs in.
+    pub(crate) async fn ask(
+        identity: &Identity,
+        user: Uuid,
+        joining: Option<Uuid>,
+    ) -> Result<Self, Error> {
+        Self::ask_policy(identity, user, joining).await.map(Self::from)
+    }
+
+    /// Returns the rules of a person as the organisation service names them.
+    pub(crate) async fn ask_policy(
+        identity: &Identity,
+        user: Uuid,
+        joining: Option<Uuid>,
+    ) -> Result<SignInPolicy, Error> {
+        Ok(Self::ask_demands(identity, user, joining).await?.sign_in_policy.unwrap_or_default())
+    }
+
+    /// Returns the rules of a person, with the names of the organisations that demand them.
+    pub(crate) async fn ask_demands(
+        identity: &Identity,
+        user: Uuid,
+        joining: Option<Uuid>,
+    ) -> Result<GetSignInPolicyResponse, Error> {
+        let auth = identity.own_auth("clients.read")?;
+        let mut memberships = MembershipServiceClient::new(identity.peers.organisation(auth));
+        let request = GetSignInPolicyRequest {
+            user_id: user.to_string(),
+            organisation_id: joining.map(|id| id.to_string()).unwrap_or_default(),
+        };
+        match memberships.get_sign_in_policy(request).await {
+            Ok(answer) => Ok(answer.into_inner()),
+            // During an upgrade, an earlier release may answer. It has no such rules.
+            Err(status) if status.code() == Code::Unimplemented => {
+                Ok(GetSignInPolicyResponse::default())
+            }
+            Err(status) => Err(Error::Peer(Box::new(status))),
+        }
+    }
+
+    /// Returns the rules that want this strength, and nothing else.
+    pub(crate) fn of(strength: Strength) -> Self {
+        Self { strength, requires_phone: false }
+    }
+
+    /// Returns the stricter of each rule.
+    pub(crate) fn and(self, other: Self) -> Self {
+        Self {
+            strength: self.strength.max(other.strength),
+            requires_phone: self.requires_phone || other.requires_phone,
+        }
+    }
+
+    /// Returns the rules for a person who has proved these methods. A directory's factor replaces a strong one here.
+    pub(crate) fn after(self, proved: &Methods) -> Self {
+        let highest =
+            if proved.has(Method::DirectoryFactor) { Strength::Code } else { Strength::Strong };
+        Self { strength: self.strength.min(highest), ..self }
+    }
+
+    /// Returns the strength that a session of this user needs. A person who has a strong factor always needs it.
+    pub(crate) fn strength_for(self, user: &user::Model) -> Strength {
+        if user.has_strong_factor() { Strength::Strong } else { self.strength }
+    }
+
+    /// Returns true if codes go to the phone, and so its number must be confirmed.
+    pub(crate) fn use_phone(self, identity: &Identity) -> bool {
+        self.requires_phone && self.strength > Strength::Password && identity.reaches_phones
+    }
+}
+
+impl From<SignInPolicy> for Rules {
+    fn from(policy: SignInPolicy) -> Self {
+        let strength = match SignInFactor::try_from(policy.sign_in_factor) {
+            Ok(SignInFactor::Unspecified | SignInFactor::Inherit | SignInFactor::None) => {
+                Strength::Password
+            }
+            Ok(SignInFactor::Code) => Strength::Code,
+            // A value of a later version must not mean "none".
+            Ok(SignInFactor::Strong) | Err(_) => Strength::Strong,
+        };
+        Self { strength, requires_phone: policy.requires_phone() }
+    }
+}

@@ -1,0 +1,37 @@
+use db::Transaction;
+use sea_orm::EntityTrait;
+
+use super::{Challenge, Progress, Rules};
+use crate::{
+    Identity,
+    entity::{challenge, user},
+    error::Error,
+    links::require_pending,
+    sessions::methods::Method,
+};
+
+/// Locks the user of a link for a new password, and begins the challenge that comes before it.
+///
+/// Errors: the link was used, the account no longer has its address, or it cannot sign in.
+pub(crate) async fn lock(
+    identity: &Identity,
+    tx: &Transaction,
+    link: &challenge::Model,
+    rules: Rules,
+) -> Result<Challenge, Error> {
+    let now = identity.clock.now();
+    let user = user::lock(tx, link.user_id.unwrap_or_default()).await?;
+    let user = user.filter(|user| user.status == user::Status::Active).ok_or(Error::LinkInvalid)?;
+    // Another call may have used the link while this one waited for the lock.
+    let link =
+        challenge::Entity::find_by_id(link.id).one(&**tx).await?.ok_or(Error::LinkInvalid)?;
+    require_pending(&link, now)?;
+    if user.is_disputed() || ![&user.email, &user.recovery_email].contains(&&link.address) {
+        return Err(Error::LinkInvalid);
+    }
+    let mut progress = Progress::of_link(rules, &user, &link.address, now);
+    progress.is_by_reset_link = progress.methods.has(Method::Mail);
+    let mut challenge = Challenge::new(identity, user, progress);
+    challenge.row.locale = link.locale;
+    Ok(challenge)
+}

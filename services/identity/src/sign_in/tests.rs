@@ -1,0 +1,231 @@
+//! The steps that the tests of second factors share.
+
+use std::sync::Arc;
+
+use api::{
+    identity::v1::{answer_factor_challenge_request::Answer, *},
+    organisation::v1::{PhoneNumberPolicy, SignInFactor, SignInPolicy},
+};
+use kernel::Duration;
+use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, QueryOrder};
+use testkit::TestInfra;
+use tonic::Status;
+use tonic_types::StatusExt;
+use totp_rs::Totp;
+
+use crate::{
+    entity::challenge::{self, Purpose},
+    testing::{Caller, OWNER, TestService, reason},
+};
+
+mod challenges;
+mod codes;
+mod factor_changes;
+mod factor_resets;
+mod passkeys;
+mod sso;
+
+const ORIGIN: &str = "https://id.example.com";
+const PHONE: &str = "+442079460000";
+
+/// The service with a host name and text messages. The person of all tests is the platform owner.
+async fn fixture(mut test_infra: TestInfra) -> TestService {
+    let settings = Arc::make_mut(&mut test_infra.infra.settings);
+    settings.public_url = ORIGIN.to_owned();
+    settings.sms_url = Some(mail::SmsUrl::Mailbox);
+    TestService::set(test_infra).await
+}
+
+/// Returns the token of the challenge with which a call was refused.
+#[track_caller]
+fn challenge_of<T>(answer: Result<T, Status>) -> String {
+    let info = answer.err().expect("a refusal").get_details_error_info().expect("a reason");
+    assert_eq!(info.reason, "SECOND_FACTOR_REQUIRED");
+    info.metadata["challenge"].clone()
+}
+
+fn code(text: &str) -> Answer {
+    Answer::Code(text.to_owned())
+}
+
+fn answer_request(token: &str, answer: Answer) -> AnswerFactorChallengeRequest {
+    AnswerFactorChallengeRequest {
+        challenge_token: token.to_owned(),
+        answer: Some(answer),
+        display_name: "Work phone".to_owned(),
+        device: None,
+    }
+}
+
+/// The owner after they have set up an authenticator app.
+struct WithApp {
+    app: Totp,
+    recovery_codes: Vec<String>,
+    tokens: SessionTokens,
+}
+
+impl TestService {
+    fn want(&self, factor: SignInFactor, phone: PhoneNumberPolicy) {
+        self.organisations().sign_in_policy = SignInPolicy {
+            sign_in_factor: factor.into(),
+            phone_number: phone.into(),
+            ..Default::default()
+        };
+    }
+
+    fn want_factor(&self, factor: SignInFactor) {
+        self.want(factor, PhoneNumberPolicy::Optional);
+    }
+
+    /// Enters the password, and returns the challenge that follows.
+    async fn challenge(&self) -> String {
+        challenge_of(self.sign_in(OWNER).await)
+    }
+
+    async fn read(&self, token: &str) -> Result<FactorChallenge, Status> {
+        let request = GetFactorChallengeRequest { challenge_token: token.to_owned() };
+        Ok(self.factors().get_factor_challenge(request).await?.into_inner().challenge.unwrap())
+    }
+
+    async fn step(&self, token: &str) -> FactorStep {
+        self.read(token).await.unwrap().step()
+    }
+
+    async fn answer(
+        &self,
+        token: &str,
+        answer: Answer,
+    ) -> Result<AnswerFactorChallengeResponse, Status> {
+        Ok(self
+            .factors()
+            .answer_factor_challenge(answer_request(token, answer))
+            .await?
+            .into_inner())
+    }
+
+    async fn complete(&self, token: &str) -> Result<CompleteFactorChallengeResponse, Status> {
+        let device = Some(Device { is_browser: true, ..Default::default() });
+        let request = CompleteFactorChallengeRequest {
+            challenge_token: token.to_owned(),
+            device,
+            remember: true,
+        };
+        Ok(self.factors().complete_factor_challenge(request).await?.into_inner())
+    }
+
+    /// Returns the messages for the challenges of one purpose, the newest last.
+    async fn messages(&self, purpose: Purpose, kind: AccountMail) -> Vec<GetAccountMailResponse> {
+        let rows = challenge::Entity::find()
+            .filter(challenge::Column::Purpose.eq(purpose))
+            .order_by_asc(challenge::Column::Id);
+        let mut messages = Vec::new();
+        for row in rows.all(self.database.read()).await.unwrap() {
+            let request =
+                GetAccountMailRequest { mail: kind.into(), subject_id: row.id.to_string() };
+            messages.push(
+                self.account("accounts.mail")
+                    .users()
+                    .get_account_mail(request)
+                    .await
+                    .unwrap()
+                    .into_inner(),
+            );
+        }
+        messages
+    }
+
+    /// Returns the token of the newest mailed link for one purpose.
+    async fn link(&self, purpose: Purpose, kind: AccountMail) -> String {
+        let mail = self.messages(purpose, kind).await.pop().unwrap();
+        mail.variables["link"].rsplit('/').next().unwrap().to_owned()
+    }
+
+    /// Returns the changes of the factors that were mailed, the newest last.
+    async fn notices(&self) -> Vec<String> {
+        let mails = self.messages(Purpose::FactorNotice, AccountMail::FactorsChanged).await;
+        let flags =
+            mails.into_iter().flat_map(|mail| mail.variables).filter(|(_, text)| text == "yes");
+        flags.map(|(name, _)| name).collect()
+    }
+
+    /// Sends the code of the next step. Returns the code, and where it went.
+    async fn send(&self, token: &str) -> Result<(String, String), Status> {
+        self.factors()
+            .send_factor_code(SendFactorCodeRequest { challenge_token: token.to_owned() })
+            .await?;
+        let sent = self.messages(Purpose::SignInCode, AccountMail::SignInCode).await.pop().unwrap();
+        Ok((sent.variables["code"].clone(), sent.recipient_email + &sent.recipient_phone))
+    }
+
+    /// Sends and enters the code of the next step. Returns where it went.
+    async fn enter_code(&self, token: &str) -> String {
+        let (sent, recipient) = self.send(token).await.unwrap();
+        self.answer(token, code(&sent)).await.unwrap();
+        recipient
+    }
+
+    async fn begin(&self, tokens: &SessionTokens, goal: FactorGoal) -> String {
+        let request = BeginFactorChallengeRequest { goal: goal.into(), factor: 0 };
+        let begun = self.own(tokens).factors().begin_factor_challenge(request).await;
+        begun.unwrap().into_inner().challenge.unwrap().token
+    }
+
+    fn own(&self, tokens: &SessionTokens) -> Caller {
+        self.caller(&tokens.access_token)
+    }
+
+    async fn refresh(&self, tokens: &SessionTokens) -> Result<SessionTokens, Status> {
+        let request = RefreshSessionRequest { refresh_token: tokens.refresh_token.clone() };
+        Ok(self.sessions().refresh_session(request).await?.into_inner().tokens.unwrap())
+    }
+
+    async fn list(&self, tokens: &SessionTokens) -> ListFactorsResponse {
+        self.own(tokens)
+            .factors()
+            .list_factors(ListFactorsRequest::default())
+            .await
+            .unwrap()
+            .into_inner()
+    }
+
+    /// Returns the code that an app shows now.
+    fn shown_by(&self, app: &Totp) -> Answer {
+        Answer::Code(
+            app.generate(self.test_infra.infra.clock.now().timestamp().unsigned_abs()).to_string(),
+        )
+    }
+
+    /// Signs the owner in, and sets up an app. Afterwards the app shows its next code.
+    async fn with_app(&self) -> WithApp {
+        let tokens = self.sign_in(OWNER).await.unwrap().tokens.unwrap();
+        let token = self.begin(&tokens, FactorGoal::AddFactor).await;
+        self.enter_code(&token).await;
+        let app = Totp::from_url(self.read(&token).await.unwrap().app_url).unwrap();
+        let recovery_codes = self
+            .answer(&token, self.shown_by(&app))
+            .await
+            .unwrap()
+            .challenge
+            .unwrap()
+            .recovery_codes;
+        self.complete(&token).await.unwrap();
+        self.pass(Duration::seconds(30));
+        WithApp { app, recovery_codes, tokens }
+    }
+
+    /// Signs the owner in under the rule "code and phone", which confirms their number.
+    async fn with_phone(&self) -> SessionTokens {
+        self.want(SignInFactor::Code, PhoneNumberPolicy::Required);
+        let token = self.challenge().await;
+        assert_eq!(
+            reason(self.answer(&token, Answer::Phone(PHONE.to_owned())).await),
+            "CHALLENGE_STEP_WRONG"
+        );
+        assert_eq!(self.enter_code(&token).await, OWNER.0);
+        self.answer(&token, Answer::Phone("+44 20 7946 0000".to_owned())).await.unwrap();
+        assert_eq!(self.enter_code(&token).await, PHONE);
+        let completed = self.complete(&token).await.unwrap();
+        assert!(completed.user.unwrap().phone_confirmed);
+        completed.tokens.unwrap()
+    }
+}

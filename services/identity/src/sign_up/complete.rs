@@ -1,0 +1,88 @@
+use api::identity::v1::{CompleteSignUpRequest, CompleteSignUpResponse};
+
+use kernel::{DisplayName, Fields, Locale};
+use sea_orm::{entity::prelude::*, sea_query::Expr};
+
+use crate::{
+    Identity,
+    device::Device,
+    domain::password::NewPassword,
+    entity::{
+        challenge::{self, Purpose},
+        user,
+    },
+    error::Error,
+    links::{find_by_token, parse_token, require_pending},
+    openid::client,
+    sessions::methods::Method,
+    sign_in::{self, Challenge, Goal, Passage, Progress, Rules},
+    users::activation,
+};
+
+/// Creates an account with a mailed link, and signs the person in.
+///
+/// The link works once: the challenge is used up in the same transaction. A person who was only invited becomes
+/// active in the row of their invitations, which stay pending. If they need a second factor, they get its challenge
+/// instead of a session.
+///
+/// Errors: the application no longer lets people register; the address has got an account since.
+pub(crate) async fn complete(
+    identity: &Identity,
+    device: Device,
+    request: CompleteSignUpRequest,
+) -> Result<CompleteSignUpResponse, Error> {
+    let CompleteSignUpRequest { link_token, display_name, password, locale, device: _ } = request;
+    let mut fields = Fields::default();
+    let token = fields.read("link_token", parse_token(link_token));
+    let name = fields.read("display_name", DisplayName::parse(&display_name));
+    let password = fields.read("password", NewPassword::parse(&password));
+    let locale = fields.read("locale", Locale::parse(&locale));
+    let (Some(token), Some(name), Some(password), Some(locale)) = (token, name, password, locale)
+    else {
+        return Err(Error::Invalid(fields));
+    };
+    let link = find_by_token(identity, &token, &[Purpose::SignUp]).await?;
+    require_pending(&link, identity.clock.now())?;
+    client::find_registering(identity, link.application_id.unwrap_or_default()).await?;
+    let about = [link.address.as_str(), &display_name];
+    let hash = identity.hashing.hash_new(device.from, password, &about, "password").await?;
+
+    let invited = user::Entity::find()
+        .filter(user::Column::Email.eq(&link.address))
+        .one(identity.database.read())
+        .await?;
+    let rules = match invited {
+        Some(user) => Rules::ask(identity, user.id, None).await?,
+        None => Rules::default(),
+    };
+
+    let now = identity.clock.now();
+    let tx = identity.database.begin().await?;
+    if !challenge::use_one(&tx, link.id, now).await? {
+        return Err(Error::LinkUsed);
+    }
+    let id = activation::lock_or_create(&tx, &link.address, now).await?.id;
+    user::Entity::update_many()
+        .col_expr(user::Column::SignedUpWith, Expr::value(link.application_id))
+        .col_expr(user::Column::SignedUpAt, Expr::value(now))
+        .filter(user::Column::Id.eq(id))
+        .exec(&*tx)
+        .await?;
+    let user = activation::activate(identity, &tx, id, &name, hash, &locale).await?;
+    // The challenge has the address, so it must be erased with the account.
+    challenge::Entity::update_many()
+        .col_expr(challenge::Column::UserId, Expr::value(id))
+        .filter(challenge::Column::Id.eq(link.id))
+        .exec(&*tx)
+        .await?;
+    let mut progress =
+        Progress { goal: Goal::SignIn, ..Progress::of_link(rules, &user, &link.address, now) };
+    progress.methods.add(Method::Password);
+    let Passage { tx, user, proof, .. } =
+        sign_in::pass(identity, tx, Challenge::new(identity, user, progress)).await?;
+    let session = identity.begin_session(&tx, id, &device, &proof).await?;
+    tx.commit().await?;
+    let tokens = identity.tokens(&user, &session)?;
+    let device_token = identity.new_device(id, device.is_browser);
+    Ok(CompleteSignUpResponse { user: Some(user.into()), tokens: Some(tokens), device_token })
+}
