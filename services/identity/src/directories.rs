@@ -34,18 +34,15 @@ use std::sync::Arc;
 
 use api::identity::v1::{Directory, DirectoryChanged};
 use db::{DbErr, Transaction};
-use kernel::{Duration, Fields, SealKey, Uuid, parse_id};
+use kernel::{Fields, SealKey, Uuid, parse_id};
 use openidconnect::core::CoreProviderMetadata;
 use sea_orm::EntityTrait;
 use service::{Caller, Event, HttpClient, Infra};
 
-use crate::{Identity, entity::directory, error::Error, users::require_owner};
+use crate::{Identity, entity::directory, error::Error, permissions::require_owner};
 
 /// The most directories of a platform.
 const MAX_DIRECTORIES: u64 = 100;
-
-/// The difference that is tolerated between the clock of a directory and ours.
-pub(crate) const CLOCK_TOLERANCE: Duration = Duration::minutes(1);
 
 /// The keys and the client with which Usher talks to directories.
 pub(crate) struct Connections {

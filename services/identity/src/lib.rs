@@ -20,9 +20,11 @@ mod device;
 mod device_logins;
 mod directories;
 mod domain;
+mod email_addresses;
 mod email_changes;
 mod entity;
 mod error;
+mod events;
 mod factors;
 mod grpc;
 mod keys;
@@ -32,6 +34,7 @@ mod openid;
 mod owner;
 mod password_resets;
 mod passwords;
+mod permissions;
 mod rate_limits;
 mod service_accounts;
 mod sessions;
@@ -55,10 +58,12 @@ use db::{
     migration::{Format0, Migration, Step, Tables},
 };
 use ipnet::IpNet;
-use kernel::{Clock, Duration, SealKey};
-use service::{Gauge, HttpClient, Infra, Module, Peers, PeriodicJob, Signer, VerifyingKey};
+use kernel::{Clock, Duration, SealKey, Uuid};
+use service::{
+    Auth, Claims, Gauge, HttpClient, Infra, Module, Peers, PeriodicJob, Signer, VerifyingKey,
+};
 
-use crate::passwords::hashing::Hashing;
+use crate::{error::Error, passwords::hashing::Hashing};
 
 const NAME: &str = "identity";
 
@@ -202,6 +207,15 @@ impl Identity {
             reaches_phones: infra.settings.sms_url.is_some(),
         })
     }
+
+    /// Returns the authorisation for a call to another service in the name of this service.
+    pub(crate) fn own_auth(&self, scope: &str) -> Result<Auth, Error> {
+        let name = "identity".to_owned();
+        let id = self.clock.new_id();
+        let claims = Claims::service(Uuid::nil(), name, scope.to_owned(), None, id);
+        let token = self.signer.sign(claims, self.clock.now());
+        Ok(Auth::Bearer(token.map_err(|error| Error::Internal(error.to_string()))?.into()))
+    }
 }
 
 /// Creates the service's tables, or brings them to the newest format.
@@ -291,9 +305,9 @@ fn rotate_keys(identity: &Identity) -> PeriodicJob {
 }
 
 /// Returns the error of a job that could not be done, and says what follows from that.
-fn not_done(consequence: &str, error: error::Error) -> DbErr {
+fn not_done(consequence: &str, error: Error) -> DbErr {
     match error {
-        error::Error::Database(error) => error,
+        Error::Database(error) => error,
         error => DbErr::Custom(format!("{consequence}: {error:?}")),
     }
 }

@@ -22,7 +22,7 @@ use crate::{
     Identity,
     entity::{service_account, session},
     error::Error,
-    users::require_owner,
+    permissions::require_owner,
 };
 
 /// The hash of a secret, which is stored in its place.

@@ -12,10 +12,13 @@ pub(crate) mod revoke_of_user;
 pub(crate) mod revoke_others;
 pub(crate) mod tokens;
 
-use kernel::Uuid;
+use kernel::{Duration, Uuid};
 use service::Caller;
 
 use crate::error::Error;
+
+/// How long a proof is enough for a change of the factors.
+pub(crate) const RECENT: Duration = Duration::minutes(5);
 
 /// Returns the session of the caller, who must be a person.
 pub(crate) fn own_session(caller: &Caller) -> Result<Uuid, Error> {

@@ -15,7 +15,7 @@ use api::{
         organisation_service_client::OrganisationServiceClient,
     },
 };
-use kernel::{EmailAddress, Fields, Malformed, Sealed, Time, Uuid, parse_id, parse_phone};
+use kernel::{EmailAddress, Fields, Malformed, Time, Uuid, parse_id, parse_phone};
 use sea_orm::{QueryOrder as _, entity::prelude::*};
 use service::Caller;
 use tonic::{Code, Status};
@@ -43,27 +43,6 @@ fn read_address(fields: &mut Fields, email: &str, phone: &str) -> Option<String>
             None
         }
     }
-}
-
-/// Returns true if an address of a challenge is a phone number.
-pub(crate) fn is_phone(address: &str) -> bool {
-    address.starts_with('+') && !address.contains('@')
-}
-
-/// Returns the code of a challenge: six digits. It is derived from the identifier, so nobody has to store it.
-pub(crate) fn code_of(identity: &Identity, challenge: Uuid) -> String {
-    to_code(identity.code_key.secret(Sealed { id: challenge, generation: 1 }))
-}
-
-/// Returns true if this is the code of a challenge. It may be from before a change of the secret key.
-pub(crate) fn is_code_of(identity: &Identity, challenge: Uuid, code: &str) -> bool {
-    let mut secrets = identity.code_key.secrets(Sealed { id: challenge, generation: 1 });
-    secrets.any(|secret| to_code(secret) == code)
-}
-
-fn to_code(secret: [u8; 32]) -> String {
-    let number = secret.iter().take(8).fold(0_u64, |sum, byte| sum << 8 | u64::from(*byte));
-    format!("{:06}", number % 1_000_000)
 }
 
 /// How many wrong codes are allowed for an address, until its codes expire.

@@ -2,7 +2,6 @@
 
 use api::identity::v1::{AccountMail, UserChange};
 use db::Transaction;
-use kernel::Uuid;
 use sea_orm::{DbErr, EntityTrait, IntoActiveModel};
 use service::Caller;
 
@@ -12,10 +11,8 @@ use crate::{
         challenge::{self, Purpose},
         factor, remembered_browser, user,
     },
-    error::Error,
+    events::publish_names,
     links,
-    sign_in::Challenge,
-    users::publish_names,
 };
 
 /// A change of a person's second factors.
@@ -28,48 +25,6 @@ pub(crate) enum Change<'a> {
     CodesRenewed,
     CodeUsed,
     AllRemoved,
-}
-
-/// Stores the number and the factor that the person has entered in a challenge. Returns the sessions that have ended.
-///
-/// The first strong factor ends the other sessions, because a thief of the password may have one.
-pub(crate) async fn store(
-    identity: &Identity,
-    tx: &Transaction,
-    challenge: &mut Challenge,
-) -> Result<Vec<Uuid>, Error> {
-    let Challenge { row, user, progress } = challenge;
-    let before = user.clone();
-    if let Some(phone) = progress.phone.take() {
-        if progress.is_phone_confirmed {
-            user.confirmed_phone.clone_from(&phone);
-        } else if phone != user.phone {
-            user.confirmed_phone.clear();
-        }
-        user.phone = phone;
-    }
-    user.first_factor_at =
-        user.first_factor_at.or(progress.new_factors.first().map(|it| it.created_at));
-    if *user != before {
-        user.updated_at = identity.clock.now();
-        user::save_factors(tx, user).await?;
-    }
-
-    if user.confirmed_phone != before.confirmed_phone {
-        announce(identity, tx, user, Change::Phone, None).await?;
-    }
-    if user.phone != before.phone && user.status == user::Status::Active {
-        publish_names(identity, tx, UserChange::Updated, user.id, vec!["phone".to_owned()], None)
-            .await?;
-    }
-    if let Some(added) = progress.new_factors.first() {
-        insert(tx, &progress.new_factors).await?;
-        announce(identity, tx, user, Change::Added(&added.display_name), None).await?;
-    }
-    if user.has_strong_factor() == before.has_strong_factor() {
-        return Ok(Vec::new());
-    }
-    Ok(identity.end_sessions(tx, user.id, row.session_id).await?)
 }
 
 pub(crate) async fn insert(tx: &Transaction, factors: &[factor::Model]) -> Result<(), DbErr> {

@@ -16,7 +16,6 @@ use crate::{
         user,
     },
     error::Error,
-    sign_in::Challenge,
 };
 
 /// The question that a browser has got for a passkey. It lies in the challenge, and works once.
@@ -62,25 +61,21 @@ pub(crate) fn begin_use(
     Ok((Ceremony::Use(state), options))
 }
 
-/// Returns the new factor, if the browser's credential answers the question of this challenge.
+/// Returns the new factor, if the browser's credential answers the ceremony.
 pub(crate) fn finish_creation(
     identity: &Identity,
-    challenge: &Challenge,
+    ceremony: Option<&Ceremony>,
+    user: Uuid,
     credential: &str,
 ) -> Result<factor::Model, Error> {
-    let Some(Ceremony::Creation(state)) = &challenge.progress.ceremony else {
+    let Some(Ceremony::Creation(state)) = ceremony else {
         return Err(Error::PasskeyInvalid);
     };
     let credential = serde_json::from_str(credential).map_err(|_| Error::PasskeyInvalid)?;
     let key = webauthn(identity)?
         .finish_passkey_registration(&credential, state)
         .map_err(|_| Error::PasskeyInvalid)?;
-    Ok(factor::Model::new(
-        &identity.clock,
-        challenge.user.id,
-        Kind::Passkey,
-        json!(key).to_string().into(),
-    ))
+    Ok(factor::Model::new(&identity.clock, user, Kind::Passkey, json!(key).to_string().into()))
 }
 
 /// Returns the passkey that has signed the question, with its new counter.

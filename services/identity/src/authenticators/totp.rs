@@ -9,35 +9,34 @@ use crate::{
     entity::factor::{self, Column, Kind},
     error::Error,
     keys::encryption,
-    sign_in::Challenge,
 };
 
-/// Returns the `otpauth` URL with which an app is set up in this challenge.
-pub(crate) fn url(identity: &Identity, challenge: &Challenge) -> Result<String, Error> {
+/// Returns the `otpauth` URL that sets up an authenticator app. Its secret is derived from `seed`.
+pub(crate) fn url(identity: &Identity, email: &str, seed: Uuid) -> Result<String, Error> {
     let host = url::Url::parse(&identity.public_url).ok();
     let issuer = host.as_ref().and_then(|url| url.domain()).unwrap_or("Usher");
     // In the label of the URL, a colon separates the two names.
-    let account = challenge.user.email.replace(':', "");
-    let builder = builder(new_secret(identity, challenge))
-        .with_issuer(Some(issuer))
-        .with_account_name(account);
+    let account = email.replace(':', "");
+    let builder =
+        builder(new_secret(identity, seed)).with_issuer(Some(issuer)).with_account_name(account);
     builder
         .build()
         .and_then(|totp| totp.to_url())
         .map_err(|_| Error::Internal("no URL for an app".to_owned()))
 }
 
-/// Returns the new factor, if the code shows that the app has the secret of this challenge.
+/// Returns the new factor, if the code shows that the app has the secret of `seed`.
 pub(crate) fn set_up(
     identity: &Identity,
-    challenge: &Challenge,
+    user: Uuid,
+    seed: Uuid,
     code: &str,
 ) -> Result<Option<factor::Model>, Error> {
-    let secret = new_secret(identity, challenge);
+    let secret = new_secret(identity, seed);
     let Some(last_step) = step_of(secret.clone(), code, identity.clock.now()) else {
         return Ok(None);
     };
-    let app = factor::Model::new(&identity.clock, challenge.user.id, Kind::App, Vec::new());
+    let app = factor::Model::new(&identity.clock, user, Kind::App, Vec::new());
     let data = encryption::encrypt(&identity.app_key, app.id, secret)?;
     Ok(Some(factor::Model { data, last_step, ..app }))
 }
@@ -68,8 +67,8 @@ pub(crate) async fn encrypt_anew(identity: &Identity) -> Result<(), Error> {
 }
 
 /// Returns the 160 bits of a new app's secret. They are derived, so the page shows the same picture each time.
-fn new_secret(identity: &Identity, challenge: &Challenge) -> Vec<u8> {
-    identity.new_app_key.secret(Sealed { id: challenge.row.id, generation: 1 })[..20].to_vec()
+fn new_secret(identity: &Identity, seed: Uuid) -> Vec<u8> {
+    identity.new_app_key.secret(Sealed { id: seed, generation: 1 })[..20].to_vec()
 }
 
 fn builder(secret: Vec<u8>) -> Builder {

@@ -11,7 +11,7 @@ use crate::{
     Identity,
     entity::{directory, user},
     error::Error,
-    users::require_owner,
+    permissions::require_owner,
 };
 
 /// Creates a directory. Only the platform owner may do this, because it can sign in to every account at its domains.

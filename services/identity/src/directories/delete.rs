@@ -8,7 +8,7 @@ use crate::{
     Identity,
     entity::{directory, user},
     error::Error,
-    users::require_owner,
+    permissions::require_owner,
 };
 
 /// Deletes a directory, and ends the sessions that began there. Only the platform owner may do this.

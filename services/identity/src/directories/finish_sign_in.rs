@@ -7,7 +7,6 @@ use kernel::Duration;
 use sea_orm::EntityTrait;
 
 use super::{
-    CLOCK_TOLERANCE,
     account_match::{self, Choice},
     claims::Claims,
     failure::Failure,
@@ -21,7 +20,9 @@ use crate::{
     error::Error,
     sessions::methods::Method,
     sign_in::{
-        self, Challenge, Goal, Progress, Term, admission::admit, linking::Arrival,
+        self, Challenge, Goal, Progress, Term,
+        admission::admit,
+        linking::{Arrival, CLOCK_TOLERANCE},
         remembered_browsers,
     },
     users::activation,

@@ -7,7 +7,7 @@ use crate::{
     Identity,
     entity::{directory, directory_domain},
     error::Error,
-    users::require_owner,
+    permissions::require_owner,
 };
 
 /// Returns all directories to the platform owner. They are few, so the list has no pages.

@@ -20,10 +20,11 @@ use serde_json::Value;
 use service::{HttpClient, HttpError};
 
 use super::{
-    CLOCK_TOLERANCE, claims::Claims, failure::Failure, pending_authorisation::Visit, redirect_url,
-    secrets,
+    claims::Claims, failure::Failure, pending_authorisation::Visit, redirect_url, secrets,
 };
-use crate::{Identity, domain::issuer::IssuerKind, entity::directory};
+use crate::{
+    Identity, domain::issuer::IssuerKind, entity::directory, sign_in::linking::CLOCK_TOLERANCE,
+};
 
 /// The time limit for one request to a provider.
 const PROVIDER_TIMEOUT: Duration = Duration::from_secs(4);

@@ -9,7 +9,8 @@ use crate::{
     Identity,
     entity::{challenge, user},
     error::Error,
-    users::{publish_names, require_manager},
+    events::publish_names,
+    permissions::require_manager,
 };
 
 /// Separates an account from its directory, and ends the sessions that began there. The person can ask for a password.

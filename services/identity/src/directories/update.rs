@@ -11,7 +11,7 @@ use crate::{
     Identity,
     entity::{directory, directory_domain},
     error::Error,
-    users::require_owner,
+    permissions::require_owner,
 };
 
 /// Changes the fields of a directory that the mask names. Only the platform owner may do this.

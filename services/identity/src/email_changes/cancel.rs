@@ -2,7 +2,7 @@ use api::identity::v1::{CancelEmailChangeRequest, CancelEmailChangeResponse, Cha
 use kernel::{Fields, Malformed};
 use service::Caller;
 
-use crate::{Identity, entity::challenge, error::Error, users::own_or_managed};
+use crate::{Identity, entity::challenge, error::Error, permissions::own_or_managed};
 
 /// Ends a change of an address that waits, so that its link no longer works. For others it needs `users.manage` at
 /// the platform.

@@ -6,12 +6,11 @@ use service::Caller;
 
 use crate::{
     Identity,
+    email_addresses::{free_address, set_addresses},
     entity::challenge::{self, Column, Purpose},
     error::Error,
-    links::{
-        find_by_token, free_address, parse_token, require_pending, send, set_addresses, use_link,
-    },
-    users::publish_fields,
+    events::publish_fields,
+    links::{find_by_token, parse_token, require_pending, send, use_link},
 };
 
 /// Gives the caller's account the address that they have confirmed with a mailed link.

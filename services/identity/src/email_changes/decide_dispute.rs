@@ -4,7 +4,7 @@ use service::Caller;
 
 use super::disputes::end;
 use crate::{
-    Identity, entity::user, error::Error, links::send_password_link, users::require_manager,
+    Identity, entity::user, error::Error, links::send_password_link, permissions::require_manager,
 };
 
 /// Decides which of two addresses gets an account. It gets a link for a new password.

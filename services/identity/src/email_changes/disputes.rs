@@ -19,13 +19,14 @@ use service::Caller;
 
 use crate::{
     Identity,
+    email_addresses::{find_invited_holder, free_address, set_addresses},
     entity::{
         challenge::{self, Column, Purpose},
         user,
     },
     error::Error,
-    links::{find_invited_holder, free_address, send, set_addresses},
-    users::publish_fields,
+    events::publish_fields,
+    links::send,
 };
 
 /// How long the present address can object.

@@ -1,7 +1,7 @@
 use api::identity::v1::{ListEmailChangesRequest, ListEmailChangesResponse};
 use service::Caller;
 
-use crate::{Identity, entity::challenge, error::Error, users::own_or_managed};
+use crate::{Identity, entity::challenge, error::Error, permissions::own_or_managed};
 
 /// Returns the changes of an account's addresses that wait. Those of others need `users.manage` at the platform.
 pub(crate) async fn list(

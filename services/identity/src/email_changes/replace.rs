@@ -6,14 +6,16 @@ use service::Caller;
 use crate::{
     Identity,
     device::network::Source,
+    email_addresses::find_invited_holder,
     entity::{
         challenge::{self, Column, Purpose},
         user,
     },
     error::Error,
-    links::{find_invited_holder, send},
+    events::publish_names,
+    links::send,
     passwords::current::parse_current,
-    users::{publish_names, require_owner},
+    permissions::require_owner,
 };
 
 /// How long the present address can object.

@@ -6,14 +6,15 @@ use service::Timer;
 
 use crate::{
     Identity,
+    email_addresses::{free_address, set_addresses},
     entity::{
         challenge::{self, Column, Purpose},
         user,
     },
     error::Error,
-    links::{free_address, send, send_password_link, set_addresses},
+    events::publish_names,
+    links::{send, send_password_link},
     not_done,
-    users::publish_names,
 };
 
 /// Returns the timer that gives accounts the address which the platform owner has named, if nobody has objected.

@@ -5,16 +5,15 @@ use sea_orm::{ExprTrait as _, entity::prelude::*};
 use super::disputes;
 use crate::{
     Identity,
+    email_addresses::set_addresses,
     entity::{
         challenge::{self, Purpose},
         user,
     },
     error::Error,
+    events::publish_fields,
     factors::resets,
-    links::{
-        find_by_token, parse_token, require_pending, send_password_link, set_addresses, use_link,
-    },
-    users::publish_fields,
+    links::{find_by_token, parse_token, require_pending, send_password_link, use_link},
 };
 
 /// Undoes a change of an account's addresses, with the link in the mail about it.

@@ -11,7 +11,7 @@ use crate::{
     },
     error::Error,
     links::{find_by_token, require_pending},
-    users::own_or_managed,
+    permissions::own_or_managed,
 };
 
 /// Stops the removal of a person's factors.

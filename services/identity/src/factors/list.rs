@@ -7,8 +7,8 @@ use crate::{
     Identity,
     entity::{factor, remembered_browser, user},
     error::Error,
+    permissions::own_or_managed,
     sign_in::Rules,
-    users::own_or_managed,
 };
 
 /// Returns the factors of the caller. Those of another person need `users.manage` at the platform.

@@ -9,8 +9,8 @@ use crate::{
     entity::{challenge::Purpose, user},
     error::Error,
     links,
+    permissions::require_manager,
     sessions::own_session,
-    users::require_manager,
 };
 
 /// Asks to remove all factors of a person who has lost them.

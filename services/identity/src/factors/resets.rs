@@ -13,7 +13,7 @@ use crate::{
         challenge::{self, Purpose},
         factor, user,
     },
-    users::publish_names,
+    events::publish_names,
 };
 
 /// How long the request of one administrator waits for a second one.

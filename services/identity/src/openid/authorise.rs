@@ -17,7 +17,6 @@ use super::{
 };
 use crate::{
     Identity,
-    directories::CLOCK_TOLERANCE,
     domain::{
         client_scope::{API, OFFLINE, has, without},
         redirect,
@@ -25,7 +24,7 @@ use crate::{
     entity::{client_session, session},
     error::Error,
     sessions::methods::Methods,
-    sign_in::{Goal, Rules, step_up},
+    sign_in::{Goal, Rules, linking::CLOCK_TOLERANCE, step_up},
 };
 
 /// How long a code is valid.

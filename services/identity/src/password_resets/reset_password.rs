@@ -11,9 +11,9 @@ use crate::{
         user,
     },
     error::Error,
+    events::publish_change,
     links::{find_by_token, parse_token, require_pending},
     sign_in::{self, Passage, Rules, reset_link},
-    users::publish_change,
 };
 
 /// Sets a new password with a mailed link, and signs the person in.

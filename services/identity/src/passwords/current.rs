@@ -13,8 +13,7 @@ use crate::{
         user::{self, Status},
     },
     error::Error,
-    sessions::own_session,
-    sign_in::step_up::RECENT,
+    sessions::{RECENT, own_session},
 };
 
 /// Parses the current password of the caller.

@@ -3,10 +3,7 @@ use kernel::{Fields, parse_id};
 use service::Caller;
 
 use crate::{
-    Identity,
-    entity::user,
-    error::Error,
-    users::{publish_change, require_manager},
+    Identity, entity::user, error::Error, events::publish_change, permissions::require_manager,
 };
 
 /// Signs a user out everywhere, at once. They can sign in again with the same password.

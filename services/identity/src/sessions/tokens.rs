@@ -1,18 +1,14 @@
-use api::identity::v1::{AccountMail, AccountMailDue, SessionTokens};
-use db::{DbErr, Transaction};
+use api::identity::v1::SessionTokens;
+use db::DbErr;
 use kernel::{Duration, SealKey, Sealed, Time, Uuid};
-use sea_orm::{
-    ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, QueryFilter as _, sea_query::Expr,
-};
-use service::{Auth, Claims, Event, LIFETIME_SECONDS};
+use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::Expr};
+use service::{Claims, LIFETIME_SECONDS};
 
 use super::{ended, methods::Methods};
 use crate::{
     Identity,
-    device::Device,
     entity::{session, user},
     error::Error,
-    sign_in::Proof,
 };
 
 /// How long a program's session lasts without a refresh.
@@ -22,39 +18,6 @@ pub(crate) const PROGRAM_IDLE: Duration = Duration::days(14);
 const USE_INTERVAL: Duration = Duration::minutes(5);
 
 impl Identity {
-    /// Begins a session of a user on a device. The proof comes from the [`crate::sign_in`].
-    pub(crate) async fn begin_session(
-        &self,
-        tx: &Transaction,
-        user_id: Uuid,
-        device: &Device,
-        proof: &Proof,
-    ) -> Result<session::Model, DbErr> {
-        let now = self.clock.now();
-        let (generation, expires_at) = match device.is_browser {
-            true => (session::BROWSER, self.browser_expiry(now, now)),
-            false => (1, now + PROGRAM_IDLE),
-        };
-        let mut session = session::Model {
-            id: self.clock.new_id(),
-            user_id,
-            generation,
-            device_name: device.name.clone(),
-            created_at: now,
-            last_used_at: now,
-            expires_at,
-            revoked_at: None,
-            methods: proof.methods().to_string(),
-            proved_at: proof.proved_at(),
-            authenticated_at: proof.term().and_then(|it| it.authenticated_at),
-            ends_at: proof.term().map(|it| it.ends_at),
-        };
-        session.expires_at = session.limit(expires_at);
-        let row = session.clone().into_active_model();
-        session::Entity::insert(row).exec_without_returning(&**tx).await?;
-        Ok(session)
-    }
-
     /// Returns a session that has not ended, with its active user.
     pub(crate) async fn find_signed_in(
         &self,
@@ -131,24 +94,6 @@ impl Identity {
         Ok(())
     }
 
-    /// Asks the mailer to send a mail about an account. The kind of mail says what its subject is.
-    ///
-    /// Event: `identity.account.mail.v1`.
-    pub(crate) async fn publish_mail(
-        &self,
-        tx: &Transaction,
-        mail: AccountMail,
-        subject: Uuid,
-    ) -> Result<(), DbErr> {
-        let event = AccountMailDue { mail: mail.into(), subject_id: subject.to_string() };
-        service::publish(
-            tx,
-            &self.clock,
-            [Event::required("identity.account.mail.v1", subject, &event)],
-        )
-        .await
-    }
-
     /// Tells every service that the access tokens of these sessions are invalid.
     ///
     /// If the cache is down, the services ask this service instead ([`crate::sessions::ended`]).
@@ -156,14 +101,5 @@ impl Identity {
         if let Err(error) = ended::mark(&self.cache, sessions).await {
             tracing::warn!(%error, "the end of a session is not in the cache yet");
         }
-    }
-
-    /// Returns the authorisation for a call to another service in the name of this service.
-    pub(crate) fn own_auth(&self, scope: &str) -> Result<Auth, Error> {
-        let name = "identity".to_owned();
-        let id = self.clock.new_id();
-        let claims = Claims::service(Uuid::nil(), name, scope.to_owned(), None, id);
-        let token = self.signer.sign(claims, self.clock.now());
-        Ok(Auth::Bearer(token.map_err(|error| Error::Internal(error.to_string()))?.into()))
     }
 }

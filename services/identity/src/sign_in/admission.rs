@@ -1,15 +1,18 @@
 //! The end of a sign-in, with a password, a passkey or a directory.
 
 use api::identity::v1::{AccountMail, CreateSessionResponse};
-use db::Transaction;
+use db::{DbErr, Transaction};
+use kernel::Uuid;
+use sea_orm::{EntityTrait as _, IntoActiveModel as _};
 
-use super::Passage;
+use super::{Passage, Proof};
 use crate::{
     Identity,
     device::Device,
-    entity::{challenge::Purpose, user},
+    entity::{challenge::Purpose, session, user},
     error::Error,
     links,
+    sessions::tokens::PROGRAM_IDLE,
 };
 
 /// Returns true if a person who must change their password gets a link for that. It counts like one that they have
@@ -78,4 +81,39 @@ pub(crate) async fn admit(
     let device_token =
         if is_known { device.token } else { identity.new_device(user.id, device.is_browser) };
     Ok(CreateSessionResponse { tokens: Some(tokens), user: Some(user.into()), device_token })
+}
+
+impl Identity {
+    /// Begins a session of a user on a device.
+    pub(crate) async fn begin_session(
+        &self,
+        tx: &Transaction,
+        user_id: Uuid,
+        device: &Device,
+        proof: &Proof,
+    ) -> Result<session::Model, DbErr> {
+        let now = self.clock.now();
+        let (generation, expires_at) = match device.is_browser {
+            true => (session::BROWSER, self.browser_expiry(now, now)),
+            false => (1, now + PROGRAM_IDLE),
+        };
+        let mut session = session::Model {
+            id: self.clock.new_id(),
+            user_id,
+            generation,
+            device_name: device.name.clone(),
+            created_at: now,
+            last_used_at: now,
+            expires_at,
+            revoked_at: None,
+            methods: proof.methods().to_string(),
+            proved_at: proof.proved_at(),
+            authenticated_at: proof.term().and_then(|it| it.authenticated_at),
+            ends_at: proof.term().map(|it| it.ends_at),
+        };
+        session.expires_at = session.limit(expires_at);
+        let row = session.clone().into_active_model();
+        session::Entity::insert(row).exec_without_returning(&**tx).await?;
+        Ok(session)
+    }
 }

@@ -116,12 +116,14 @@ async fn apply(
             challenge.progress.phone = Some(phone);
         }
         (Step::SetUp, Answer::Code(code)) => {
-            let app = totp::set_up(identity, challenge, &code)?.ok_or(Error::CodeWrong)?;
-            challenge.progress.new_factors.push(app);
+            let app = totp::set_up(identity, challenge.user.id, challenge.row.id, &code)?;
+            challenge.progress.new_factors.push(app.ok_or(Error::CodeWrong)?);
             challenge.progress.prove(Method::App, now);
         }
         (Step::SetUp, Answer::Passkey(credential)) => {
-            let passkey = passkey::finish_creation(identity, challenge, &credential)?;
+            let ceremony = challenge.progress.ceremony.as_ref();
+            let passkey =
+                passkey::finish_creation(identity, ceremony, challenge.user.id, &credential)?;
             challenge.progress.new_factors.push(passkey);
             challenge.progress.prove(Method::Passkey, now);
         }

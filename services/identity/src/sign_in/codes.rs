@@ -18,9 +18,8 @@ use crate::{
         user,
     },
     error::Error,
-    links,
+    links::{self, codes::is_code_of},
     sessions::methods::Method,
-    verifications::is_code_of,
 };
 
 /// How many wrong codes an account may have before the first lockout.

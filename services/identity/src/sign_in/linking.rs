@@ -2,19 +2,22 @@
 
 use api::identity::v1::{AccountMail, UserChange};
 use db::Transaction;
-use kernel::{EmailAddress, Uuid};
+use kernel::{Duration, EmailAddress, Uuid};
 use sea_orm::{ActiveModelTrait, EntityTrait, IntoActiveModel, QuerySelect, sea_query::LockType};
 use serde::{Deserialize, Serialize};
 
 use super::Term;
 use crate::{
     Identity,
+    email_addresses::{free_address, set_addresses},
     entity::{challenge, directory, user},
     error::Error,
-    links,
+    events::{publish_fields, publish_names},
     passwords::hashing::random_hash,
-    users::{publish_fields, publish_names},
 };
+
+/// The difference that is tolerated between the clock of a directory and ours.
+pub(crate) const CLOCK_TOLERANCE: Duration = Duration::minutes(1);
 
 /// A person whom a directory has identified, on the way through the gate.
 #[derive(Clone, Serialize, Deserialize)]
@@ -127,14 +130,14 @@ impl Arrival {
     ) -> Result<(), Error> {
         let email = self.vouched_email.filter(|it| *it != user.email && user.needs_directory());
         let Some(email) = email.and_then(|it| EmailAddress::parse(&it).ok()) else { return Ok(()) };
-        match links::free_address(identity, tx, &email, user.id).await {
+        match free_address(identity, tx, &email, user.id).await {
             Err(Error::EmailTaken) => return Ok(()),
             freed => freed?,
         }
         let before = user.clone();
         user.email = email.into();
         user.updated_at = identity.clock.now();
-        links::set_addresses(tx, user, user.updated_at).await?;
+        set_addresses(tx, user, user.updated_at).await?;
         Ok(publish_fields(identity, tx, UserChange::Email, &before, user, None).await?)
     }
 }

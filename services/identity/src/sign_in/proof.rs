@@ -1,3 +1,4 @@
+use api::identity::v1::UserChange;
 use db::Transaction;
 use kernel::{Time, Uuid};
 use serde::{Deserialize, Serialize};
@@ -5,9 +6,10 @@ use serde::{Deserialize, Serialize};
 use super::{Challenge, Goal, Progress, Rules, Step};
 use crate::{
     Identity,
-    authenticators::changes,
+    authenticators::changes::{self, Change},
     entity::{challenge as table, session, user},
     error::Error,
+    events::publish_names,
     sessions::methods::{Method, Methods},
 };
 
@@ -80,7 +82,7 @@ pub(crate) async fn pass(
         return Err(Error::ChallengeInvalid);
     }
     let is_new = challenge.user.status == user::Status::Invited;
-    let mut ended = changes::store(identity, &tx, &mut challenge).await?;
+    let mut ended = store_factors(identity, &tx, &mut challenge).await?;
     let Progress { goal, mut methods, is_by_reset_link, proved_at, arrival, .. } =
         challenge.progress;
     if is_by_reset_link {
@@ -118,4 +120,46 @@ pub(crate) fn pass_program(
         proved_at: None,
         term,
     })
+}
+
+/// Stores the number and the factor that the person has entered in a challenge. Returns the sessions that have ended.
+///
+/// The first strong factor ends the other sessions, because a thief of the password may have one.
+async fn store_factors(
+    identity: &Identity,
+    tx: &Transaction,
+    challenge: &mut Challenge,
+) -> Result<Vec<Uuid>, Error> {
+    let Challenge { row, user, progress } = challenge;
+    let before = user.clone();
+    if let Some(phone) = progress.phone.take() {
+        if progress.is_phone_confirmed {
+            user.confirmed_phone.clone_from(&phone);
+        } else if phone != user.phone {
+            user.confirmed_phone.clear();
+        }
+        user.phone = phone;
+    }
+    user.first_factor_at =
+        user.first_factor_at.or(progress.new_factors.first().map(|it| it.created_at));
+    if *user != before {
+        user.updated_at = identity.clock.now();
+        user::save_factors(tx, user).await?;
+    }
+
+    if user.confirmed_phone != before.confirmed_phone {
+        changes::announce(identity, tx, user, Change::Phone, None).await?;
+    }
+    if user.phone != before.phone && user.status == user::Status::Active {
+        publish_names(identity, tx, UserChange::Updated, user.id, vec!["phone".to_owned()], None)
+            .await?;
+    }
+    if let Some(added) = progress.new_factors.first() {
+        changes::insert(tx, &progress.new_factors).await?;
+        changes::announce(identity, tx, user, Change::Added(&added.display_name), None).await?;
+    }
+    if user.has_strong_factor() == before.has_strong_factor() {
+        return Ok(Vec::new());
+    }
+    Ok(identity.end_sessions(tx, user.id, row.session_id).await?)
 }

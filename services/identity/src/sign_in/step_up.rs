@@ -1,7 +1,7 @@
 //! Challenges for sessions that exist: a rule has become stricter, or a call needs a recent factor.
 
 use db::Transaction;
-use kernel::{Duration, Strength, Time, Uuid};
+use kernel::{Strength, Time, Uuid};
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, QueryOrder, sea_query::Expr};
 use service::Caller;
 
@@ -11,13 +11,11 @@ use crate::{
     entity::{challenge, session, user},
     error::Error,
     sessions::{
+        RECENT,
         methods::{Method, Methods},
         own_session,
     },
 };
-
-/// How long a proof is enough for a change of the factors.
-pub(crate) const RECENT: Duration = Duration::minutes(5);
 
 /// The methods that only the sign-in proves. A session keeps them, but they are as old as it is.
 const FIRST_METHODS: [Method; 3] = [Method::Password, Method::Directory, Method::DirectoryFactor];

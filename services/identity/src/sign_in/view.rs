@@ -7,7 +7,7 @@ use crate::{
     authenticators::{recovery_codes, totp},
     entity::factor,
     error::Error,
-    verifications::is_phone,
+    links::codes::is_phone,
 };
 
 /// Converts a challenge for the API. No transaction may be open.
@@ -48,7 +48,7 @@ pub(super) async fn describe(
         ),
         Step::SetUp => {
             kinds = vec![FactorKind::Passkey, FactorKind::App];
-            answer.app_url = totp::url(identity, challenge)?;
+            answer.app_url = totp::url(identity, &user.email, challenge.row.id)?;
         }
         Step::Done if !progress.new_factors.is_empty() => {
             answer.recovery_codes = recovery_codes::derive(identity, challenge.row.id);

@@ -2,13 +2,13 @@ use api::identity::v1::{AccountMail, ChangePasswordRequest, ChangePasswordRespon
 use kernel::Fields;
 use service::{Caller, CallerKind};
 
-use super::publish_change;
 use crate::{
     Identity,
     device::network::Source,
     domain::password::{NewPassword, PasswordError},
     entity::{challenge, user},
     error::Error,
+    events::publish_change,
     passwords::current::{lock_own, parse_current},
     sessions::own_session,
     sign_in::step_up::require_recent_factor,

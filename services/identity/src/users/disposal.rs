@@ -21,11 +21,11 @@ use db::DbErr;
 use kernel::{Duration, Time, Uuid};
 use sea_orm::{QueryOrder as _, QuerySelect as _, entity::prelude::*, sea_query::Expr};
 
-use super::publish_change;
 use crate::{
     Identity,
     entity::user::{self, Column, Entity, Model, Status},
     error::Error,
+    events::publish_change,
 };
 
 /// The most accounts that are looked at or removed in one step.

@@ -1,8 +1,8 @@
 use api::identity::v1::{DisposeUnusedUsersRequest, DisposeUnusedUsersResponse};
 use service::Caller;
 
-use super::{disposal, require_manager};
-use crate::{Identity, error::Error};
+use super::disposal;
+use crate::{Identity, error::Error, permissions::require_manager};
 
 /// Removes the accounts that were never used, or only lists them ([`disposal`]).
 ///

@@ -10,13 +10,14 @@ use service::Caller;
 use tonic::Status;
 use tonic_types::StatusExt as _;
 
-use super::{publish_change, require_manager};
 use crate::{
     Identity,
     device::network::Source,
     entity::{challenge, former_user, session, user},
     error::Error,
+    events::publish_change,
     passwords::current::lock_own,
+    permissions::require_manager,
     sign_in::step_up::require_recent_factor,
 };
 

@@ -7,11 +7,11 @@ use kernel::{Fields, Uuid, parse_id};
 use sea_orm::{ColumnTrait as _, DbErr, EntityTrait as _, QueryFilter as _};
 use service::{Caller, batch};
 
-use super::require_manager;
 use crate::{
     Identity,
     entity::{former_user, user},
     error::Error,
+    permissions::require_manager,
 };
 
 /// Returns one user by id. Of a removed account, only the identifier is known. For the accounts of others,

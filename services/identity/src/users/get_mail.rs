@@ -14,8 +14,10 @@ use crate::{
         user::{self, Status},
     },
     error::Error,
-    links,
-    verifications::{code_of, is_phone},
+    links::{
+        self,
+        codes::{code_of, is_phone},
+    },
 };
 
 /// Returns the contents of a mail about an account: recipient, template and variables.

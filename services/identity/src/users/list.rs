@@ -4,11 +4,11 @@ use kernel::{EmailAddress, Fields, Malformed, words};
 use sea_orm::entity::prelude::*;
 use service::Caller;
 
-use super::require_manager;
 use crate::{
     Identity,
     entity::user::{self, Column, Status},
     error::Error,
+    permissions::require_manager,
 };
 
 /// Lists users in the order of their creation: all, those of a status, or those that a search finds.

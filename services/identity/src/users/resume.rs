@@ -2,11 +2,12 @@ use api::identity::v1::{ResumeUserRequest, ResumeUserResponse, UserChange};
 use kernel::{Fields, parse_id};
 use service::Caller;
 
-use super::{publish_change, require_manager};
 use crate::{
     Identity,
     entity::user::{self, Status},
     error::Error,
+    events::publish_change,
+    permissions::require_manager,
 };
 
 /// Lets a suspended user sign in again. Their earlier sessions stay ended.

@@ -2,7 +2,6 @@ use api::identity::v1::{SuspendUserRequest, SuspendUserResponse, UserChange};
 use kernel::{Fields, parse_id};
 use service::Caller;
 
-use super::{publish_change, require_manager};
 use crate::{
     Identity,
     entity::{
@@ -10,6 +9,8 @@ use crate::{
         user::{self, Status},
     },
     error::Error,
+    events::publish_change,
+    permissions::require_manager,
 };
 
 /// Suspends a user: the person is signed out everywhere at once and cannot sign in.

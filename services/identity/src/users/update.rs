@@ -3,7 +3,6 @@ use kernel::{DisplayName, Fields, Locale, Malformed, TimeZone, parse_id, parse_p
 use sea_orm::{entity::prelude::*, sea_query::Expr};
 use service::Caller;
 
-use super::{publish_fields, require_manager};
 use crate::{
     Identity,
     authenticators::changes::{self, Change},
@@ -13,7 +12,9 @@ use crate::{
         user::{self, Column},
     },
     error::Error,
+    events::publish_fields,
     passwords::current::lock_own,
+    permissions::require_manager,
     sign_in::{PHONE_REQUIRED, step_up::require_recent_factor},
 };
 

@@ -7,11 +7,12 @@ use sea_orm::{
 };
 use service::Caller;
 
-use super::{is_code_of, pending_codes, read_address, require_guesses_left, require_scope};
+use super::{pending_codes, read_address, require_guesses_left, require_scope};
 use crate::{
     Identity,
     entity::challenge::{self, Column, Entity},
     error::Error,
+    links::codes::is_code_of,
 };
 
 /// Checks a code that a person has typed.

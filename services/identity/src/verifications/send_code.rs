@@ -2,14 +2,12 @@ use api::identity::v1::{AccountMail, SendVerificationCodeRequest, SendVerificati
 use kernel::{Fields, Locale, parse_id};
 use service::Caller;
 
-use super::{
-    Application, is_phone, pending_codes, read_address, require_guesses_left, require_scope,
-};
+use super::{Application, pending_codes, read_address, require_guesses_left, require_scope};
 use crate::{
     Identity,
     entity::challenge::{self, Purpose},
     error::Error,
-    links,
+    links::{self, codes::is_phone},
 };
 
 /// Sends a code of six digits to a mail address or a phone.

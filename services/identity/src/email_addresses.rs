@@ -1,0 +1,74 @@
+//! Stores the email addresses of a user, and keeps them unique.
+
+use api::identity::v1::UserChange;
+use db::Transaction;
+use kernel::{EmailAddress, Time, Uuid};
+use sea_orm::{
+    ColumnTrait as _, EntityTrait as _, QueryFilter as _, QuerySelect as _,
+    sea_query::{Expr, LockType},
+};
+
+use crate::{Identity, entity::user, error::Error, events::publish_change};
+
+/// Stores the addresses of a user, the dispute about them, and whether the person must choose a new password. The
+/// row must be locked.
+///
+/// A person who must choose a new password is getting their account back. So it is separated from its directory: the
+/// thief may have joined it.
+///
+/// Errors: another account has one of the addresses.
+pub(crate) async fn set_addresses(
+    tx: &Transaction,
+    user: &user::Model,
+    now: Time,
+) -> Result<(), Error> {
+    let changed = user::Entity::update_many()
+        .col_expr(user::Column::Email, Expr::value(user.email.as_str()))
+        .col_expr(user::Column::RecoveryEmail, Expr::value(user.recovery_email.as_str()))
+        .col_expr(user::Column::MustChangePassword, Expr::value(user.must_change_password))
+        .col_expr(user::Column::FormerEmail, Expr::value(user.former_email.as_str()))
+        .col_expr(user::Column::DisputeEndsAt, Expr::value(user.dispute_ends_at))
+        .col_expr(user::Column::UpdatedAt, Expr::value(now))
+        .filter(user::Column::Id.eq(user.id))
+        .exec(&**tx)
+        .await;
+    if changed.as_ref().is_err_and(db::is_unique_violation) {
+        return Err(Error::EmailTaken);
+    }
+    changed?;
+    if user.must_change_password {
+        user::separate(tx, user::Column::Id.eq(user.id), now).await?;
+    }
+    Ok(())
+}
+
+/// Makes a mail address free for a user who has just confirmed it.
+///
+/// If it belongs to a person who was invited but has never enrolled, that account is removed, and its
+/// invitations go to the user. Any other account keeps its address.
+pub(crate) async fn free_address(
+    identity: &Identity,
+    tx: &Transaction,
+    email: &EmailAddress,
+    taker: Uuid,
+) -> Result<(), Error> {
+    let Some(holder) = find_invited_holder(tx, email, taker).await? else { return Ok(()) };
+    user::remove(tx, &holder, identity.clock.now()).await?;
+    publish_change(identity, tx, holder.id, UserChange::Disposed, None, Some(taker)).await?;
+    Ok(())
+}
+
+/// Returns the person who was invited at a mail address but has never enrolled, if there is one.
+///
+/// Errors: another account than that of `taker` has the address and was used.
+pub(crate) async fn find_invited_holder(
+    tx: &Transaction,
+    email: &EmailAddress,
+    taker: Uuid,
+) -> Result<Option<user::Model>, Error> {
+    let holder = user::of_email(email).lock(LockType::Update).one(&**tx).await?;
+    match holder.filter(|holder| holder.id != taker) {
+        Some(holder) if holder.status != user::Status::Invited => Err(Error::EmailTaken),
+        holder => Ok(holder),
+    }
+}

@@ -1,0 +1,108 @@
+//! The events about users, and those that ask the mailer for an email.
+
+use api::identity::v1::{AccountMail, AccountMailDue, UserChange, UserChanged};
+use db::{DbErr, Transaction};
+use kernel::Uuid;
+use service::{Caller, Event};
+
+use crate::{Identity, entity::user};
+
+impl Identity {
+    /// Asks the mailer to send a mail about an account. The kind of mail says what its subject is.
+    ///
+    /// Event: `identity.account.mail.v1`.
+    pub(crate) async fn publish_mail(
+        &self,
+        tx: &Transaction,
+        mail: AccountMail,
+        subject: Uuid,
+    ) -> Result<(), DbErr> {
+        let event = AccountMailDue { mail: mail.into(), subject_id: subject.to_string() };
+        service::publish(
+            tx,
+            &self.clock,
+            [Event::required("identity.account.mail.v1", subject, &event)],
+        )
+        .await
+    }
+}
+
+/// Tells other services that an account was changed, and by whom. `replaced_by` is the user who now has the
+/// address.
+///
+/// Event: `identity.user.changed.v1`.
+pub(crate) async fn publish_change(
+    identity: &Identity,
+    tx: &Transaction,
+    user: Uuid,
+    change: UserChange,
+    by: Option<&Caller>,
+    replaced_by: Option<Uuid>,
+) -> Result<(), DbErr> {
+    let replaced_by_id = replaced_by.map(|id| id.to_string()).unwrap_or_default();
+    let event = UserChanged { replaced_by_id, ..change_event(user, change, by) };
+    publish_event(identity, tx, user, event).await
+}
+
+/// Tells other services which fields of an account were changed, and by whom.
+///
+/// Event: `identity.user.changed.v1`.
+pub(crate) async fn publish_fields(
+    identity: &Identity,
+    tx: &Transaction,
+    change: UserChange,
+    before: &user::Model,
+    after: &user::Model,
+    by: Option<&Caller>,
+) -> Result<(), DbErr> {
+    let fields = [
+        ("email", before.email != after.email),
+        ("display_name", before.display_name != after.display_name),
+        ("locale", before.locale != after.locale),
+        ("time_zone", before.time_zone != after.time_zone),
+        ("phone", before.phone != after.phone),
+        ("recovery_email", before.recovery_email != after.recovery_email),
+        ("must_change_password", before.must_change_password != after.must_change_password),
+        ("email_dispute", before.dispute() != after.dispute()),
+    ];
+    let fields = fields.into_iter().filter(|(_, is_changed)| *is_changed);
+    let fields = fields.map(|(name, _)| name.to_owned()).collect();
+    publish_names(identity, tx, change, after.id, fields, by).await
+}
+
+/// Publishes a change of a user with the names of the changed fields.
+pub(crate) async fn publish_names(
+    identity: &Identity,
+    tx: &Transaction,
+    change: UserChange,
+    user: Uuid,
+    fields: Vec<String>,
+    by: Option<&Caller>,
+) -> Result<(), DbErr> {
+    publish_event(identity, tx, user, UserChanged { fields, ..change_event(user, change, by) })
+        .await
+}
+
+fn change_event(user: Uuid, change: UserChange, by: Option<&Caller>) -> UserChanged {
+    UserChanged {
+        user_id: user.to_string(),
+        change: change.into(),
+        actor_id: by.map(|caller| caller.subject.to_string()).unwrap_or_default(),
+        by_service_account: by.is_some_and(|caller| !caller.is_person()),
+        ..UserChanged::default()
+    }
+}
+
+async fn publish_event(
+    identity: &Identity,
+    tx: &Transaction,
+    user: Uuid,
+    event: UserChanged,
+) -> Result<(), DbErr> {
+    service::publish(
+        tx,
+        &identity.clock,
+        [Event::required("identity.user.changed.v1", user, &event)],
+    )
+    .await
+}

@@ -1,0 +1,26 @@
+//! One-time codes, sent by email or SMS.
+
+use kernel::{Sealed, Uuid};
+
+use crate::Identity;
+
+/// Returns true if an address of a challenge is a phone number.
+pub(crate) fn is_phone(address: &str) -> bool {
+    address.starts_with('+') && !address.contains('@')
+}
+
+/// Returns the code of a challenge: six digits. It is derived from the identifier, so nobody has to store it.
+pub(crate) fn code_of(identity: &Identity, challenge: Uuid) -> String {
+    to_code(identity.code_key.secret(Sealed { id: challenge, generation: 1 }))
+}
+
+/// Returns true if this is the code of a challenge. It may be from before a change of the secret key.
+pub(crate) fn is_code_of(identity: &Identity, challenge: Uuid, code: &str) -> bool {
+    let mut secrets = identity.code_key.secrets(Sealed { id: challenge, generation: 1 });
+    secrets.any(|secret| to_code(secret) == code)
+}
+
+fn to_code(secret: [u8; 32]) -> String {
+    let number = secret.iter().take(8).fold(0_u64, |sum, byte| sum << 8 | u64::from(*byte));
+    format!("{:06}", number % 1_000_000)
+}
