@@ -366,3 +366,13 @@ impl From<Fields> for Error {
         Self::Invalid(fields)
     }
 }
+
+impl Error {
+    /// Converts the error of a job, and says what follows from it.
+    pub(crate) fn into_job_error(self, consequence: &str) -> DbErr {
+        match self {
+            Self::Database(error) => error,
+            error => DbErr::Custom(format!("{consequence}: {error:?}")),
+        }
+    }
+}

@@ -27,6 +27,7 @@ mod error;
 mod events;
 mod factors;
 mod grpc;
+mod jobs;
 mod keys;
 mod links;
 mod migration;
@@ -54,14 +55,12 @@ pub use password_resets::recover::recover;
 use std::sync::Arc;
 
 use db::{
-    Database, DbErr,
+    Database,
     migration::{Format0, Migration, Step, Tables},
 };
 use ipnet::IpNet;
 use kernel::{Clock, Duration, SealKey, Uuid};
-use service::{
-    Auth, Claims, Gauge, HttpClient, Infra, Module, Peers, PeriodicJob, Signer, VerifyingKey,
-};
+use service::{Auth, Claims, Gauge, HttpClient, Infra, Module, Peers, Signer, VerifyingKey};
 
 use crate::{error::Error, passwords::hashing::Hashing};
 
@@ -239,13 +238,8 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
         move || hashing.waiting() as f64,
     );
     let mut module = Module::new(NAME);
-    module.jobs = vec![forget(&identity), dispose(&identity), rotate_keys(&identity)];
-    module.timers = vec![
-        sessions::ended::timer(identity.clone()),
-        email_changes::end_due_disputes::timer(identity.clone()),
-        email_changes::replace_due::timer(identity.clone()),
-        factors::reset_due::timer(identity.clone()),
-    ];
+    module.jobs = jobs::periodic(&identity);
+    module.timers = jobs::timers(&identity);
     module.consumers = vec![
         consumers::consumer(identity.clone()),
         consumers::lost_access::consumer(identity.clone()),
@@ -256,58 +250,4 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
     module.public = PUBLIC;
     module.database = Some(database);
     Ok((module, owner))
-}
-
-/// Deletes the challenges, the sessions and the sign-ins to applications that are over.
-fn forget(identity: &Identity) -> PeriodicJob {
-    let identity = identity.clone();
-    Arc::new(move || {
-        let (identity, now) = (identity.clone(), identity.clock.now());
-        Box::pin(async move {
-            let database = &identity.database;
-            entity::challenge::prune(database, now).await?;
-            entity::device_login::prune(database, now).await?;
-            entity::remembered_browser::prune(database, now).await?;
-            identity.end_expired_sessions(now).await?;
-            entity::session::prune(database, now).await?;
-            entity::client_session::prune(database, now).await
-        })
-    })
-}
-
-/// Removes the accounts that were never used.
-fn dispose(identity: &Identity) -> PeriodicJob {
-    let identity = identity.clone();
-    Arc::new(move || {
-        let identity = identity.clone();
-        Box::pin(async move {
-            let disposed = users::disposal::run(&identity, false).await;
-            disposed.map(|_| ()).map_err(|error| not_done("unused accounts stay", error))
-        })
-    })
-}
-
-/// Replaces the keys that sign ID tokens when they are old, and encrypts secrets anew after a change of the secret key.
-fn rotate_keys(identity: &Identity) -> PeriodicJob {
-    let identity = identity.clone();
-    Arc::new(move || {
-        let identity = identity.clone();
-        Box::pin(async move {
-            let rotated = openid::keys::rotate(&identity).await;
-            rotated.map_err(|error| not_done("the keys of ID tokens stay", error))?;
-            let renewed = directories::secrets::encrypt_anew(&identity).await;
-            renewed.map_err(|error| not_done("directories need the earlier secret key", error))?;
-            let renewed = authenticators::totp::encrypt_anew(&identity).await;
-            renewed
-                .map_err(|error| not_done("authenticator apps need the earlier secret key", error))
-        })
-    })
-}
-
-/// Returns the error of a job that could not be done, and says what follows from that.
-fn not_done(consequence: &str, error: Error) -> DbErr {
-    match error {
-        Error::Database(error) => error,
-        error => DbErr::Custom(format!("{consequence}: {error:?}")),
-    }
 }

@@ -9,7 +9,6 @@ use crate::{
     entity::user::{self, Column, Entity},
     error::Error,
     links::send_password_link,
-    not_done,
 };
 
 /// Returns the timer that gives accounts to their earlier addresses, if nobody has objected for 24 hours. The earlier
@@ -21,7 +20,7 @@ pub(crate) fn timer(identity: Identity) -> Timer {
         let identity = identity.clone();
         Box::pin(async move {
             let ended = end_one(&identity).await;
-            ended.map_err(|error| not_done("a dispute about an address goes on", error))
+            ended.map_err(|error| error.into_job_error("a dispute about an address goes on"))
         })
     })
 }

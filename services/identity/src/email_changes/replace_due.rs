@@ -14,7 +14,6 @@ use crate::{
     error::Error,
     events::publish_names,
     links::{send, send_password_link},
-    not_done,
 };
 
 /// Returns the timer that gives accounts the address which the platform owner has named, if nobody has objected.
@@ -27,7 +26,9 @@ pub(crate) fn timer(identity: Identity) -> Timer {
         let identity = identity.clone();
         Box::pin(async move {
             let done = finish_one(&identity).await;
-            done.map_err(|error| not_done("the replacement of an address goes on waiting", error))
+            done.map_err(|error| {
+                error.into_job_error("the replacement of an address goes on waiting")
+            })
         })
     })
 }

@@ -2,7 +2,7 @@ use sea_orm::{ColumnTrait, EntityTrait, QueryFilter};
 use service::Timer;
 
 use super::resets;
-use crate::{Identity, entity::user, error::Error, not_done};
+use crate::{Identity, entity::user, error::Error};
 
 /// Returns the timer that removes all factors of a person, 24 hours after two administrators have asked for it.
 ///
@@ -11,7 +11,7 @@ pub(crate) fn timer(identity: Identity) -> Timer {
     Timer::new("identity.factors-reset", move || {
         let identity = identity.clone();
         Box::pin(async move {
-            finish_one(&identity).await.map_err(|error| not_done("lost factors stay", error))
+            finish_one(&identity).await.map_err(|error| error.into_job_error("lost factors stay"))
         })
     })
 }
