@@ -1,7 +1,8 @@
-//! Rules for passwords, scopes and redirect URLs, without I/O.
+//! Rules for MFA steps, passwords, scopes and redirect URLs, without I/O.
 
 pub(crate) mod client_scope;
 pub(crate) mod issuer;
+pub(crate) mod next_step;
 pub(crate) mod password;
 pub(crate) mod redirect;
 pub(crate) mod scope;

@@ -32,6 +32,6 @@ mod view;
 pub(crate) use self::{
     challenge::Challenge,
     policy::{PHONE_REQUIRED, Rules},
-    progress::{Goal, Progress, Step},
+    progress::Progress,
     proof::{Passage, Proof, Term, pass, pass_program},
 };

@@ -16,11 +16,12 @@ use super::{
 use crate::{
     Identity,
     device::Device,
+    domain::next_step::Goal,
     entity::{directory, user},
     error::Error,
     sessions::methods::Method,
     sign_in::{
-        self, Challenge, Goal, Progress, Term,
+        self, Challenge, Progress, Term,
         admission::admit,
         linking::{Arrival, CLOCK_TOLERANCE},
         remembered_browsers,

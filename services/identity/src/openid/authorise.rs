@@ -19,12 +19,13 @@ use crate::{
     Identity,
     domain::{
         client_scope::{API, OFFLINE, has, without},
+        next_step::Goal,
         redirect,
     },
     entity::{client_session, session},
     error::Error,
     sessions::methods::Methods,
-    sign_in::{Goal, Rules, linking::CLOCK_TOLERANCE, step_up},
+    sign_in::{Rules, linking::CLOCK_TOLERANCE, step_up},
 };
 
 /// How long a code is valid.

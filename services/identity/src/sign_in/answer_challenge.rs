@@ -8,11 +8,12 @@ use sea_orm::{
     ActiveModelTrait, ColumnTrait, EntityTrait, IntoActiveModel, QueryFilter, sea_query::Expr,
 };
 
-use super::{Challenge, PHONE_REQUIRED, Rules, Step, codes, view::describe};
+use super::{Challenge, PHONE_REQUIRED, Rules, codes, view::describe};
 use crate::{
     Identity,
     authenticators::{passkey, recovery_codes, totp},
     device::Device,
+    domain::next_step::Step,
     entity::{
         challenge::{self, Column},
         factor, user,

@@ -5,8 +5,8 @@ use api::{
 use kernel::{Fields, Malformed};
 use service::Caller;
 
-use super::{Goal, step_up, view::describe};
-use crate::{Identity, entity::factor, error::Error};
+use super::{step_up, view::describe};
+use crate::{Identity, domain::next_step::Goal, entity::factor, error::Error};
 
 /// The most passkeys and apps of one person.
 const MAX_FACTORS: usize = 20;

@@ -1,9 +1,10 @@
 use api::identity::v1::{BeginLinkChallengeRequest, BeginLinkChallengeResponse};
 use kernel::{Fields, Locale, parse_phone};
 
-use super::{Rules, Step, invitee, reset_link, view::describe};
+use super::{Rules, invitee, reset_link, view::describe};
 use crate::{
     Identity,
+    domain::next_step::Step,
     entity::challenge::Purpose,
     error::Error,
     links::{find_by_token, parse_token},

@@ -3,9 +3,10 @@ use db::Transaction;
 use kernel::{Sealed, Uuid};
 use sea_orm::{ColumnTrait, EntityTrait, IntoActiveModel, QueryFilter, sea_query::Expr};
 
-use super::{Goal, Progress, Step};
+use super::Progress;
 use crate::{
     Identity,
+    domain::next_step::{Goal, Step, next_step},
     entity::{
         challenge::{self, Column, Entity, Purpose},
         session, user,
@@ -118,7 +119,7 @@ impl Challenge {
     }
 
     pub(crate) fn step(&self, identity: &Identity) -> Step {
-        self.progress.step(identity, &self.user)
+        next_step(&self.progress.facts(identity, &self.user))
     }
 
     pub(crate) fn is_stored(&self) -> bool {

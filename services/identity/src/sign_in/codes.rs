@@ -5,13 +5,14 @@ use db::Transaction;
 use kernel::{Duration, Malformed, Time, is_blank};
 use sea_orm::{ActiveModelTrait, ColumnTrait, DbErr, EntityTrait, IntoActiveModel, QueryFilter};
 
-use super::{Challenge, Step};
+use super::Challenge;
 use crate::{
     Identity,
     authenticators::{
         changes::{self, Change},
         recovery_codes, totp,
     },
+    domain::next_step::{Channel, Step},
     entity::{
         challenge::{self, Purpose},
         factor::{self, Kind},
@@ -37,7 +38,7 @@ pub(super) fn parse(typed: &str) -> Result<String, Malformed> {
 /// Returns the address or the number to which the code of this step goes. `None` for a step without one.
 pub(super) fn recipient(challenge: &Challenge, step: Step) -> Option<&str> {
     match step {
-        Step::Code(Method::Phone) => Some(&challenge.user.phone),
+        Step::Code(Channel::Sms) => Some(&challenge.user.phone),
         Step::Code(_) => Some(&challenge.user.email),
         Step::ConfirmPhone => challenge.progress.phone.as_deref(),
         _ => None,
@@ -124,7 +125,7 @@ async fn use_sent_code(
         return Ok(None);
     }
     challenge::use_where(tx, challenge::Column::Id.is_in(sent.iter().map(|it| it.id)), now).await?;
-    Ok(Some(if let Step::Code(channel) = step { channel } else { Method::Phone }))
+    Ok(Some(if step == Step::Code(Channel::Email) { Method::Mail } else { Method::Phone }))
 }
 
 /// Errors: [`Error::CodeWrong`] for a code of an app that was used before. That is no guess, so it is not counted.

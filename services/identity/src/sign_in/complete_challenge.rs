@@ -3,11 +3,16 @@ use api::identity::v1::{
 };
 
 use super::{
-    Challenge, Goal, Passage, Step,
+    Challenge, Passage,
     admission::{admit, may_mail_link, require_usable},
     pass, remembered_browsers, step_up,
 };
-use crate::{Identity, device::Device, error::Error};
+use crate::{
+    Identity,
+    device::Device,
+    domain::next_step::{Goal, Step},
+    error::Error,
+};
 
 /// Ends a challenge in which no step is missing: begins a session, or strengthens the one that it is for.
 ///

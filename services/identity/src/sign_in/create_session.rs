@@ -8,13 +8,14 @@ use sea_orm::{
 use secrecy::SecretString;
 
 use super::{
-    Challenge, Goal, Progress, Rules,
+    Challenge, Progress, Rules,
     admission::{admit, known_device, may_mail_link, require_usable},
     pass, remembered_browsers,
 };
 use crate::{
     Identity,
     device::Device,
+    domain::next_step::Goal,
     entity::user,
     error::Error,
     passwords::{current::parse_current, hashing::is_outdated, lockout::Attempt},

@@ -1,10 +1,11 @@
 use api::identity::v1::{PreparePasskeyRequest, PreparePasskeyResponse};
 
-use super::{Challenge, Progress, Step};
+use super::{Challenge, Progress};
 use crate::{
     Identity,
     authenticators::passkey,
     device::Device,
+    domain::next_step::Step,
     entity::factor,
     error::Error,
     rate_limits::{PASSKEY_SIGN_INS, backoff::count_anonymous},

@@ -1,4 +1,4 @@
-//! The progress of a challenge, and the rule that says which step comes next.
+//! The progress of a challenge.
 
 use kernel::{Strength, Time, Uuid};
 use serde::{Deserialize, Serialize};
@@ -7,39 +7,16 @@ use super::{Rules, linking::Arrival};
 use crate::{
     Identity,
     authenticators::passkey::Ceremony,
+    domain::next_step::{Goal, StepFacts},
     entity::{factor, user},
     sessions::methods::{Method, Methods},
 };
-
-/// The reason for a challenge. `FactorGoal` in the proto describes each.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Goal {
-    #[default]
-    SignIn,
-    UseLink,
-    Strengthen,
-    Confirm,
-    AddFactor,
-    ChangePhone,
-}
-
-/// The next step of a challenge. `FactorStep` in the proto describes each.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Step {
-    Password,
-    /// A code by [`Method::Mail`] or [`Method::Phone`].
-    Code(Method),
-    Strong,
-    Phone,
-    ConfirmPhone,
-    SetUp,
-    Done,
-}
 
 /// The proofs and entries of a challenge so far.
 #[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Progress {
+    #[serde(with = "StoredGoal")]
     pub goal: Goal,
     pub rules: Rules,
     pub methods: Methods,
@@ -61,6 +38,17 @@ pub(crate) struct Progress {
     pub new_factors: Vec<factor::Model>,
     /// The sign-in at a directory with which the challenge began. The account is joined once the challenge has passed.
     pub arrival: Option<Arrival>,
+}
+
+#[derive(Serialize, Deserialize)]
+#[serde(remote = "Goal")]
+enum StoredGoal {
+    SignIn,
+    UseLink,
+    Strengthen,
+    Confirm,
+    AddFactor,
+    ChangePhone,
 }
 
 impl Progress {
@@ -86,60 +74,29 @@ impl Progress {
         self.ceremony = None;
     }
 
-    /// Returns the next step. The factor that the person has comes before a new number or a new factor.
-    pub(crate) fn step(&self, identity: &Identity, user: &user::Model) -> Step {
-        let uses_phone = self.rules.use_phone(identity);
-        self.present_factor(user, uses_phone)
-            .or_else(|| self.phone_step(user, uses_phone))
-            .or_else(|| self.sets_up(user).then_some(Step::SetUp))
-            .unwrap_or(Step::Done)
-    }
-
-    fn present_factor(&self, user: &user::Model, uses_phone: bool) -> Option<Step> {
+    /// Returns the facts that decide the next step.
+    pub(super) fn facts(&self, identity: &Identity, user: &user::Model) -> StepFacts {
         let has = |method| self.methods.has(method);
-        if self.arrival.as_ref().is_some_and(|it| it.needs_code) && !has(Method::Mail) {
-            return Some(Step::Code(Method::Mail));
-        }
-        if user.has_strong_factor() {
-            return (self.methods.strength() < Strength::Strong).then_some(Step::Strong);
-        }
-        let sets_up = self.sets_up(user);
-        let needs_password = match self.goal {
-            Goal::UseLink => false,
-            Goal::SignIn | Goal::ChangePhone => true,
-            Goal::Strengthen | Goal::Confirm | Goal::AddFactor => sets_up,
+        let is_confirmed = |entered: &String| {
+            self.is_phone_confirmed || user.is_phone_confirmed() && *entered == user.phone
         };
-        let lacks_password = needs_password && !has(Method::Password) && !has(Method::Directory);
-        if lacks_password && user.has_password {
-            return Some(Step::Password);
+        StepFacts {
+            goal: self.goal,
+            required: self.rules.strength,
+            requires_phone: self.rules.requires_phone,
+            uses_sms: self.rules.use_phone(identity),
+            needs_mailbox: self.arrival.as_ref().is_some_and(|it| it.needs_code),
+            has_password: user.has_password,
+            has_strong_factor: user.has_strong_factor(),
+            has_phone: !user.phone.is_empty(),
+            has_confirmed_phone: user.is_phone_confirmed(),
+            proved_first_factor: has(Method::Password) || has(Method::Directory),
+            proved_email: has(Method::Mail),
+            proved_sms: has(Method::Phone),
+            is_code_waived: has(Method::RememberedCode) || has(Method::DirectoryFactor),
+            proved_strong: self.methods.strength() == Strength::Strong,
+            is_entered_phone_confirmed: self.phone.as_ref().map(is_confirmed),
+            has_new_factor: !self.new_factors.is_empty(),
         }
-        // The mailbox does not stand in for a confirmed phone: it can also choose a new password.
-        let channel =
-            if uses_phone && user.is_phone_confirmed() { Method::Phone } else { Method::Mail };
-        let has_code = has(channel) || has(Method::RememberedCode) || has(Method::DirectoryFactor);
-        if self.rules.strength > Strength::Password && !has_code {
-            return Some(Step::Code(channel));
-        }
-        // A stolen password must not set up its own factor. For a person without a password, the code stands for it.
-        ((sets_up || lacks_password) && !has(Method::Mail)).then_some(Step::Code(Method::Mail))
-    }
-
-    fn phone_step(&self, user: &user::Model, uses_phone: bool) -> Option<Step> {
-        let Some(entered) = &self.phone else {
-            let is_missing = self.rules.requires_phone && user.phone.is_empty()
-                || uses_phone && !user.is_phone_confirmed();
-            let is_asked =
-                self.goal == Goal::ChangePhone || is_missing && self.goal != Goal::Confirm;
-            return is_asked.then_some(Step::Phone);
-        };
-        let is_confirmed =
-            self.is_phone_confirmed || user.is_phone_confirmed() && *entered == user.phone;
-        (uses_phone && !is_confirmed).then_some(Step::ConfirmPhone)
-    }
-
-    /// Returns true if the person still has to set up a strong factor.
-    pub(super) fn sets_up(&self, user: &user::Model) -> bool {
-        let is_missing = self.rules.strength == Strength::Strong && !user.has_strong_factor();
-        (self.goal == Goal::AddFactor || is_missing) && self.new_factors.is_empty()
     }
 }

@@ -3,10 +3,11 @@ use db::Transaction;
 use kernel::{Time, Uuid};
 use serde::{Deserialize, Serialize};
 
-use super::{Challenge, Goal, Progress, Rules, Step};
+use super::{Challenge, Progress, Rules};
 use crate::{
     Identity,
     authenticators::changes::{self, Change},
+    domain::next_step::{Goal, Step},
     entity::{challenge as table, session, user},
     error::Error,
     events::publish_names,

@@ -4,10 +4,11 @@ use db::Transaction;
 use kernel::{Sealed, Strength, Uuid};
 use sea_orm::{ColumnTrait, DbErr, EntityTrait, IntoActiveModel, QueryFilter, QueryOrder};
 
-use super::{Challenge, Proof, Step};
+use super::{Challenge, Proof};
 use crate::{
     Identity,
     device::Device,
+    domain::next_step::{Step, next_step},
     entity::remembered_browser::{self, Column, Entity},
     sessions::methods::Method,
 };
@@ -64,7 +65,7 @@ pub(crate) async fn apply(
         Method::RememberedCode
     });
     progress.proved_at = None;
-    if progress.step(identity, &challenge.user) == Step::Done {
+    if next_step(&progress.facts(identity, &challenge.user)) == Step::Done {
         challenge.progress = progress;
     }
     Ok(())

@@ -2,9 +2,10 @@ use api::identity::v1::{AccountMail, SendFactorCodeRequest, SendFactorCodeRespon
 use kernel::Duration;
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, QueryOrder};
 
-use super::{Challenge, Step, codes, view::describe};
+use super::{Challenge, codes, view::describe};
 use crate::{
     Identity,
+    domain::next_step::Step,
     entity::challenge::{self, Column, Purpose},
     error::Error,
     links,

@@ -5,9 +5,10 @@ use kernel::{Strength, Time, Uuid};
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, QueryOrder, sea_query::Expr};
 use service::Caller;
 
-use super::{Challenge, Goal, Progress, Proof, Rules, Step};
+use super::{Challenge, Progress, Proof, Rules};
 use crate::{
     Identity,
+    domain::next_step::{Goal, Step, needs_set_up},
     entity::{challenge, session, user},
     error::Error,
     sessions::{
@@ -109,7 +110,9 @@ pub(crate) async fn store(identity: &Identity, mut new: Challenge) -> Result<Cha
         .filter(Column::SessionId.eq(new.row.session_id))
         .filter(Column::UsedAt.is_null())
         .order_by_desc(Column::Id);
-    if new.progress.goal != Goal::ChangePhone && !new.progress.sets_up(&new.user) {
+    if new.progress.goal != Goal::ChangePhone
+        && !needs_set_up(&new.progress.facts(identity, &new.user))
+    {
         let recent = of_session.clone().filter(Column::CreatedAt.gt(identity.clock.now() - RECENT));
         for row in recent.all(identity.database.read()).await? {
             let progress = Challenge::progress_of(&row)?;

@@ -1,10 +1,11 @@
 use api::identity::v1::{FactorChallenge, FactorGoal, FactorKind, FactorStep};
 use kernel::Strength;
 
-use super::{Challenge, Goal, Rules, Step, codes};
+use super::{Challenge, Rules, codes};
 use crate::{
     Identity,
     authenticators::{recovery_codes, totp},
+    domain::next_step::{Goal, Step},
     entity::factor,
     error::Error,
     links::codes::is_phone,

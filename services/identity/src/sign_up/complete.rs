@@ -6,7 +6,7 @@ use sea_orm::{entity::prelude::*, sea_query::Expr};
 use crate::{
     Identity,
     device::Device,
-    domain::password::NewPassword,
+    domain::{next_step::Goal, password::NewPassword},
     entity::{
         challenge::{self, Purpose},
         user,
@@ -15,7 +15,7 @@ use crate::{
     links::{find_by_token, parse_token, require_pending},
     openid::client,
     sessions::methods::Method,
-    sign_in::{self, Challenge, Goal, Passage, Progress, Rules},
+    sign_in::{self, Challenge, Passage, Progress, Rules},
     users::activation,
 };
 
