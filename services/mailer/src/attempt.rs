@@ -13,11 +13,10 @@ use tokio::time::timeout;
 use tonic::{Code, Status};
 
 use crate::{
-    Mailer,
+    Mailer, circuit_breaker,
     groups::Member,
     message::{Author, Envelope, compose},
-    pause,
-    peers::{incomplete, is_temporary, refusal},
+    peers::{call_error, incomplete, is_temporary},
     transmit::{Failure, transmit},
 };
 
@@ -88,7 +87,7 @@ const EXTEND_INTERVAL: Duration = Duration::from_secs(20);
 /// A mail that was sent but not recorded could be sent twice. So recording, which is idempotent, is tried for
 /// as long as the message may be held. Nobody else gets the message meanwhile, so nobody takes over a claim
 /// that has lapsed.
-const RECORD_PAUSES: [Duration; 2] = [Duration::from_millis(100), Duration::from_secs(3)];
+const RECORD_BACKOFF: [Duration; 2] = [Duration::from_millis(100), Duration::from_secs(3)];
 /// The time limit for one call that records an attempt, extends a claim or renews a token.
 const CALL_TIMEOUT: Duration = Duration::from_secs(5);
 
@@ -117,8 +116,8 @@ pub(crate) async fn deliver(
     if mailer.drain.stopping.is_cancelled() {
         return Err(HandlerError::Defer(Duration::ZERO, "the mailer shuts down".to_owned()));
     }
-    if !mailer.pause().admit(&recipient, mailer.clock.now()) {
-        return Err(pause::put_off(cause));
+    if !mailer.breaker().admit(&recipient, mailer.clock.now()) {
+        return Err(circuit_breaker::defer(cause));
     }
     let mut request = ClaimDeliveryRequest {
         event_id: cause.id.to_string(),
@@ -139,12 +138,12 @@ pub(crate) async fn deliver(
     }
     fault::point("before-claim");
     let claim = mailer.call(auth.clone(), request).await;
-    let claim = claim.map_err(|status| refusal("ClaimDelivery", &status))?;
+    let claim = claim.map_err(|status| call_error("ClaimDelivery", &status))?;
     let delivery = claim.delivery.ok_or_else(|| incomplete("ClaimDelivery"))?;
     if claim.claim_id.is_empty() {
         let (delivery_id, state) = (&delivery.id, delivery.state().as_str_name());
         tracing::info!(delivery_id, state, "nothing is left to send");
-        return given_up(&delivery).map_or(Ok(()), Err);
+        return dead_letter(&delivery).map_or(Ok(()), Err);
     }
     let given = variables.into_iter().filter(|(_, text)| !text.is_empty());
     let variables = given.map(|(name, text)| (name.to_owned(), text)).collect();
@@ -166,7 +165,7 @@ pub(crate) async fn deliver(
 /// Returns a refusal if the delivery was given up after too many attempts or crashes.
 ///
 /// The event is then set aside as a dead letter. An operator can see it there and replay it.
-fn given_up(delivery: &Delivery) -> Option<HandlerError> {
+fn dead_letter(delivery: &Delivery) -> Option<HandlerError> {
     let by_us = delivery.state() == DeliveryState::Failed
         && ["exhausted", "crash_loop"].contains(&delivery.reason.as_str());
     by_us.then(|| HandlerError::Reject(format!("the delivery was given up: {}", delivery.reason)))
@@ -220,7 +219,7 @@ async fn attempt(
         Some(delivery) if delivery.state() == DeliveryState::Bounced => Ok(()),
         // The event is a copy for an early retry. The first one still waits for the planned attempts.
         _ if !cause.must_arrive => Ok(()),
-        Some(delivery) => Err(given_up(&delivery).unwrap_or_else(|| retry(mailer, cause, kind))),
+        Some(delivery) => Err(dead_letter(&delivery).unwrap_or_else(|| retry(mailer, cause, kind))),
         None => Err(HandlerError::Retry(kind.to_owned())),
     }
 }
@@ -236,7 +235,7 @@ fn retry(mailer: &Mailer, cause: &Message, why: &str) -> HandlerError {
 }
 
 /// The first enhanced status code (RFC 3463) in the words of a mail server. Empty if they contain no code.
-fn enhanced_status(words: &str) -> String {
+fn enhanced_status(reply: &str) -> String {
     let is_status = |word: &&str| {
         let mut parts = word.split('.');
         let class = parts.next().is_some_and(|part| ["2", "4", "5"].contains(&part));
@@ -246,7 +245,7 @@ fn enhanced_status(words: &str) -> String {
         };
         class && rest.len() == 2 && rest.iter().all(number)
     };
-    words.split_whitespace().find(is_status).unwrap_or_default().to_owned()
+    reply.split_whitespace().find(is_status).unwrap_or_default().to_owned()
 }
 
 async fn send(mailer: &Mailer, auth: Auth, attempt: &mut Attempt) -> Result<(), Failure> {
@@ -340,7 +339,7 @@ async fn record(
     mut auth: Auth,
     request: RecordAttemptRequest,
 ) -> Result<Option<Delivery>, HandlerError> {
-    let [mut pause, longest] = RECORD_PAUSES;
+    let [mut backoff, max_backoff] = RECORD_BACKOFF;
     loop {
         let recording = deadline::within(CALL_TIMEOUT, mailer.call(auth.clone(), request.clone()));
         let status = match recording.await {
@@ -354,12 +353,12 @@ async fn record(
             return Ok(None);
         }
         if !is_temporary(&status) {
-            return Err(refusal("RecordAttempt", &status));
+            return Err(call_error("RecordAttempt", &status));
         }
         tracing::warn!(code = ?status.code(), "an attempt is not recorded yet");
         renew_token(mailer, &mut auth, &status).await;
-        tokio::time::sleep(pause).await;
-        pause = (pause * 2).min(longest);
+        tokio::time::sleep(backoff).await;
+        backoff = (backoff * 2).min(max_backoff);
     }
 }
 

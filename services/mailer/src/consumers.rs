@@ -11,7 +11,7 @@ use std::sync::Arc;
 use bus::Queue;
 use service::{Auth, Consumer, HandlerError, MAIL_QUEUES, Message};
 
-use crate::{Mailer, peers::token_refusal};
+use crate::{Mailer, peers::token_error};
 
 /// Builds the consumers. Each kind of mail has its own queue, so that none waits behind another.
 ///
@@ -38,7 +38,7 @@ pub(crate) fn all(mailer: &Arc<Mailer>, mails_at_once: u16) -> Vec<Consumer> {
 }
 
 async fn handle(mailer: &Mailer, event: Message) -> Result<(), HandlerError> {
-    let auth = mailer.peers.own().await.map_err(|status| token_refusal(&status))?;
+    let auth = mailer.peers.own().await.map_err(|status| token_error(&status))?;
     if delivery_resent::KEYS.contains(&event.routing_key.as_str()) {
         return delivery_resent::delivery_resent(mailer, auth, &event).await;
     }

@@ -6,18 +6,18 @@
 //! - [`groups`]: lets invitation mails make those calls together.
 //! - [`message`]: the mail as the mail server gets it.
 //! - [`outage`]: notices that the mail server is back, and retries the delayed mails.
-//! - [`pause`]: stops sending while the mail server refuses the account.
+//! - [`circuit_breaker`]: stops sending while the mail server refuses the account.
 //!
 //! It has no tables. The notification service keeps the deliveries, so an event that arrives twice still
 //! leads to one mail.
 
 mod attempt;
 mod calls;
+mod circuit_breaker;
 mod consumers;
 mod groups;
 mod message;
 mod outage;
-mod pause;
 mod peers;
 #[cfg(test)]
 mod testing;
@@ -34,7 +34,7 @@ use kernel::{Clock, EmailAddress};
 use mail::{Mail, Sms};
 use service::{Drain, Gauge, Infra, Module, Peers};
 
-use crate::{groups::Groups, pause::Pause};
+use crate::{circuit_breaker::CircuitBreaker, groups::Groups};
 
 const NAME: &str = "mailer";
 
@@ -49,7 +49,7 @@ struct Mailer {
     clock: Clock,
     from: EmailAddress,
     retry_steps: RetrySteps,
-    pause: Mutex<Pause>,
+    breaker: Mutex<CircuitBreaker>,
     paused: Gauge,
     connected: Gauge,
     /// True if the mail server did not answer the last time.
@@ -59,14 +59,14 @@ struct Mailer {
 }
 
 impl Mailer {
-    fn pause(&self) -> MutexGuard<'_, Pause> {
-        self.pause.lock().unwrap_or_else(PoisonError::into_inner)
+    fn breaker(&self) -> MutexGuard<'_, CircuitBreaker> {
+        self.breaker.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Records whether the mail server answers. During a pause, it is of no use even if it does.
     fn note_mail_server(&self, answers: bool) {
         self.is_cut_off.store(!answers, Ordering::Relaxed);
-        let is_paused = self.pause().is_on();
+        let is_paused = self.breaker().is_open();
         self.paused.set(&[], f64::from(u8::from(is_paused)));
         self.note_server("mail-server", answers && !is_paused);
     }
@@ -91,7 +91,7 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
         clock: infra.clock.clone(),
         from: infra.settings.mail_from.clone(),
         retry_steps: infra.settings.retry_steps.clone(),
-        pause: Mutex::default(),
+        breaker: Mutex::default(),
         paused: Gauge::new("usher_mail_paused", "1 while the mail server refuses the account"),
         connected: Gauge::connected(),
         is_cut_off: AtomicBool::new(false),

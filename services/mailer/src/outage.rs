@@ -46,7 +46,7 @@ pub(crate) fn watch(mailer: Arc<Mailer>) -> PeriodicJob {
 /// Only a failed login counts as an outage. A single mail can break its connection, too.
 async fn is_mail_server_usable(mailer: &Mailer, next_page: &mut NextPage) -> bool {
     // During a pause, only its trials reach the server.
-    if mailer.pause().is_on() {
+    if mailer.breaker().is_open() {
         return false;
     }
     if mailer.is_cut_off.load(Ordering::Relaxed) {

@@ -26,7 +26,7 @@ pub(crate) fn is_temporary(status: &Status) -> bool {
 ///
 /// `ABORTED` means that another worker has the delivery, and may have crashed. The message comes again when
 /// that worker's claim may have ended. This wait does not count as an attempt.
-pub(crate) fn refusal(call: &'static str, status: &Status) -> HandlerError {
+pub(crate) fn call_error(call: &'static str, status: &Status) -> HandlerError {
     let what = format!("{call}: {:?}", status.code());
     if status.code() == Code::Aborted {
         let delay = status.get_details_retry_info().and_then(|info| info.retry_delay);
@@ -37,7 +37,7 @@ pub(crate) fn refusal(call: &'static str, status: &Status) -> HandlerError {
 
 /// Refuses a message because the mailer got no token. The message is fine, so it is tried again. An operator
 /// may have to repair the service account first.
-pub(crate) fn token_refusal(status: &Status) -> HandlerError {
+pub(crate) fn token_error(status: &Status) -> HandlerError {
     HandlerError::Retry(format!("IssueServiceToken: {:?}", status.code()))
 }
 
@@ -83,7 +83,7 @@ async fn find_open_account(
     id: &str,
 ) -> Result<Option<User>, HandlerError> {
     let answer = mailer.call(auth, GetUserRequest { id: id.to_owned() }).await;
-    let answer = answer.map_err(|status| refusal("GetUser", &status))?;
+    let answer = answer.map_err(|status| call_error("GetUser", &status))?;
     let user = answer.user.ok_or_else(|| incomplete("GetUser"))?;
     match user.status() {
         UserStatus::Active | UserStatus::Invited => Ok(Some(user)),
@@ -128,7 +128,7 @@ pub(crate) async fn withdraw(
     let request = WithdrawDeliveryRequest { event_id: cause.id.to_string(), reason: reason.into() };
     let mut client = DeliveryServiceClient::new(mailer.peers.notification(auth));
     let answer = client.withdraw_delivery(request).await;
-    answer.map(|_| ()).map_err(|status| refusal("WithdrawDelivery", &status))
+    answer.map(|_| ()).map_err(|status| call_error("WithdrawDelivery", &status))
 }
 
 #[cfg(test)]
@@ -155,7 +155,7 @@ mod tests {
         let held = Status::with_error_details(Code::Aborted, "held", details);
         for (status, left) in [(held, left), (Status::aborted("held"), Duration::ZERO)] {
             let later = HandlerError::Defer(left, "ClaimDelivery: Aborted".to_owned());
-            assert_eq!(refusal("ClaimDelivery", &status), later);
+            assert_eq!(call_error("ClaimDelivery", &status), later);
         }
     }
 }

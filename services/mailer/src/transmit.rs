@@ -42,13 +42,13 @@ pub(crate) async fn transmit(
     );
     let sent = mailer.mail.send(mail).instrument(span.clone()).await;
     match &sent {
-        Ok(()) => mailer.pause().end(),
+        Ok(()) => mailer.breaker().end(),
         Err(MailError::Delayed(reply)) if reply.is_about_account() => {
-            mailer.pause().note_refusal(recipient, mailer.clock.now())
+            mailer.breaker().note_refusal(recipient, mailer.clock.now())
         }
         // This says nothing about the server.
         Err(MailError::Stopped) => return Err(send_failure(MailError::Stopped)),
-        Err(_) => mailer.pause().note_other_failure(),
+        Err(_) => mailer.breaker().note_other_failure(),
     }
     // An answer about this mail is an answer, too. Code 421 ends the connection, and 5xx refuses the login.
     let answers = match &sent {

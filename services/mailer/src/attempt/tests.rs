@@ -18,7 +18,7 @@ async fn pass(seconds: u64) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_event_of_a_delivery_that_was_given_up_is_rejected() {
+async fn the_event_of_an_abandoned_delivery_is_dead_lettered() {
     let fixture = TestService::set(World::default()).await;
     let event = fixture.event();
     fixture.sink.reply(&[Reply::Delay, Reply::Delay]);

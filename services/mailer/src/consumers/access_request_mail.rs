@@ -15,7 +15,7 @@ use service::{Auth, HandlerError, Message};
 use crate::{
     Mailer,
     attempt::{MailRequest, MailTopic, deliver},
-    peers::{self, incomplete, refusal, rfc3339, role_names, withdraw},
+    peers::{self, call_error, incomplete, rfc3339, role_names, withdraw},
 };
 
 /// The routing keys of the events that ask for these mails.
@@ -108,7 +108,7 @@ async fn get_mail(
     };
     let mut client = AccessRequestServiceClient::new(mailer.peers.organisation(auth));
     let answer = client.get_access_request_mail(request).await;
-    Ok(answer.map_err(|status| refusal(CALL, &status))?.into_inner())
+    Ok(answer.map_err(|status| call_error(CALL, &status))?.into_inner())
 }
 
 /// The variables of a template. It gets no others, because a template refuses unknown variables.
@@ -122,7 +122,7 @@ fn template_variables(
     };
     let mut variables = vec![
         ("organisation_name", mail.organisation_display_name.clone()),
-        ("wanted", wanted(mail, request)?),
+        ("wanted", requested_access(mail, request)?),
         ("link", mail.link.clone()),
     ];
     if let Asked | Reminded | Settled | Undecidable = kind {
@@ -164,7 +164,7 @@ fn template_variables(
 
 /// The requested access in words: roles of the organisation, or an application and its roles. An invitation can
 /// give both.
-fn wanted(
+fn requested_access(
     mail: &GetAccessRequestMailResponse,
     request: &AccessRequest,
 ) -> Result<String, HandlerError> {
@@ -176,13 +176,13 @@ fn wanted(
             _ => format!("{application} ({roles})"),
         }
     };
-    let wanted = access(&mail.application_display_name, &request.role_display_names);
+    let requested = access(&mail.application_display_name, &request.role_display_names);
     let offered =
         access(&request.offered_application_display_name, &request.offered_application_roles);
-    match (wanted.as_str(), offered.as_str()) {
+    match (requested.as_str(), offered.as_str()) {
         ("", _) => Err(incomplete(CALL)),
-        (_, "") => Ok(wanted),
-        _ => Ok(format!("{wanted}, {offered}")),
+        (_, "") => Ok(requested),
+        _ => Ok(format!("{requested}, {offered}")),
     }
 }
 

@@ -17,7 +17,7 @@ use service::{Auth, HandlerError, Message};
 use crate::{
     Mailer,
     attempt::{MailRequest, MailTopic, deliver},
-    peers::{refusal, withdraw},
+    peers::{call_error, withdraw},
 };
 
 /// The routing keys of the events that ask for these mails.
@@ -41,7 +41,7 @@ pub(super) async fn account_mail(
     let request = decode(message)?;
     let mut client = UserServiceClient::new(mailer.peers.identity(auth.clone()));
     let answer = client.get_account_mail(request).await;
-    let mail = answer.map_err(|status| refusal(CALL, &status))?.into_inner();
+    let mail = answer.map_err(|status| call_error(CALL, &status))?.into_inner();
     if mail.superseded {
         return withdraw(mailer, auth, message, WithdrawalReason::Superseded).await;
     }
@@ -49,7 +49,7 @@ pub(super) async fn account_mail(
         return withdraw(mailer, auth, message, WithdrawalReason::RecipientChanged).await;
     }
     if !mail.recipient_phone.is_empty() {
-        return text_message(mailer, auth, message, mail).await;
+        return send_sms(mailer, auth, message, mail).await;
     }
     let recipient = EmailAddress::parse(&mail.recipient_email).map_err(|_| {
         HandlerError::Reject("the recipient's mail address is not valid".to_owned())
@@ -83,7 +83,7 @@ fn platform() -> String {
 ///
 /// There is no delivery that could tell whether it was sent. So after a crash, the same code can arrive
 /// twice.
-async fn text_message(
+async fn send_sms(
     mailer: &Mailer,
     auth: Auth,
     message: &Message,
@@ -103,14 +103,14 @@ async fn text_message(
     };
     let mut client = TemplateServiceClient::new(mailer.peers.notification(auth));
     let answer = client.render_mail(request).await;
-    let subject = answer.map_err(|status| refusal("RenderMail", &status))?.into_inner().subject;
+    let subject = answer.map_err(|status| call_error("RenderMail", &status))?.into_inner().subject;
     let text = format!("{code}: {subject}");
     let outcome = sms.send(message.id, &mail.recipient_phone, &text).await;
     mailer.note_server("sms-gateway", !matches!(outcome, Err(SmsError::Delayed(..))));
     match outcome {
         Ok(()) => Ok(()),
-        Err(error @ SmsError::Delayed(_, pause)) => {
-            Err(HandlerError::retry(message, pause, error.to_string()))
+        Err(error @ SmsError::Delayed(_, retry_after)) => {
+            Err(HandlerError::retry(message, retry_after, error.to_string()))
         }
         Err(error @ SmsError::Refused(_)) => Err(HandlerError::Reject(error.to_string())),
     }

@@ -11,7 +11,7 @@ use service::{Auth, HandlerError, Message};
 use super::send;
 use crate::{
     Mailer,
-    peers::{incomplete, refusal},
+    peers::{call_error, incomplete},
 };
 
 /// The routing keys of these events.
@@ -40,7 +40,7 @@ pub(super) async fn delivery_resent(
     let request = GetDeliveryCauseRequest { delivery_id: event.delivery_id };
     let mut client = DeliveryServiceClient::new(mailer.peers.notification(auth.clone()));
     let cause = client.get_delivery_cause(request).await;
-    let cause = cause.map_err(|status| refusal(CALL, &status))?.into_inner();
+    let cause = cause.map_err(|status| call_error(CALL, &status))?.into_inner();
     let recipient = cause.recipient.clone();
     let cause = event_of(cause, message)?;
     let cause = Message { must_arrive: event.reason != "retried", ..cause };

@@ -17,7 +17,7 @@ use service::{Auth, HandlerError, Message};
 use crate::{
     Mailer,
     attempt::{MailRequest, MailTopic, deliver},
-    peers::{self, incomplete, refusal, rfc3339, role_names, withdraw},
+    peers::{self, call_error, incomplete, rfc3339, role_names, withdraw},
 };
 
 const CREATED: &str = "organisation.invitation.created.v1";
@@ -48,7 +48,7 @@ pub(super) async fn invitation_issued(
         expired: kind == MailKind::Expired,
     };
     let mail = mailer.call(auth.clone(), request).await;
-    let mail = mail.map_err(|status| refusal("GetInvitationMail", &status))?;
+    let mail = mail.map_err(|status| call_error("GetInvitationMail", &status))?;
     if mail.superseded {
         return withdraw(mailer, auth, message, WithdrawalReason::Superseded).await;
     }

@@ -15,7 +15,7 @@ use service::{Auth, HandlerError, Message};
 use crate::{
     Mailer,
     attempt::{MailRequest, MailTopic, deliver},
-    peers::{self, incomplete, refusal, rfc3339, role_names, withdraw},
+    peers::{self, call_error, incomplete, rfc3339, role_names, withdraw},
 };
 
 /// The routing keys of the events that ask for these mails.
@@ -38,7 +38,7 @@ pub(super) async fn member_added(
     let request = decode(message)?;
     let mut client = MembershipServiceClient::new(mailer.peers.organisation(auth.clone()));
     let answer = client.get_membership_mail(request).await;
-    let mail = answer.map_err(|status| refusal(CALL, &status))?.into_inner();
+    let mail = answer.map_err(|status| call_error(CALL, &status))?.into_inner();
     if mail.superseded {
         return withdraw(mailer, auth, message, WithdrawalReason::Superseded).await;
     }

@@ -194,7 +194,7 @@ impl DeliveryService for FakePeers {
         };
         if let Some(("ClaimDelivery", reason)) = gives_up {
             *is_final = true;
-            give_up(delivery, reason);
+            abandon(delivery, reason);
         }
         let claim_id = if *is_final { String::new() } else { "claim".to_owned() };
         let is_reminder = !*is_final && delivery.template.contains("remind");
@@ -232,7 +232,7 @@ impl DeliveryService for FakePeers {
             if delivery.id == request.delivery_id {
                 *is_final = outcome != AttemptOutcome::Delayed;
                 if let Some(("RecordAttempt", reason)) = gives_up {
-                    give_up(delivery, reason);
+                    abandon(delivery, reason);
                 }
                 recorded = delivery.clone();
             }
@@ -260,7 +260,7 @@ impl DeliveryService for FakePeers {
     }
 }
 
-fn give_up(delivery: &mut Delivery, reason: &str) {
+fn abandon(delivery: &mut Delivery, reason: &str) {
     delivery.set_state(DeliveryState::Failed);
     reason.clone_into(&mut delivery.reason);
 }

@@ -15,15 +15,15 @@ const MAX_ADDRESSES: usize = 100;
 
 /// Decides whether mails may go out.
 #[derive(Default)]
-pub(crate) struct Pause {
+pub(crate) struct CircuitBreaker {
     /// The recipients of the latest refusals in a row.
     addresses: VecDeque<EmailAddress>,
     /// `None` unless sending is paused.
     next_trial: Option<Time>,
 }
 
-impl Pause {
-    pub(crate) fn is_on(&self) -> bool {
+impl CircuitBreaker {
+    pub(crate) fn is_open(&self) -> bool {
         self.next_trial.is_some()
     }
 
@@ -45,7 +45,7 @@ impl Pause {
             self.addresses.truncate(MAX_ADDRESSES - 1);
             self.addresses.push_front(address.clone());
         }
-        if self.addresses.len() >= REFUSALS && !self.is_on() {
+        if self.addresses.len() >= REFUSALS && !self.is_open() {
             self.next_trial = Some(now + TRIAL_INTERVAL);
             tracing::error!(
                 "sending is paused, because the mail server refuses the account; \
@@ -56,7 +56,7 @@ impl Pause {
 
     /// Notes another failure. It does not end a pause: a server may check the recipient before the account.
     pub(crate) fn note_other_failure(&mut self) {
-        if !self.is_on() {
+        if !self.is_open() {
             self.addresses.clear();
         }
     }
@@ -74,7 +74,7 @@ impl Pause {
 ///
 /// Only the first one counts as an attempt. Without any, the event would hold up the later events of its subject on the
 /// in-process bus, such as a logout.
-pub(crate) fn put_off(event: &Message) -> HandlerError {
+pub(crate) fn defer(event: &Message) -> HandlerError {
     let why = "sending is paused".to_owned();
     match event.attempt {
         1 => HandlerError::Retry(why),
