@@ -12,30 +12,31 @@ use crate::{VERSION, all_in_one};
 /// The commands about accounts that work on the database, without running services.
 #[derive(Subcommand)]
 pub enum AccountsCommand {
-    /// Print a link to choose a new password, for an administrator who cannot sign in or get mails.
+    /// Print a password reset link, for an administrator who cannot sign in or receive email.
     ///
-    /// The link works once, for an hour. It begins with USHER_PUBLIC_URL. Open it where Usher runs. If two addresses
-    /// want the same account, the one that you name gets it.
+    /// The link works once, and expires after an hour. It begins with USHER_PUBLIC_URL, and Usher must be running
+    /// when you open it. If an email change is disputed, the address that you name gets the account.
     Recover(Account),
-    /// Remove all second factors of a person who has lost them, if there are no two administrators who can.
+    /// Reset a person's MFA when two administrators are not available to do it.
     ///
-    /// The factors go at once. The person is signed out everywhere, gets a mail, and signs in with their password.
+    /// All second factors are removed immediately. The person is signed out everywhere, is notified by email, and can
+    /// sign in with their password.
     ResetFactors(Account),
 }
 
 /// An account, and where its database is.
 #[derive(Args)]
 pub struct Account {
-    /// Mail address of the account.
+    /// Email address of the account.
     address: String,
-    /// Folder with the data of `usher up`. Without it, the settings of the identity service count. If
-    /// `usher up` has the setting database_url, set it here, too.
+    /// Data folder of `usher up`. Without it, the settings of the identity service apply. If `usher up` runs with
+    /// database_url, set it here too.
     #[arg(long)]
     data_dir: Option<PathBuf>,
-    /// Address of the pages, as in `usher up --http`.
+    /// Listen address of the pages, as in `usher up --http`.
     #[arg(long, requires = "data_dir", default_value = "127.0.0.1:8080")]
     http: SocketAddr,
-    /// TOML file with settings. Environment variables override it.
+    /// TOML settings file. Environment variables override it.
     #[arg(long, env = "USHER_CONFIG")]
     config: Option<PathBuf>,
 }
@@ -53,11 +54,11 @@ impl AccountsCommand {
                 if settings.database_url != DatabaseUrl::Sqlite(folder.clone()) {
                     // `usher up` also takes only the secret key from the folder then.
                     let folder = folder.display();
-                    eprintln!("This uses the database of the setting database_url, not {folder}.");
+                    eprintln!("Using the database in database_url, not {folder}.");
                 }
                 settings
             }
-            Some(folder) => anyhow::bail!("{}: there is no such folder", folder.display()),
+            Some(folder) => anyhow::bail!("{}: no such folder", folder.display()),
             None => Settings::parse(&raw, ProcessKind::Identity)?,
         };
         let infra = Infra::open(settings, Clock::System, VERSION)?;
@@ -65,7 +66,7 @@ impl AccountsCommand {
             Self::Recover(_) => println!("{}", identity::recover(&infra, address).await?),
             Self::ResetFactors(_) => {
                 identity::reset_factors_at_once(&infra, address).await?;
-                println!("All second factors of {address} are removed.");
+                println!("Removed all second factors of {address}.");
             }
         }
         Ok(())

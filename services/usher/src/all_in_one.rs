@@ -220,7 +220,7 @@ pub(crate) fn connectable(mut address: SocketAddr) -> SocketAddr {
     address
 }
 
-/// Creates the data folder, readable by its owner only: it holds mails with valid links.
+/// Creates the data folder, readable by its owner only: it holds emails with valid links.
 ///
 /// The system may forbid to close an existing folder to others. For example, the folder of a Kubernetes volume
 /// belongs to somebody else. Then this warns, and all files that this process creates are readable by their owner
@@ -272,8 +272,8 @@ async fn secret_key(
         let path = file.display();
         ensure!(
             !has_rows(&url, "identity", "users").await?,
-            "{path} is missing, and secret_key is not set: restore the file from a backup, or give up all \
-             sessions, all links in mails and the callback secrets of applications, and create a new key with \
+            "{path} is missing, and secret_key is not set: restore the file from a backup, or create a new key, \
+             which invalidates all sessions, emailed links and webhook secrets, with \
              `head -c 32 /dev/urandom | base64 > '{path}'`"
         );
     }

@@ -18,9 +18,9 @@ use crate::{
     up,
 };
 
-/// Usher invites people into organisations, and knows what each person may do there.
+/// Invitations, multi-tenant RBAC, SSO and OpenID Connect for your applications.
 ///
-/// New here? `usher demo` shows an invitation from start to end in a few seconds. `usher up` starts
+/// To get started, run `usher demo`, which walks through an invitation in a few seconds. `usher up` then runs
 /// everything on this machine, so that you can try it yourself.
 #[derive(Parser)]
 #[command(version = crate::VERSION, propagate_version = true)]
@@ -33,77 +33,76 @@ pub struct Cli {
 enum Command {
     /// Start all services in one process. No other servers are needed.
     ///
-    /// The services use SQLite, a message bus and a cache in this process, and a mailbox that you can read
-    /// in a browser. The command prints the addresses and how to sign in. The data stay in a folder and are
-    /// there again after a restart. Press Ctrl-C to stop.
+    /// By default, the services use SQLite, an in-process message bus and cache, and a mailbox that you can read in a
+    /// browser. The command prints its URLs and how to sign in. Data is kept in the data folder across restarts.
+    /// Press Ctrl-C to stop.
     Up {
-        /// Folder for the data. It is created if it does not exist.
+        /// Data folder. It is created if it does not exist.
         #[arg(long, default_value = "usher-data")]
         data_dir: PathBuf,
-        /// Address for the web pages and the REST API.
+        /// Listen address of the web pages and the REST API.
         #[arg(long, default_value = "127.0.0.1:8080")]
         http: SocketAddr,
-        /// First of three gRPC ports in a row: identity, organisation, notification. 0 chooses free ports.
+        /// First of three consecutive gRPC ports: identity, organisation, notification. 0 chooses free ports.
         #[arg(long, default_value_t = 50051)]
         grpc_port: u16,
-        /// Address for /livez, /readyz and /metrics.
+        /// Listen address of /livez, /readyz and /metrics.
         #[arg(long, default_value = "127.0.0.1:9464")]
         management: SocketAddr,
-        /// TOML file with settings. Environment variables override it.
+        /// TOML settings file. Environment variables override it.
         #[arg(long, env = "USHER_CONFIG")]
         config: Option<PathBuf>,
     },
-    /// Show an invitation from start to end, with a temporary folder and free ports.
+    /// Walk through an invitation end to end, using a temporary folder and free ports.
     ///
-    /// The demo invites a person, accepts the invitation and checks the person's rights. It uses only the
-    /// public HTTP and gRPC interfaces. It exits with 1 at the first step that fails.
+    /// The demo invites a person, accepts the invitation and checks their permissions. It uses only the public HTTP
+    /// and gRPC interfaces. It exits with 1 at the first step that fails.
     Demo,
     /// Run one service, as in production.
     ///
-    /// It connects to the database, the message broker, the cache and the mail server in its settings.
+    /// The service connects to the database, message broker, cache and mail server that its settings name.
     #[command(after_long_help = settings_help())]
     Serve {
         /// Service to run.
         service: Service,
-        /// TOML file with settings. Environment variables override it.
+        /// TOML settings file. Environment variables override it.
         #[arg(long, env = "USHER_CONFIG")]
         config: Option<PathBuf>,
     },
-    /// Create the database tables of all services, or bring them to the format of this version.
+    /// Create or upgrade the database schema of all services.
     ///
-    /// Run it before you start a new version of the services. It is safe to run it again: tables that are up
-    /// to date stay as they are. A lock in the database prevents two migrations at the same time. If it fails,
-    /// the tables of that service are unchanged.
+    /// Run it before you start a new version of the services. The command is idempotent, and a database lock prevents
+    /// concurrent migrations. If a service's migration fails, its tables are left unchanged.
     Migrate {
-        /// Only say what would happen.
+        /// Print the plan without changing anything.
         #[arg(long)]
         dry_run: bool,
-        /// Folder with the data of `usher up`, in place of the setting database_url. `usher up` also migrates
-        /// them at its start.
+        /// Data folder of `usher up`, used instead of the setting database_url. `usher up` also migrates it on
+        /// startup.
         #[arg(long)]
         data_dir: Option<PathBuf>,
-        /// TOML file with settings. Environment variables override it.
+        /// TOML settings file. Environment variables override it.
         #[arg(long, env = "USHER_CONFIG")]
         config: Option<PathBuf>,
     },
-    /// Check settings, servers, tables, queues, secrets and certificates, and say what to do.
+    /// Check settings, dependencies, schema, queues, secrets and certificates, and suggest fixes.
     ///
-    /// Name a service, and give the settings that `usher serve` gets. In a container, `usher doctor` is enough:
-    /// it finds out what runs there. It changes nothing, prints no secret, and takes 15 seconds at most. It exits
-    /// with 1 if a check has failed.
+    /// Name a service, and use the same settings as for `usher serve`. In a container, plain `usher doctor` detects
+    /// the service. The command changes nothing, prints no secrets, and takes at most 15 seconds. It exits with 1 if
+    /// a check fails.
     Doctor(DoctorOptions),
-    /// Show on one screen whether invitations go out, what waits, and what to do.
+    /// Show whether invitations go out, the backlogs, and suggested fixes.
     ///
-    /// It reads the metrics of the processes, so you need not sign in. Numbers are up to 15 seconds old.
-    /// `watch usher status` renews the screen. It exits with 1 unless invitations go out in time.
+    /// The command reads the metrics of the processes, so it needs no sign-in. Numbers are up to 15 seconds old. Use
+    /// `watch usher status` for a live view. It exits with 1 unless invitations go out on time.
     Status(StatusOptions),
-    /// Sign in with your browser, for the commands that ask running services.
+    /// Sign in with your browser, for the commands that call running services.
     ///
-    /// It prints the address of a page and a code. Open the page on any device, enter the code and approve. So
-    /// you type no password into a terminal. The session lasts until `usher logout`, or until you do not use it
-    /// for 14 days. Only you can read its file: usher/session.json in $XDG_CONFIG_HOME or ~/.config.
+    /// The command prints a URL and a code (device flow, which also works with SSO and MFA). Open the URL on any
+    /// device, enter the code and approve. The session lasts until `usher logout`, or expires after 14 days without
+    /// use. It is stored in `usher/session.json` under `$XDG_CONFIG_HOME` or `~/.config`, readable only by you.
     Login {
-        /// Address of the identity service, which signs you in.
+        /// URL of the identity service, which signs you in.
         #[arg(
             long,
             value_name = "URL",
@@ -119,61 +118,61 @@ enum Command {
         #[command(flatten)]
         certificates: client::Certificates,
     },
-    /// Let people in who cannot sign in.
+    /// Recover an account or reset its MFA, directly in the database.
     Accounts {
         #[command(subcommand)]
         command: AccountsCommand,
     },
-    /// Register the applications that people sign in to, and give members access to them.
+    /// Register applications (OpenID Connect clients), and grant members access to them.
     Applications {
         #[command(flatten)]
         options: client::Options,
         #[command(subcommand)]
         command: ApplicationsCommand,
     },
-    /// Show the audit history, and verify that no record was changed or removed.
+    /// List, export and verify the audit log.
     Audit {
         #[command(flatten)]
         options: client::Options,
         #[command(subcommand)]
         command: AuditCommand,
     },
-    /// Show events that a service could not handle, and replay or discard them.
+    /// List, replay and discard events that a service could not handle.
     DeadLetters {
         #[command(flatten)]
         options: client::Options,
         #[command(subcommand)]
         command: DeadLettersCommand,
     },
-    /// Show the mails to each recipient and their state, and send a mail again.
+    /// List email deliveries, resend emails, and record bounces.
     Deliveries {
         #[command(flatten)]
         options: client::Options,
         #[command(subcommand)]
         command: DeliveriesCommand,
     },
-    /// Show events that wait to be published, and retry those that are stuck.
+    /// Show the backlog of unpublished events, and retry stuck ones.
     Outbox {
         #[command(flatten)]
         options: client::Options,
         #[command(subcommand)]
         command: OutboxCommand,
     },
-    /// Show and change the list of addresses that get no mails.
+    /// Manage the suppression list: addresses that receive no email.
     Suppressions {
         #[command(flatten)]
         options: client::Options,
         #[command(subcommand)]
         command: SuppressionsCommand,
     },
-    /// Show or change the sender of an organisation's mails.
+    /// Show or change the sender of an organisation's emails.
     Senders {
         #[command(flatten)]
         options: client::Options,
         #[command(subcommand)]
         command: SendersCommand,
     },
-    /// Show, preview and change the texts of mails.
+    /// Show, preview and change email templates.
     Templates {
         #[command(flatten)]
         options: client::Options,
@@ -187,7 +186,7 @@ enum Command {
         #[command(subcommand)]
         command: InvitationsCommand,
     },
-    /// Write the manual pages, and the completions for bash, fish and zsh, to a folder.
+    /// Write man pages, and completions for bash, fish and zsh, to a folder.
     #[command(hide = true)]
     Manual {
         /// Folder for the files. It must exist.
@@ -202,13 +201,13 @@ pub enum Service {
     Identity,
     /// Organisations, memberships, roles and invitations.
     Organisation,
-    /// Deliveries of mails, mail templates and senders.
+    /// Email deliveries, templates and senders.
     Notification,
-    /// Sends the mails.
+    /// Sends email and SMS.
     Mailer,
     /// Web pages and the REST API.
     Gateway,
-    /// Optional: keeps the users of a Keycloak in step with one application.
+    /// Optional: syncs the users of one application to a Keycloak realm.
     Keycloak,
 }
 
@@ -296,7 +295,7 @@ impl Cli {
 /// Lists every setting, for the help of `usher serve`.
 fn settings_help() -> String {
     let mut help = "\
-Settings are environment variables. In the file of --config, write their names in lower
+Settings are environment variables. In the --config file, write their names in lower
 case and without USHER_.
 A secret can also come from a file: set USHER_…_FILE to its path.
 "

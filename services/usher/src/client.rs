@@ -52,7 +52,7 @@ pub(crate) const LOCAL_IDENTITY: &str = "http://127.0.0.1:50051";
 /// The options of every client command: service addresses, credentials and output format.
 #[derive(Args, Clone, Debug)]
 pub struct Options {
-    /// Address of the organisation service.
+    /// URL of the organisation service.
     #[arg(
         long,
         global = true,
@@ -62,7 +62,7 @@ pub struct Options {
         default_value = "http://127.0.0.1:50052"
     )]
     server: String,
-    /// Address of the identity service, which signs you in.
+    /// URL of the identity service, which signs you in.
     #[arg(
         long,
         global = true,
@@ -72,7 +72,7 @@ pub struct Options {
         default_value = LOCAL_IDENTITY
     )]
     identity: String,
-    /// Address of the notification service.
+    /// URL of the notification service.
     #[arg(
         long,
         global = true,
@@ -82,9 +82,8 @@ pub struct Options {
         default_value = "http://127.0.0.1:50053"
     )]
     notification: String,
-    /// Sign in as the person with this mail address. The password comes from USHER_PASSWORD; if that is not
-    /// set, the command asks for it. Without --email and --account, the access token in USHER_TOKEN is used, or
-    /// the session of `usher login`.
+    /// Sign in with this email address. The password comes from USHER_PASSWORD, or from a prompt. Without --email and
+    /// --account, the command uses the access token in USHER_TOKEN, or else the session of `usher login`.
     #[arg(long, global = true, help_heading = HEADING, value_name = "ADDRESS", conflicts_with = "account")]
     email: Option<String>,
     /// Sign in as this service account. Its secret comes from USHER_ACCOUNT_SECRET, or from the file whose

@@ -100,23 +100,23 @@ impl Story<'_> {
         let invitation = self.invite(&owner_token, &child).await?;
         progress.step("The owner invites Ada into Child 1 with the role user", "201, pending");
         let link = self.mailed_link().await?;
-        progress.step("Ada gets one mail with a link", "1 mail");
+        progress.step("Ada receives one email with a link", "1 email");
 
         let page = self.http.get(&link).send().await.context("opening the link")?;
-        ensure!(page.status() == 200, "opening the link answered {}", page.status());
+        ensure!(page.status() == 200, "opening the link returned {}", page.status());
         let page = page.text().await?;
         ensure!(page.contains("ABC Holdings - Child 1"), "the page does not name the organisation");
         let state = self.state_of(&owner_token, &invitation).await?;
         ensure!(state == "pending", "opening the link made the invitation {state}");
-        progress.step("Ada opens the link, which accepts nothing yet", "200, still pending");
+        progress.step("Ada opens the link without accepting yet", "200, still pending");
 
         self.enrol(&link).await?;
         let state = self.state_of(&owner_token, &invitation).await?;
         ensure!(state == "accepted", "after enrolment the invitation is {state}");
         progress.step("Ada chooses a name and a password, and becomes a member", "200, accepted");
         let used = self.http.get(&link).send().await?.status();
-        ensure!(used == 410, "the used link answered {used}");
-        progress.step("Ada opens the link again; the page says that it was used", "410");
+        ensure!(used == 410, "the used link returned {used}");
+        progress.step("Ada opens the link again, and is told that it is already used", "410");
 
         let ada = self.sign_in(INVITEE, PASSWORD).await?;
         progress.step("Ada signs in", "201");
@@ -144,7 +144,7 @@ impl Story<'_> {
         }
         let nowhere = "00000000-0000-7000-8000-000000000000";
         let (hidden, unknown) = (self.get(ada, root).await?, self.get(ada, nowhere).await?);
-        ensure!(hidden.0 == 404 && hidden == unknown, "ABC Holdings answered {hidden:?}");
+        ensure!(hidden.0 == 404 && hidden == unknown, "ABC Holdings returned {hidden:?}");
         progress.step("Ada cannot see that ABC Holdings exists", "404");
         Ok(())
     }
@@ -187,21 +187,21 @@ impl Story<'_> {
         text(&expect(200, "reading the invitation", request).await?, "status")
     }
 
-    /// Waits for the mail, and returns the link from its plain text.
+    /// Waits for the email, and returns the link from its plain text.
     async fn mailed_link(&self) -> anyhow::Result<String> {
         let url = self.url(&format!("/api/mailbox?to={INVITEE}"));
         let started = Instant::now();
         loop {
             let mails = expect(200, "reading the mailbox", self.http.get(&url)).await?;
-            let mails = mails.as_array().context("the mailbox did not answer with a list")?;
-            ensure!(mails.len() <= 1, "{} mails arrived", mails.len());
+            let mails = mails.as_array().context("the mailbox did not return a list")?;
+            ensure!(mails.len() <= 1, "{} emails arrived", mails.len());
             if let Some(mail) = mails.first() {
                 let text = text(mail, "text")?;
                 let mut words = text.split_whitespace();
                 let link = words.find(|word| word.contains("/invitations/"));
-                return link.map(str::to_owned).context("the mail has no link");
+                return link.map(str::to_owned).context("the email has no link");
             }
-            ensure!(started.elapsed() < Duration::from_secs(10), "no mail arrived within 10 s");
+            ensure!(started.elapsed() < Duration::from_secs(10), "no email arrived within 10 s");
             tokio::time::sleep(Duration::from_millis(2)).await;
         }
     }
@@ -213,7 +213,7 @@ impl Story<'_> {
             ("password_again", PASSWORD),
         ];
         let answer = self.http.post(format!("{link}/enrol")).form(&form).send().await?;
-        ensure!(answer.status() == 200, "enrolling answered {}", answer.status());
+        ensure!(answer.status() == 200, "enrolling returned {}", answer.status());
         Ok(())
     }
 
@@ -249,8 +249,8 @@ pub(crate) async fn expect(
     let answer = request.send().await.with_context(|| doing.to_owned())?;
     let got = answer.status();
     let body = answer.text().await?;
-    ensure!(got == status, "{doing} answered {got} instead of {status}: {body}");
-    serde_json::from_str(&body).with_context(|| format!("{doing} did not answer JSON"))
+    ensure!(got == status, "{doing} returned {got} instead of {status}: {body}");
+    serde_json::from_str(&body).with_context(|| format!("{doing} did not return JSON"))
 }
 
 /// Returns the text at a key of a JSON object.

@@ -28,15 +28,15 @@ use finding::Finding;
 /// The options of `usher doctor`.
 #[derive(Args)]
 pub(crate) struct DoctorOptions {
-    /// Service whose settings and servers to check.
+    /// Service whose settings and dependencies to check.
     service: Option<Service>,
-    /// Folder with the data of `usher up`, which may be running.
+    /// Data folder of `usher up`, which may be running.
     #[arg(long, value_name = "FOLDER", conflicts_with = "service")]
     data_dir: Option<PathBuf>,
-    /// Also send a mail to this address. Only the mailer and `usher up` can do that.
+    /// Also send a test email to this address. Only for the mailer and `usher up`.
     #[arg(long, value_name = "ADDRESS", value_parser = EmailAddress::parse)]
     mail_to: Option<EmailAddress>,
-    /// TOML file with settings. Environment variables override it.
+    /// TOML settings file. Environment variables override it.
     #[arg(long, env = "USHER_CONFIG")]
     config: Option<PathBuf>,
     /// Output format.
@@ -63,18 +63,18 @@ pub(crate) async fn doctor(options: DoctorOptions, out: Out<'_>) -> anyhow::Resu
         (None, Some(folder)) => Target::Up(folder),
         (None, None) => {
             let (target, its_config) = Cli::of_this_container().ok_or_else(|| {
-                UsageError::new("name a service, as in `usher doctor identity`, or a --data-dir")
+                UsageError::new("name a service, as in `usher doctor identity`, or pass --data-dir")
             })?;
             config = config.or(its_config);
             target
         }
     };
     if let Target::Up(folder) = &target {
-        ensure!(folder.is_dir(), "{}: there is no such folder", folder.display());
+        ensure!(folder.is_dir(), "{}: no such folder", folder.display());
     }
     let can_send = matches!(target, Target::Up(_) | Target::Service(ProcessKind::Mailer));
     if mail_to.is_some() && !can_send {
-        return Err(UsageError::new("only `usher doctor mailer` can send a mail").into());
+        return Err(UsageError::new("only `usher doctor mailer` can send a test email").into());
     }
     let findings = match settings(&target, config.as_deref()).await {
         Ok((raw, settings)) => examine(&target, &raw, settings, mail_to.as_ref()).await,
@@ -119,7 +119,7 @@ async fn examine(
     let (infra, peers) = match opened {
         Ok(opened) => opened,
         Err(error) => {
-            let hint = "correct the certificates: without them, the process does not start";
+            let hint = "fix the certificates: the process cannot start without them";
             findings.push(Finding::bad("connections", format!("{error:#}"), hint));
             return findings;
         }

@@ -75,7 +75,7 @@ pub(crate) fn lock(
     match locked().with_context(|| path.display().to_string())? {
         Ok(file) => Ok(Lock(file)),
         Err(holder) => bail!(
-            "{} is in use by another Usher ({}). Stop it first, or choose another --data-dir",
+            "{} is in use by another Usher process ({}). Stop it first, or choose another --data-dir",
             data_dir.display(),
             holder.lines().next().unwrap_or_default()
         ),

@@ -27,11 +27,11 @@ pub async fn migrate(
 ) -> anyhow::Result<()> {
     let mut raw = RawSettings::load(config)?;
     if let Some(folder) = data_dir {
-        ensure!(folder.is_dir(), "{}: there is no such folder", folder.display());
+        ensure!(folder.is_dir(), "{}: no such folder", folder.display());
         let database_url = raw.text("database_url");
         ensure!(
             database_url.is_empty() || is_in(database_url, folder),
-            "--data-dir {} and the setting database_url name different data: leave one of them out",
+            "--data-dir {} and the setting database_url point to different databases: use only one of them",
             folder.display()
         );
         raw.set_default("environment", "development");
@@ -98,7 +98,7 @@ mod tests {
             fs::write(&config, url).unwrap();
             let refused = migrate(is_dry_run, Some(folder.path()), Some(&config)).await;
             let refused = refused.unwrap_err().to_string();
-            assert!(refused.contains("leave one of them out"), "{refused}");
+            assert!(refused.contains("use only one of them"), "{refused}");
             assert!(!other.path().join("identity.db").exists());
             // Another spelling of the same folder is accepted.
             let url = format!("database_url = \"sqlite:{}/.\"", folder.path().display());

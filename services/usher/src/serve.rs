@@ -77,7 +77,7 @@ async fn build(process_kind: ProcessKind, infra: &Infra) -> anyhow::Result<Modul
             if let Some(password) = owner.generated_password {
                 println!("The platform owner is {}", owner.email);
                 println!(
-                    "Password (write it down, it is not shown again): {}",
+                    "Password (save it now; it is not shown again): {}",
                     password.expose_secret()
                 );
             }

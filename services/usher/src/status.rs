@@ -1,4 +1,4 @@
-//! `usher status`: the dashboard *Do invitations arrive?* as one screen.
+//! `usher status`: the dashboard *Usher: Invitations* as one screen.
 //!
 //! It reads the metrics of the processes, as Prometheus does. So it also works while nobody can sign in.
 
@@ -18,8 +18,8 @@ use report::{Report, Verdict};
 /// The options of `usher status`.
 #[derive(Args)]
 pub(crate) struct StatusOptions {
-    /// Where the processes have their management ports. A name stands for all its IP addresses. Without a port,
-    /// 9464 to 9468 are tried.
+    /// Management addresses of the processes. A host name expands to all its IP addresses. Without a port, 9464 to
+    /// 9468 are tried.
     #[arg(value_name = "HOST[:PORT]", default_value = "127.0.0.1", value_parser = Target::parse)]
     targets: Vec<Target>,
     /// Output format.
@@ -27,7 +27,7 @@ pub(crate) struct StatusOptions {
     output: Output,
 }
 
-/// Prints whether invitations go out, what waits, and what to do.
+/// Prints whether invitations go out, the backlogs, and suggested fixes.
 ///
 /// Errors: no process answers, or the answer is not "yes".
 pub(crate) async fn status(options: StatusOptions, out: Out<'_>) -> anyhow::Result<()> {
@@ -36,6 +36,6 @@ pub(crate) async fn status(options: StatusOptions, out: Out<'_>) -> anyhow::Resu
         Output::Table => screen::print(&report, out)?,
         Output::Json => json(out, &report)?,
     }
-    ensure!(report.verdict == Verdict::Yes, "invitations do not go out as they should");
+    ensure!(report.verdict == Verdict::Yes, "invitations are delayed or not being sent");
     Ok(())
 }

@@ -44,7 +44,9 @@ pub async fn up(
     print_sign_in(&running, data_dir, has_own_database);
     if is_chosen && running.owner.email != wanted.as_str() {
         println!("  This platform already has another owner, so USHER_OWNER_EMAIL and");
-        println!("  USHER_OWNER_PASSWORD have no effect. To begin anew, choose another --data-dir");
+        println!(
+            "  USHER_OWNER_PASSWORD have no effect. To start afresh, choose another --data-dir"
+        );
         println!("  and database.");
         println!();
     }
@@ -91,7 +93,7 @@ fn place_of_data(database_url: &DatabaseUrl, data_dir: &Path) -> String {
         DatabaseUrl::Sqlite(folder) => folder.display().to_string(),
         DatabaseUrl::Postgres(_) => "PostgreSQL".to_owned(),
     };
-    format!("{database}, its other files in {}", data_dir.display())
+    format!("{database}, with other files in {}", data_dir.display())
 }
 
 /// Prints the addresses of the services.
@@ -105,12 +107,12 @@ fn print_addresses(
     let url = running.url();
     let Addresses { grpc: [identity, organisation, notification], management, .. } =
         running.addresses;
-    println!("Usher is ready after {} ms; its data are in {place}", begun.elapsed().as_millis());
+    println!("Usher is ready after {} ms; its data is in {place}", begun.elapsed().as_millis());
     println!();
     println!("  Pages and REST       {url}");
     if has_mailbox {
         println!("  Mailbox              {url}/mailbox");
-        println!("                       (mails stay here; to send them, set USHER_SMTP_URL)");
+        println!("                       (emails stay here; to send them, set USHER_SMTP_URL)");
     }
     if has_example {
         println!("  Example application  {url}/example");
@@ -132,8 +134,8 @@ mod tests {
         let folder = Path::new("usher-data");
         for (url, place) in [
             ("sqlite:usher-data", "usher-data"),
-            ("sqlite:elsewhere", "elsewhere, its other files in usher-data"),
-            ("postgres://usher@127.0.0.1/usher", "PostgreSQL, its other files in usher-data"),
+            ("sqlite:elsewhere", "elsewhere, with other files in usher-data"),
+            ("postgres://usher@127.0.0.1/usher", "PostgreSQL, with other files in usher-data"),
         ] {
             assert_eq!(place_of_data(&DatabaseUrl::parse(url).unwrap(), folder), place);
         }

@@ -26,48 +26,48 @@ use super::{
 
 #[derive(Subcommand, Debug)]
 pub enum ApplicationsCommand {
-    /// List the applications that an organisation can use: its own, and those of the organisations above it.
+    /// List the applications that an organisation can use: its own and inherited ones.
     List {
         /// Organisation whose applications are listed.
         #[arg(long, value_name = "ID")]
         organisation: String,
-        /// Largest number of applications to show.
+        /// Maximum number of applications to show.
         #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..))]
         limit: u32,
     },
     /// Show one application with all its settings.
     Show {
-        /// Identifier of the application, which is also its client ID.
+        /// ID of the application, which is also its client ID.
         id: String,
     },
     /// Register an application, and print its client ID and its secrets.
     ///
-    /// With the client secret the application signs people in, and with the callback secret it verifies
-    /// callbacks. They are shown only once. A public application has no client secret.
+    /// The client secret authenticates the application, and the callback secret verifies webhook signatures. Both are
+    /// shown only once. A public application has no client secret.
     Create(Box<NewApplication>),
-    /// Change settings of an application. Those that you do not name stay as they are.
+    /// Update an application. Settings that you omit are left unchanged.
     ///
-    /// An option that you can use several times replaces the whole list. To remove a value, or all values of
-    /// a list, leave the option empty: `--logout-url=`.
+    /// A repeatable option replaces the whole list. To clear a value or a list, leave the option empty:
+    /// `--logout-url=`.
     Update(Box<Changes>),
-    /// Create a new client secret, and print it.
+    /// Rotate the client secret, and print the new one.
     ///
-    /// Without --overlap, the old one stops working at once.
+    /// Without --overlap, the old secret stops working immediately.
     RotateSecret {
-        /// Identifier of the application.
+        /// ID of the application.
         id: String,
-        /// How long the old secret still works, such as 12h or 7d. At most 30 days.
+        /// Grace period in which the old secret still works, such as 12h or 7d. At most 30 days.
         #[arg(long, value_name = "SPAN", value_parser = parse_overlap)]
         overlap: Option<kernel::Duration>,
     },
-    /// Create a new secret for callbacks, and print it. The old one is no longer used.
+    /// Rotate the webhook signing secret, and print the new one. The old secret is no longer used.
     RotateCallbackSecret {
-        /// Identifier of the application.
+        /// ID of the application.
         id: String,
     },
-    /// Remove an application with its roles. Everybody loses their access to it.
+    /// Remove an application and its roles. All users lose access to it.
     Remove {
-        /// Identifier of the application.
+        /// ID of the application.
         id: String,
     },
     #[command(flatten)]

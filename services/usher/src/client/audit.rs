@@ -1,4 +1,4 @@
-//! `usher audit`: shows, exports and verifies the audit history.
+//! `usher audit`: shows, exports and verifies the audit log.
 
 mod export;
 mod line;
@@ -16,45 +16,45 @@ use super::{Options, output::Out, session::Session};
 
 #[derive(Subcommand, Debug)]
 pub enum AuditCommand {
-    /// List what people and services did, and what was refused. The newest record comes first.
+    /// List audit records of completed and refused actions, newest first.
     List {
         #[command(flatten)]
         filter: Filter,
-        /// Largest number of records to show.
+        /// Maximum number of records to show.
         #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..))]
         limit: u32,
     },
-    /// Print all matching records as JSON lines, the oldest first.
+    /// Print all matching records as JSON Lines, oldest first.
     ///
-    /// For example: `usher audit export > history.jsonl`.
+    /// For example: `usher audit export > audit.jsonl`.
     Export {
         #[command(flatten)]
         filter: Filter,
     },
-    /// Check the hashes of all records, and name the first record that was changed, removed or moved.
+    /// Verify the hash chain, and report the first record that was changed, removed or reordered.
     ///
-    /// The command reads the whole history from the service; this needs the permission `audit.read` at the
-    /// platform. With --file it reads a file that `usher audit export` wrote without a filter.
+    /// The command reads the whole audit log from the service, which requires the permission `audit.read` at the
+    /// platform. With --file, it reads an unfiltered export instead.
     ///
-    /// It prints the head of the chain, which is the number and hash of the last record. Store the head where
-    /// nobody with access to the database can change it, and pass it to the next verification with --head.
-    /// Then the command also notices if the last records were removed, or the whole history was rewritten.
+    /// It prints the head of the chain, the sequence number and hash of the last record. Store the head out of reach
+    /// of anyone with database access, and pass it to the next verification with --head. This also detects a
+    /// truncated or completely rewritten log.
     ///
-    /// It exits with 1 if a record is wrong.
+    /// It exits with 1 if verification fails.
     Verify {
-        /// Exported file to verify instead of the history in the service.
+        /// Exported file to verify instead of the live audit log.
         #[arg(long)]
         file: Option<PathBuf>,
-        /// Head that an earlier verification printed.
+        /// Chain head printed by an earlier verification.
         #[arg(long, value_name = "SEQUENCE:HASH")]
         head: Option<Head>,
     },
 }
 
-/// Selects records of the history.
+/// Selects records of the audit log.
 #[derive(Args, Clone, Debug)]
 pub struct Filter {
-    /// Only records of this organisation and the organisations below it.
+    /// Only records of this organisation and its sub-organisations.
     #[arg(long, value_name = "ID")]
     organisation: Option<String>,
     /// Only actions of this user or service account.

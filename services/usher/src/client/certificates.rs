@@ -10,7 +10,7 @@ use super::{HEADING, UsageError};
 /// The certificates for services whose address begins with `https`.
 #[derive(Args, Clone, Debug, Default)]
 pub struct Certificates {
-    /// File with certificate authorities that the services may use, instead of the public ones.
+    /// PEM file with the certificate authorities (CAs) to trust, instead of the public ones.
     #[arg(
         long,
         global = true,
@@ -20,7 +20,7 @@ pub struct Certificates {
         value_parser = OsStringValueParser::new()
     )]
     tls_authority_file: Option<OsString>,
-    /// File with your certificate, for services that ask for one.
+    /// PEM file with your client certificate, for services that require mutual TLS.
     #[arg(
         long,
         global = true,
@@ -30,7 +30,7 @@ pub struct Certificates {
         value_parser = OsStringValueParser::new()
     )]
     tls_certificate_file: Option<OsString>,
-    /// File with the key of your certificate.
+    /// PEM file with the private key of your client certificate.
     #[arg(
         long,
         global = true,

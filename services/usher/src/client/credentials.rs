@@ -8,7 +8,7 @@ use super::{Options, session_file::SessionFile};
 
 /// The credentials with which a command calls the services.
 pub(super) enum Credentials {
-    /// The mail address and password of a person.
+    /// The email address and password of a person.
     Person { email: String, password: SecretString },
     /// The name and secret of a service account.
     Account { name: String, secret: SecretString },
@@ -49,9 +49,9 @@ impl Credentials {
         if let Some(email) = options.email.clone() {
             let password = match variable("USHER_PASSWORD") {
                 Some(password) => password,
-                None => prompt(&format!("Password of {email}: ")).map_err(|_| {
+                None => prompt(&format!("Password for {email}: ")).map_err(|_| {
                     UsageError::new(
-                        "there is no terminal to ask for the password: set USHER_PASSWORD",
+                        "cannot prompt for the password without a terminal: set USHER_PASSWORD",
                     )
                 })?,
             };

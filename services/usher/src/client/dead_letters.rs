@@ -21,7 +21,7 @@ use super::{
 
 #[derive(Subcommand, Debug)]
 pub enum DeadLettersCommand {
-    /// List dead letters, the oldest first. A dead letter is an event that a service could not handle.
+    /// List dead letters, oldest first. A dead letter is an event that a service could not handle.
     List {
         /// Only dead letters of this queue, such as `mailer.invitations`.
         #[arg(long)]
@@ -29,23 +29,23 @@ pub enum DeadLettersCommand {
         /// Only dead letters in this state.
         #[arg(long, value_enum, default_value_t = State::Waiting)]
         state: State,
-        /// Largest number of dead letters to show.
+        /// Maximum number of dead letters to show.
         #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..))]
         limit: u32,
     },
     /// Show one dead letter with all its details, and the event's data in hexadecimal.
     Show {
-        /// Identifier of the dead letter, from `usher dead-letters list`.
+        /// ID of the dead letter, from `usher dead-letters list`.
         id: String,
     },
-    /// Put events back into the queue where they failed.
+    /// Requeue events in the queue where they failed.
     ///
-    /// Remove the cause of the failure first. Otherwise the event fails again and becomes a dead letter
-    /// again. A service that has already handled the event ignores it, so nothing happens twice.
+    /// Fix the cause first, or the event is dead-lettered again. Replay is idempotent: a service ignores an event
+    /// that it has already handled.
     ///
     /// With --all, the command skips events that cannot be replayed, and exits with 1 if it skipped any.
     Replay(Selection),
-    /// Discard events for good. You can still read them for 30 days.
+    /// Discard events permanently. They remain readable for 30 days.
     ///
     /// With --all, the command skips events that another operator replays or discards at the same time. It
     /// exits with 1 if it skipped any.
@@ -56,7 +56,7 @@ pub enum DeadLettersCommand {
 #[derive(Args, Debug)]
 #[command(group = ArgGroup::new("which").required(true).args(["ids", "all"]))]
 pub struct Selection {
-    /// Identifiers of the dead letters, from `usher dead-letters list`.
+    /// IDs of the dead letters, from `usher dead-letters list`.
     ids: Vec<String>,
     /// All waiting dead letters.
     #[arg(long)]
@@ -69,11 +69,11 @@ pub struct Selection {
 /// The state of a dead letter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum State {
-    /// Nobody has replayed or discarded the event yet.
+    /// The event has not been replayed or discarded yet.
     Waiting,
-    /// The event was put back into its queue.
+    /// The event was requeued.
     Replayed,
-    /// The event was discarded for good.
+    /// The event was discarded permanently.
     Discarded,
 }
 
@@ -163,18 +163,18 @@ async fn show(
         ("type", &line.kind),
         ("source", &line.source),
         ("subject", &line.subject),
-        ("happened", &line.time),
+        ("occurred", &line.time),
         ("queue", &line.queue),
         ("reason", &line.reason),
         ("error", &line.error),
         ("attempts", &attempts),
         ("state", &line.state),
-        ("given up", &line.created_at),
-        ("changed", &line.updated_at),
+        ("dead-lettered", &line.created_at),
+        ("updated", &line.updated_at),
         ("decided by", &line.decided_by),
         ("payload", &line.payload),
     ] {
-        writeln!(out, "{name:<10}  {}", plain(value))?;
+        writeln!(out, "{name:<13}  {}", plain(value))?;
     }
     Ok(())
 }
@@ -309,7 +309,8 @@ fn print(letters: Vec<DeadLetter>, output: Output, out: Out<'_>) -> anyhow::Resu
     if output == Output::Json {
         return Ok(json(out, &lines)?);
     }
-    let mut table = Table::new(["ID", "GIVEN UP", "QUEUE", "REASON", "TYPE", "SUBJECT", "ERROR"]);
+    let mut table =
+        Table::new(["ID", "DEAD-LETTERED", "QUEUE", "REASON", "TYPE", "SUBJECT", "ERROR"]);
     for Line { id, created_at, queue, reason, kind, subject, error, .. } in &lines {
         table.row([id, created_at, queue, reason, kind, subject, error]);
     }
@@ -429,8 +430,8 @@ mod tests {
             String::from_utf8(out).unwrap()
         };
         let expected = "\
-ID  GIVEN UP  QUEUE               REASON     TYPE                                SUBJECT  ERROR
-7             mailer.invitations  exhausted  organisation.invitation.created.v1  s        GetUser: Unavailable
+ID  DEAD-LETTERED  QUEUE               REASON     TYPE                                SUBJECT  ERROR
+7                  mailer.invitations  exhausted  organisation.invitation.created.v1  s        GetUser: Unavailable
 ";
         assert_eq!(printed(Output::Table), expected);
         let lines: serde_json::Value = serde_json::from_str(&printed(Output::Json)).unwrap();

@@ -1,4 +1,4 @@
-//! `usher deliveries`: lists mails with their state and attempts, and sends them again.
+//! `usher deliveries`: lists emails with their state and attempts, and resends them.
 
 use std::{fmt, io::Read};
 
@@ -21,10 +21,10 @@ use super::{
 
 #[derive(Subcommand, Debug)]
 pub enum DeliveriesCommand {
-    /// List deliveries, the newest first. A delivery is one mail to one recipient.
+    /// List deliveries, newest first. A delivery is one email to one recipient.
     List {
-        /// Only deliveries of this organisation. Without it, the command lists those of the whole platform,
-        /// which needs a permission at the platform.
+        /// Only deliveries of this organisation. Without it, the command lists all deliveries, which requires
+        /// permission at the platform.
         #[arg(long, value_name = "ID")]
         organisation: Option<String>,
         /// Only deliveries of this invitation.
@@ -33,55 +33,54 @@ pub enum DeliveriesCommand {
         /// Only deliveries in this state.
         #[arg(long, value_enum)]
         state: Option<State>,
-        /// Only mails to this address.
+        /// Only emails to this address.
         #[arg(long, value_name = "ADDRESS")]
         recipient: Option<String>,
-        /// Largest number of deliveries to show.
+        /// Maximum number of deliveries to show.
         #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..))]
         limit: u32,
     },
     /// Show one delivery with all its attempts, and the mail server's reply to each.
     Show {
-        /// Identifier of the delivery, from `usher deliveries list`.
+        /// ID of the delivery, from `usher deliveries list`.
         id: String,
     },
-    /// Read a bounce report from standard input, and record that the mail came back.
+    /// Record a bounce from a delivery status notification (DSN) on standard input.
     ///
-    /// Configure your mail server to pipe the mails for the sender's address into this command. It exits with
-    /// 75 if the report could not be processed. Then the mail server tries again later.
+    /// Configure your mail server to pipe email for the sender's address into this command. It exits with 75 if the
+    /// report could not be processed, so that the mail server retries later.
     Bounce,
-    /// Send mails again that failed, bounced or were suppressed.
+    /// Resend emails that failed, bounced or were suppressed.
     ///
-    /// Remove the cause first. If the address is on the suppression list, run `usher suppressions remove
-    /// ADDRESS` first.
+    /// Fix the cause first. If the address is on the suppression list, run `usher suppressions remove ADDRESS`.
     Resend {
-        /// Identifiers of the deliveries, from `usher deliveries list`.
+        /// IDs of the deliveries, from `usher deliveries list`.
         #[arg(required = true)]
         ids: Vec<String>,
-        /// Also send mails again that were sent successfully. The recipient gets a second mail.
+        /// Also resend emails that were sent successfully. The recipient gets a duplicate.
         #[arg(long)]
         force: bool,
     },
-    /// Try all delayed mails now, instead of at their next planned attempt.
+    /// Retry all delayed emails now, skipping their backoff.
     ///
-    /// The mailer does this itself when the mail server is back after an outage. No mail is sent twice.
+    /// The mailer does this automatically when the mail server recovers from an outage. No email is sent twice.
     Retry,
 }
 
 /// The state of a delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum State {
-    /// The mail waits for its next attempt.
+    /// The email is waiting for its next attempt.
     Queued,
-    /// A mailer is sending the mail now.
+    /// A mailer is sending the email now.
     Sending,
-    /// The mail server accepted the mail.
+    /// The mail server accepted the email.
     Sent,
-    /// The mail could not be sent, and there are no more attempts.
+    /// The email could not be sent, and will not be retried.
     Failed,
-    /// The mail came back after it was sent.
+    /// The email bounced after it was sent.
     Bounced,
-    /// The mail is not sent: its address is on the suppression list, or it is not needed any more.
+    /// The email was not sent: its address is on the suppression list, or it is no longer needed.
     Suppressed,
 }
 
@@ -178,7 +177,7 @@ async fn show(
         ("reason", &line.reason),
         ("last error", &line.last_error),
         ("created", &line.created_at),
-        ("changed", &line.updated_at),
+        ("updated", &line.updated_at),
     ] {
         if !value.is_empty() {
             writeln!(out, "{name:<12}  {}", plain(value))?;
@@ -192,12 +191,13 @@ async fn show(
             attempt;
         let number = number.to_string();
         let reply = if *reply_code == 0 { String::new() } else { reply_code.to_string() };
+        let outcome: &str = if outcome == IN_PROGRESS { "in progress" } else { outcome };
         table.row([&number, begun_at, ended_at, outcome, reason, &reply, words]);
     }
     Ok(table.print(out)?)
 }
 
-/// The largest number of bytes read from a report. After them comes only the returned mail.
+/// The largest number of bytes read from a report. After them comes only the returned email.
 const MOST_REPORT_BYTES: u64 = 1_000_000;
 
 async fn bounce(session: &mut Session, report: impl Read, out: Out<'_>) -> anyhow::Result<()> {
@@ -242,7 +242,7 @@ async fn retry(session: &mut Session, output: Output, out: Out<'_>) -> anyhow::R
     }
     match output {
         Output::Json => json(out, &serde_json::json!({ "retried_count": count }))?,
-        _ => writeln!(out, "Delayed mails that are tried now: {count}")?,
+        _ => writeln!(out, "Delayed emails retried: {count}")?,
     }
     Ok(())
 }
@@ -272,7 +272,10 @@ struct Line {
     attempts: Vec<Attempt>,
 }
 
-/// An attempt to send a mail, as JSON.
+/// The released JSON value for an attempt without an outcome.
+const IN_PROGRESS: &str = "goes on";
+
+/// An attempt to send an email, as JSON.
 #[derive(Serialize)]
 struct Attempt {
     number: i32,
@@ -315,7 +318,7 @@ impl From<Delivery> for Line {
 impl From<DeliveryAttempt> for Attempt {
     fn from(attempt: DeliveryAttempt) -> Self {
         let outcome = match attempt.outcome() {
-            AttemptOutcome::Unspecified => "goes on".to_owned(),
+            AttemptOutcome::Unspecified => IN_PROGRESS.to_owned(),
             outcome => word(outcome.as_str_name(), "ATTEMPT_OUTCOME_"),
         };
         Self {
@@ -351,7 +354,7 @@ fn print(deliveries: Vec<Delivery>, output: Output, out: Out<'_>) -> anyhow::Res
         return Ok(json(out, &lines)?);
     }
     let mut table =
-        Table::new(["ID", "RECIPIENT", "TEMPLATE", "STATE", "REASON", "ATTEMPTS", "CHANGED"]);
+        Table::new(["ID", "RECIPIENT", "TEMPLATE", "STATE", "REASON", "ATTEMPTS", "UPDATED"]);
     for Line { id, recipient, template, state, reason, attempt_count, updated_at, .. } in &lines {
         table.row([id, recipient, template, state, reason, &attempt_count.to_string(), updated_at]);
     }
@@ -380,7 +383,7 @@ mod tests {
             String::from_utf8(out).unwrap()
         };
         let expected = "\
-ID  RECIPIENT        TEMPLATE             STATE   REASON   ATTEMPTS  CHANGED
+ID  RECIPIENT        TEMPLATE             STATE   REASON   ATTEMPTS  UPDATED
 7   ada@example.com  invitation-new-user  failed  refused  1
 ";
         assert_eq!(printed(Output::Table), expected);

@@ -19,56 +19,55 @@ pub enum InvitationsCommand {
     ///
     /// The file can come from a spreadsheet or from another system. Titles, footers and empty rows are skipped.
     ///
-    /// One row names the columns. Only `email` is required. The others are `first_name`, `last_name`,
+    /// A header row names the columns. Only `email` is required. The others are `first_name`, `last_name`,
     /// `display_name`, `role`, `institution`, `phone`, `locale`, `application_id`, `application_roles`,
     /// `personal_message`, `source_id`, `callback_url`, `membership_valid_from`, `membership_expires_at` and
     /// `life_hours`. Common names for them in other languages work too, such as `Vorname`. With
-    /// `--column organisation=HEADER`, each row can name an organisation below yours, by its identifier,
-    /// `external_id` or name.
+    /// `--column organisation=HEADER`, each row can name a sub-organisation by its ID, `external_id` or name.
     ///
-    /// Write several roles with commas between them. Without a role, the organisation's default role applies.
-    /// Times look like 2026-01-31 or 2026-01-31T12:00:00Z. `life_hours` is how long the link works,
-    /// from 1 to 2160 hours. A `phone` without a country code is left out.
+    /// Separate multiple roles with commas. Without a role, the organisation's default role applies. Times look like
+    /// 2026-01-31 or 2026-01-31T12:00:00Z. `life_hours` is the lifetime of the link, from 1 to 2160 hours. A `phone`
+    /// without a country code is ignored.
     ///
-    /// The command first says how many people get which role. A wrong row is refused, and the other people are
+    /// The command first prints how many people get each role. Invalid rows are refused, and the others are still
     /// invited.
     ///
-    /// You can safely run the command again. A row is `exists` if the person is already invited with these
-    /// roles, or is a member who has them. It is `differs` if the person is already invited to something else.
-    /// The command exits with 1 if a row was refused or differs.
+    /// The import is idempotent. A row is `exists` if the person is already invited with these roles, or is a member
+    /// who has them. It is `differs` if the person already has a different invitation. The command exits with 1 if a
+    /// row was refused or differs.
     Import(import::ImportArguments),
     /// Invite one person.
     Create(Box<Invitee>),
-    /// List the invitations of an organisation, the oldest first.
+    /// List the invitations of an organisation, oldest first.
     List {
         /// Organisation whose invitations are listed.
         #[arg(long, value_name = "ID")]
         organisation: String,
-        /// Also list invitations of the organisations below it.
+        /// Include the invitations of all sub-organisations.
         #[arg(long)]
         recursive: bool,
         /// Only invitations in this state.
         #[arg(long, value_enum)]
         state: Option<State>,
-        /// Only invitations to people with these words in their name. A text with an `@` is the beginning of
-        /// the address.
+        /// Only invitations whose invitee's name contains these words. A query with an `@` matches the start of the
+        /// email address.
         #[arg(long, value_name = "TEXT", default_value = "")]
         query: String,
-        /// Only invitations whose newest mail is in this state.
+        /// Only invitations whose latest email is in this state.
         #[arg(long, value_enum)]
         delivery_state: Option<DeliveryState>,
-        /// Largest number of invitations to show.
+        /// Maximum number of invitations to show.
         #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..))]
         limit: u32,
     },
     /// Revoke a pending or expired invitation. Its link stops working.
     Revoke {
-        /// Identifier of the invitation.
+        /// ID of the invitation.
         id: String,
     },
-    /// Send a new link. The earlier link stops working.
+    /// Resend an invitation with a new link. The previous link stops working.
     Reissue {
-        /// Identifier of the invitation.
+        /// ID of the invitation.
         id: String,
     },
 }
@@ -83,18 +82,18 @@ pub enum State {
     Expired,
 }
 
-/// The state of the newest mail about an invitation.
+/// The state of the newest email about an invitation.
 #[derive(Clone, Copy, Debug, ValueEnum)]
 pub enum DeliveryState {
-    /// The mail waits, or is being sent.
+    /// The email is queued or being sent.
     Queued,
-    /// The mail server accepted the mail.
+    /// The mail server accepted the email.
     Sent,
-    /// The mail could not be sent, and there are no more attempts.
+    /// The email could not be sent, and will not be retried.
     Failed,
-    /// The mail came back after it was sent.
+    /// The email bounced after it was sent.
     Bounced,
-    /// The mail is not sent: its address is on the suppression list, or it is not needed any more.
+    /// The email was not sent: its address is on the suppression list, or it is no longer needed.
     Suppressed,
 }
 
@@ -104,11 +103,10 @@ pub struct Invitee {
     /// Organisation into which the person is invited.
     #[arg(long, value_name = "ID")]
     organisation: String,
-    /// Mail address of the person.
+    /// Email address of the person.
     #[arg(value_name = "ADDRESS")]
     invitee: String,
-    /// Role to offer. You can use this option several times. Without it, the organisation's default role
-    /// applies.
+    /// Role to offer. Repeatable. Defaults to the organisation's default role.
     #[arg(long)]
     role: Vec<String>,
     /// First name of the person.
@@ -123,16 +121,16 @@ pub struct Invitee {
     /// Phone number with its country code, such as +442079460000. The person can correct it at enrolment.
     #[arg(long, default_value = "")]
     phone: String,
-    /// Language of the mail, such as `en`.
+    /// Language of the email, such as `en`.
     #[arg(long, default_value = "")]
     locale: String,
     /// Application for which the person is invited.
     #[arg(long, value_name = "ID", default_value = "")]
     application: String,
-    /// Role in that application, which the person gets on acceptance. You can use this option several times.
+    /// Role in that application, granted on acceptance. Repeatable.
     #[arg(long, value_name = "KEY")]
     application_role: Vec<String>,
-    /// Personal message in the mail.
+    /// Personal message in the email.
     #[arg(long, default_value = "")]
     message: String,
 }

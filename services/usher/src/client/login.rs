@@ -91,7 +91,9 @@ async fn wait(
 fn session_file(certificates: &Certificates) -> anyhow::Result<SessionFile> {
     let variable = |name: &str| std::env::var(name).ok().filter(|it| !it.is_empty());
     let file = SessionFile::locate(variable, certificates);
-    file.ok_or_else(|| UsageError::new("there is no folder for your session: set HOME").into())
+    file.ok_or_else(|| {
+        UsageError::new("cannot find a folder to store your session: set HOME").into()
+    })
 }
 
 /// Returns the name by which people recognise this program among their sessions, such as `usher, build-7`.

@@ -17,15 +17,15 @@ use super::{
 
 #[derive(Subcommand, Debug)]
 pub enum OutboxCommand {
-    /// Show how many events wait in each service, and which are stuck and why.
+    /// Show each service's backlog of unpublished events, and which events are stuck and why.
     ///
-    /// If a service does not answer, the command shows the others and exits with 1.
+    /// If a service does not respond, the command shows the others and exits with 1.
     Status,
-    /// Publish stuck events now: those that wait for their next attempt, and those that were given up.
+    /// Retry stuck events now: those in backoff, and those that were dead-lettered.
     ///
-    /// If a service does not answer, the command still asks the others and exits with 1.
+    /// If a service does not respond, the command still retries the others and exits with 1.
     Retry {
-        /// Only the event with this identifier.
+        /// Only the event with this ID.
         #[arg(long, value_name = "ID")]
         event: Option<String>,
     },
@@ -56,7 +56,7 @@ async fn status(session: &mut Session, output: Output, out: Out<'_>) -> anyhow::
     }
     print(&boxes, output, out)?;
     let unanswered = boxes.iter().filter(|shown| shown.error.is_some()).count();
-    anyhow::ensure!(unanswered == 0, "{unanswered} of {} services did not answer", boxes.len());
+    anyhow::ensure!(unanswered == 0, "{unanswered} of {} services did not respond", boxes.len());
     Ok(())
 }
 
@@ -71,7 +71,7 @@ async fn retry(session: &mut Session, event: Option<String>, out: Out<'_>) -> an
             Err(status) => errors.push(format!("{service}: {}", describe(&status))),
         }
     }
-    writeln!(out, "events retried now: {retried}")?;
+    writeln!(out, "events retried: {retried}")?;
     anyhow::ensure!(errors.is_empty(), errors.join("\n"));
     Ok(())
 }
@@ -136,7 +136,7 @@ fn print(boxes: &[ServiceOutbox], output: Output, out: Out<'_>) -> anyhow::Resul
     if output == Output::Json {
         return Ok(json(out, &boxes)?);
     }
-    let mut table = Table::new(["SERVICE", "WAITING", "REFUSED", "GIVEN UP", "OLDEST"]);
+    let mut table = Table::new(["SERVICE", "WAITING", "REFUSED", "DEAD-LETTERED", "OLDEST"]);
     for shown in boxes {
         let [waiting, refused, dead] = [shown.waiting, shown.refused, shown.dead]
             .map(|count| count.map_or_else(|| "?".to_owned(), |count| count.to_string()));
@@ -146,7 +146,7 @@ fn print(boxes: &[ServiceOutbox], output: Output, out: Out<'_>) -> anyhow::Resul
     table.print(out)?;
     for ServiceOutbox { service, error, .. } in boxes {
         if let Some(error) = error {
-            writeln!(out, "\n{service} did not answer: {}", plain(error))?;
+            writeln!(out, "\n{service} did not respond: {}", plain(error))?;
         }
     }
     if boxes.iter().all(|shown| shown.stuck.is_empty()) {
@@ -156,7 +156,7 @@ fn print(boxes: &[ServiceOutbox], output: Output, out: Out<'_>) -> anyhow::Resul
     let mut table = Table::new(["EVENT", "SERVICE", "TYPE", "ATTEMPTS", "NEXT", "ERROR"]);
     for shown in boxes {
         for event in &shown.stuck {
-            let next = event.next_at.as_deref().unwrap_or("given up");
+            let next = event.next_at.as_deref().unwrap_or("dead-lettered");
             let attempts = event.attempts.to_string();
             table.row([&event.id, &shown.service, &event.kind, &attempts, next, &event.error]);
         }
@@ -215,16 +215,16 @@ mod tests {
                 (Session::new(places, token, &Default::default()).unwrap(), Vec::new());
             let outcome = status(&mut session, output, &mut out).await;
             // This error makes the command exit with 1.
-            assert_eq!(outcome.unwrap_err().to_string(), "1 of 3 services did not answer");
+            assert_eq!(outcome.unwrap_err().to_string(), "1 of 3 services did not respond");
             String::from_utf8(out).unwrap()
         };
         let expected = "\
-SERVICE       WAITING  REFUSED  GIVEN UP  OLDEST
+SERVICE       WAITING  REFUSED  DEAD-LETTERED  OLDEST
 identity      1        0        0
 organisation  ?        ?        ?
 notification  1        0        0
 
-organisation did not answer: the service cannot be reached: ";
+organisation did not respond: the service cannot be reached: ";
         let printed = asked(Output::Table).await;
         assert!(printed.starts_with(expected), "{printed}");
         let printed: serde_json::Value = serde_json::from_str(&asked(Output::Json).await).unwrap();
@@ -247,7 +247,7 @@ organisation did not answer: the service cannot be reached: ";
         let (mut session, mut out) =
             (Session::new(places, token, &Default::default()).unwrap(), Vec::new());
         let error = retry(&mut session, None, &mut out).await.unwrap_err().to_string();
-        assert_eq!(String::from_utf8(out).unwrap(), "events retried now: 1\n");
+        assert_eq!(String::from_utf8(out).unwrap(), "events retried: 1\n");
         let lines: Vec<_> = error.lines().map(|line| line.split(" (").next().unwrap()).collect();
         let why = "the service cannot be reached: check that it is running, and its address in \
                    --identity, --server or --notification";
@@ -274,7 +274,7 @@ organisation did not answer: the service cannot be reached: ";
         let mut out = Vec::new();
         print(&[ServiceOutbox::from(status)], Output::Table, &mut out).unwrap();
         let expected = "\
-SERVICE       WAITING  REFUSED  GIVEN UP  OLDEST
+SERVICE       WAITING  REFUSED  DEAD-LETTERED  OLDEST
 organisation  12       1        0
 
 EVENT  SERVICE       TYPE          ATTEMPTS  NEXT                  ERROR

@@ -7,9 +7,9 @@ use serde::Serialize;
 /// The format in which a command prints its result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 pub enum Output {
-    /// A table for people.
+    /// A human-readable table.
     Table,
-    /// JSON for programs.
+    /// JSON, for scripts.
     Json,
 }
 

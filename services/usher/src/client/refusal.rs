@@ -28,22 +28,22 @@ pub(super) fn describe(status: &Status) -> String {
     let says = |parts: &[&str]| parts.iter().any(|part| message.contains(part));
     // So tonic describes answers without gRPC.
     if says(&["grpc-status header missing", "compression flag", "h2 protocol error"]) {
-        return "the answer is not gRPC: check the ports in --identity, --server and --notification, and \
+        return "the response is not gRPC: check the ports in --identity, --server and --notification, and \
                 whether they need https"
             .to_owned();
     }
     if matches!(status.code(), Code::Cancelled | Code::Unknown)
         && says(&["operation was canceled", "transport error"])
     {
-        return "the service closed the connection: it may need a certificate (--tls-certificate-file), or it \
-                is restarting"
+        return "the service closed the connection: it may require a client certificate (--tls-certificate-file), \
+                or it is restarting"
             .to_owned();
     }
     if let Some(info) = status.get_details_error_info() {
         // The token of the challenge is a secret, and no command can answer it.
         if info.metadata.contains_key("challenge") {
             return format!(
-                "{}: your account needs a second factor; run `usher login`",
+                "{}: your account requires MFA; run `usher login`",
                 plain(&info.reason)
             );
         }
@@ -99,7 +99,7 @@ mod tests {
         );
         assert_eq!(
             describe(&refused),
-            format!("{reason}: your account needs a second factor; run `usher login`")
+            format!("{reason}: your account requires MFA; run `usher login`")
         );
     }
 

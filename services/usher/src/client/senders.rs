@@ -1,4 +1,4 @@
-//! `usher senders`: shows and changes the sender of an organisation's mails.
+//! `usher senders`: shows and changes the sender of an organisation's emails.
 
 use api::notification::v1::{
     DeleteSenderRequest, GetSenderRequest, Origin, Sender, UpdateSenderRequest,
@@ -17,36 +17,36 @@ use super::{
 
 #[derive(Subcommand, Debug)]
 pub enum SendersCommand {
-    /// Show the sender of an organisation's mails, and where that setting comes from.
+    /// Show the sender of an organisation's emails, and where that setting comes from.
     Show {
         #[command(flatten)]
         place: SenderKey,
     },
-    /// Set the sender of the mails of an organisation and of all organisations below it.
+    /// Set the email sender of an organisation and its sub-organisations.
     ///
-    /// This replaces the whole sender. Without --from, mails come from the platform's address. Without
-    /// --reply-to, replies go to the address that the mail comes from.
+    /// This replaces the whole sender. Without --from, emails come from the platform's address. Without --reply-to,
+    /// replies go to the From address.
     Set {
         #[command(flatten)]
         place: SenderKey,
-        /// Name that recipients see.
+        /// Display name that recipients see.
         #[arg(long)]
         name: String,
-        /// Mail address of the sender. Its domain must be in the setting `mail_sender_domains`.
+        /// Email address of the sender. Its domain must be in the setting `mail_sender_domains`.
         #[arg(long, value_name = "ADDRESS", default_value = "")]
         from: String,
-        /// Mail address for replies.
+        /// Email address for replies.
         #[arg(long, value_name = "ADDRESS", default_value = "")]
         reply_to: String,
-        /// Only change the sender if it still has this etag, from `usher senders show --output json`.
+        /// Proceed only if the sender still has this etag, from `usher senders show --output json`.
         #[arg(long, default_value = "")]
         etag: String,
     },
-    /// Remove the sender of an organisation. Then the inherited sender applies again.
+    /// Remove an organisation's own sender, so that the inherited one applies.
     Delete {
         #[command(flatten)]
         place: SenderKey,
-        /// Only change the sender if it still has this etag, from `usher senders show --output json`.
+        /// Proceed only if the sender still has this etag, from `usher senders show --output json`.
         #[arg(long, default_value = "")]
         etag: String,
     },
@@ -55,7 +55,7 @@ pub enum SendersCommand {
 /// The organisation whose sender is meant.
 #[derive(Args, Debug)]
 pub struct SenderKey {
-    /// Identifier of the organisation. 00000000-0000-0000-0000-000000000000 is the platform.
+    /// ID of the organisation. 00000000-0000-0000-0000-000000000000 is the platform.
     #[arg(long, value_name = "ID")]
     organisation: String,
 }

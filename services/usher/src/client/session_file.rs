@@ -114,8 +114,7 @@ impl SessionFile {
         let ended = self.revoke(&identity).await;
         std::fs::remove_file(&self.path).with_context(|| self.path.display().to_string())?;
         ended.context(
-            "this machine has forgotten your session, but it may still be open: end it on the page of your \
-             account",
+            "your session was removed from this machine, but may still be active: end it on your account page",
         )?;
         Ok(true)
     }

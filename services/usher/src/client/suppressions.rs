@@ -1,4 +1,4 @@
-//! `usher suppressions`: the addresses that get no mails.
+//! `usher suppressions`: the suppression list of addresses that receive no email.
 
 use api::notification::v1::{
     CreateSuppressionRequest, DeleteSuppressionRequest, ListSuppressionsRequest, Suppression,
@@ -16,25 +16,29 @@ use super::{
 
 #[derive(Subcommand, Debug)]
 pub enum SuppressionsCommand {
-    /// Show the addresses that get no mails, and why.
+    /// List suppressed email addresses, with the reason for each.
     List {
         /// Only this address.
         address: Option<String>,
-        /// Largest number of addresses to show.
+        /// Maximum number of addresses to show.
         #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..))]
         limit: u32,
     },
-    /// Send no more mails to an address.
+    /// Stop sending email to an address.
     Add {
+        /// Email address to suppress.
         address: String,
         /// The reason, for other operators.
         #[arg(long, default_value = "")]
         note: String,
     },
-    /// Allow mails to an address again.
+    /// Resume sending email to an address.
     ///
-    /// Make sure first that the mailbox exists, and that its owner wants the mails.
-    Remove { address: String },
+    /// First make sure that the mailbox exists, and that its owner wants the emails.
+    Remove {
+        /// Email address to remove from the list.
+        address: String,
+    },
 }
 
 impl SuppressionsCommand {

@@ -1,4 +1,4 @@
-//! `usher templates`: shows, previews and changes the texts of mails.
+//! `usher templates`: shows, previews and changes email templates.
 
 use std::{io::Read as _, path::PathBuf};
 
@@ -30,48 +30,46 @@ pub enum TemplatesCommand {
     },
     /// Show the template that applies at an organisation, or an earlier version of it.
     ///
-    /// The command prints only the text. So you can save it to a file, change it, and upload it with
+    /// The command prints only the source, so you can save it to a file, edit it, and upload it with
     /// `usher templates set`. --output json also shows where the template comes from.
     Show {
         #[command(flatten)]
         template: TemplatePlace,
-        /// Show this version. It must have been saved at this organisation itself, not above it.
+        /// Show this version. It must have been saved at this organisation itself, not inherited.
         #[arg(long, value_name = "VERSION", value_parser = clap::value_parser!(i32).range(1..))]
         at_version: Option<i32>,
     },
-    /// Replace a template for an organisation and all organisations below it.
+    /// Replace a template for an organisation and its sub-organisations.
     ///
-    /// The first line of the file is the subject (`Subject: …`). After an empty line comes Markdown with
-    /// variables (`{{ organisation_name }}`) and conditions (`{% if inviter_name %}…{% endif %}`). If the
-    /// text has errors, the command lists them with their lines and saves nothing. Each save creates a new
-    /// version.
+    /// The first line of the file is the subject (`Subject: …`). An empty line follows, then Markdown with variables
+    /// (`{{ organisation_name }}`) and conditions (`{% if inviter_name %}…{% endif %}`). If the text has errors, the
+    /// command lists them with line numbers and saves nothing. Each save creates a new version.
     Set {
         #[command(flatten)]
         template: TemplatePlace,
-        /// File with the new text; - reads standard input.
+        /// File with the new template; `-` reads standard input.
         file: PathBuf,
-        /// Only change the template if it still has this etag, from `usher templates show --output json`.
+        /// Proceed only if the template still has this etag, from `usher templates show --output json`.
         #[arg(long)]
         etag: Option<String>,
     },
-    /// Show how a mail looks, with sample values for the variables.
+    /// Preview an email, with sample values for the variables.
     Preview {
         #[command(flatten)]
         template: TemplatePlace,
-        /// File with a new text to preview; - reads standard input. Without it, the current template is
-        /// shown.
+        /// File with a template to preview; `-` reads standard input. Defaults to the current template.
         file: Option<PathBuf>,
         /// Show the HTML part instead of the plain text.
         #[arg(long)]
         html: bool,
     },
-    /// Remove an organisation's own template. Then the inherited template applies again.
+    /// Remove an organisation's own template, so that the inherited one applies.
     ///
-    /// The old versions are kept.
+    /// Earlier versions are kept.
     Delete {
         #[command(flatten)]
         template: TemplatePlace,
-        /// Only change the template if it still has this etag, from `usher templates show --output json`.
+        /// Proceed only if the template still has this etag, from `usher templates show --output json`.
         #[arg(long)]
         etag: Option<String>,
     },
@@ -80,13 +78,13 @@ pub enum TemplatesCommand {
 /// The organisation, application and language of a template.
 #[derive(Args, Debug)]
 pub struct TemplateKey {
-    /// Identifier of the organisation. 00000000-0000-0000-0000-000000000000 is the platform.
+    /// ID of the organisation. 00000000-0000-0000-0000-000000000000 is the platform.
     #[arg(long, value_name = "ID")]
     organisation: String,
-    /// Only for mails about this application.
+    /// Only for emails about this application.
     #[arg(long, value_name = "ID", default_value = "")]
     application: String,
-    /// Language of the mail, such as `de` or `de-AT`.
+    /// Language of the email, such as `de` or `de-AT`.
     #[arg(long, default_value = "en")]
     language: String,
 }
@@ -212,7 +210,7 @@ fn lines(text: &str, out: Out<'_>) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// A previewed mail as JSON.
+/// A previewed email as JSON.
 #[derive(Serialize)]
 struct Mail {
     subject: String,

@@ -35,7 +35,7 @@ fn judge(name: &str, end: anyhow::Result<Time>, now: Time) -> Finding {
             return Finding::bad(
                 "certificate",
                 format!("{name}: {error:#}"),
-                "put certificates in PEM into it",
+                "provide certificates in PEM format",
             );
         }
     };
@@ -45,9 +45,9 @@ fn judge(name: &str, end: anyhow::Result<Time>, now: Time) -> Finding {
             Finding::good("certificate", format!("{name} is valid until {day}"))
         }
         left if left > Duration::zero() => {
-            Finding::bad("certificate", format!("{name} ends on {day}"), "renew it now")
+            Finding::bad("certificate", format!("{name} expires on {day}"), "renew it now")
         }
-        _ => Finding::bad("certificate", format!("{name} has ended on {day}"), "renew it now"),
+        _ => Finding::bad("certificate", format!("{name} expired on {day}"), "renew it now"),
     }
 }
 
@@ -60,8 +60,8 @@ mod tests {
         let end = "2026-12-24T12:00:00Z".parse::<Time>().unwrap();
         for (days, ok, message) in [
             (15, true, "tls.crt is valid until 2026-12-24"),
-            (13, false, "tls.crt ends on 2026-12-24"),
-            (-1, false, "tls.crt has ended on 2026-12-24"),
+            (13, false, "tls.crt expires on 2026-12-24"),
+            (-1, false, "tls.crt expired on 2026-12-24"),
         ] {
             let finding = judge("tls.crt", Ok(end), end - Duration::days(days));
             assert_eq!((finding.ok, &*finding.message), (ok, message));

@@ -14,7 +14,7 @@ pub(super) async fn check(infra: &Infra) -> Vec<Finding> {
     let directories = match identity::check_all_directories(infra).await {
         Ok(directories) => directories,
         Err(error) => {
-            return vec![Finding::bad("directories", error, "read the log of the database")];
+            return vec![Finding::bad("directories", error, "check the database log")];
         }
     };
     let mut all = Vec::new();

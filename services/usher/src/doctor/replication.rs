@@ -37,7 +37,7 @@ pub(super) async fn check(url: &DatabaseUrl) -> Option<Finding> {
     };
     match within(ask).await.and_then(|it| it.map_err(|error| error.to_string())) {
         Ok(found) => judge(found?),
-        Err(error) => Some(Finding::warning("replication", &error, "read the log of PostgreSQL")),
+        Err(error) => Some(Finding::warning("replication", &error, "check the PostgreSQL log")),
     }
 }
 
@@ -47,17 +47,17 @@ fn judge(server: Replication) -> Option<Finding> {
         Replication { is_standby: true, .. } => Finding::bad(
             CHECK,
             "the database is a read-only standby",
-            "let database_url lead to the primary, or name all hosts in it",
+            "point database_url at the primary, or list all hosts in it",
         ),
         Replication { is_read_only: true, .. } => Finding::bad(
             CHECK,
             "the database is read-only",
-            "switch default_transaction_read_only off; managed servers set it when their disk is full",
+            "turn off default_transaction_read_only; managed servers set it when their disk is full",
         ),
         Replication { synchronous: 0, commit_waits: true, .. } => Finding::bad(
             CHECK,
             "commits wait for a synchronous standby, and none is connected",
-            "start a standby, or empty synchronous_standby_names and accept that a failover loses commits",
+            "start a standby, or clear synchronous_standby_names and accept that a failover loses commits",
         ),
         Replication { standbys: 0, .. } => return None,
         Replication { commit_waits: true, .. } => {
@@ -65,7 +65,7 @@ fn judge(server: Replication) -> Option<Finding> {
         }
         _ => Finding::warning(
             CHECK,
-            "commits wait for no standby, so a failover can lose acknowledged invitations",
+            "replication is asynchronous, so a failover can lose acknowledged invitations",
             "set synchronous_standby_names (in Patroni, synchronous_mode), and leave synchronous_commit on",
         ),
     })
@@ -88,11 +88,11 @@ mod tests {
             (safe, true, ""),
             (Replication { synchronous: 0, ..safe }, false, "start a standby"),
             (Replication { commit_waits: false, ..safe }, true, "set synchronous_standby_names"),
-            (Replication { is_read_only: true, ..safe }, false, "switch default_transaction"),
+            (Replication { is_read_only: true, ..safe }, false, "turn off default_transaction"),
             (
                 Replication { is_standby: true, is_read_only: true, ..safe },
                 false,
-                "let database_url",
+                "point database_url",
             ),
         ] {
             let finding = judge(server).unwrap();

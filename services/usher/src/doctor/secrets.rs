@@ -29,9 +29,9 @@ pub(super) fn check(raw: &RawSettings, settings: &Settings) -> Vec<Finding> {
     let has_own_key = ["USHER_SECRET_KEY", "USHER_SECRET_KEY_FILE"].into_iter().any(is_variable);
     let faults = faults(raw, settings, has_own_key);
     if faults.is_empty() {
-        return vec![Finding::good("secrets", "none is an example, short or shared")];
+        return vec![Finding::good("secrets", "no example, short or reused values")];
     }
-    let hint = "change it as docs/operate/secrets.md says; `openssl rand -hex 32` makes a new one";
+    let hint = "rotate it as described in docs/operate/secrets.md; `openssl rand -hex 32` generates a new one";
     faults.into_iter().map(|fault| Finding::bad("secrets", fault, hint)).collect()
 }
 
@@ -43,7 +43,7 @@ fn faults(raw: &RawSettings, settings: &Settings, has_own_key: bool) -> Vec<Stri
     let mut faults = Vec::new();
     for (name, secret) in keys.iter().chain(&passwords) {
         if is_example(secret.expose_secret()) {
-            faults.push(format!("{name} is an example that everybody knows"));
+            faults.push(format!("{name} is a publicly known example value"));
         }
     }
     for (name, password) in &passwords {
@@ -134,17 +134,17 @@ mod tests {
             (
                 "secret_key",
                 "change-me-please-change-me-please",
-                "secret_key is an example that everybody knows",
+                "secret_key is a publicly known example value",
             ),
             (
                 "owner_password",
                 "an owner called Grace",
-                "owner_password is an example that everybody knows",
+                "owner_password is a publicly known example value",
             ),
             (
                 "database_url",
                 "postgres://usher:PASSWORD@db/usher",
-                "the password in database_url is an example that everybody knows",
+                "the password in database_url is a publicly known example value",
             ),
             (
                 "bus_url",

@@ -20,7 +20,7 @@ const ANSWER_TIMEOUT: Duration = Duration::from_secs(6);
 
 /// Waits for an answer. An error says that none came in time.
 pub(super) async fn within<T>(answer: impl Future<Output = T>) -> Result<T, String> {
-    let late = |_| format!("no answer within {} s", ANSWER_TIMEOUT.as_secs());
+    let late = |_| format!("no response within {} s", ANSWER_TIMEOUT.as_secs());
     timeout(ANSWER_TIMEOUT, answer).await.map_err(late)
 }
 
@@ -32,15 +32,15 @@ fn login(
     outcome: Result<Result<(), (bool, String)>, String>,
 ) -> Finding {
     let (is_refused, error) = match outcome {
-        Ok(Ok(())) => return Finding::good(server, "answers, and accepts the login"),
+        Ok(Ok(())) => return Finding::good(server, "reachable, login accepted"),
         Ok(Err(error)) => error,
         Err(late) => (false, late),
     };
     let hint = if is_refused {
-        format!("correct {setting}: the {server} answers, but refuses the login")
+        format!("correct {setting}: the {server} is reachable, but refuses the login")
     } else if error.contains("certificate") {
         let authorities = setting.replace("_url", "_ca");
-        format!("renew the certificate of the {server}, or name its authority in {authorities}")
+        format!("renew the {server}'s certificate, or add its CA to {authorities}")
     } else {
         format!("start the {server}, or correct {setting}")
     };
@@ -74,18 +74,18 @@ async fn queues(bus: &Bus) -> Finding {
         }
         (idle, messages)
     };
-    const MAILER: &str = "start the mailer; `usher doctor mailer` there says what it needs";
+    const MAILER: &str = "start the mailer; `usher doctor mailer` on its host shows what it needs";
     match (within(ask).await, bus.obstacle()) {
         (_, Some(obstacle)) => Finding::of_error("mail queues", obstacle),
         (Ok((idle, _)), None) if idle.is_empty() => {
-            Finding::good("mail queues", "the mailer takes the messages")
+            Finding::good("mail queues", "a mailer is consuming them")
         }
         (Ok((idle, messages)), None) => {
             let idle = idle.join(", ");
-            let text = format!("no mailer takes messages from {idle}, and {messages} wait");
+            let text = format!("no mailer is consuming {idle}; messages waiting: {messages}");
             Finding::bad("mail queues", text, MAILER)
         }
-        (Err(late), None) => Finding::bad("mail queues", late, "read the log of the broker"),
+        (Err(late), None) => Finding::bad("mail queues", late, "check the broker's log"),
     }
 }
 
@@ -101,7 +101,7 @@ pub(super) async fn cache(infra: &Infra) -> Vec<Finding> {
     match &outcome {
         Ok(Ok(Some(warning))) => return vec![Finding::of_error("cache", warning)],
         Ok(Err(error)) if error.is_replica() => {
-            let hint = "let cache_url lead to the primary, or name the Sentinels in it";
+            let hint = "point cache_url at the primary, or list the Sentinels in it";
             return vec![Finding::bad("cache", "is a replica, which refuses writes", hint)];
         }
         _ => {}
@@ -110,7 +110,7 @@ pub(super) async fn cache(infra: &Infra) -> Vec<Finding> {
     vec![login("cache", "cache_url", outcome.map(|it| it.map(drop).map_err(refusal)))]
 }
 
-/// Signs in at the mail server, and then sends a mail if there is an address for it.
+/// Signs in at the mail server, and then sends an email if there is an address for it.
 pub(super) async fn mail(infra: &Infra, to: Option<&EmailAddress>) -> Vec<Finding> {
     let Some(mail) = &infra.mail else { return Vec::new() };
     let mut findings = Vec::new();
@@ -123,20 +123,24 @@ pub(super) async fn mail(infra: &Infra, to: Option<&EmailAddress>) -> Vec<Findin
             return findings;
         }
     } else {
-        findings.push(Finding::good("mail", "stays in the mailbox; to send it, set smtp_url"));
+        findings.push(Finding::good(
+            "mail",
+            "email stays in the local mailbox; to send it, set smtp_url",
+        ));
     }
     if let Some(to) = to {
         let sent = within(mail.send_trial(&infra.settings.mail_from, to)).await;
         findings.push(match sent.map(|it| it.map_err(refusal)) {
             Ok(Ok(())) => Finding::good("test mail", format!("sent to {}", to.as_str())),
             Ok(Err((_, error))) => Finding::bad("test mail", error, REFUSED_MAIL),
-            Err(late) => Finding::bad("test mail", late, "read the log of the mail server"),
+            Err(late) => Finding::bad("test mail", late, "check the mail server's log"),
         });
     }
     findings
 }
 
-const REFUSED_MAIL: &str = "let the mail server take mails from mail_from, or correct mail_from";
+const REFUSED_MAIL: &str =
+    "configure the mail server to accept email from mail_from, or correct mail_from";
 
 /// Returns the answer of a mail server, and whether it refuses the login.
 fn refusal(error: MailError) -> (bool, String) {
@@ -160,7 +164,7 @@ pub(super) async fn keycloak(infra: &Infra) -> Option<Finding> {
         Err(error) => Finding::bad(
             "keycloak",
             error,
-            "check the settings that begin with keycloak_, and the rights of both accounts",
+            "check the keycloak_* settings, and the permissions of both service accounts",
         ),
     })
 }
@@ -185,7 +189,7 @@ pub(super) async fn services(process_kind: ProcessKind, peers: &Peers) -> Vec<Fi
         }
         let outcome = within(peers.own()).await;
         Some(match outcome.map(|it| it.map_err(|status| status.message().to_owned())) {
-            Ok(Ok(_)) => Finding::good("identity service", "answers, and accepts the login"),
+            Ok(Ok(_)) => Finding::good("identity service", "reachable, login accepted"),
             Ok(Err(error)) | Err(error) => Finding::bad("identity service", error, IDENTITY),
         })
     };
@@ -201,8 +205,8 @@ pub(super) async fn services(process_kind: ProcessKind, peers: &Peers) -> Vec<Fi
     [identity, organisation, notification].into_iter().flatten().collect()
 }
 
-const IDENTITY: &str = "start the identity service, or correct identity_url; service_secret must be one of the \
-                        service_secrets there";
+const IDENTITY: &str = "start the identity service, or correct identity_url; service_secret must match an entry \
+                        in its service_secrets";
 
 async fn service(name: &str, peer: Peer) -> Finding {
     let check = format!("{name} service");
@@ -211,9 +215,11 @@ async fn service(name: &str, peer: Peer) -> Finding {
     let answer = answer.and_then(|it| it.map_err(|status| status.message().to_owned()));
     match answer {
         Ok(it) if it.get_ref().status() == ServingStatus::Serving => {
-            Finding::good(check, "answers")
+            Finding::good(check, "reachable")
         }
-        Ok(_) => Finding::bad(check, "is not ready", format!("run `usher doctor {name}` there")),
+        Ok(_) => {
+            Finding::bad(check, "is not ready", format!("run `usher doctor {name}` on its host"))
+        }
         Err(error) => {
             let hint = format!("start the {name} service, or correct {name}_url");
             Finding::bad(check, error, hint)
@@ -230,17 +236,17 @@ pub(super) async fn process(management: Option<SocketAddr>, should_run: bool) ->
         let answer = client.get(format!("http://{address}/readyz")).send().await?;
         Ok::<_, reqwest::Error>((answer.status().is_success(), answer.text().await?))
     };
-    let hint = "the lines above may say what to do; its log says more";
+    let hint = "fix any failures above, then check its log";
     Some(match within(ask).await {
         Ok(Ok((true, _))) => Finding::good("process", "ready"),
         Ok(Ok((false, why))) => Finding::bad("process", why.trim().replace('\n', "; "), hint),
         Ok(Err(error)) if error.is_connect() && should_run => Finding::bad(
             "process",
-            format!("none answers at {address}, and the last one was killed or has crashed"),
-            "start `usher up` again; it goes on where it was. Look at its log, and for a lack of memory",
+            format!("not running at {address}; the last process crashed or was killed"),
+            "start `usher up` again; it resumes where it stopped. Check its log, and whether it ran out of memory",
         ),
         Ok(Err(error)) if error.is_connect() => {
-            Finding::good("process", format!("none answers at {address}"))
+            Finding::good("process", format!("not running at {address}"))
         }
         Ok(Err(error)) => Finding::bad("process", error, hint),
         Err(late) => Finding::bad("process", late, "restart it"),

@@ -22,7 +22,8 @@ pub(super) async fn check(settings: &Settings) -> Vec<Finding> {
                 return vec![Finding::of_error("database", error)];
             }
             Ok(Err(error @ MigrationError::File { .. })) => {
-                let hint = "let this user read and write the file, or restore it from a backup";
+                let hint =
+                    "give this user read and write access to the file, or restore it from a backup";
                 findings.push(Finding::bad(check, error, hint));
                 continue;
             }
@@ -41,7 +42,7 @@ pub(super) async fn check(settings: &Settings) -> Vec<Finding> {
         });
     }
     if !findings.is_empty() && matches!(settings.database_url, DatabaseUrl::Postgres(_)) {
-        findings.insert(0, Finding::good("database", "answers, and accepts the login"));
+        findings.insert(0, Finding::good("database", "reachable, login accepted"));
         let url = &settings.database_url;
         let (replication, clocks) = tokio::join!(replication::check(url), clocks(url));
         findings.extend(replication.into_iter().chain([clocks]));
@@ -74,13 +75,13 @@ async fn clocks(url: &DatabaseUrl) -> Finding {
     };
     let difference = match within(ask).await.and_then(|it| it.map_err(|error| error.to_string())) {
         Ok(difference) => difference,
-        Err(error) => return Finding::bad("clock", error, "read the log of PostgreSQL"),
+        Err(error) => return Finding::bad("clock", error, "check the PostgreSQL log"),
     };
     let milliseconds = difference.num_milliseconds();
-    let message = format!("{} ms apart from that of the database", milliseconds.abs());
+    let message = format!("{} ms of skew from the database's clock", milliseconds.abs());
     match difference.abs() < MAX_DIFFERENCE {
         true => Finding::good("clock", message),
-        false => Finding::bad("clock", message, "let both machines use the same time server (NTP)"),
+        false => Finding::bad("clock", message, "sync both machines with the same NTP server"),
     }
 }
 

@@ -68,12 +68,12 @@ pub(super) async fn metrics(targets: &[Target]) -> anyhow::Result<Metrics> {
     let pages: BTreeMap<_, _> = pages.into_iter().flatten().collect();
     ensure!(
         !pages.is_empty(),
-        "no process of Usher answers. Name their management ports, as in \
-         `usher status 127.0.0.1:9464`. If they are right, run `usher doctor`"
+        "no Usher process responds. Pass their management addresses, as in \
+         `usher status 127.0.0.1:9464`. If those are correct, run `usher doctor`"
     );
     for (Target { host, ports }, group) in targets.iter().zip(groups) {
         if !group.iter().any(|address| pages.contains_key(address)) {
-            eprintln!("usher: no process answers at {host}:{}", ports.start());
+            eprintln!("usher: no process responds at {host}:{}", ports.start());
         }
     }
     Ok(Metrics::new(pages.into_values().collect()))

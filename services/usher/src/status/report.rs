@@ -58,10 +58,14 @@ pub(super) struct Totals {
     pub accepted: Option<u64>,
 }
 
-/// Things that wait in one place.
+/// Unfinished work in one place.
 #[derive(Serialize)]
 pub(super) struct Backlog {
+    /// The name in JSON. It is released, so it never changes.
     pub name: String,
+    /// The name on the screen, as on the dashboard.
+    #[serde(skip)]
+    pub label: String,
     pub count: Option<u64>,
     pub oldest_seconds: Option<u64>,
 }
@@ -110,16 +114,19 @@ fn totals(metrics: &Metrics) -> Totals {
 fn backlogs(metrics: &Metrics) -> Vec<Backlog> {
     let invitations = Backlog {
         name: "invitations without a mail".to_owned(),
+        label: "unsent invitations".to_owned(),
         count: metrics.max("usher_invitations_waiting", &[]),
         oldest_seconds: metrics.max("usher_invitations_oldest_seconds", &[]),
     };
     let outboxes = ["identity", "organisation", "notification"].map(|service| Backlog {
         name: format!("events to publish, {service}"),
+        label: format!("{service} outbox"),
         count: metrics.max("usher_outbox_waiting", &[("service", service)]),
         oldest_seconds: metrics.max("usher_outbox_oldest_seconds", &[("service", service)]),
     });
     let queues = MAIL_QUEUES.iter().map(|queue| Backlog {
         name: format!("mails in {queue}"),
+        label: format!("queue {queue}"),
         count: metrics.max("usher_queue_messages", &[("queue", queue)]),
         oldest_seconds: None,
     });
@@ -136,12 +143,12 @@ fn problems(metrics: &Metrics, now: Time) -> Vec<Problem> {
     };
     let gauge = |name| metrics.max(name, &[]).unwrap_or_default();
     for service in SERVICES.into_iter().filter(|service| processes(metrics, service) == 0) {
-        let message = format!("no process of the {service} service answers");
-        add(Verdict::No, &message, "start one, or name its management port");
+        let message = format!("the {service} service is not responding");
+        add(Verdict::No, &message, "start it, or pass its management address");
     }
     if gauge("usher_mail_paused") > 0 {
-        let hint = "`usher deliveries list --state queued` and `show ID` have its answer";
-        add(Verdict::Late, "sending is paused, because the mail server refuses the account", hint);
+        let hint = "`usher deliveries list --state queued` and `show ID` show its reply";
+        add(Verdict::Late, "sending is paused, because the mail server refuses the login", hint);
     }
     for (server, verdict) in [
         ("database", Verdict::No),
@@ -158,7 +165,7 @@ fn problems(metrics: &Metrics, now: Time) -> Vec<Problem> {
         if !services.is_empty() {
             let server = server.replace('-', " ");
             let message = format!("{} cannot use the {server}", services.join(", "));
-            add(verdict, &message, "`usher doctor` or the log says why");
+            add(verdict, &message, "run `usher doctor`, or check the log");
         }
     }
     let last_refusal = gauge("usher_database_write_refused_timestamp_seconds");
@@ -166,7 +173,7 @@ fn problems(metrics: &Metrics, now: Time) -> Vec<Problem> {
         add(
             Verdict::No,
             "the database refuses writes",
-            "enlarge its disk, or use its primary server",
+            "add disk space, or connect to the primary",
         );
     }
     let last_count = metrics.max("usher_invitations_counted_timestamp_seconds", &[]);
@@ -176,29 +183,29 @@ fn problems(metrics: &Metrics, now: Time) -> Vec<Problem> {
         add(
             Verdict::No,
             "invitations cannot be read",
-            "look for locks and slow statements in the database",
+            "look for locks and slow queries in the database",
         );
     }
     if gauge("usher_outbox_oldest_seconds") >= LATE_SECONDS || gauge("usher_outbox_dead") > 0 {
-        add(Verdict::Yes, "events do not leave their service", "`usher outbox status` says why");
+        add(Verdict::Yes, "events are stuck in an outbox", "run `usher outbox status`");
     }
     let failures = gauge("usher_deliveries_failed_in_a_row");
     if failures > MAX_FAILURES_IN_A_ROW {
-        let message = format!("the last {failures} mails have failed");
-        add(Verdict::No, &message, "`usher deliveries list --state failed` names them");
+        let message = format!("the last {failures} emails failed");
+        add(Verdict::No, &message, "run `usher deliveries list --state failed`");
     }
     let wait = gauge("usher_invitations_oldest_seconds");
     if wait >= LATE_SECONDS {
-        // The server of one recipient may delay a mail for long, while all others go out.
+        // The server of one recipient may delay an email for long, while all others go out.
         let last_sent = gauge("usher_delivery_sent_timestamp_seconds");
         let flows = last_sent + STUCK_SECONDS > now.timestamp().unsigned_abs();
         let verdict = if wait >= STUCK_SECONDS && !flows { Verdict::No } else { Verdict::Late };
-        let hint = "`usher deliveries list --state queued` names delayed mails, and `usher deliveries retry` \
-                    tries them now. Usher repeats lost events after three minutes";
-        add(verdict, "invitations wait for their mail", hint);
+        let hint = "`usher deliveries list --state queued` shows delayed emails, and `usher deliveries retry` \
+                    retries them now. Usher republishes lost events after three minutes";
+        add(verdict, "invitation emails are delayed", hint);
     }
     if gauge("usher_dead_letters_waiting") > 0 {
-        add(Verdict::Yes, "messages were given up", "`usher dead-letters list` names them");
+        add(Verdict::Yes, "messages were dead-lettered", "run `usher dead-letters list`");
     }
     problems
 }
@@ -244,6 +251,21 @@ mod tests {
             assert_eq!(report.problems.len(), hint.iter().len(), "{fault}");
             assert!(hint.is_none_or(|hint| report.problems[0].hint.contains(hint)), "{fault}");
         }
+    }
+
+    #[test]
+    fn the_json_keeps_its_released_names() {
+        let report = Report::new(&Metrics::new(Vec::new()), Time::from_timestamp(0, 0).unwrap());
+        let json = serde_json::to_value(report).unwrap();
+        let totals = serde_json::json!({
+            "invited": null, "taken": null, "sent": null,
+            "failed": null, "came_back": null, "accepted": null,
+        });
+        assert_eq!(json["totals"], totals);
+        let backlog = serde_json::json!({
+            "name": "invitations without a mail", "count": null, "oldest_seconds": null,
+        });
+        assert_eq!(json["backlogs"][0], backlog);
     }
 
     #[test]

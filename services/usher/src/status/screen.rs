@@ -16,15 +16,15 @@ pub(super) fn print(report: &Report, out: Out<'_>) -> io::Result<()> {
     let Totals { invited, taken, sent, failed, came_back, accepted } = totals;
     let counts = [invited, taken, sent, failed, came_back, accepted].map(|count| number(*count));
     let mut table =
-        Table::new(["INVITED", "TAKEN BY A MAILER", "SENT", "FAILED", "CAME BACK", "ACCEPTED"]);
+        Table::new(["INVITED", "DELIVERY ATTEMPTS", "SENT", "FAILED", "BOUNCED", "ACCEPTED"]);
     table.row(counts.each_ref().map(String::as_str));
     table.print(out)?;
 
     writeln!(out)?;
-    let mut table = Table::new(["WHAT WAITS", "COUNT", "OLDEST"]);
-    for Backlog { name, count, oldest_seconds } in backlogs {
+    let mut table = Table::new(["BACKLOG", "COUNT", "OLDEST"]);
+    for Backlog { label, count, oldest_seconds, .. } in backlogs {
         let oldest = oldest_seconds.filter(|_| *count != Some(0)).map(age);
-        table.row([name, &number(*count), &oldest.unwrap_or_default()]);
+        table.row([label, &number(*count), &oldest.unwrap_or_default()]);
     }
     table.print(out)?;
 

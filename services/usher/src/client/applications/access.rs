@@ -16,31 +16,30 @@ use crate::client::{
 pub enum AccessCommand {
     /// List the members of an organisation who have access to an application.
     Access {
-        /// Identifier of the application.
+        /// ID of the application.
         id: String,
         /// Organisation whose members are listed.
         #[arg(long, value_name = "ID")]
         organisation: String,
-        /// Also list the people of all organisations below.
+        /// Include the members of all sub-organisations.
         #[arg(long)]
         recursive: bool,
-        /// Also list people with a pending or expired invitation.
+        /// Include people with a pending or expired invitation.
         #[arg(long)]
         include_invited: bool,
-        /// Largest number of members to show.
+        /// Maximum number of members to show.
         #[arg(long, default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..))]
         limit: u32,
     },
-    /// Give a member access to an application, or replace the roles that they have in it.
+    /// Grant a member access to an application, or replace their roles in it.
     Grant {
         #[command(flatten)]
         member: Member,
-        /// Role in the application. You can use this option several times. Without it, the application's
-        /// default role applies.
+        /// Application role to grant. Repeatable. Defaults to the application's default role.
         #[arg(long, value_name = "KEY")]
         role: Vec<String>,
     },
-    /// Take a member's access to an application away.
+    /// Remove a member's access to an application.
     Withdraw {
         #[command(flatten)]
         member: Member,
@@ -50,13 +49,13 @@ pub enum AccessCommand {
 /// A member of an organisation, and an application.
 #[derive(Args, Debug)]
 pub struct Member {
-    /// Identifier of the application.
+    /// ID of the application.
     #[arg(long, value_name = "ID")]
     application: String,
     /// Organisation of which the person is a member.
     #[arg(long, value_name = "ID")]
     organisation: String,
-    /// Identifier of the person.
+    /// ID of the user.
     #[arg(long, value_name = "ID")]
     user: String,
 }

@@ -78,9 +78,9 @@ pub(super) fn one(
         ("JWT access tokens", yes_or_no(application.jwt_access_tokens).to_owned()),
         ("API application", application.api_application_id),
         ("registration", registration.to_owned()),
-        ("old secret ends", moment(application.earlier_client_secret_expires_at)),
+        ("old secret expires", moment(application.earlier_client_secret_expires_at)),
         ("created", moment(application.created_at)),
-        ("changed", moment(application.updated_at)),
+        ("updated", moment(application.updated_at)),
     ];
     print_values(&values, out)?;
     secrets.print(output, out)

@@ -9,50 +9,49 @@ use crate::client::UsageError;
 /// The settings that have the same options for a new application and for changes.
 #[derive(Args, Debug)]
 pub struct Settings {
-    /// Address to which people come back after they have signed in. You can use this option several times.
+    /// Redirect URI to which users return after signing in. Repeatable.
     #[arg(long, value_name = "URL")]
     redirect_url: Vec<String>,
-    /// Address to which people come back after they have signed out. You can use this option several times.
+    /// Post-logout redirect URI to which users return after signing out. Repeatable.
     #[arg(long, value_name = "URL")]
     logout_url: Vec<String>,
-    /// Address at which the application starts a sign-in. Invited people go there when they have accepted.
+    /// URL at which the application starts a sign-in. Invitees are sent there after accepting.
     #[arg(long, value_name = "URL")]
     initiate_login_url: Option<String>,
-    /// Address that gets a logout token when the session of a person ends.
+    /// Back-channel logout URL, which receives a logout token when a user's session ends.
     #[arg(long, value_name = "URL")]
     backchannel_logout_url: Option<String>,
-    /// Host that invitations may name in their callback URL, such as hooks.example.com. You can use this
-    /// option several times.
+    /// Host that may receive webhooks, such as hooks.example.com. It governs both the callback URLs of invitations
+    /// and the access webhook (--access-url). Repeatable.
     #[arg(long, value_name = "HOST")]
     callback_host: Vec<String>,
-    /// Address that is called when the access of people has changed. Its host must be a callback host.
+    /// URL of the access webhook, which is called when a user's access changes. Its host must be allowed by
+    /// --callback-host.
     #[arg(long, value_name = "URL")]
     access_url: Option<String>,
-    /// Algorithm that signs ID tokens. A new application gets RS256 without this option.
+    /// Signing algorithm of ID tokens. A new application defaults to RS256.
     #[arg(long, value_parser = ["RS256", "ES256"])]
     algorithm: Option<String>,
-    /// Scope that the application may ask for: profile, email, phone, organisations, offline_access or api.
-    /// You can use this option several times. Without it, a new application may ask for all except api.
+    /// Scope that the application may request: profile, email, phone, organisations, offline_access or api.
+    /// Repeatable. A new application defaults to all except api.
     #[arg(long)]
     scope: Vec<String>,
-    /// Role that people get if nobody names another one. Without this option, a new application has the role
-    /// user.
+    /// Role that is granted when no other is named. A new application defaults to `user`.
     #[arg(long, value_name = "KEY")]
     default_role: Option<String>,
-    /// True if the organisations below can see and use the application. Without this option, they can use a new
-    /// one.
+    /// Whether sub-organisations can see and use the application. A new application defaults to true.
     #[arg(long, value_name = "BOOL")]
     for_organisations_below: Option<bool>,
-    /// True if ID tokens also have the claims of their scopes, such as the mail address, and the roles.
+    /// Whether ID tokens include the roles and the claims of their scopes, such as the email address.
     #[arg(long, value_name = "BOOL")]
     id_token_claims: Option<bool>,
-    /// True if access tokens are JWTs. An API that trusts them alone notices a withdrawal after ten minutes.
+    /// Whether access tokens are JWTs. Without introspection, an API notices lost access up to ten minutes late.
     #[arg(long, value_name = "BOOL")]
     jwt_access_tokens: Option<bool>,
-    /// Application of the same organisation that JWT access tokens are for. Empty means the application itself.
+    /// Audience of JWT access tokens: an application of the same organisation. Empty means this application.
     #[arg(long, value_name = "ID")]
     api_application: Option<String>,
-    /// Who can create an account on the sign-in page. directory and everybody need an open application.
+    /// Who can sign up on the sign-in page. `directory` (SSO users) and `everybody` require an open application.
     #[arg(long, value_parser = ["nobody", "directory", "everybody"])]
     registration: Option<String>,
 }
@@ -60,24 +59,24 @@ pub struct Settings {
 /// An application to register.
 #[derive(Args, Debug)]
 pub struct NewApplication {
-    /// Organisation that runs the application.
+    /// Organisation that owns the application.
     #[arg(long, value_name = "ID")]
     organisation: String,
-    /// Name that people see.
+    /// Display name of the application.
     #[arg(long)]
     name: String,
     #[command(flatten)]
     settings: Settings,
-    /// The application runs in browsers or on people's devices, so it cannot keep a secret.
+    /// Register a public client: a browser or native app, which cannot keep a secret.
     #[arg(long)]
     public: bool,
-    /// Everybody with an account can sign in, not only people with access.
+    /// Let every user sign in, not only those with access.
     #[arg(long)]
     open: bool,
-    /// People sign in for one organisation. If they have access at several, they choose one.
+    /// Make users sign in on behalf of one organisation. Those with access at several choose one.
     #[arg(long)]
     organisation_needed: bool,
-    /// People who accept an invitation for the application also get access to it.
+    /// Grant access to people who accept an invitation for the application.
     #[arg(long)]
     assign_on_invite: bool,
 }
@@ -85,23 +84,23 @@ pub struct NewApplication {
 /// New values for settings of an application.
 #[derive(Args, Debug)]
 pub struct Changes {
-    /// Identifier of the application.
+    /// ID of the application.
     id: String,
-    /// Name that people see.
+    /// Display name of the application.
     #[arg(long)]
     name: Option<String>,
     #[command(flatten)]
     settings: Settings,
-    /// True if everybody with an account can sign in, not only people with access.
+    /// Whether every user can sign in, not only those with access.
     #[arg(long, value_name = "BOOL")]
     open: Option<bool>,
-    /// True if people sign in for one organisation. If they have access at several, they choose one.
+    /// Whether users sign in on behalf of one organisation. Those with access at several choose one.
     #[arg(long, value_name = "BOOL")]
     organisation_needed: Option<bool>,
-    /// True if people who accept an invitation for the application also get access to it.
+    /// Whether people who accept an invitation for the application are granted access to it.
     #[arg(long, value_name = "BOOL")]
     assign_on_invite: Option<bool>,
-    /// Only change the application if it still has this etag, from `usher applications show --output json`.
+    /// Update only if the application still has this etag, from `usher applications show --output json`.
     #[arg(long, default_value = "")]
     etag: String,
 }

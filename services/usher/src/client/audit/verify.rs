@@ -22,7 +22,7 @@ use super::{
     line::Line,
 };
 
-/// Verifies the whole history in the service.
+/// Verifies the whole audit log in the service.
 pub(super) async fn server(
     session: &mut Session,
     expected_head: Option<Head>,
@@ -45,7 +45,7 @@ pub(super) async fn server(
     report(verification.end(), output, out)
 }
 
-/// Verifies an exported history.
+/// Verifies an exported audit log.
 pub(super) fn file(
     path: &Path,
     expected_head: Option<Head>,
@@ -101,8 +101,8 @@ impl Verification {
 fn report(verified: Result<Head, Broken>, output: Output, out: Out<'_>) -> anyhow::Result<()> {
     match (&verified, output) {
         (Ok(head), Output::Table) => {
-            writeln!(out, "The history is intact: {} records.", head.sequence)?;
-            writeln!(out, "Write down its head for the next verification: {head}")?;
+            writeln!(out, "The audit log is intact: {} records.", head.sequence)?;
+            writeln!(out, "Store its head for the next verification: {head}")?;
         }
         (Ok(head), Output::Json) => {
             let head = json!({ "sequence": head.sequence, "hash": hexadecimal(&head.hash) });
@@ -114,7 +114,7 @@ fn report(verified: Result<Head, Broken>, output: Output, out: Out<'_>) -> anyho
             json(out, &json!({ "verified": false, "sequence": sequence, "message": what }))?;
         }
     }
-    verified.map(|_| ()).context("the history is not intact")
+    verified.map(|_| ()).context("the audit log is not intact")
 }
 
 #[cfg(test)]
@@ -163,7 +163,7 @@ mod tests {
         // With the head of an earlier verification, a missing end is noticed.
         assert_eq!(verify(chain(3), Some(head), Output::Table).1, Ok(()));
         let cut = verify(chain(2), Some(head), Output::Table).1;
-        assert_eq!(cut, Err("the history is not intact: record 3 is missing".to_owned()));
+        assert_eq!(cut, Err("the audit log is not intact: record 3 is missing".to_owned()));
     }
 
     #[test]

@@ -87,12 +87,12 @@ impl Import {
         let answered = totals.all();
         let all = self.rows;
         outcome.with_context(|| {
-            format!("{answered} of {all} rows were answered; you can run the import again")
+            format!("{answered} of {all} rows were processed; you can run the import again")
         })?;
         anyhow::ensure!(refused == 0, "rows refused: {refused} of {all}");
         anyhow::ensure!(
             differs == 0,
-            "people already invited to something else: {differs} of {all}. To change the offer, revoke these \
+            "people with a different invitation: {differs} of {all}. To change the offer, revoke these \
              invitations and import the file again"
         );
         Ok(())
@@ -113,7 +113,7 @@ impl Import {
             let has_progressed = report.totals.all() > before;
             match ended {
                 Ok(()) if has_progressed => {}
-                Ok(()) => anyhow::bail!("the service stopped answering; try again later"),
+                Ok(()) => anyhow::bail!("the service stopped responding; try again later"),
                 Err(error) => match error.downcast_ref::<Status>() {
                     Some(status) => {
                         let can_continue = match status.code() {
@@ -145,7 +145,7 @@ impl Import {
                 let line = i32::try_from(wrong.line).unwrap_or(i32::MAX);
                 let mut message = wrong.message();
                 if wrong.errors.last().is_some_and(|it| matches!(it.column, Some((_, "role")))) {
-                    message.push_str(" (--column role= gives everybody the default role)");
+                    message.push_str(" (--column role= grants everyone the default role)");
                 }
                 PendingRow {
                     request: Err(refusal(line, wrong.reason(), message)),
@@ -154,7 +154,7 @@ impl Import {
             }
             Ok(row) if !self.confirm_roles && !row.roles_to_confirm.is_empty() => {
                 let message = format!(
-                    "the role {} allows more than the default role. To give it, add --confirm-roles",
+                    "the role {} has more permissions than the default role. To grant it, add --confirm-roles",
                     row.roles_to_confirm.join(", ")
                 );
                 let request = Err(refusal(row.line, "ROLE_NOT_CONFIRMED", message));

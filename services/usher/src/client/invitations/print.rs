@@ -21,7 +21,7 @@ pub(super) fn many(
     if output == Output::Json {
         return Ok(json(out, &invitations.iter().map(value).collect::<Vec<_>>())?);
     }
-    let mut table = Table::new(["ID", "EMAIL", "NAME", "ROLES", "STATE", "MAIL", "EXPIRES"]);
+    let mut table = Table::new(["ID", "EMAIL", "NAME", "ROLES", "STATE", "DELIVERY", "EXPIRES"]);
     for it in &invitations {
         let name = match it.display_name.as_str() {
             "" => format!("{} {}", it.first_name, it.last_name).trim().to_owned(),
@@ -71,7 +71,7 @@ fn state(invitation: &Invitation) -> &'static str {
     }
 }
 
-/// Returns the state of the newest mail. It is empty for old invitations, for which no state was stored.
+/// Returns the state of the newest email. It is empty for old invitations, for which no state was stored.
 fn delivery_state(invitation: &Invitation) -> &'static str {
     match invitation.delivery_state() {
         InvitationDeliveryState::Unspecified => "",

@@ -25,22 +25,21 @@ pub struct ImportArguments {
     /// Organisation into which the people are invited.
     #[arg(long, value_name = "ID")]
     organisation: String,
-    /// Only show what would happen to each row, and invite nobody.
+    /// Show the outcome of each row without inviting anyone.
     #[arg(long)]
     dry_run: bool,
     /// Also write the outcome of each row to this CSV file.
     #[arg(long, value_name = "FILE")]
     results: Option<PathBuf>,
-    /// Name or number of a column in your file, such as `email=Contact` or `email=#3`. `role=` leaves the
-    /// roles out. You can use this option several times.
+    /// Map a field to a column of your file by header or number, such as `email=Contact` or `email=#3`. `role=`
+    /// ignores the roles. Repeatable.
     #[arg(long, value_name = "NAME=HEADER", value_parser = parse_column_name)]
     column: Vec<(String, String)>,
-    /// Encoding of a file that is not in Unicode: Windows-1252, Windows-1250 or MacRoman. Without it, the
-    /// letters in the file decide.
+    /// Encoding of a non-Unicode file: Windows-1252, Windows-1250 or MacRoman. Detected by default.
     #[arg(long, value_name = "NAME")]
     encoding: Option<Encoding>,
-    /// Do not ask before giving a role above the default that the file calls by its display name, such as
-    /// `Administrator`. Without a terminal and without this option, such rows are refused.
+    /// Skip the prompt for roles above the default that the file names by display name, such as `Administrator`.
+    /// Without a terminal, such rows are refused unless you pass this option.
     #[arg(long)]
     confirm_roles: bool,
 }

@@ -59,7 +59,7 @@ pub(super) async fn read(session: &mut Session, sheet: &Sheet) -> anyhow::Result
     // A part of the list cannot show that a name is unique.
     anyhow::ensure!(
         organisations.len() <= MAX_ITEMS as usize,
-        "too many organisations are below this one; import into one further down"
+        "this organisation has too many sub-organisations; import into one of them"
     );
     Ok(Directory { roles, default_role, organisations })
 }

@@ -16,7 +16,7 @@ pub(super) fn open(sheet: &Sheet) -> anyhow::Result<Rows> {
             anyhow!("--column: {error}")
         }
         SheetError::NoAddresses { .. } => anyhow!(
-            "{error}. Write Email above the mail addresses, or name their column, for example with \
+            "{error}. Add the header Email above the email addresses, or name their column, for example with \
              --column email=Contact"
         ),
         SheetError::ColumnRepeated { name, first, .. } => {
@@ -45,16 +45,16 @@ pub(super) fn describe(sheet: &Sheet, rows: &Rows) -> anyhow::Result<String> {
         let names = spellings.flat_map(|(_, names)| names).collect::<Vec<_>>().join(", ");
         let name = encoding.name();
         lines.push(format!(
-            "the file was read as {name} (use --encoding if letters are wrong): {names}"
+            "the file was read as {name} (use --encoding if characters look wrong): {names}"
         ));
     }
     let Summary { roles, without_role, skipped, skipped_count, unknown_languages } = rows.summary();
     lines.extend(skipped.iter().map(|it| format!("line {} is skipped: {}", it.line, it.text)));
     if *skipped_count > skipped.len() as u64 {
-        lines.push(format!("lines skipped in all: {skipped_count}"));
+        lines.push(format!("lines skipped in total: {skipped_count}"));
     }
     if !unknown_languages.is_empty() {
-        lines.push(format!("unknown languages, left out: {}", unknown_languages.join(", ")));
+        lines.push(format!("unknown languages, ignored: {}", unknown_languages.join(", ")));
     }
     lines.extend(roles.iter().map(|it| match it.to_confirm {
         0 => format!("people with the role {}: {}", it.key, it.people),
@@ -68,7 +68,10 @@ pub(super) fn describe(sheet: &Sheet, rows: &Rows) -> anyhow::Result<String> {
 
 /// Asks for the confirmation of roles. Only a yes confirms them.
 pub(super) fn confirm(keyboard: impl BufRead, mut screen: impl Write) -> io::Result<bool> {
-    write!(screen, "The roles to confirm allow more than the default role. Give them? [y/N] ")?;
+    write!(
+        screen,
+        "The roles to confirm have more permissions than the default role. Grant them? [y/N] "
+    )?;
     screen.flush()?;
     let mut answer = String::new();
     keyboard.take(100).read_line(&mut answer)?;
@@ -93,9 +96,9 @@ mod tests {
         let mut rows = open(&sheet).unwrap();
         assert_eq!(rows.by_ref().count(), 2);
         let expected = "columns read: email, display_name, locale, role\n\
-                        the file was read as MacRoman (use --encoding if letters are wrong): Müller\n\
+                        the file was read as MacRoman (use --encoding if characters look wrong): Müller\n\
                         line 1 is skipped: Choir\n\
-                        unknown languages, left out: Elvish\n\
+                        unknown languages, ignored: Elvish\n\
                         people with the role admin: 1\n\
                         people with the default role: 1";
         assert_eq!(describe(&sheet, &rows).unwrap(), expected);

@@ -203,7 +203,7 @@ async fn a_person_invited_with_other_roles_is_an_error() {
     let text = "email\nada@example.com\nother@example.com\n";
     let (printed, outcome, results) =
         import(&test_infra, &double, text, Output::Table, false).await;
-    let expected = "people already invited to something else: 1 of 2. To change the offer, revoke these \
+    let expected = "people with a different invitation: 1 of 2. To change the offer, revoke these \
                     invitations and import the file again";
     assert_eq!(outcome, Err(expected.to_owned()));
     let expected = "line 2      created  ada@example.com\n\
@@ -265,7 +265,7 @@ async fn an_expired_token_is_replaced_and_no_row_is_printed_twice() {
     double.calls.lock().unwrap().clear();
     let (_, outcome, _) = import(&test_infra, &double, text, Output::Table, false).await;
     let why = outcome.unwrap_err();
-    assert!(why.starts_with("1 of 3 rows were answered; you can run the import again"), "{why}");
+    assert!(why.starts_with("1 of 3 rows were processed; you can run the import again"), "{why}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -314,7 +314,7 @@ async fn an_interrupted_import_prints_how_many_rows_were_answered() {
     let (printed, outcome, results) =
         import(&test_infra, &double, text, Output::Table, false).await;
     let why = outcome.unwrap_err();
-    assert!(why.starts_with("1 of 3 rows were answered; you can run the import again"), "{why}");
+    assert!(why.starts_with("1 of 3 rows were processed; you can run the import again"), "{why}");
     assert!(printed.contains("line 2"), "{printed}");
     assert!(results.contains("2,ada@example.com,created"), "{results}");
 }
