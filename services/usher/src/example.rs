@@ -208,3 +208,31 @@ fn find_cookie<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
     let mut pairs = cookies.flat_map(|it| it.split("; ")).filter_map(|it| it.split_once('='));
     pairs.find(|(found, _)| *found == name).map(|(_, value)| value)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_instructions_quote_the_labels_of_the_application_form() {
+        let messages = include_str!("../../gateway/messages/en.ftl");
+        let labels = [
+            "applications",
+            "application-add",
+            "application-name",
+            "application-urls",
+            "application-public",
+            "application-more",
+            "application-open",
+            "application-logout-urls",
+        ]
+        .map(|key| {
+            let prefix = format!("{key} = ");
+            messages.lines().find_map(|line| line.strip_prefix(prefix.as_str())).expect(key)
+        });
+        let page = Page { issuer: "", client_id: "", person: None, problem: String::new() };
+        let html = page.render().unwrap();
+        let quoted: Vec<_> = html.split(['“', '”']).skip(1).step_by(2).collect();
+        assert_eq!(quoted, labels);
+    }
+}
