@@ -49,7 +49,7 @@ impl AccountsCommand {
         let mut raw = RawSettings::load(config.as_deref())?;
         let settings = match data_dir {
             Some(folder) if folder.is_dir() => {
-                raw.set_default("public_url", format!("http://{http}"));
+                raw.set_default("public_url", format!("http://{}", all_in_one::connectable(*http)));
                 let settings = all_in_one::embedded(folder, raw, false).await?;
                 if settings.database_url != DatabaseUrl::Sqlite(folder.clone()) {
                     // `usher up` also takes only the secret key from the folder then.

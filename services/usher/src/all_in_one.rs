@@ -80,7 +80,10 @@ pub async fn prepare(
             if address != addresses.http || !is_in_use(&error) {
                 return error;
             }
-            let url = format!("http://{}", connectable(address));
+            let url = match raw.text("public_url") {
+                "" => format!("http://{}", connectable(address)),
+                url => url.to_owned(),
+            };
             anyhow::anyhow!("{address} is in use. Perhaps Usher is running already: open {url}")
         })?);
     }
@@ -195,7 +198,7 @@ impl Running {
         anyhow::bail!("not ready after {:?}: {last}", begun.elapsed())
     }
 
-    /// Returns the URL of the web pages and the REST API.
+    /// Returns the URL at which the pages and the REST API listen. Browsers use `public_url` instead.
     pub fn url(&self) -> String {
         format!("http://{}", connectable(self.addresses.http))
     }
@@ -307,6 +310,17 @@ mod tests {
         let file = folder.path().join("mail");
         std::fs::write(&file, "a link").unwrap();
         assert_eq!(std::fs::metadata(&file).unwrap().permissions().mode() & 0o077, 0);
+    }
+
+    #[tokio::test]
+    async fn a_port_in_use_is_reported_with_the_public_url() {
+        let folder = tempfile::tempdir().unwrap();
+        let taken = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let addresses = Addresses { http: taken.local_addr().unwrap(), ..Addresses::free() };
+        let mut raw = RawSettings::default();
+        raw.set("public_url", "https://usher.example");
+        let refused = prepare(folder.path(), addresses, raw).await.map(|_| ()).unwrap_err();
+        assert!(refused.to_string().ends_with("open https://usher.example"), "{refused}");
     }
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

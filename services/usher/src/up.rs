@@ -7,7 +7,7 @@ use db::DatabaseUrl;
 use kernel::Clock;
 use mail::MailUrl;
 use secrecy::ExposeSecret as _;
-use service::{Environment, RawSettings, Telemetry};
+use service::{Environment, RawSettings, Settings, Telemetry};
 
 use crate::{
     all_in_one::{self, Addresses, Running},
@@ -34,56 +34,45 @@ pub async fn up(
     let prepared = all_in_one::prepare(data_dir, addresses, raw).await?;
     let telemetry = Telemetry::start(&prepared.settings)?;
     let stop = service::stop_on_signal()?;
-    let wanted = prepared.settings.owner_email.clone();
-    let is_chosen = prepared.settings.owner_password.is_some();
-    let has_mailbox = matches!(prepared.settings.smtp_url, MailUrl::Mailbox(_));
-    let has_own_database = prepared.settings.database_url == DatabaseUrl::Sqlite(data_dir.into());
-    let place = place_of_data(&prepared.settings.database_url, data_dir);
-    let has_example = prepared.settings.environment == Environment::Development;
+    let settings = prepared.settings.clone();
     let running = all_in_one::start(prepared, Clock::System, telemetry.registry(), stop).await?;
-    print_sign_in(&running, data_dir, has_own_database);
-    if is_chosen && running.owner.email != wanted.as_str() {
+    // A generated password is shown only at the first start, so print it before anything else can fail.
+    println!("{}\n", sign_in_banner(&running, &settings, data_dir));
+    if settings.owner_password.is_some() && running.owner.email != settings.owner_email.as_str() {
         println!("  This platform already has another owner, so USHER_OWNER_EMAIL and");
-        println!(
-            "  USHER_OWNER_PASSWORD have no effect. To start afresh, choose another --data-dir"
-        );
-        println!("  and database.");
-        println!();
+        println!("  USHER_OWNER_PASSWORD have no effect. To start afresh, choose another");
+        println!("  --data-dir and database.\n");
     }
     running.ready().await?;
-    print_addresses(&running, &place, has_mailbox, has_example, begun);
+    let place = place_of_data(&settings.database_url, data_dir);
+    println!("Usher is ready after {} ms; its data is in {place}\n", begun.elapsed().as_millis());
+    println!("{}\n\nStop with Ctrl-C.", address_banner(&running, &settings));
     let outcome = running.join().await;
     telemetry.stop();
     outcome
 }
 
-/// Prints where the pages are, and how to sign in.
-///
-/// Call this before the steps that may fail, because a generated password is shown only at the first start.
-fn print_sign_in(running: &Running, data_dir: &Path, has_own_database: bool) {
+/// Returns the lines that say where and how to sign in. Passkeys work only at the public URL.
+fn sign_in_banner(running: &Running, settings: &Settings, data_dir: &Path) -> String {
+    let url = &settings.public_url;
     let email = &running.owner.email;
-    println!("Open {} in your browser", running.url());
-    println!();
-    println!("  Sign in as           {email}");
-    match &running.owner.generated_password {
-        Some(password) => {
-            println!("  Password             {}", password.expose_secret());
-            println!("                       (generated now; it is not shown again)");
-        }
-        None => {
-            println!("  Password             the one that was set at the first start");
-            println!("  Lost it? Run         usher accounts recover {email} \\");
-            println!(
-                "                         --data-dir {} --http {}",
-                data_dir.display(),
-                running.addresses.http
-            );
-            if !has_own_database {
-                println!("                       with the same database_url");
-            }
-        }
+    let mut lines =
+        vec![format!("Open {url} in your browser\n"), format!("  Sign in as           {email}")];
+    if let Some(password) = &running.owner.generated_password {
+        lines.push(format!("  Password             {}", password.expose_secret()));
+        lines.push("                       (generated now; it is not shown again)".to_owned());
+        return lines.join("\n");
     }
-    println!();
+    let variable =
+        if *url == running.url() { String::new() } else { format!("USHER_PUBLIC_URL={url} ") };
+    let options = format!("--data-dir {} --http {}", data_dir.display(), running.addresses.http);
+    lines.push("  Password             the one that was set at the first start".to_owned());
+    lines.push(format!("  Lost it? Run         {variable}usher accounts recover {email} \\"));
+    lines.push(format!("                         {options}"));
+    if settings.database_url != DatabaseUrl::Sqlite(data_dir.into()) {
+        lines.push("                       with the same database_url".to_owned());
+    }
+    lines.join("\n")
 }
 
 /// Describes where the data are. The setting `database_url` can name another place than the data folder.
@@ -96,38 +85,63 @@ fn place_of_data(database_url: &DatabaseUrl, data_dir: &Path) -> String {
     format!("{database}, with other files in {}", data_dir.display())
 }
 
-/// Prints the addresses of the services.
-fn print_addresses(
-    running: &Running,
-    place: &str,
-    has_mailbox: bool,
-    has_example: bool,
-    begun: Instant,
-) {
-    let url = running.url();
-    let Addresses { grpc: [identity, organisation, notification], management, .. } =
+/// Returns the lines with the addresses of the services.
+fn address_banner(running: &Running, settings: &Settings) -> String {
+    let url = &settings.public_url;
+    let Addresses { http, grpc: [identity, organisation, notification], management } =
         running.addresses;
-    println!("Usher is ready after {} ms; its data is in {place}", begun.elapsed().as_millis());
-    println!();
-    println!("  Pages and REST       {url}");
-    if has_mailbox {
-        println!("  Mailbox              {url}/mailbox");
-        println!("                       (emails stay here; to send them, set USHER_SMTP_URL)");
+    let mut lines = vec![format!("  Pages and REST       {url}")];
+    if *url != running.url() {
+        lines.push(format!("                       (listening on {http})"));
     }
-    if has_example {
-        println!("  Example application  {url}/example");
+    if matches!(settings.smtp_url, MailUrl::Mailbox(_)) {
+        let hint = "emails stay here; to send them, set USHER_SMTP_URL";
+        lines.push(format!("  Mailbox              {url}/mailbox"));
+        lines.push(format!("                       ({hint})"));
     }
-    println!(
+    if settings.environment == Environment::Development {
+        lines.push(format!("  Example application  {url}/example"));
+    }
+    lines.push(format!(
         "  gRPC                 {identity} identity, {organisation} organisation, {notification} notification"
-    );
-    println!("  Health and metrics   http://{management}/readyz and /metrics");
-    println!();
-    println!("Stop with Ctrl-C.");
+    ));
+    lines.push(format!("  Health and metrics   http://{management}/readyz and /metrics"));
+    lines.join("\n")
 }
 
 #[cfg(test)]
 mod tests {
+    use prometheus::Registry;
+    use tokio_util::sync::CancellationToken;
+
     use super::*;
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn the_banner_links_to_the_public_url() {
+        let folder = tempfile::tempdir().unwrap();
+        let mut raw = RawSettings::default();
+        raw.set("public_url", "https://usher.example");
+        raw.set("owner_email", "owner@example.com");
+        raw.set("owner_password", "a difference engine in brass");
+        let prepared = all_in_one::prepare(folder.path(), Addresses::free(), raw).await.unwrap();
+        let settings = prepared.settings.clone();
+        let stop = CancellationToken::new();
+        let running =
+            all_in_one::start(prepared, Clock::System, Registry::new(), stop).await.unwrap();
+        let sign_in = sign_in_banner(&running, &settings, folder.path());
+        let banner = format!("{sign_in}\n{}", address_banner(&running, &settings));
+        for expected in [
+            "Open https://usher.example in your browser",
+            "USHER_PUBLIC_URL=https://usher.example usher accounts recover",
+            "Pages and REST       https://usher.example\n",
+            "https://usher.example/mailbox",
+            "https://usher.example/example",
+        ] {
+            assert!(banner.contains(expected), "{expected}: {banner}");
+        }
+        assert!(banner.contains(&format!("listening on {}", running.addresses.http)), "{banner}");
+        running.stop().await.unwrap();
+    }
 
     #[test]
     fn the_place_of_the_data_is_that_of_the_database() {
