@@ -318,7 +318,7 @@ A secret can also come from a file: set USHER_…_FILE to its path.
 }
 
 /// Names the services that read a setting.
-fn readers(setting: &service::Setting) -> String {
+pub(crate) fn readers(setting: &service::Setting) -> String {
     let names: Vec<_> = setting.read_by.iter().map(|process_kind| process_kind.name()).collect();
     if names.len() == Service::value_variants().len() { "all".to_owned() } else { names.join(", ") }
 }
@@ -368,33 +368,6 @@ mod tests {
             let needed: BTreeSet<_> = secrets.map(|it| it.name).collect();
             assert_eq!(given, needed, "{}", process_kind.name());
         }
-    }
-
-    /// Returns the rows of the table in `deploy/settings.md`.
-    fn rows() -> Vec<String> {
-        let row = |setting: &service::Setting| {
-            let mark = if setting.secret { " \u{25cf}" } else { "" };
-            let default = match setting.default {
-                "" => String::new(),
-                default => format!("`{default}`"),
-            };
-            let name = setting.name.to_uppercase();
-            let (expected, about) = (setting.expected, setting.about);
-            format!(
-                "| `USHER_{name}`{mark} | {default} | {expected} | {about} | {} |",
-                readers(setting)
-            )
-        };
-        SETTINGS.iter().map(row).collect()
-    }
-
-    #[test]
-    fn the_page_of_settings_lists_exactly_the_settings() {
-        let page = include_str!("../../../deploy/settings.md");
-        // The first two lines of the table are its heading.
-        let shown: Vec<_> = page.lines().filter(|line| line.starts_with('|')).skip(2).collect();
-        let rows = rows();
-        assert!(shown == rows, "deploy/settings.md must have these rows:\n{}", rows.join("\n"));
     }
 
     #[test]

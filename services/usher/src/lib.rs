@@ -18,3 +18,8 @@ pub mod up;
 
 /// The version of this program, with the commit that it was built from, such as `0.2.0+1a2b3c4`.
 pub const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), "+", env!("BUILD_COMMIT"));
+
+#[cfg(test)]
+mod tests {
+    mod reference;
+}
