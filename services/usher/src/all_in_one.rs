@@ -60,6 +60,9 @@ pub struct Running {
     done: JoinHandle<anyhow::Result<()>>,
 }
 
+/// Time for all services of `usher up` to become ready.
+const READY_TIMEOUT: Duration = Duration::from_secs(30);
+
 const SERVICES: [&str; 3] = ["identity", "organisation", "notification"];
 
 /// Opens the sockets and completes the settings.
@@ -187,7 +190,7 @@ impl Running {
         let http = service::http_client_builder("")?.build()?;
         let begun = Instant::now();
         let mut last = String::new();
-        while begun.elapsed() < Duration::from_secs(30) && !self.done.is_finished() {
+        while begun.elapsed() < READY_TIMEOUT && !self.done.is_finished() {
             match http.get(&url).send().await {
                 Ok(answer) if answer.status().is_success() => return Ok(()),
                 Ok(answer) => last = answer.text().await.unwrap_or_default(),

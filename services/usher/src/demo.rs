@@ -35,9 +35,12 @@ pub async fn demo() -> anyhow::Result<()> {
     progress.step("Usher starts all services in this process", &running.url());
     let grpc = Endpoint::from_shared(format!("http://{}", running.addresses.grpc[1]))?;
     let organisation = grpc.connect_lazy();
-    let story =
-        Story { running: &running, http: service::http_client_builder("")?.build()?, organisation };
-    let outcome = story.play(&mut progress).await;
+    let scenario = Scenario {
+        running: &running,
+        http: service::http_client_builder("")?.build()?,
+        organisation,
+    };
+    let outcome = scenario.run(&mut progress).await;
     running.stop().await?;
     match outcome {
         Ok(()) => {
@@ -77,14 +80,14 @@ impl Progress {
 }
 
 /// The invitation story, and the clients that play it.
-struct Story<'a> {
+struct Scenario<'a> {
     running: &'a Running,
     http: reqwest::Client,
     organisation: Channel,
 }
 
-impl Story<'_> {
-    async fn play(&self, progress: &mut Progress) -> anyhow::Result<()> {
+impl Scenario<'_> {
+    async fn run(&self, progress: &mut Progress) -> anyhow::Result<()> {
         let owner = &self.running.owner;
         let password = owner.generated_password.as_ref().context("the owner has no password")?;
         let owner_token = self.sign_in(&owner.email, password.expose_secret()).await?;
@@ -99,7 +102,7 @@ impl Story<'_> {
 
         let invitation = self.invite(&owner_token, &child).await?;
         progress.step("The owner invites Ada into Child 1 with the role user", "201, pending");
-        let link = self.mailed_link().await?;
+        let link = self.emailed_link().await?;
         progress.step("Ada receives one email with a link", "1 email");
 
         let page = self.http.get(&link).send().await.context("opening the link")?;
@@ -120,10 +123,10 @@ impl Story<'_> {
 
         let ada = self.sign_in(INVITEE, PASSWORD).await?;
         progress.step("Ada signs in", "201");
-        self.check_rights(progress, &ada, &root, &child, &sibling).await
+        self.check_permissions(progress, &ada, &root, &child, &sibling).await
     }
 
-    async fn check_rights(
+    async fn check_permissions(
         &self,
         progress: &mut Progress,
         ada: &str,
@@ -188,7 +191,7 @@ impl Story<'_> {
     }
 
     /// Waits for the email, and returns the link from its plain text.
-    async fn mailed_link(&self) -> anyhow::Result<String> {
+    async fn emailed_link(&self) -> anyhow::Result<String> {
         let url = self.url(&format!("/api/mailbox?to={INVITEE}"));
         let started = Instant::now();
         loop {

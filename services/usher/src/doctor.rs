@@ -77,7 +77,7 @@ pub(crate) async fn doctor(options: DoctorOptions, out: Out<'_>) -> anyhow::Resu
         return Err(UsageError::new("only `usher doctor mailer` can send a test email").into());
     }
     let findings = match settings(&target, config.as_deref()).await {
-        Ok((raw, settings)) => examine(&target, &raw, settings, mail_to.as_ref()).await,
+        Ok((raw, settings)) => run_checks(&target, &raw, settings, mail_to.as_ref()).await,
         Err(error) => vec![Finding::of_settings(&error)],
     };
     finding::print(&findings, output, out)?;
@@ -99,7 +99,7 @@ async fn settings(
     Ok((raw, settings))
 }
 
-async fn examine(
+async fn run_checks(
     target: &Target,
     raw: &RawSettings,
     settings: Settings,

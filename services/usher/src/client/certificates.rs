@@ -7,6 +7,11 @@ use tonic::transport::Channel;
 
 use super::{HEADING, UsageError};
 
+/// Time for a client command to connect to a service.
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
+/// Time for a service to begin its response to a client command. A stream may last longer.
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(30);
+
 /// The certificates for services whose address begins with `https`.
 #[derive(Args, Clone, Debug, Default)]
 pub struct Certificates {
@@ -44,8 +49,6 @@ pub struct Certificates {
 
 impl Certificates {
     /// Returns a channel that connects at its first call.
-    ///
-    /// An answer must begin within 30 seconds. A stream may last longer.
     pub(super) fn channel(&self, url: &str) -> anyhow::Result<Channel> {
         let wrong =
             |_| UsageError::new(format!("{url}: expected http://HOST:PORT or https://HOST"));
@@ -59,8 +62,8 @@ impl Certificates {
             authorities: path(&self.tls_authority_file),
         };
         let endpoint = service::endpoint(&url, &files)?
-            .connect_timeout(Duration::from_secs(5))
-            .timeout(Duration::from_secs(30))
+            .connect_timeout(CONNECT_TIMEOUT)
+            .timeout(RESPONSE_TIMEOUT)
             .http2_keep_alive_interval(Duration::from_secs(20))
             .keep_alive_timeout(Duration::from_secs(10));
         Ok(endpoint.connect_lazy())

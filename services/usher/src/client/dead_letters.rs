@@ -13,7 +13,7 @@ use tonic::Code;
 
 use super::{
     Options,
-    output::{Out, Output, Table, json, moment, plain, word},
+    output::{Out, Output, Table, format_time, json, plain, word},
     paging::read_pages,
     refusal::{describe, to_error},
     session::Session,
@@ -292,12 +292,12 @@ impl From<DeadLetter> for Line {
             kind: letter.r#type,
             source: letter.source,
             subject: letter.subject,
-            time: moment(letter.time),
+            time: format_time(letter.time),
             queue: letter.queue,
             error: letter.error,
             attempts: letter.attempts,
-            created_at: moment(letter.created_at),
-            updated_at: moment(letter.updated_at),
+            created_at: format_time(letter.created_at),
+            updated_at: format_time(letter.updated_at),
             decided_by: letter.decided_by,
             payload,
         }

@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use super::{
     Options,
-    output::{Out, Output, Table, json, moment, plain, word},
+    output::{Out, Output, Table, format_time, json, plain, word},
     paging::read_pages,
     refusal::to_error,
     session::Session,
@@ -100,12 +100,12 @@ impl fmt::Display for TryAgain {
 impl DeliveriesCommand {
     pub(crate) async fn run(self, options: &Options, out: Out<'_>) -> anyhow::Result<()> {
         let is_bounce = matches!(self, Self::Bounce);
-        let outcome = self.ask(options, out).await;
+        let outcome = self.execute(options, out).await;
         // Every error asks for another try. Otherwise the mail server would discard the report.
         if is_bounce { outcome.context(TryAgain) } else { outcome }
     }
 
-    async fn ask(self, options: &Options, out: Out<'_>) -> anyhow::Result<()> {
+    async fn execute(self, options: &Options, out: Out<'_>) -> anyhow::Result<()> {
         let mut session = Session::of(options)?;
         let output = options.output;
         let outcome = match self {
@@ -198,11 +198,11 @@ async fn show(
 }
 
 /// The largest number of bytes read from a report. After them comes only the returned email.
-const MOST_REPORT_BYTES: u64 = 1_000_000;
+const MAX_BOUNCE_REPORT_BYTES: u64 = 1_000_000;
 
 async fn bounce(session: &mut Session, report: impl Read, out: Out<'_>) -> anyhow::Result<()> {
     let mut raw = Vec::new();
-    report.take(MOST_REPORT_BYTES).read_to_end(&mut raw)?;
+    report.take(MAX_BOUNCE_REPORT_BYTES).read_to_end(&mut raw)?;
     let mut client = DeliveryServiceClient::new(session.notification().await?);
     let answer = client.report_bounce(ReportBounceRequest { raw }).await;
     let answer = answer.map_err(|it| to_error(&it))?.into_inner();
@@ -308,8 +308,8 @@ impl From<Delivery> for Line {
             last_error: delivery.last_error,
             message_id: delivery.message_id,
             generation: delivery.generation,
-            created_at: moment(delivery.created_at),
-            updated_at: moment(delivery.updated_at),
+            created_at: format_time(delivery.created_at),
+            updated_at: format_time(delivery.updated_at),
             attempts: Vec::new(),
         }
     }
@@ -324,8 +324,8 @@ impl From<DeliveryAttempt> for Attempt {
         Self {
             number: attempt.number,
             generation: attempt.generation,
-            begun_at: moment(attempt.begun_at),
-            ended_at: moment(attempt.ended_at),
+            begun_at: format_time(attempt.begun_at),
+            ended_at: format_time(attempt.ended_at),
             outcome,
             reason: attempt.reason,
             reply_code: attempt.reply_code,

@@ -141,12 +141,12 @@ impl InvitationsCommand {
             return arguments.run(options, out).await;
         }
         let mut session = Session::of(options)?;
-        let outcome = self.ask(&mut session, options, out).await;
+        let outcome = self.execute(&mut session, options, out).await;
         session.sign_out().await;
         outcome
     }
 
-    async fn ask(
+    async fn execute(
         self,
         session: &mut Session,
         options: &Options,

@@ -56,7 +56,7 @@ pub(crate) fn plain(text: &str) -> String {
 }
 
 /// Returns a time as text. A missing time becomes an empty text.
-pub(super) fn moment(at: Option<prost_types::Timestamp>) -> String {
+pub(super) fn format_time(at: Option<prost_types::Timestamp>) -> String {
     at.map(|at| at.to_string()).unwrap_or_default()
 }
 

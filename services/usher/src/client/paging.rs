@@ -1,5 +1,5 @@
 /// The largest number of items in one page. The services return no more.
-const PAGE: usize = 100;
+const PAGE_SIZE: usize = 100;
 
 /// Reads the pages of a list until there are `limit` items or no more pages.
 ///
@@ -11,7 +11,7 @@ pub(super) async fn read_pages<T>(
     let limit = usize::try_from(limit)?;
     let (mut found, mut page_token) = (Vec::new(), String::new());
     loop {
-        let size = i32::try_from((limit - found.len()).min(PAGE))?;
+        let size = i32::try_from((limit - found.len()).min(PAGE_SIZE))?;
         let (items, next) = read_page(size, page_token).await?;
         found.extend(items);
         if found.len() >= limit || next.is_empty() {

@@ -63,13 +63,18 @@ pub struct SenderKey {
 impl SendersCommand {
     pub(crate) async fn run(self, options: &Options, out: Out<'_>) -> anyhow::Result<()> {
         let mut session = Session::of(options)?;
-        let outcome = self.ask(&mut session, options.output, out).await;
+        let outcome = self.execute(&mut session, options.output, out).await;
         session.sign_out().await;
         out.flush()?;
         outcome
     }
 
-    async fn ask(self, session: &mut Session, output: Output, out: Out<'_>) -> anyhow::Result<()> {
+    async fn execute(
+        self,
+        session: &mut Session,
+        output: Output,
+        out: Out<'_>,
+    ) -> anyhow::Result<()> {
         let mut client = SenderServiceClient::new(session.notification().await?);
         let shown = match self {
             Self::Show { place } => {

@@ -42,8 +42,8 @@ struct Tokens {
 #[derive(Clone)]
 pub(super) struct Bearer(AsciiMetadataValue);
 
-/// The remaining life below which a token is replaced.
-const MARGIN: Duration = Duration::from_secs(60);
+/// The remaining lifetime below which a token is replaced.
+const REFRESH_MARGIN: Duration = Duration::from_secs(60);
 
 impl Session {
     /// Creates a session from the options and the environment, without a call to a service.
@@ -133,8 +133,8 @@ impl Session {
             }
             // The file has the refresh token, because other commands use it, too.
             Credentials::Stored(file) => {
-                let (access, life) = file.access().await?;
-                Tokens::new(access, Some(life), None)
+                let (access, lifetime) = file.access().await?;
+                Tokens::new(access, Some(lifetime), None)
             }
             Credentials::Person { email, password } => {
                 let request = CreateSessionRequest {
@@ -180,11 +180,12 @@ impl Session {
 impl Tokens {
     fn new(
         access: String,
-        life: Option<prost_types::Duration>,
+        lifetime: Option<prost_types::Duration>,
         refresh: Option<SecretString>,
     ) -> anyhow::Result<Self> {
-        let seconds = life.map_or(0, |life| u64::try_from(life.seconds).unwrap_or_default());
-        let until = Instant::now() + Duration::from_secs(seconds).saturating_sub(MARGIN);
+        let seconds =
+            lifetime.map_or(0, |lifetime| u64::try_from(lifetime.seconds).unwrap_or_default());
+        let until = Instant::now() + Duration::from_secs(seconds).saturating_sub(REFRESH_MARGIN);
         Ok(Self { bearer: Bearer::of(&access.into())?, until: Some(until), refresh })
     }
 

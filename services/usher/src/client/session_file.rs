@@ -34,8 +34,8 @@ struct Stored {
     refresh_token: String,
 }
 
-/// The remaining life below which the access token is replaced.
-const MARGIN: Duration = Duration::minutes(1);
+/// The remaining lifetime below which the access token is replaced.
+const REFRESH_MARGIN: Duration = Duration::minutes(1);
 
 impl SessionFile {
     /// Finds the place of the file: `usher/session.json` in `$XDG_CONFIG_HOME`, or else in `~/.config`.
@@ -84,13 +84,13 @@ impl SessionFile {
         create().with_context(|| self.path.display().to_string())
     }
 
-    /// Returns an access token and its remaining life. Refreshes the session if necessary.
+    /// Returns an access token and its remaining lifetime. Refreshes the session if necessary.
     ///
     /// Errors: a [`UsageError`] if the session has ended.
     pub async fn access(&self) -> anyhow::Result<(String, prost_types::Duration)> {
         let (mut file, mut session) = self.open()?.ok_or_else(signed_out)?;
         let now = Clock::System.now();
-        if session.expires_at - now < MARGIN {
+        if session.expires_at - now < REFRESH_MARGIN {
             let request = RefreshSessionRequest { refresh_token: session.refresh_token };
             let mut client =
                 SessionServiceClient::new(self.certificates.channel(&session.identity)?);
@@ -169,8 +169,8 @@ impl Stored {
     fn new(identity: String, tokens: Option<SessionTokens>) -> anyhow::Result<Self> {
         let SessionTokens { access_token, expires_in, refresh_token } =
             tokens.context("the identity service returned no tokens")?;
-        let life = Duration::seconds(expires_in.map_or(0, |life| life.seconds));
-        let expires_at = Clock::System.now() + life;
+        let lifetime = Duration::seconds(expires_in.map_or(0, |lifetime| lifetime.seconds));
+        let expires_at = Clock::System.now() + lifetime;
         Ok(Self { identity, access_token, expires_at, refresh_token })
     }
 }

@@ -8,7 +8,7 @@ use clap::Subcommand;
 
 use super::{
     Options,
-    output::{Out, Output, Table, json_list, moment, word},
+    output::{Out, Output, Table, format_time, json_list, word},
     paging::read_pages,
     refusal::to_error,
     session::Session,
@@ -89,7 +89,7 @@ fn print(found: Vec<Suppression>, output: Output, out: Out<'_>) -> anyhow::Resul
     let mut table = Table::new(["ADDRESS", "REASON", "SINCE", "NOTE"]);
     for it in &found {
         let reason = word(it.reason().as_str_name(), "SUPPRESSION_REASON_");
-        table.row([&it.email, &reason, &moment(it.created_at), &it.note]);
+        table.row([&it.email, &reason, &format_time(it.created_at), &it.note]);
     }
     Ok(table.print(out)?)
 }

@@ -13,13 +13,13 @@ use serde::Serialize;
 
 use super::{
     Options,
-    output::{Out, Output, Table, json, moment, plain, word},
+    output::{Out, Output, Table, format_time, json, plain, word},
     refusal::to_error,
     session::Session,
 };
 
 /// The largest number of bytes read from a file. The service accepts less.
-const MOST_BYTES: u64 = 1 << 20;
+const MAX_TEMPLATE_FILE_BYTES: u64 = 1 << 20;
 
 #[derive(Subcommand, Debug)]
 pub enum TemplatesCommand {
@@ -106,13 +106,13 @@ impl TemplatesCommand {
             _ => String::new(),
         };
         let mut session = Session::of(options)?;
-        let outcome = self.ask(&mut session, source, options.output, out).await;
+        let outcome = self.execute(&mut session, source, options.output, out).await;
         session.sign_out().await;
         out.flush()?;
         outcome
     }
 
-    async fn ask(
+    async fn execute(
         self,
         session: &mut Session,
         source: String,
@@ -192,9 +192,9 @@ fn read(file: &PathBuf) -> anyhow::Result<String> {
     let reading = || {
         let mut text = String::new();
         if file.as_os_str() == "-" {
-            std::io::stdin().lock().take(MOST_BYTES).read_to_string(&mut text)?;
+            std::io::stdin().lock().take(MAX_TEMPLATE_FILE_BYTES).read_to_string(&mut text)?;
         } else {
-            std::fs::File::open(file)?.take(MOST_BYTES).read_to_string(&mut text)?;
+            std::fs::File::open(file)?.take(MAX_TEMPLATE_FILE_BYTES).read_to_string(&mut text)?;
         }
         Ok::<_, std::io::Error>(text)
     };
@@ -245,7 +245,7 @@ impl From<Template> for Line {
             application_id: template.application_id,
             version: template.version,
             etag: template.etag,
-            created_at: moment(template.created_at),
+            created_at: format_time(template.created_at),
             languages: template.languages,
             source: template.source,
         }

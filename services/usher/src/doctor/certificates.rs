@@ -8,7 +8,7 @@ use service::{RawSettings, Settings, certificate_end};
 use super::finding::Finding;
 
 /// The remaining life below which somebody must renew a certificate. cert-manager does it 30 days before the end.
-const SOON: Duration = Duration::days(14);
+const MIN_REMAINING_CERTIFICATE_LIFETIME: Duration = Duration::days(14);
 
 /// Reports the certificates in the settings: those of services, and the authorities of servers.
 pub(super) fn check(raw: &RawSettings, settings: &Settings) -> Vec<Finding> {
@@ -21,14 +21,14 @@ pub(super) fn check(raw: &RawSettings, settings: &Settings) -> Vec<Finding> {
     let texts = ["bus_ca", "cache_ca", "smtp_ca"].map(|name| (name.to_owned(), raw.text(name)));
     let texts = texts.into_iter().filter(|(_, text)| !text.is_empty());
     let texts = texts.map(|(name, text)| (name, Ok(text.as_bytes().to_vec())));
-    let judge = |(name, pem): (String, io::Result<Vec<u8>>)| {
+    let assess = |(name, pem): (String, io::Result<Vec<u8>>)| {
         let end = pem.map_err(anyhow::Error::from).and_then(|pem| certificate_end(&pem));
-        judge(&name, end, Clock::System.now())
+        assess(&name, end, Clock::System.now())
     };
-    files.chain(texts).map(judge).collect()
+    files.chain(texts).map(assess).collect()
 }
 
-fn judge(name: &str, end: anyhow::Result<Time>, now: Time) -> Finding {
+fn assess(name: &str, end: anyhow::Result<Time>, now: Time) -> Finding {
     let end = match end {
         Ok(end) => end,
         Err(error) => {
@@ -41,7 +41,7 @@ fn judge(name: &str, end: anyhow::Result<Time>, now: Time) -> Finding {
     };
     let day = end.format("%Y-%m-%d");
     match end - now {
-        left if left >= SOON => {
+        left if left >= MIN_REMAINING_CERTIFICATE_LIFETIME => {
             Finding::good("certificate", format!("{name} is valid until {day}"))
         }
         left if left > Duration::zero() => {
@@ -56,14 +56,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_certificate_must_be_renewed_two_weeks_before_its_end() {
+    fn a_certificate_must_be_renewed_two_weeks_before_it_expires() {
         let end = "2026-12-24T12:00:00Z".parse::<Time>().unwrap();
         for (days, ok, message) in [
             (15, true, "tls.crt is valid until 2026-12-24"),
             (13, false, "tls.crt expires on 2026-12-24"),
             (-1, false, "tls.crt expired on 2026-12-24"),
         ] {
-            let finding = judge("tls.crt", Ok(end), end - Duration::days(days));
+            let finding = assess("tls.crt", Ok(end), end - Duration::days(days));
             assert_eq!((finding.ok, &*finding.message), (ok, message));
         }
     }

@@ -3,7 +3,7 @@
 use db::{Database, DatabaseUrl, DbErr};
 use sea_orm::{ConnectionTrait as _, FromQueryResult, Statement};
 
-use super::{finding::Finding, servers::within};
+use super::{finding::Finding, servers::with_timeout};
 
 /// Without the role `pg_read_all_stats`, `sync_state` is null. Then only the setting tells the mode.
 const QUERY: &str = "SELECT pg_is_in_recovery() AS is_standby,
@@ -35,13 +35,13 @@ pub(super) async fn check(url: &DatabaseUrl) -> Option<Finding> {
         database.close().await;
         Ok::<_, DbErr>(found)
     };
-    match within(ask).await.and_then(|it| it.map_err(|error| error.to_string())) {
-        Ok(found) => judge(found?),
+    match with_timeout(ask).await.and_then(|it| it.map_err(|error| error.to_string())) {
+        Ok(found) => assess(found?),
         Err(error) => Some(Finding::warning("replication", &error, "check the PostgreSQL log")),
     }
 }
 
-fn judge(server: Replication) -> Option<Finding> {
+fn assess(server: Replication) -> Option<Finding> {
     const CHECK: &str = "replication";
     Some(match server {
         Replication { is_standby: true, .. } => Finding::bad(
@@ -95,11 +95,11 @@ mod tests {
                 "point database_url",
             ),
         ] {
-            let finding = judge(server).unwrap();
+            let finding = assess(server).unwrap();
             assert_eq!((finding.ok, finding.hint.is_empty()), (ok, hint.is_empty()), "{finding:?}");
             assert!(finding.hint.starts_with(hint), "{finding:?}");
         }
-        assert_eq!(judge(Replication { standbys: 0, commit_waits: false, ..safe }), None);
+        assert_eq!(assess(Replication { standbys: 0, commit_waits: false, ..safe }), None);
     }
 
     #[tokio::test]

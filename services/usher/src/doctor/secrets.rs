@@ -21,49 +21,50 @@ const EXAMPLES: [&str; 9] = [
     "admin",
 ];
 /// The shortest good password of a server, in characters.
-const MIN_LENGTH: usize = 12;
+const MIN_SERVER_PASSWORD_LENGTH: usize = 12;
 
 /// Reports each secret that others can know or guess, but not its value.
 pub(super) fn check(raw: &RawSettings, settings: &Settings) -> Vec<Finding> {
     let is_variable = |name| env::var_os(name).is_some();
     let has_own_key = ["USHER_SECRET_KEY", "USHER_SECRET_KEY_FILE"].into_iter().any(is_variable);
-    let faults = faults(raw, settings, has_own_key);
-    if faults.is_empty() {
+    let weaknesses = weaknesses(raw, settings, has_own_key);
+    if weaknesses.is_empty() {
         return vec![Finding::good("secrets", "no example, short or reused values")];
     }
     let hint = "rotate it as described in docs/operate/secrets.md; `openssl rand -hex 32` generates a new one";
-    faults.into_iter().map(|fault| Finding::bad("secrets", fault, hint)).collect()
+    weaknesses.into_iter().map(|weakness| Finding::bad("secrets", weakness, hint)).collect()
 }
 
 /// `has_own_key` is false if the secret key comes from a file of settings, which other services may read, too.
-fn faults(raw: &RawSettings, settings: &Settings, has_own_key: bool) -> Vec<String> {
+fn weaknesses(raw: &RawSettings, settings: &Settings, has_own_key: bool) -> Vec<String> {
     let keys = keys(settings);
     let passwords = passwords(raw, settings.process_kind);
     let is_example = |secret: &str| EXAMPLES.contains(&secret) || secret.contains("change-me");
-    let mut faults = Vec::new();
+    let mut weaknesses = Vec::new();
     for (name, secret) in keys.iter().chain(&passwords) {
         if is_example(secret.expose_secret()) {
-            faults.push(format!("{name} is a publicly known example value"));
+            weaknesses.push(format!("{name} is a publicly known example value"));
         }
     }
     for (name, password) in &passwords {
         let password = password.expose_secret();
-        if password.chars().count() < MIN_LENGTH && !is_example(password) {
-            faults.push(format!("{name} has fewer than {MIN_LENGTH} characters"));
+        if password.chars().count() < MIN_SERVER_PASSWORD_LENGTH && !is_example(password) {
+            weaknesses
+                .push(format!("{name} has fewer than {MIN_SERVER_PASSWORD_LENGTH} characters"));
         }
     }
     for (index, (name, secret)) in keys.iter().enumerate() {
         let is_same = |key: &&Named| key.1.expose_secret() == secret.expose_secret();
         if let Some((other, _)) = keys[..index].iter().find(is_same) {
-            faults.push(format!("{other} and {name} are the same"));
+            weaknesses.push(format!("{other} and {name} are the same"));
         }
     }
     // Only the identity service reads service_secrets, and only others read service_secret.
     let of_all = ["secret_key", "service_secrets", "service_secret"];
     if !has_own_key && of_all.iter().all(|name| !raw.text(name).is_empty()) {
-        faults.push("the services have the same secret_key".to_owned());
+        weaknesses.push("the services have the same secret_key".to_owned());
     }
-    faults
+    weaknesses
 }
 
 /// A secret after its name in messages.
@@ -108,7 +109,7 @@ mod tests {
 
     const SECRET: &str = "0123456789abcdef0123456789abcdef";
 
-    fn faults_of(process_kind: ProcessKind, pairs: &[(&str, &str)]) -> Vec<String> {
+    fn weaknesses_of(process_kind: ProcessKind, pairs: &[(&str, &str)]) -> Vec<String> {
         let mut raw = RawSettings::default();
         for (name, value) in pairs {
             raw.set(name, value);
@@ -118,7 +119,7 @@ mod tests {
             raw.set_default(url, if url == "database_url" { "sqlite:x" } else { "memory:" });
         }
         let settings = Settings::parse(&raw, process_kind).unwrap();
-        faults(&raw, &settings, false)
+        weaknesses(&raw, &settings, false)
     }
 
     #[test]
@@ -127,10 +128,10 @@ mod tests {
         let good = accounts(&format!("{SECRET}-1"));
         let identity = |pairs: &[(&str, &str)]| {
             let basis = [("secret_key", SECRET), ("service_secrets", &good)];
-            faults_of(ProcessKind::Identity, &[&basis, pairs].concat())
+            weaknesses_of(ProcessKind::Identity, &[&basis, pairs].concat())
         };
         assert_eq!(identity(&[]), [""; 0]);
-        for (name, value, fault) in [
+        for (name, value, weakness) in [
             (
                 "secret_key",
                 "change-me-please-change-me-please",
@@ -159,7 +160,7 @@ mod tests {
             // Other services read the same settings.
             ("service_secret", SECRET, "the services have the same secret_key"),
         ] {
-            assert_eq!(identity(&[(name, value)]), [fault]);
+            assert_eq!(identity(&[(name, value)]), [weakness]);
         }
     }
 

@@ -16,12 +16,12 @@ use super::finding::Finding;
 use crate::all_in_one::connectable;
 
 /// The time limit for one answer. No check waits for more than two.
-const ANSWER_TIMEOUT: Duration = Duration::from_secs(6);
+const CHECK_TIMEOUT: Duration = Duration::from_secs(6);
 
 /// Waits for an answer. An error says that none came in time.
-pub(super) async fn within<T>(answer: impl Future<Output = T>) -> Result<T, String> {
-    let late = |_| format!("no response within {} s", ANSWER_TIMEOUT.as_secs());
-    timeout(ANSWER_TIMEOUT, answer).await.map_err(late)
+pub(super) async fn with_timeout<T>(answer: impl Future<Output = T>) -> Result<T, String> {
+    let late = |_| format!("no response within {} s", CHECK_TIMEOUT.as_secs());
+    timeout(CHECK_TIMEOUT, answer).await.map_err(late)
 }
 
 /// Reports whether a server has accepted the login. `setting` has its address. An error says whether the server
@@ -51,7 +51,7 @@ pub(super) async fn broker(infra: &Infra) -> Vec<Finding> {
     if infra.settings.bus_url == BusUrl::Memory {
         return Vec::new();
     }
-    let outcome = within(infra.bus.log_in()).await;
+    let outcome = with_timeout(infra.bus.log_in()).await;
     let refusal = |error: bus::Unreachable| (error.is_refused(), error.to_string());
     let finding = login("broker", "bus_url", outcome.map(|it| it.map_err(refusal)));
     // The process that consumes these queues says itself whether it is ready.
@@ -75,7 +75,7 @@ async fn queues(bus: &Bus) -> Finding {
         (idle, messages)
     };
     const MAILER: &str = "start the mailer; `usher doctor mailer` on its host shows what it needs";
-    match (within(ask).await, bus.obstacle()) {
+    match (with_timeout(ask).await, bus.obstacle()) {
         (_, Some(obstacle)) => Finding::of_error("mail queues", obstacle),
         (Ok((idle, _)), None) if idle.is_empty() => {
             Finding::good("mail queues", "a mailer is consuming them")
@@ -97,7 +97,7 @@ pub(super) async fn cache(infra: &Infra) -> Vec<Finding> {
         let warning = infra.cache.log_in().await?;
         infra.cache.check_health().await.map(|()| warning)
     };
-    let outcome: Result<Result<_, cache::Unavailable>, _> = within(check).await;
+    let outcome: Result<Result<_, cache::Unavailable>, _> = with_timeout(check).await;
     match &outcome {
         Ok(Ok(Some(warning))) => return vec![Finding::of_error("cache", warning)],
         Ok(Err(error)) if error.is_replica() => {
@@ -115,7 +115,7 @@ pub(super) async fn mail(infra: &Infra, to: Option<&EmailAddress>) -> Vec<Findin
     let Some(mail) = &infra.mail else { return Vec::new() };
     let mut findings = Vec::new();
     if matches!(mail, Mail::Smtp(_)) {
-        let outcome = within(mail.log_in()).await;
+        let outcome = with_timeout(mail.log_in()).await;
         let finding = login("mail server", "smtp_url", outcome.map(|it| it.map_err(refusal)));
         let is_ready = finding.ok;
         findings.push(finding);
@@ -129,7 +129,7 @@ pub(super) async fn mail(infra: &Infra, to: Option<&EmailAddress>) -> Vec<Findin
         ));
     }
     if let Some(to) = to {
-        let sent = within(mail.send_trial(&infra.settings.mail_from, to)).await;
+        let sent = with_timeout(mail.send_trial(&infra.settings.mail_from, to)).await;
         findings.push(match sent.map(|it| it.map_err(refusal)) {
             Ok(Ok(())) => Finding::good("test mail", format!("sent to {}", to.as_str())),
             Ok(Err((_, error))) => Finding::bad("test mail", error, REFUSED_MAIL),
@@ -158,7 +158,7 @@ pub(super) async fn keycloak(infra: &Infra) -> Option<Finding> {
     if infra.settings.process_kind != ProcessKind::Keycloak {
         return None;
     }
-    let outcome = within(keycloak::check(infra)).await;
+    let outcome = with_timeout(keycloak::check(infra)).await;
     Some(match outcome.and_then(|it| it.map_err(|error| format!("{error:#}"))) {
         Ok(()) => Finding::good("keycloak", "the group, the roles and the application can be read"),
         Err(error) => Finding::bad(
@@ -187,7 +187,7 @@ pub(super) async fn services(process_kind: ProcessKind, peers: &Peers) -> Vec<Fi
         if !is_called("identity") {
             return None;
         }
-        let outcome = within(peers.own()).await;
+        let outcome = with_timeout(peers.own()).await;
         Some(match outcome.map(|it| it.map_err(|status| status.message().to_owned())) {
             Ok(Ok(_)) => Finding::good("identity service", "reachable, login accepted"),
             Ok(Err(error)) | Err(error) => Finding::bad("identity service", error, IDENTITY),
@@ -211,7 +211,7 @@ const IDENTITY: &str = "start the identity service, or correct identity_url; ser
 async fn service(name: &str, peer: Peer) -> Finding {
     let check = format!("{name} service");
     let mut client = HealthClient::new(peer);
-    let answer = within(client.check(HealthCheckRequest::default())).await;
+    let answer = with_timeout(client.check(HealthCheckRequest::default())).await;
     let answer = answer.and_then(|it| it.map_err(|status| status.message().to_owned()));
     match answer {
         Ok(it) if it.get_ref().status() == ServingStatus::Serving => {
@@ -237,7 +237,7 @@ pub(super) async fn process(management: Option<SocketAddr>, should_run: bool) ->
         Ok::<_, reqwest::Error>((answer.status().is_success(), answer.text().await?))
     };
     let hint = "fix any failures above, then check its log";
-    Some(match within(ask).await {
+    Some(match with_timeout(ask).await {
         Ok(Ok((true, _))) => Finding::good("process", "ready"),
         Ok(Ok((false, why))) => Finding::bad("process", why.trim().replace('\n', "; "), hint),
         Ok(Err(error)) if error.is_connect() && should_run => Finding::bad(

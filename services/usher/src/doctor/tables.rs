@@ -6,7 +6,7 @@ use kernel::{Clock, Duration, Time};
 use sea_orm::{ConnectionTrait as _, Statement};
 use service::{ProcessKind, Settings};
 
-use super::{finding::Finding, replication, servers::within};
+use super::{finding::Finding, replication, servers::with_timeout};
 use crate::migrate::TABLES;
 
 /// Checks that the database accepts the login, and that the tables have the format of this version.
@@ -15,7 +15,7 @@ pub(super) async fn check(settings: &Settings) -> Vec<Finding> {
     let mut findings = Vec::new();
     for tables in TABLES.iter().filter(|it| is_up || it.service == settings.process_kind.name()) {
         let check = format!("{} tables", tables.service);
-        let plan = match within(plan(&settings.database_url, tables)).await {
+        let plan = match with_timeout(plan(&settings.database_url, tables)).await {
             Ok(Ok(plan)) => plan,
             Ok(Err(MigrationError::Database(error))) => return vec![unavailable(error)],
             Ok(Err(error @ MigrationError::Refused(_))) => {
@@ -52,11 +52,11 @@ pub(super) async fn check(settings: &Settings) -> Vec<Finding> {
 
 /// Returns true if the tables of a service can be read, and have the format of this version.
 pub(super) async fn are_current(settings: &Settings, tables: &Tables) -> bool {
-    matches!(within(plan(&settings.database_url, tables)).await, Ok(Ok(plan)) if plan.from == Some(plan.to))
+    matches!(with_timeout(plan(&settings.database_url, tables)).await, Ok(Ok(plan)) if plan.from == Some(plan.to))
 }
 
-/// The difference at which services refuse each other's new tokens.
-const MAX_DIFFERENCE: Duration = Duration::seconds(5);
+/// The skew at which services refuse each other's new tokens.
+const MAX_CLOCK_SKEW: Duration = Duration::seconds(5);
 
 /// Compares the clock of this machine with that of the database, which all services share.
 async fn clocks(url: &DatabaseUrl) -> Finding {
@@ -73,13 +73,13 @@ async fn clocks(url: &DatabaseUrl) -> Finding {
         let theirs: Option<Time> = row.map(|row| row.try_get_by_index(0)).transpose()?;
         Ok::<_, DbErr>(theirs.map_or_else(Duration::zero, |theirs| now - theirs))
     };
-    let difference = match within(ask).await.and_then(|it| it.map_err(|error| error.to_string())) {
-        Ok(difference) => difference,
+    let skew = match with_timeout(ask).await.and_then(|it| it.map_err(|error| error.to_string())) {
+        Ok(skew) => skew,
         Err(error) => return Finding::bad("clock", error, "check the PostgreSQL log"),
     };
-    let milliseconds = difference.num_milliseconds();
+    let milliseconds = skew.num_milliseconds();
     let message = format!("{} ms of skew from the database's clock", milliseconds.abs());
-    match difference.abs() < MAX_DIFFERENCE {
+    match skew.abs() < MAX_CLOCK_SKEW {
         true => Finding::good("clock", message),
         false => Finding::bad("clock", message, "sync both machines with the same NTP server"),
     }

@@ -18,7 +18,7 @@ const PORTS: RangeInclusive<u16> = 9464..=9468;
 /// The time limit for looking up a name, and for reading a page.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(3);
 /// Pages of Usher have less than a tenth of this.
-const MAX_PAGE_BYTES: usize = 32 << 20;
+const MAX_METRICS_BYTES: usize = 32 << 20;
 
 /// A host, and the ports at which to look for processes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -84,7 +84,7 @@ async fn page(request: reqwest::RequestBuilder) -> Option<String> {
     let mut page = Vec::new();
     while let Some(chunk) = response.chunk().await.ok()? {
         page.extend_from_slice(&chunk);
-        if page.len() > MAX_PAGE_BYTES {
+        if page.len() > MAX_METRICS_BYTES {
             return None;
         }
     }

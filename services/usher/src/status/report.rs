@@ -13,6 +13,7 @@ const SERVICES: [&str; 5] = ["identity", "organisation", "notification", "mailer
 // The first panel of the dashboard has the same limits.
 const LATE_SECONDS: u64 = 30;
 const STUCK_SECONDS: u64 = 300;
+/// Consecutive failed emails that `usher status` tolerates.
 const MAX_FAILURES_IN_A_ROW: u64 = 5;
 /// Older numbers mean that several measurements in a row have failed.
 const STALE_SECONDS: u64 = 40;
@@ -51,10 +52,12 @@ pub(super) struct Problem {
 #[derive(Serialize)]
 pub(super) struct Totals {
     pub invited: Option<u64>,
-    pub taken: Option<u64>,
+    #[serde(rename = "taken")]
+    pub attempts: Option<u64>,
     pub sent: Option<u64>,
     pub failed: Option<u64>,
-    pub came_back: Option<u64>,
+    #[serde(rename = "came_back")]
+    pub bounced: Option<u64>,
     pub accepted: Option<u64>,
 }
 
@@ -100,10 +103,10 @@ fn totals(metrics: &Metrics) -> Totals {
     let accept = [("method", "organisation.v1.InvitationService/AcceptInvitation"), ("code", "Ok")];
     Totals {
         invited: of("organisation", issues),
-        taken: of("mailer", attempts.iter().sum()),
+        attempts: of("mailer", attempts.iter().sum()),
         sent: of("notification", metrics.sum("usher_invitation_to_smtp_seconds_count", &[])),
         failed: of("notification", events("notification.delivery.failed.v1")),
-        came_back: of("notification", events("notification.delivery.bounced.v1")),
+        bounced: of("notification", events("notification.delivery.bounced.v1")),
         accepted: of(
             "organisation",
             metrics.sum("usher_rpc_server_duration_seconds_count", &accept),

@@ -13,8 +13,8 @@ pub(super) fn print(report: &Report, out: Out<'_>) -> io::Result<()> {
     }
 
     writeln!(out, "\nSince each process started:")?;
-    let Totals { invited, taken, sent, failed, came_back, accepted } = totals;
-    let counts = [invited, taken, sent, failed, came_back, accepted].map(|count| number(*count));
+    let Totals { invited, attempts, sent, failed, bounced, accepted } = totals;
+    let counts = [invited, attempts, sent, failed, bounced, accepted].map(|count| number(*count));
     let mut table =
         Table::new(["INVITED", "DELIVERY ATTEMPTS", "SENT", "FAILED", "BOUNCED", "ACCEPTED"]);
     table.row(counts.each_ref().map(String::as_str));

@@ -6,7 +6,7 @@ use api::organisation::v1::{
 use clap::{Args, Subcommand};
 
 use crate::client::{
-    output::{Out, Output, Table, json_list, moment},
+    output::{Out, Output, Table, format_time, json_list},
     paging::read_pages,
     refusal::to_error,
     session::Session,
@@ -61,7 +61,7 @@ pub struct Member {
 }
 
 impl AccessCommand {
-    pub(super) async fn ask(
+    pub(super) async fn execute(
         self,
         session: &mut Session,
         output: Output,
@@ -138,7 +138,7 @@ fn print(access: Vec<ApplicationAccess>, output: Output, out: Out<'_>) -> anyhow
             &it.email,
             &it.display_name,
             &it.roles.join(" "),
-            &moment(it.created_at),
+            &format_time(it.created_at),
             state,
             &it.organisation_id,
         ]);

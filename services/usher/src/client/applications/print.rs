@@ -3,7 +3,7 @@ use std::io;
 use api::organisation::v1::{Application, ApplicationRegistration};
 use serde::Serialize;
 
-use crate::client::output::{Out, Output, Table, json, json_list, moment, plain};
+use crate::client::output::{Out, Output, Table, format_time, json, json_list, plain};
 
 /// The new secrets of an application. An empty one is not printed.
 #[derive(Default, Serialize)]
@@ -78,9 +78,9 @@ pub(super) fn one(
         ("JWT access tokens", yes_or_no(application.jwt_access_tokens).to_owned()),
         ("API application", application.api_application_id),
         ("registration", registration.to_owned()),
-        ("old secret expires", moment(application.earlier_client_secret_expires_at)),
-        ("created", moment(application.created_at)),
-        ("updated", moment(application.updated_at)),
+        ("old secret expires", format_time(application.earlier_client_secret_expires_at)),
+        ("created", format_time(application.created_at)),
+        ("updated", format_time(application.updated_at)),
     ];
     print_values(&values, out)?;
     secrets.print(output, out)

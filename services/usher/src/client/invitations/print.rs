@@ -27,7 +27,7 @@ pub(super) fn many(
             "" => format!("{} {}", it.first_name, it.last_name).trim().to_owned(),
             name => name.to_owned(),
         };
-        let (roles, expires) = (it.roles.join(" "), moment(it.expires_at.as_ref()));
+        let (roles, expires) = (it.roles.join(" "), format_time(it.expires_at.as_ref()));
         table.row([&it.id, &it.email, &name, &roles, state(it), delivery_state(it), &expires]);
     }
     Ok(table.print(out)?)
@@ -55,8 +55,8 @@ fn value(it: &Invitation) -> Value {
         "issue": it.issue,
         "delivery_state": delivery_state(it),
         "delivery_reason": it.delivery_reason,
-        "created_at": moment(it.created_at.as_ref()),
-        "expires_at": moment(it.expires_at.as_ref()),
+        "created_at": format_time(it.created_at.as_ref()),
+        "expires_at": format_time(it.expires_at.as_ref()),
     })
 }
 
@@ -83,7 +83,7 @@ fn delivery_state(invitation: &Invitation) -> &'static str {
     }
 }
 
-fn moment(at: Option<&prost_types::Timestamp>) -> String {
+fn format_time(at: Option<&prost_types::Timestamp>) -> String {
     let at = at.and_then(api::time);
     at.map(|at| at.to_rfc3339_opts(SecondsFormat::AutoSi, true)).unwrap_or_default()
 }

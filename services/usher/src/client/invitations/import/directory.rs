@@ -10,7 +10,7 @@ use tonic::Code;
 use crate::client::{paging::read_pages, refusal::to_error, session::Session};
 
 /// The number of roles, and of organisations, at which a list is too long.
-const MAX_ITEMS: u32 = 100_000;
+const MAX_IMPORT_LOOKUP_ITEMS: u32 = 100_000;
 
 /// Reads the directory. It is empty for a caller who may invite but not read, so that keys of roles work.
 pub(super) async fn read(session: &mut Session, sheet: &Sheet) -> anyhow::Result<Directory> {
@@ -26,7 +26,7 @@ pub(super) async fn read(session: &mut Session, sheet: &Sheet) -> anyhow::Result
             return Err(to_error(&status));
         }
     };
-    let roles = read_pages(MAX_ITEMS, async |page_size, page_token| {
+    let roles = read_pages(MAX_IMPORT_LOOKUP_ITEMS, async |page_size, page_token| {
         let request = ListRolesRequest {
             organisation_id: id.clone(),
             page_size,
@@ -41,7 +41,7 @@ pub(super) async fn read(session: &mut Session, sheet: &Sheet) -> anyhow::Result
     let default_role = top.effective_invitation_policy.clone().unwrap_or_default().default_role;
     let mut organisations = vec![top];
     if sheet.reads_organisations() {
-        let below = read_pages(MAX_ITEMS, async |page_size, page_token| {
+        let below = read_pages(MAX_IMPORT_LOOKUP_ITEMS, async |page_size, page_token| {
             let request = ListOrganisationsRequest {
                 parent_id: id.clone(),
                 recursive: true,
@@ -58,7 +58,7 @@ pub(super) async fn read(session: &mut Session, sheet: &Sheet) -> anyhow::Result
     }
     // A part of the list cannot show that a name is unique.
     anyhow::ensure!(
-        organisations.len() <= MAX_ITEMS as usize,
+        organisations.len() <= MAX_IMPORT_LOOKUP_ITEMS as usize,
         "this organisation has too many sub-organisations; import into one of them"
     );
     Ok(Directory { roles, default_role, organisations })
