@@ -1,4 +1,4 @@
-//! `usher accounts`.
+//! `usher accounts`: account recovery and MFA reset.
 
 use std::{net::SocketAddr, path::PathBuf};
 

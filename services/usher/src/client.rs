@@ -1,7 +1,7 @@
 //! The client commands, with which an operator manages running services over gRPC.
 //!
-//! They print tables for people, and JSON for programs with `--output json`. Progress appears only on a
-//! terminal. If a service refuses a call, the command prints its documented reason.
+//! They print tables for people, and JSON for scripts with `--output json`. Progress appears only on a terminal. If a
+//! service refuses a call, the command prints its documented reason.
 
 mod applications;
 mod audit;

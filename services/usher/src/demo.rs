@@ -79,7 +79,7 @@ impl Progress {
     }
 }
 
-/// The invitation story, and the clients that play it.
+/// The invitation scenario, and the clients that run it.
 struct Scenario<'a> {
     running: &'a Running,
     http: reqwest::Client,

@@ -1,6 +1,6 @@
-//! `usher doctor`: checks what a process of Usher needs, and says what to do.
+//! `usher doctor`: health checks of a process's settings and dependencies, with suggested fixes.
 //!
-//! The checks run at the same time, and change nothing. None of them waits for a server for long.
+//! The checks run concurrently, are read-only, and have short timeouts.
 
 mod certificates;
 mod directories;
@@ -44,7 +44,7 @@ pub(crate) struct DoctorOptions {
     output: Output,
 }
 
-/// The process whose needs are checked.
+/// The process to check.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) enum Target {
     /// `usher up` with this data folder.

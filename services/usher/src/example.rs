@@ -1,4 +1,4 @@
-//! The example application of `usher up`, at `/example`, with which people try to sign in through Usher.
+//! The example application of `usher up`, at `/example`, for trying out OpenID Connect sign-in.
 //!
 //! It is a client like any other: somebody registers it, and it calls Usher only over HTTP. It stores nothing,
 //! so it forgets the person as soon as they leave its page.

@@ -46,7 +46,7 @@ impl Drop for Lock {
 /// Each `usher up` gives its services new secrets. A second one on the same folder would lock out the first.
 /// Other commands may work on the folder at the same time.
 ///
-/// The first two lines of the file are the pages and the number of the process, and its management address.
+/// The first two lines of the file are the URL with the process ID, and the management address.
 ///
 /// Errors: another process has the lock. The error has the first line.
 pub(crate) fn lock(

@@ -1,4 +1,4 @@
-//! `usher migrate`.
+//! `usher migrate`: database schema migrations.
 
 use std::{fs, mem, path::Path, time::Duration};
 
@@ -18,8 +18,8 @@ pub(crate) const TABLES: [Tables; 3] =
 
 /// Brings the tables of every service to the newest format. After each service, it prints what it did.
 ///
-/// With `is_dry_run`, it only prints what it would do. With `data_dir`, it works on the data of `usher up`, also while
-/// that runs: it has brought the tables to its own format, and a program can work on the next one.
+/// With `is_dry_run`, it only prints what it would do. With `data_dir`, it works on the data of `usher up`, also
+/// while that runs: it has brought the tables to its own format, and each version also works on the next format.
 pub async fn migrate(
     is_dry_run: bool,
     data_dir: Option<&Path>,

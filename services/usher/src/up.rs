@@ -1,4 +1,4 @@
-//! `usher up`.
+//! `usher up`: runs the all-in-one process, and prints its start banner.
 
 use std::{net::SocketAddr, path::Path, time::Instant};
 
@@ -75,7 +75,7 @@ fn sign_in_banner(running: &Running, settings: &Settings, data_dir: &Path) -> St
     lines.join("\n")
 }
 
-/// Describes where the data are. The setting `database_url` can name another place than the data folder.
+/// Describes where the data is. The setting `database_url` can name another place than the data folder.
 fn place_of_data(database_url: &DatabaseUrl, data_dir: &Path) -> String {
     let database = match database_url {
         DatabaseUrl::Sqlite(folder) if folder == data_dir => return data_dir.display().to_string(),

@@ -14,7 +14,7 @@ pub(super) enum Credentials {
     Account { name: String, secret: SecretString },
     /// An access token that was issued before the command started.
     Token(SecretString),
-    /// The session that `usher login` has begun.
+    /// The stored session of `usher login`.
     Stored(SessionFile),
 }
 

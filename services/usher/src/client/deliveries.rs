@@ -101,7 +101,7 @@ impl DeliveriesCommand {
     pub(crate) async fn run(self, options: &Options, out: Out<'_>) -> anyhow::Result<()> {
         let is_bounce = matches!(self, Self::Bounce);
         let outcome = self.execute(options, out).await;
-        // Every error asks for another try. Otherwise the mail server would discard the report.
+        // Every error asks for a retry. Otherwise the mail server would discard the report.
         if is_bounce { outcome.context(TryAgain) } else { outcome }
     }
 
@@ -197,7 +197,7 @@ async fn show(
     Ok(table.print(out)?)
 }
 
-/// The largest number of bytes read from a report. After them comes only the returned email.
+/// Part of a bounce report that `usher deliveries bounce` reads. The rest holds only the returned email.
 const MAX_BOUNCE_REPORT_BYTES: u64 = 1_000_000;
 
 async fn bounce(session: &mut Session, report: impl Read, out: Out<'_>) -> anyhow::Result<()> {

@@ -56,7 +56,7 @@ pub(crate) async fn logout(certificates: &Certificates, out: Out<'_>) -> anyhow:
     Ok(())
 }
 
-/// Asks for the tokens until the person has decided, or the code has expired.
+/// Polls for the tokens (device flow) until the person has decided, or the code has expired.
 async fn wait(
     client: &mut DeviceLoginServiceClient<Channel>,
     started: &StartDeviceLoginResponse,

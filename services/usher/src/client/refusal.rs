@@ -15,7 +15,7 @@ pub(super) fn describe(status: &Status) -> String {
     if status.code() == Code::Unavailable
         && let Some(mut cause) = status.source()
     {
-        // The innermost cause says what happened, such as a certificate from an unknown authority.
+        // The innermost cause says what happened, such as a certificate from an unknown CA.
         while let Some(within) = cause.source() {
             cause = within;
         }
@@ -26,7 +26,7 @@ pub(super) fn describe(status: &Status) -> String {
     }
     let message = plain(status.message());
     let says = |parts: &[&str]| parts.iter().any(|part| message.contains(part));
-    // So tonic describes answers without gRPC.
+    // These are tonic's messages for a response that is not gRPC.
     if says(&["grpc-status header missing", "compression flag", "h2 protocol error"]) {
         return "the response is not gRPC: check the ports in --identity, --server and --notification, and \
                 whether they need https"

@@ -31,7 +31,7 @@ pub(super) struct Session {
 
 struct Tokens {
     bearer: Bearer,
-    /// The time from which the token is not used any more. None for a token from `USHER_TOKEN`, whose end is
+    /// The time from which the token is not used any more. None for a token from `USHER_TOKEN`, whose expiry is
     /// unknown.
     until: Option<Instant>,
     /// The refresh token of a person's session.

@@ -26,7 +26,7 @@ pub(super) struct SessionFile {
 /// The contents of the file.
 #[derive(Serialize, Deserialize)]
 struct Stored {
-    /// The address of the identity service that has begun the session.
+    /// The URL of the identity service that issued the session.
     identity: String,
     access_token: String,
     /// The time at which the access token expires.
@@ -53,7 +53,7 @@ impl SessionFile {
         Some(Self { path, certificates: certificates.clone() })
     }
 
-    /// Returns the address of the identity service that has begun the session. `None` if there is no session.
+    /// Returns the URL of the identity service that issued the session. `None` if there is no session.
     pub fn identity(&self) -> anyhow::Result<Option<String>> {
         Ok(self.open()?.map(|(_, session)| session.identity))
     }
@@ -124,7 +124,7 @@ impl SessionFile {
             Ok((token, _)) => token,
             // It has ended before.
             Err(error) if error.is::<UsageError>() => return Ok(()),
-            // The session may need a second factor first.
+            // The session may require MFA first.
             Err(error) => return self.revoke_by_refresh_token(identity).await.map_err(|_| error),
         };
         let identity = InterceptedService::new(

@@ -18,7 +18,7 @@ use super::{
     session::Session,
 };
 
-/// The largest number of bytes read from a file. The service accepts less.
+/// Part of a template file that `usher templates` reads. The service accepts less.
 const MAX_TEMPLATE_FILE_BYTES: u64 = 1 << 20;
 
 #[derive(Subcommand, Debug)]

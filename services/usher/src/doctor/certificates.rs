@@ -1,4 +1,4 @@
-//! Finds certificates that have ended, or will soon.
+//! Finds TLS certificates that have expired, or expire soon.
 
 use std::{collections::BTreeSet, fs, io};
 
@@ -7,15 +7,15 @@ use service::{RawSettings, Settings, certificate_end};
 
 use super::finding::Finding;
 
-/// The remaining life below which somebody must renew a certificate. cert-manager does it 30 days before the end.
+/// Remaining validity of a certificate below which `usher doctor` fails. cert-manager renews 30 days before expiry.
 const MIN_REMAINING_CERTIFICATE_LIFETIME: Duration = Duration::days(14);
 
-/// Reports the certificates in the settings: those of services, and the authorities of servers.
+/// Reports the certificates in the settings: those of services, and the CAs of servers.
 pub(super) fn check(raw: &RawSettings, settings: &Settings) -> Vec<Finding> {
     let Settings { tls_certificate_file, tls_authority_file, tls_client_authority_file, .. } =
         settings;
     let files = [tls_certificate_file, tls_authority_file, tls_client_authority_file];
-    // One file often has both authorities.
+    // One file often has both CAs.
     let files: BTreeSet<_> = files.into_iter().flatten().collect();
     let files = files.into_iter().map(|file| (file.display().to_string(), fs::read(file)));
     let texts = ["bus_ca", "cache_ca", "smtp_ca"].map(|name| (name.to_owned(), raw.text(name)));

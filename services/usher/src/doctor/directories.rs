@@ -3,7 +3,7 @@ use service::{Infra, ProcessKind};
 
 use super::{finding::Finding, tables};
 
-/// Tests each directory. Only the identity service talks to them.
+/// Tests each SSO identity provider and LDAP directory. Only the identity service talks to them.
 pub(super) async fn check(infra: &Infra) -> Vec<Finding> {
     let is_identity =
         matches!(infra.settings.process_kind, ProcessKind::Identity | ProcessKind::AllInOne);

@@ -9,11 +9,11 @@ use crate::client::{Out, Output, json, plain};
 pub(super) struct Finding {
     /// What was checked.
     pub check: String,
-    /// False if somebody must do something.
+    /// False if the operator must act.
     pub ok: bool,
     /// What the check has found.
     pub message: String,
-    /// What to do. Empty if there is nothing to do.
+    /// The suggested fix, if any.
     pub hint: String,
 }
 
@@ -69,7 +69,7 @@ impl Finding {
     }
 }
 
-/// Prints a line for each finding, and below it what to do.
+/// Prints a line for each finding, and its suggested fix below.
 pub(super) fn print(findings: &[Finding], output: Output, out: Out<'_>) -> std::io::Result<()> {
     if output == Output::Json {
         return json(out, &findings);

@@ -1,4 +1,4 @@
-//! Finds secrets that others can know or guess.
+//! Finds weak secrets: example values, short passwords and reused keys.
 
 use std::{env, net::IpAddr};
 
@@ -20,10 +20,10 @@ const EXAMPLES: [&str; 9] = [
     "postgres",
     "admin",
 ];
-/// The shortest good password of a server, in characters.
+/// Characters that `usher doctor` requires in the password of a remote server.
 const MIN_SERVER_PASSWORD_LENGTH: usize = 12;
 
-/// Reports each secret that others can know or guess, but not its value.
+/// Reports each weak secret by name, never by value.
 pub(super) fn check(raw: &RawSettings, settings: &Settings) -> Vec<Finding> {
     let is_variable = |name| env::var_os(name).is_some();
     let has_own_key = ["USHER_SECRET_KEY", "USHER_SECRET_KEY_FILE"].into_iter().any(is_variable);
@@ -67,7 +67,7 @@ fn weaknesses(raw: &RawSettings, settings: &Settings, has_own_key: bool) -> Vec<
     weaknesses
 }
 
-/// A secret after its name in messages.
+/// A secret with its name for messages.
 type Named = (String, SecretString);
 
 /// Returns the secrets that Usher itself has chosen, or asks the operator to choose.

@@ -15,10 +15,10 @@ use tonic_health::pb::{
 use super::finding::Finding;
 use crate::all_in_one::connectable;
 
-/// The time limit for one answer. No check waits for more than two.
+/// Time that `usher doctor` waits for one response. No check waits for more than two.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(6);
 
-/// Waits for an answer. An error says that none came in time.
+/// Awaits a response, or fails after the timeout.
 pub(super) async fn with_timeout<T>(answer: impl Future<Output = T>) -> Result<T, String> {
     let late = |_| format!("no response within {} s", CHECK_TIMEOUT.as_secs());
     timeout(CHECK_TIMEOUT, answer).await.map_err(late)
@@ -61,7 +61,7 @@ pub(super) async fn broker(infra: &Infra) -> Vec<Finding> {
     iter::once(finding).chain(queues).collect()
 }
 
-/// Reports the queues of the mailer that nobody empties. No other service notices that.
+/// Reports the mailer's queues that have no consumer. No other service notices that.
 async fn queues(bus: &Bus) -> Finding {
     let ask = async {
         let (mut idle, mut messages) = (Vec::new(), 0);

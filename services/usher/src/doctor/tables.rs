@@ -55,7 +55,7 @@ pub(super) async fn are_current(settings: &Settings, tables: &Tables) -> bool {
     matches!(with_timeout(plan(&settings.database_url, tables)).await, Ok(Ok(plan)) if plan.from == Some(plan.to))
 }
 
-/// The skew at which services refuse each other's new tokens.
+/// Clock skew from the database at which `usher doctor` fails. Services then refuse each other's new tokens.
 const MAX_CLOCK_SKEW: Duration = Duration::seconds(5);
 
 /// Compares the clock of this machine with that of the database, which all services share.

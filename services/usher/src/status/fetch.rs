@@ -1,4 +1,4 @@
-//! Finds the processes, and asks each for its metrics.
+//! Discovers the processes, and scrapes their metrics.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -15,9 +15,9 @@ use super::metrics::Metrics;
 
 /// The default management ports of the five services. `usher up` has the first.
 const PORTS: RangeInclusive<u16> = 9464..=9468;
-/// The time limit for looking up a name, and for reading a page.
+/// Time that `usher status` waits for a DNS lookup, or for the metrics of one process.
 const FETCH_TIMEOUT: Duration = Duration::from_secs(3);
-/// Pages of Usher have less than a tenth of this.
+/// Metrics of one process that `usher status` reads. Usher's own are less than a tenth of this.
 const MAX_METRICS_BYTES: usize = 32 << 20;
 
 /// A host, and the ports at which to look for processes.

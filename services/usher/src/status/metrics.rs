@@ -1,4 +1,4 @@
-//! Looks up numbers on pages in the text format of Prometheus.
+//! Reads samples from the Prometheus text format.
 
 /// The names and values of the labels that a row must have. The values must need no escapes.
 pub(super) type Labels<'a> = &'a [(&'a str, &'a str)];
@@ -30,7 +30,7 @@ impl Metrics {
         self.values(name, labels).sum::<f64>() as u64
     }
 
-    /// Returns a gauge: each process tells the whole. Returns `None` if no process tells it.
+    /// Returns a gauge: each process reports the total. Returns `None` if no process reports it.
     pub(super) fn max(&self, name: &str, labels: Labels<'_>) -> Option<u64> {
         self.values(name, labels).map(|value| value as u64).max()
     }

@@ -44,7 +44,7 @@ struct PendingRow {
     request: Result<ImportInvitationsRequest, ImportInvitationsResponse>,
 }
 
-/// The outcomes so far, and the places where they are written.
+/// The outcomes so far, and the outputs that they are written to.
 struct Report<'a> {
     out: Out<'a>,
     results: Option<Results>,

@@ -69,7 +69,7 @@ impl ImportArguments {
         outcome
     }
 
-    /// Reads all rows, says who gets which role, and asks for a confirmation if one is needed.
+    /// Reads all rows, prints who is granted which role, and asks for a confirmation if one is needed.
     fn prepare(self, sheet: Sheet, output: Output) -> anyhow::Result<Import> {
         let mut people = preview::open(&sheet)?;
         let rows = people.by_ref().count() as u64;

@@ -9,7 +9,7 @@ use tonic::Code;
 
 use crate::client::{paging::read_pages, refusal::to_error, session::Session};
 
-/// The number of roles, and of organisations, at which a list is too long.
+/// Roles, and sub-organisations, among which `usher invitations import` looks up names.
 const MAX_IMPORT_LOOKUP_ITEMS: u32 = 100_000;
 
 /// Reads the directory. It is empty for a caller who may invite but not read, so that keys of roles work.
