@@ -242,6 +242,7 @@ impl Cli {
 
     /// Runs the command.
     pub async fn run(self) -> anyhow::Result<()> {
+        let out = &mut std::io::stdout();
         match self.command {
             Command::Up { data_dir, http, grpc_port, management, config } => {
                 up::up(&data_dir, http, grpc_port, management, config.as_deref()).await
@@ -251,42 +252,24 @@ impl Cli {
             Command::Migrate { dry_run, data_dir, config } => {
                 migrate::migrate(dry_run, data_dir.as_deref(), config.as_deref()).await
             }
-            Command::Doctor(options) => doctor::doctor(options, &mut std::io::stdout()).await,
-            Command::Status(options) => status::status(options, &mut std::io::stdout()).await,
+            Command::Doctor(options) => doctor::doctor(options, out).await,
+            Command::Status(options) => status::status(options, out).await,
             Command::Login { identity, certificates } => {
-                client::login(&identity, &certificates, &mut std::io::stdout()).await
+                client::login(&identity, &certificates, out).await
             }
-            Command::Logout { certificates } => {
-                client::logout(&certificates, &mut std::io::stdout()).await
-            }
+            Command::Logout { certificates } => client::logout(&certificates, out).await,
             Command::Accounts { command } => command.run().await,
-            Command::Applications { options, command } => {
-                command.run(&options, &mut std::io::stdout()).await
-            }
+            Command::Applications { options, command } => command.run(&options, out).await,
             Command::Audit { options, command } => {
-                command.run(&options, &mut BufWriter::new(std::io::stdout())).await
+                command.run(&options, &mut BufWriter::new(out)).await
             }
-            Command::DeadLetters { options, command } => {
-                command.run(&options, &mut std::io::stdout()).await
-            }
-            Command::Deliveries { options, command } => {
-                command.run(&options, &mut std::io::stdout()).await
-            }
-            Command::Outbox { options, command } => {
-                command.run(&options, &mut std::io::stdout()).await
-            }
-            Command::Suppressions { options, command } => {
-                command.run(&options, &mut std::io::stdout()).await
-            }
-            Command::Senders { options, command } => {
-                command.run(&options, &mut std::io::stdout()).await
-            }
-            Command::Templates { options, command } => {
-                command.run(&options, &mut std::io::stdout()).await
-            }
-            Command::Invitations { options, command } => {
-                command.run(&options, &mut std::io::stdout()).await
-            }
+            Command::DeadLetters { options, command } => command.run(&options, out).await,
+            Command::Deliveries { options, command } => command.run(&options, out).await,
+            Command::Outbox { options, command } => command.run(&options, out).await,
+            Command::Suppressions { options, command } => command.run(&options, out).await,
+            Command::Senders { options, command } => command.run(&options, out).await,
+            Command::Templates { options, command } => command.run(&options, out).await,
+            Command::Invitations { options, command } => command.run(&options, out).await,
             Command::Manual { folder } => manual::write(&folder),
         }
     }

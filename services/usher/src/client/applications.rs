@@ -82,18 +82,13 @@ fn parse_overlap(text: &str) -> Result<kernel::Duration, String> {
 impl ApplicationsCommand {
     pub(crate) async fn run(self, options: &Options, out: Out<'_>) -> anyhow::Result<()> {
         let mut session = Session::of(options)?;
-        let outcome = self.execute(&mut session, options.output, out).await;
+        let outcome = self.call(&mut session, options.output, out).await;
         session.sign_out().await;
         out.flush()?;
         outcome
     }
 
-    async fn execute(
-        self,
-        session: &mut Session,
-        output: Output,
-        out: Out<'_>,
-    ) -> anyhow::Result<()> {
+    async fn call(self, session: &mut Session, output: Output, out: Out<'_>) -> anyhow::Result<()> {
         let mut client = ApplicationServiceClient::new(session.organisation().await?);
         let (application, secrets) = match self {
             Self::List { organisation, limit } => {
@@ -139,7 +134,7 @@ impl ApplicationsCommand {
                 client.remove_application(request).await.map_err(|it| to_error(&it))?;
                 return Ok(());
             }
-            Self::Access(command) => return command.execute(session, output, out).await,
+            Self::Access(command) => return command.call(session, output, out).await,
         };
         print::one(application.unwrap_or_default(), secrets, output, out)
     }

@@ -100,12 +100,12 @@ impl fmt::Display for TryAgain {
 impl DeliveriesCommand {
     pub(crate) async fn run(self, options: &Options, out: Out<'_>) -> anyhow::Result<()> {
         let is_bounce = matches!(self, Self::Bounce);
-        let outcome = self.execute(options, out).await;
+        let outcome = self.call(options, out).await;
         // Every error asks for a retry. Otherwise the mail server would discard the report.
         if is_bounce { outcome.context(TryAgain) } else { outcome }
     }
 
-    async fn execute(self, options: &Options, out: Out<'_>) -> anyhow::Result<()> {
+    async fn call(self, options: &Options, out: Out<'_>) -> anyhow::Result<()> {
         let mut session = Session::of(options)?;
         let output = options.output;
         let outcome = match self {

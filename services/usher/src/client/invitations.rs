@@ -141,12 +141,12 @@ impl InvitationsCommand {
             return arguments.run(options, out).await;
         }
         let mut session = Session::of(options)?;
-        let outcome = self.execute(&mut session, options, out).await;
+        let outcome = self.call(&mut session, options, out).await;
         session.sign_out().await;
         outcome
     }
 
-    async fn execute(
+    async fn call(
         self,
         session: &mut Session,
         options: &Options,

@@ -63,18 +63,13 @@ pub struct SenderKey {
 impl SendersCommand {
     pub(crate) async fn run(self, options: &Options, out: Out<'_>) -> anyhow::Result<()> {
         let mut session = Session::of(options)?;
-        let outcome = self.execute(&mut session, options.output, out).await;
+        let outcome = self.call(&mut session, options.output, out).await;
         session.sign_out().await;
         out.flush()?;
         outcome
     }
 
-    async fn execute(
-        self,
-        session: &mut Session,
-        output: Output,
-        out: Out<'_>,
-    ) -> anyhow::Result<()> {
+    async fn call(self, session: &mut Session, output: Output, out: Out<'_>) -> anyhow::Result<()> {
         let mut client = SenderServiceClient::new(session.notification().await?);
         let shown = match self {
             Self::Show { place } => {

@@ -106,13 +106,13 @@ impl TemplatesCommand {
             _ => String::new(),
         };
         let mut session = Session::of(options)?;
-        let outcome = self.execute(&mut session, source, options.output, out).await;
+        let outcome = self.call(&mut session, source, options.output, out).await;
         session.sign_out().await;
         out.flush()?;
         outcome
     }
 
-    async fn execute(
+    async fn call(
         self,
         session: &mut Session,
         source: String,

@@ -123,10 +123,7 @@ pub(super) async fn mail(infra: &Infra, to: Option<&EmailAddress>) -> Vec<Findin
             return findings;
         }
     } else {
-        findings.push(Finding::good(
-            "mail",
-            "email stays in the local mailbox; to send it, set smtp_url",
-        ));
+        findings.push(Finding::good("mail", "stays in the mailbox; to send it, set smtp_url"));
     }
     if let Some(to) = to {
         let sent = with_timeout(mail.send_trial(&infra.settings.mail_from, to)).await;

@@ -61,7 +61,7 @@ pub struct Member {
 }
 
 impl AccessCommand {
-    pub(super) async fn execute(
+    pub(super) async fn call(
         self,
         session: &mut Session,
         output: Output,

@@ -27,7 +27,7 @@ async fn run(session: &mut Session, words: &str) -> Value {
     let words = format!("applications {words}");
     let command = Arguments::try_parse_from(words.split(' ')).unwrap().command;
     let mut out = Vec::new();
-    command.execute(session, Output::Json, &mut out).await.unwrap();
+    command.call(session, Output::Json, &mut out).await.unwrap();
     if out.is_empty() { Value::Null } else { serde_json::from_slice(&out).unwrap() }
 }
 

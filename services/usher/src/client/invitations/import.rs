@@ -63,6 +63,15 @@ struct Totals {
 }
 
 impl Totals {
+    fn count(&mut self, answer: &ImportInvitationsResponse) {
+        match answer.outcome() {
+            ImportOutcome::Created => self.created += 1,
+            ImportOutcome::Exists => self.exists += 1,
+            ImportOutcome::Differs => self.differs += 1,
+            ImportOutcome::Refused | ImportOutcome::Unspecified => self.refused += 1,
+        }
+    }
+
     fn all(&self) -> u64 {
         self.created + self.exists + self.differs + self.refused
     }
@@ -266,17 +275,6 @@ impl Import {
         table.row(["refused", &refused.to_string()]);
         writeln!(out)?;
         table.print(out)
-    }
-}
-
-impl Totals {
-    fn count(&mut self, answer: &ImportInvitationsResponse) {
-        match answer.outcome() {
-            ImportOutcome::Created => self.created += 1,
-            ImportOutcome::Exists => self.exists += 1,
-            ImportOutcome::Differs => self.differs += 1,
-            ImportOutcome::Refused | ImportOutcome::Unspecified => self.refused += 1,
-        }
     }
 }
 
