@@ -153,11 +153,11 @@ impl Drop for Binding {
 
 /// The longest time that a message waits for a busy consumer. Then it is deferred, so that messages for other queues
 /// get their turn.
-const LONGEST_WAIT: Duration = Duration::from_secs(1);
+const PERMIT_WAIT: Duration = Duration::from_secs(1);
 
 impl Consumer {
     async fn handle(&self, message: Message) -> Result<(), HandlerError> {
-        let Ok(Ok(_permit)) = timeout(LONGEST_WAIT, self.permits.acquire()).await else {
+        let Ok(Ok(_permit)) = timeout(PERMIT_WAIT, self.permits.acquire()).await else {
             // The handler has not begun, so this uses no attempt.
             let why = "the consumer is busy or stopping".to_owned();
             return Err(HandlerError::Defer(Duration::ZERO, why));

@@ -33,7 +33,7 @@ use topology::DeclareError;
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(10);
 /// The time limit for the confirmation of a refused message. It is longer, because no other consumer handles
 /// the message meanwhile, and each further try could add one more copy of it to the queue.
-const REFUSED_TIMEOUT: Duration = Duration::from_secs(60);
+const REPUBLISH_WAIT: Duration = Duration::from_secs(60);
 
 /// The time limit for a connection to a node, while others are left to try.
 const NODE_TIMEOUT: Duration = Duration::from_secs(3);
@@ -62,7 +62,7 @@ pub struct RabbitMq {
     /// connections, their acknowledgements would stop as well.
     refused: Arc<Publisher>,
     /// The connection for health and queue depth queries, which must not delay the events.
-    questions: Arc<Publisher>,
+    queries: Arc<Publisher>,
     /// The names of exchanges and queues that another version declared with other arguments. The key is the
     /// queue or the publisher whose declaration failed.
     obstacles: Arc<StdMutex<BTreeMap<&'static str, String>>>,
@@ -95,12 +95,12 @@ impl RabbitMq {
     pub(crate) fn new(url: &str, authorities: Option<&str>, steps: RetrySteps) -> Self {
         let haste = u32::from(fault::haste());
         let events = Arc::new(Publisher::new("publish", ANSWER_TIMEOUT / haste));
-        let refused = Arc::new(Publisher::new("refuse", REFUSED_TIMEOUT / haste));
-        let questions = Arc::new(Publisher::new("ask", ANSWER_TIMEOUT / haste));
+        let refused = Arc::new(Publisher::new("refuse", REPUBLISH_WAIT / haste));
+        let queries = Arc::new(Publisher::new("ask", ANSWER_TIMEOUT / haste));
         let authorities = authorities.map(str::to_owned);
         let nodes = parse_nodes(url).unwrap_or_default().into();
         let (last_node, obstacles) = Default::default();
-        Self { nodes, last_node, authorities, steps, events, refused, questions, obstacles }
+        Self { nodes, last_node, authorities, steps, events, refused, queries, obstacles }
     }
 
     pub(crate) fn obstacle(&self) -> Option<String> {

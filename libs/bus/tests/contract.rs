@@ -375,10 +375,10 @@ async fn a_replayed_message_reaches_only_its_own_queue(bus: Bus) {
 
 async fn a_queue_limits_how_many_messages_are_handled_at_once(bus: Bus) {
     let now = Arc::new(AtomicU32::new(0));
-    let most = Arc::new(AtomicU32::new(0));
+    let max_running = Arc::new(AtomicU32::new(0));
     let received = ReceivedMessages::default();
     let at_once = now.clone();
-    let peak = most.clone();
+    let peak = max_running.clone();
     let keep = received.handler();
     let handler: Handler = Arc::new(move |message| {
         let at_once = at_once.clone();
@@ -399,8 +399,8 @@ async fn a_queue_limits_how_many_messages_are_handled_at_once(bus: Bus) {
     bus.publish(batch).await;
     eventually("all messages are handled", async || (received.ids().len() == 61).then_some(()))
         .await;
-    let most = most.load(Ordering::SeqCst);
-    assert!((2..=4).contains(&most), "{most} at once");
+    let max_running = max_running.load(Ordering::SeqCst);
+    assert!((2..=4).contains(&max_running), "{max_running} at once");
 }
 
 async fn a_stopping_consumer_finishes_the_message_that_it_has_begun(bus: Bus) {

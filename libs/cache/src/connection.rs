@@ -15,7 +15,7 @@ use tokio::time::timeout;
 use crate::primary::Primary;
 
 /// The time limit for a connection, and for each answer.
-const TIMEOUT: Duration = Duration::from_secs(1);
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(1);
 /// The time limit for asking the Sentinels, of which some may be silent.
 const SENTINEL_TIMEOUT: Duration = Duration::from_secs(3);
 /// The shortest time between two connection attempts. Without a connection, commands fail at once meanwhile.
@@ -100,8 +100,8 @@ async fn open(primary: &mut Primary) -> RedisResult<MultiplexedConnection> {
     let late = |_| io::Error::new(io::ErrorKind::TimedOut, "no Sentinel names a primary in time");
     let client = timeout(SENTINEL_TIMEOUT, primary.find()).await.map_err(late)??;
     let config = AsyncConnectionConfig::new()
-        .set_connection_timeout(Some(TIMEOUT))
-        .set_response_timeout(Some(TIMEOUT));
+        .set_connection_timeout(Some(RESPONSE_TIMEOUT))
+        .set_response_timeout(Some(RESPONSE_TIMEOUT));
     client.get_multiplexed_async_connection_with_config(&config).await
 }
 

@@ -153,7 +153,7 @@ async fn a_refused_login_differs_from_an_absent_server() {
 }
 
 #[tokio::test]
-async fn a_certificate_needs_the_authority_that_has_signed_it() {
+async fn a_certificate_needs_the_ca_that_has_signed_it() {
     let url = testkit::servers::redis_with_tls();
     let log_in = async |authority| open(&url, authority).log_in().await;
     log_in(Some(FIRST.authority)).await.unwrap();

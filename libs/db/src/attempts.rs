@@ -63,11 +63,11 @@ const MAX_ERROR_CHARS: usize = 500;
 
 /// Counts a failed attempt, in its own transaction. Returns the number of the attempt, from 1.
 ///
-/// If the number is greater than `most`, it was the last attempt.
+/// If the number is greater than `max_retries`, it was the last attempt.
 pub async fn count(
     database: &Database,
     failed: FailedAttempt<'_>,
-    most: usize,
+    max_retries: usize,
     now: Time,
 ) -> Result<u32, DbErr> {
     let FailedAttempt { consumer, event_id, for_good, is_replayed, why } = failed;
@@ -80,9 +80,10 @@ pub async fn count(
         created_at: Set(now),
         updated_at: Set(now),
     };
-    let there = OnConflict::columns([Column::Consumer, Column::EventId]).do_nothing().to_owned();
+    let unless_present =
+        OnConflict::columns([Column::Consumer, Column::EventId]).do_nothing().to_owned();
     let tx = database.begin().await?;
-    Entity::insert(first).on_conflict(there).exec_without_returning(&*tx).await?;
+    Entity::insert(first).on_conflict(unless_present).exec_without_returning(&*tx).await?;
     let key = (consumer.to_owned(), event_id);
     let row = Entity::find_by_id(key).lock(LockType::NoKeyUpdate).one(&*tx).await?;
     let mut row = row.ok_or(DbErr::RecordNotUpdated)?;
@@ -91,7 +92,8 @@ pub async fn count(
     }
     row.attempts = row.attempts.saturating_add(1);
     let attempts = u32::try_from(row.attempts).unwrap_or(1);
-    row.is_given_up = for_good || usize::try_from(attempts).is_ok_and(|attempts| attempts > most);
+    row.is_given_up =
+        for_good || usize::try_from(attempts).is_ok_and(|attempts| attempts > max_retries);
     row.last_error =
         why.chars().map(|c| if c.is_control() { ' ' } else { c }).take(MAX_ERROR_CHARS).collect();
     row.updated_at = now;

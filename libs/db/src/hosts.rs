@@ -12,7 +12,7 @@ use sqlx::{ConnectOptions as _, Connection as _, PgConnection, postgres::PgConne
 use tokio::time::{Instant, sleep, timeout_at};
 
 /// The head start of each host over the next one, and the delay before a host is retried.
-const PAUSE: Duration = Duration::from_millis(250);
+const RETRY_DELAY: Duration = Duration::from_millis(250);
 
 /// The hosts in `database_url`.
 pub(crate) struct Hosts {
@@ -49,7 +49,7 @@ impl Hosts {
         let (first, count) = (self.primary.load(Ordering::Relaxed), self.options.len());
         let order = (0..count).map(|step| (first + step) % count);
         let mut attempts: FuturesUnordered<_> =
-            order.zip(0..).map(|(index, turn)| attempt(index, PAUSE * turn)).collect();
+            order.zip(0..).map(|(index, turn)| attempt(index, RETRY_DELAY * turn)).collect();
         let (mut refusal, mut has_standby) = (None, false);
         while let Ok(Some((index, outcome))) = timeout_at(deadline, attempts.next()).await {
             match outcome {
@@ -64,7 +64,7 @@ impl Hosts {
                     continue;
                 }
             }
-            attempts.push(attempt(index, PAUSE));
+            attempts.push(attempt(index, RETRY_DELAY));
         }
         Err(match refusal {
             Some(error) => DbErr::Conn(RuntimeErr::SqlxError(error.into())),

@@ -15,8 +15,8 @@ use crate::{Database, Transaction};
 
 /// How long a request is remembered. After that, its identifier counts as new.
 pub const REMEMBERED: Duration = Duration::hours(24);
-/// The most rows that one statement removes. It locks these rows, and on SQLite the whole database.
-const BATCH: u64 = 1_000;
+/// The number of rows that one statement removes. It locks these rows, and on SQLite the whole database.
+const BATCH_SIZE: u64 = 1_000;
 
 /// A request that was executed.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -137,11 +137,11 @@ pub async fn prune(database: &Database, until: Time) -> Result<(), DbErr> {
         .columns([Column::Caller, Column::RequestId])
         .filter(Column::CreatedAt.lt(until))
         .order_by_asc(Column::CreatedAt)
-        .limit(BATCH)
+        .limit(BATCH_SIZE)
         .lock_with_behavior(LockType::Update, LockBehavior::SkipLocked)
         .into_query();
     let key = [Column::Caller, Column::RequestId].map(Expr::col);
     let batch = Entity::delete_many().filter(Expr::tuple(key).in_subquery(oldest));
-    while batch.clone().exec(database.write()).await?.rows_affected >= BATCH {}
+    while batch.clone().exec(database.write()).await?.rows_affected >= BATCH_SIZE {}
     Ok(())
 }

@@ -49,8 +49,8 @@ impl PageRequest {
     /// Reads `page_size` (0 means 50, at most 1000) and `page_token`, for lists that contain only
     /// identifiers. Notes violations; the rows are in the order of creation.
     pub fn parse_large(fields: &mut Fields, page_size: i32, page_token: &str) -> Option<Self> {
-        let most = (1000, Malformed("1 to 1000, or 0 for the default of 50"));
-        Self::parse_sized(fields, (page_size, most), page_token, "", &[])
+        let max_size = (1000, Malformed("1 to 1000, or 0 for the default of 50"));
+        Self::parse_sized(fields, (page_size, max_size), page_token, "", &[])
     }
 
     /// Reads `page_size`, `page_token` and `order_by`, and notes violations.
@@ -64,20 +64,20 @@ impl PageRequest {
         order_by: &str,
         keys: &'static [&'static str],
     ) -> Option<Self> {
-        let most = (100, Malformed("1 to 100, or 0 for the default of 50"));
-        Self::parse_sized(fields, (page_size, most), page_token, order_by, keys)
+        let max_size = (100, Malformed("1 to 100, or 0 for the default of 50"));
+        Self::parse_sized(fields, (page_size, max_size), page_token, order_by, keys)
     }
 
     fn parse_sized(
         fields: &mut Fields,
-        (size, (most, expected)): (i32, (i32, Malformed)),
+        (size, (max_size, expected)): (i32, (i32, Malformed)),
         page_token: &str,
         order_by: &str,
         keys: &'static [&'static str],
     ) -> Option<Self> {
         let size = match size {
             0 => Ok(50),
-            size if (1..=most).contains(&size) => Ok(size.unsigned_abs().into()),
+            size if (1..=max_size).contains(&size) => Ok(size.unsigned_abs().into()),
             _ => Err(expected),
         };
         let size = fields.read("page_size", size);

@@ -24,11 +24,11 @@ use crate::hosts::Hosts;
 const ACQUIRE_TIMEOUT: Duration = Duration::from_secs(5);
 /// The time limit for an answer. A server that works ends each statement after 10 s.
 pub(crate) const ANSWER_TIMEOUT: Duration = Duration::from_secs(12);
-const CLOSE_TIMEOUT: Duration = Duration::from_secs(1);
+const CLOSE_WAIT: Duration = Duration::from_secs(1);
 /// The age at which a connection is closed. Its process on the server grows with time.
-const MAX_AGE: Duration = Duration::from_secs(30 * 60);
+const CONNECTION_LIFETIME: Duration = Duration::from_secs(30 * 60);
 /// Surplus connections are closed after this time without use, before a firewall forgets them.
-const MAX_IDLE: Duration = Duration::from_secs(120);
+const IDLE_TIMEOUT: Duration = Duration::from_secs(120);
 /// The shortest time between two refused writes that retire connections. A server can be read-only for long.
 const REFUSAL_INTERVAL: Duration = Duration::from_secs(5);
 
@@ -105,7 +105,7 @@ impl Pool {
                 return Ok(connection);
             }
         };
-        let _ = timeout(CLOSE_TIMEOUT, connection.close()).await;
+        let _ = timeout(CLOSE_WAIT, connection.close()).await;
         Err(DbErr::Conn(RuntimeErr::Internal(failure.to_owned())))
     }
 
@@ -155,8 +155,8 @@ impl Pool {
         let is_outdated = |it: &mut Pooled| {
             self.slots.is_closed()
                 || Some(it.opened_at) <= retired_until
-                || now - it.opened_at >= MAX_AGE
-                || now - it.used_at >= MAX_IDLE
+                || now - it.opened_at >= CONNECTION_LIFETIME
+                || now - it.used_at >= IDLE_TIMEOUT
         };
         state.idle.extract_if(.., is_outdated).for_each(|pooled| spawn(close(pooled)));
     }
@@ -248,7 +248,7 @@ fn unanswered() -> sqlx::Error {
 }
 
 async fn close(pooled: Pooled) {
-    let _ = timeout(CLOSE_TIMEOUT, pooled.connection.close()).await;
+    let _ = timeout(CLOSE_WAIT, pooled.connection.close()).await;
 }
 
 /// Without a runtime, the work is dropped, which closes its connection.

@@ -8,7 +8,7 @@ use sea_orm::{
 use crate::Database;
 
 /// The most rows that one statement deletes. It locks these rows, and on SQLite the whole database.
-const BATCH: u64 = 1_000;
+const BATCH_SIZE: u64 = 1_000;
 
 /// Deletes the rows that a query finds, in batches, so that no other call waits long.
 ///
@@ -18,8 +18,8 @@ pub async fn prune<E: EntityTrait>(
     key: E::Column,
     rows: Select<E>,
 ) -> Result<(), DbErr> {
-    let batch = rows.select_only().column(key).limit(BATCH).into_query();
+    let batch = rows.select_only().column(key).limit(BATCH_SIZE).into_query();
     let delete = E::delete_many().filter(key.in_subquery(batch));
-    while delete.clone().exec(database.write()).await?.rows_affected >= BATCH {}
+    while delete.clone().exec(database.write()).await?.rows_affected >= BATCH_SIZE {}
     Ok(())
 }

@@ -9,7 +9,7 @@ use crate::Malformed;
 pub struct Colour([u8; 3]);
 
 /// The darkest background of a light page.
-const GROUND: Colour = Colour([0xf3, 0xf5, 0xf8]);
+const BACKGROUND: Colour = Colour([0xf3, 0xf5, 0xf8]);
 /// The contrast that text needs (WCAG 2.2, criterion 1.4.3).
 const MIN_CONTRAST: f64 = 4.5;
 
@@ -21,7 +21,7 @@ impl Colour {
         let number = digits.and_then(|digits| u32::from_str_radix(digits, 16).ok());
         let [_, channels @ ..] = number.ok_or(Malformed("a colour such as #1f4f8f"))?.to_be_bytes();
         let colour = Self(channels);
-        if colour.contrast(GROUND) < MIN_CONTRAST {
+        if colour.contrast(BACKGROUND) < MIN_CONTRAST {
             return Err(Malformed("a darker colour: text needs a contrast of 4.5 to a light page"));
         }
         Ok(colour)

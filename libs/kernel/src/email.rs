@@ -188,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn an_invalid_mail_domain_is_refused() {
+    fn an_invalid_email_domain_is_refused() {
         let long = format!("{}.example", "a.".repeat(130));
         for bad in [
             "",

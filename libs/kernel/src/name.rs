@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn names_that_break_a_mail_header_or_mislead_a_reader_are_refused() {
+    fn names_that_break_an_email_header_or_mislead_a_reader_are_refused() {
         for bad in
             ["", "  ", "\u{200f}", "a\r\nBcc: b@c.de", "a\u{2028}b", "\u{0}", &"x".repeat(201)]
         {

@@ -20,7 +20,7 @@ fn is_space(c: char) -> bool {
 
 /// The number of characters that the estimate reads. More would take long, and could only make the password
 /// stronger.
-const ESTIMATED: usize = 24;
+const ESTIMATED_CHARS: usize = 24;
 
 /// Returns true if a password is easily guessed, for example because it is well known. `about` are texts that
 /// others know about the person, such as the email address.
@@ -41,7 +41,7 @@ fn has_low_score(password: &str, about: &[&str]) -> bool {
     for word in words.filter(|word| word.chars().count() > 2) {
         unknown = unknown.replace(&word.to_lowercase(), "");
     }
-    let beginning: String = unknown.chars().take(ESTIMATED).collect();
+    let beginning: String = unknown.chars().take(ESTIMATED_CHARS).collect();
     zxcvbn(&beginning, &[]).score() < Score::Three
 }
 

@@ -20,7 +20,7 @@ pub struct Mailbox {
     writing: Arc<Mutex<()>>,
 }
 
-const MAX_MAILS: usize = 1_000;
+const MAX_EMAILS: usize = 1_000;
 
 /// An email as a reader of the mailbox sees it.
 #[derive(Clone, Debug, Serialize)]
@@ -55,14 +55,14 @@ impl Mailbox {
         std::fs::write(&partial, mail.formatted())?;
         std::fs::rename(partial, self.directory.join(format!("{id}.eml")))?;
         let mails = self.mails()?;
-        for id in mails.iter().rev().skip(MAX_MAILS) {
+        for id in mails.iter().rev().skip(MAX_EMAILS) {
             std::fs::remove_file(self.directory.join(format!("{id}.eml")))?;
         }
         Ok(())
     }
 
     /// Stores an SMS as an email, so that people see it with the others.
-    pub(crate) fn keep_text(&self, phone: &str, text: &str) -> std::io::Result<()> {
+    pub(crate) fn store_sms(&self, phone: &str, text: &str) -> std::io::Result<()> {
         let address = |user: &str| {
             lettre::message::Mailbox::new(None, Address::new_dangerous(user, "phone.localhost"))
         };

@@ -82,7 +82,7 @@ impl Sms {
             Self::Gateway(url, client) => (url, client),
             Self::Mailbox(mailbox) => {
                 return mailbox
-                    .keep_text(phone, text)
+                    .store_sms(phone, text)
                     .map_err(|error| SmsError::Delayed(error.to_string(), None));
             }
         };

@@ -57,7 +57,7 @@ mod timeouts {
 /// The time after which an unused connection is closed.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
 /// The time limit for QUIT.
-const QUIT_TIMEOUT: Duration = Duration::from_secs(5);
+const QUIT_WAIT: Duration = Duration::from_secs(5);
 
 /// The connections to a mail server. Clones share them.
 #[derive(Clone)]
@@ -150,7 +150,7 @@ impl Smtp {
             let mut session = self.begin(envelope, &raw).await?;
             match start_data(&mut session, envelope).await {
                 Ok(()) => Ok(session),
-                Err(failure) => Err(self.give_up(session, failure).await),
+                Err(failure) => Err(self.abort_email(session, failure).await),
             }
         };
         // Until the email itself is sent, closing the connection leaves nothing at the server.
@@ -161,7 +161,7 @@ impl Smtp {
                 self.keep(session);
                 Ok(())
             }
-            Err(failure) => Err(self.give_up(session, failure).await),
+            Err(failure) => Err(self.abort_email(session, failure).await),
         }
     }
 
@@ -177,24 +177,28 @@ impl Smtp {
             match start_mail(&mut session, envelope, raw).await? {
                 Ok(()) => return Ok(session),
                 Err(CommandError::Answered(error)) if has_ended(&error) => {}
-                Err(failure) => return Err(self.give_up(session, failure).await),
+                Err(failure) => return Err(self.abort_email(session, failure).await),
             }
         }
         let mut session = Box::pin(self.connect()).await.map_err(CommandError::about_the_server)?;
         match start_mail(&mut session, envelope, raw).await? {
             Ok(()) => Ok(session),
-            Err(failure) => Err(self.give_up(session, failure).await),
+            Err(failure) => Err(self.abort_email(session, failure).await),
         }
     }
 
     /// Resets the session for the next email if it can continue, and returns the error about this email.
-    async fn give_up(&self, mut session: AsyncSmtpConnection, failure: CommandError) -> MailError {
+    async fn abort_email(
+        &self,
+        mut session: AsyncSmtpConnection,
+        failure: CommandError,
+    ) -> MailError {
         if can_continue(&failure)
             && ask(timeouts::MAIL, "RSET", session.command(Rset)).await.is_ok()
         {
             self.keep(session);
         }
-        failure.about_the_mail()
+        failure.about_the_email()
     }
 
     /// Returns the envelope. With `bounce_address`, its sender names the delivery.
@@ -344,7 +348,7 @@ fn code(error: &smtp::Error) -> Option<u16> {
 }
 
 impl CommandError {
-    fn about_the_mail(self) -> MailError {
+    fn about_the_email(self) -> MailError {
         match self {
             // A client error comes from Usher itself, such as an address that SMTP cannot express, and a
             // retry cannot help. Code 530 asks for TLS or an account: it is not about the email.
@@ -395,7 +399,7 @@ async fn close_unused(idle: Weak<Mutex<VecDeque<IdleSession>>>) {
 }
 
 async fn close(mut session: AsyncSmtpConnection) {
-    let _ = timeout(QUIT_TIMEOUT, session.abort()).await;
+    let _ = timeout(QUIT_WAIT, session.abort()).await;
 }
 
 fn lock<T>(mutex: &Mutex<T>) -> MutexGuard<'_, T> {

@@ -142,8 +142,8 @@ async fn execute<T: Batched>(batch: Vec<(T, Waiter<T::Answer>)>, context: Arc<T:
 /// Runs a step of a batch in half of the remaining time, and in ten seconds at most. If the step hangs, the calls
 /// still have time to run alone.
 pub async fn with_half_deadline<T>(step: impl Future<Output = T>) -> anyhow::Result<T> {
-    const LONGEST: Duration = Duration::from_secs(10);
-    let time = deadline::remaining().map_or(LONGEST, |left| LONGEST.min(left / 2));
+    const STEP_LIMIT: Duration = Duration::from_secs(10);
+    let time = deadline::remaining().map_or(STEP_LIMIT, |left| STEP_LIMIT.min(left / 2));
     deadline::within(time, step).await.context("no answer in time")
 }
 

@@ -31,9 +31,9 @@ const TOTAL_TIMEOUT: Duration = Duration::from_secs(30);
 /// Node.js and Apache close an idle connection after five seconds. A request must not cross that.
 const KEEP_ALIVE: Duration = Duration::from_secs(4);
 /// The size of a response from an identity provider or Keycloak.
-const MAX_BODY_BYTES: usize = 1024 * 1024;
+const MAX_RESPONSE_BYTES: usize = 1024 * 1024;
 /// The number of sets of CAs for which connections are kept.
-const KEPT_POOLS: usize = 100;
+const POOL_CAPACITY: usize = 100;
 
 const NOT_PUBLIC: &str = "the address is not on the public internet; the setting \
                           USHER_CALLBACK_PRIVATE_NETWORKS allows others";
@@ -198,7 +198,7 @@ impl HttpClient {
         authorities: &str,
     ) -> Result<Response<Vec<u8>>, HttpError> {
         let (head, body) = Response::from(self.send(request, authorities).await?).into_parts();
-        let body = Limited::new(body, MAX_BODY_BYTES).collect().await.map_err(HttpError::of)?;
+        let body = Limited::new(body, MAX_RESPONSE_BYTES).collect().await.map_err(HttpError::of)?;
         Ok(Response::from_parts(head, body.to_bytes().into()))
     }
 
@@ -226,7 +226,7 @@ impl HttpClient {
             .timeout(TOTAL_TIMEOUT)
             .pool_idle_timeout(KEEP_ALIVE)
             .build()?;
-        if pools.len() >= KEPT_POOLS {
+        if pools.len() >= POOL_CAPACITY {
             pools.clear();
         }
         pools.insert(authorities.to_owned(), pool.clone());

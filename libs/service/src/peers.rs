@@ -56,9 +56,9 @@ struct Account {
 struct Token {
     auth: Auth,
     /// The time from which the token is renewed: four fifths of its lifetime.
-    fresh_until: Time,
+    renew_at: Time,
     /// The time from which the token is no longer used: shortly before it expires, because a call takes a moment.
-    good_until: Time,
+    usable_until: Time,
 }
 
 impl Account {
@@ -148,8 +148,8 @@ impl Peers {
         let account = &self.account;
         let now = account.clock.now();
         match account.token() {
-            Some(token) if now < token.fresh_until => Ok(token.auth),
-            Some(token) if now < token.good_until => {
+            Some(token) if now < token.renew_at => Ok(token.auth),
+            Some(token) if now < token.usable_until => {
                 if let Ok(guard) = account.renewing.clone().try_lock_owned() {
                     let peers = self.clone();
                     tokio::spawn(async move {
@@ -177,7 +177,7 @@ impl Peers {
                     ))
                 };
                 let renewed =
-                    deadline::within(DEFAULT_TIMEOUT, renewing).await.and_then(Result::ok);
+                    deadline::within(BACKGROUND_CALL_TIMEOUT, renewing).await.and_then(Result::ok);
                 renewed.unwrap_or_else(late).map_err(|status| {
                     if status.code() != Code::Unauthenticated {
                         return status;
@@ -202,7 +202,7 @@ impl Peers {
         let account = &self.account;
         let now = account.clock.now();
         if let Some(token) = account.token()
-            && now < token.fresh_until
+            && now < token.renew_at
         {
             return Ok(token.auth);
         }
@@ -212,11 +212,12 @@ impl Peers {
             secret: account.secret.expose_secret().to_owned(),
         };
         let answer = client.issue_service_token(request).await?.into_inner();
-        let life = kernel::Duration::seconds(answer.expires_in.map_or(0, |life| life.seconds));
+        let lifetime =
+            kernel::Duration::seconds(answer.expires_in.map_or(0, |lifetime| lifetime.seconds));
         let auth = Auth::Bearer(answer.access_token.into());
-        let fresh_until = now + life * 4 / 5;
-        let good_until = now + life * 19 / 20;
-        let token = Token { auth: auth.clone(), fresh_until, good_until };
+        let renew_at = now + lifetime * 4 / 5;
+        let usable_until = now + lifetime * 19 / 20;
+        let token = Token { auth: auth.clone(), renew_at, usable_until };
         *account.token.lock().unwrap_or_else(PoisonError::into_inner) = Some(token);
         Ok(auth)
     }
@@ -241,13 +242,14 @@ fn channel(url: &str, files: &TlsFiles) -> anyhow::Result<RetryingChannel> {
 pub struct CallContext(Auth);
 
 /// The time limit for a call that is not part of another call.
-const DEFAULT_TIMEOUT: Duration = Duration::from_secs(10);
+const BACKGROUND_CALL_TIMEOUT: Duration = Duration::from_secs(10);
 /// The longest time limit for a call. It equals the longest time limit that the settings allow for answers.
-const LONGEST_TIMEOUT: Duration = Duration::from_secs(60);
+const DEADLINE_CAP: Duration = Duration::from_secs(60);
 
 impl Interceptor for CallContext {
     fn call(&mut self, mut request: Request<()>) -> Result<Request<()>, Status> {
-        let left = deadline::remaining().map_or(DEFAULT_TIMEOUT, |left| left.min(LONGEST_TIMEOUT));
+        let left =
+            deadline::remaining().map_or(BACKGROUND_CALL_TIMEOUT, |left| left.min(DEADLINE_CAP));
         if left.is_zero() {
             return Err(Status::deadline_exceeded("no time is left for this call"));
         }
@@ -317,7 +319,7 @@ mod tests {
         let minute = kernel::Duration::minutes(1);
         let auth = Auth::Bearer("old".into());
         let begun = Instant::now();
-        let token = Token { auth, fresh_until: now - minute, good_until: now + minute };
+        let token = Token { auth, renew_at: now - minute, usable_until: now + minute };
         *peers.account.token.lock().unwrap() = Some(token);
         for _ in 0..9 {
             let Ok(Auth::Bearer(token)) = peers.own().await else { panic!("the token is valid") };
@@ -333,13 +335,13 @@ mod tests {
         let begun = Instant::now();
         let answers = futures::future::join_all((0..20).map(|_| peers.own())).await;
         assert!(answers.iter().all(Result::is_err));
-        assert!(begun.elapsed() < DEFAULT_TIMEOUT * 2, "{:?}", begun.elapsed());
+        assert!(begun.elapsed() < BACKGROUND_CALL_TIMEOUT * 2, "{:?}", begun.elapsed());
     }
 
     #[tokio::test(start_paused = true)]
     async fn a_renewal_continues_after_its_caller_has_timed_out() {
         let (peers, _listener) = silent().await;
-        let answer = deadline::within(DEFAULT_TIMEOUT / 2, peers.own()).await;
+        let answer = deadline::within(BACKGROUND_CALL_TIMEOUT / 2, peers.own()).await;
         assert!(!matches!(answer, Some(Ok(_))), "{answer:?}");
         assert!(peers.account.renewing.try_lock().is_err(), "the renewal continues");
     }

@@ -305,7 +305,7 @@ mod tests {
     }
 
     #[test]
-    fn mails_are_signed_if_there_is_a_key_and_a_name_for_it() {
+    fn emails_are_signed_if_there_is_a_dkim_key_and_a_selector() {
         let key = include_str!("../../mail/src/dkim/tests/ed25519.pem");
         let mailer = |pairs: &[(&str, &str)]| {
             let basis = [
@@ -341,7 +341,7 @@ mod tests {
     }
 
     #[test]
-    fn a_private_authority_is_given_by_its_certificate() {
+    fn a_private_ca_is_given_by_its_certificate() {
         for name in ["SMTP_CA", "BUS_CA", "CACHE_CA"] {
             let mailer = |ca: &str| refusal(&[(name, ca)], ProcessKind::Mailer);
             assert!(!mailer(FIRST.authority).contains(name));
@@ -391,7 +391,7 @@ mod tests {
     }
 
     #[test]
-    fn the_life_of_a_link_is_hours_or_days() {
+    fn the_lifetime_of_a_link_is_hours_or_days() {
         for (text, hours) in [("1h", 1), ("48h", 48), ("14d", 336), ("90d", 2_160)] {
             assert_eq!(parse_lifetime(text), Ok(kernel::Duration::hours(hours)), "{text}");
         }

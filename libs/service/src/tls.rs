@@ -156,7 +156,7 @@ struct Last<T> {
 }
 
 /// The shortest interval between two reads of the files.
-const FRESH: Duration = Duration::from_secs(1);
+const RELOAD_INTERVAL: Duration = Duration::from_secs(1);
 
 impl<T> FromFiles<T> {
     fn new(
@@ -172,7 +172,7 @@ impl<T> FromFiles<T> {
     /// Returns the newest value. While the files do not match or are expired, the last valid one stays in use.
     pub fn get(&self) -> Arc<T> {
         let mut last = self.last.lock().unwrap_or_else(PoisonError::into_inner);
-        if last.read.elapsed() < FRESH {
+        if last.read.elapsed() < RELOAD_INTERVAL {
             return last.made.clone();
         }
         last.read = Instant::now();
@@ -343,7 +343,7 @@ mod tests {
         let way = peer("https://127.0.0.1:1", &files.clone().into()).unwrap();
         let before = way.get();
         change(&files);
-        way.last.lock().unwrap().read -= FRESH;
+        way.last.lock().unwrap().read -= RELOAD_INTERVAL;
         [before, way.get()]
     }
 
@@ -382,7 +382,7 @@ mod tests {
     }
 
     #[test]
-    fn the_certificate_that_ends_first_counts() {
+    fn the_certificate_that_expires_first_counts() {
         let pem = [FIRST.authority, FIRST.certificate].concat();
         let end = certificate_end(pem.as_bytes()).unwrap();
         assert_eq!(end.format("%Y-%m-%d").to_string(), "2126-11-30");

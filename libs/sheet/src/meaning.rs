@@ -17,7 +17,7 @@ const OTHER_PEOPLE: &str = "parent guardian mother father spouse partner eltern 
 /// Names that mean something else beside other words, as in `Nom du club`.
 const VAGUE_NAMES: &str = "nom nombre nome first last";
 /// The number of characters that count in a name.
-const MAX_LENGTH: usize = 200;
+const HEADING_PREFIX_CHARS: usize = 200;
 
 /// The column that a name stands for.
 #[derive(Clone, Copy)]
@@ -94,7 +94,7 @@ pub(crate) fn normalised(text: &str) -> String {
 /// Returns the words in lower case and without accents: `secondEmail2` has three.
 pub(crate) fn words(text: &str) -> Vec<String> {
     let mut spaced = String::new();
-    for c in text.chars().take(MAX_LENGTH) {
+    for c in text.chars().take(HEADING_PREFIX_CHARS) {
         if (c.is_uppercase() || c.is_numeric()) && spaced.ends_with(char::is_lowercase) {
             spaced.push(' ');
         }

@@ -13,7 +13,7 @@ const MAX_BYTES: usize = 64 * 1_024 * 1_024;
 /// The limit for the text of a row. The first rows are held in memory together.
 const MAX_ROW_BYTES: usize = 512 * 1_024;
 /// The end of the year 9999 in the days that Excel counts.
-const MAX_DAYS: f64 = 2_958_466.0;
+const LAST_SERIAL_DATE: f64 = 2_958_466.0;
 
 /// Returns the first visible sheet as CSV. Each row is on the line with its number.
 pub(crate) fn to_csv(bytes: &[u8], cancellation: &Cancellation) -> Result<String, SheetError> {
@@ -74,7 +74,9 @@ fn text_of(value: &DataRef<'_>) -> String {
         DataRef::Float(number) => number.to_string(),
         DataRef::Bool(truth) => truth.to_string(),
         DataRef::Error(error) => error.to_string(),
-        DataRef::DateTime(at) if at.is_datetime() && (1.0..MAX_DAYS).contains(&at.as_f64()) => {
+        DataRef::DateTime(at)
+            if at.is_datetime() && (1.0..LAST_SERIAL_DATE).contains(&at.as_f64()) =>
+        {
             let (year, month, day, hour, minute, second, _) = at.to_ymd_hms_milli();
             let text = format!("{year}-{month:02}-{day:02} {hour:02}:{minute:02}:{second:02}");
             text.trim_end_matches(" 00:00:00").to_owned()

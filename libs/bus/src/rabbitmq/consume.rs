@@ -30,15 +30,15 @@ use crate::{
 
 /// The number of dead letters that are stored at once.
 const DEAD_LETTER_CONCURRENCY: u16 = 4;
-/// The first backoff before a retry. Each further one is twice as long, up to `LONGEST_PAUSE`.
-const FIRST_PAUSE: Duration = Duration::from_millis(100);
-const LONGEST_PAUSE: Duration = Duration::from_secs(15);
+/// The first backoff before a retry. Each further one is twice as long, up to `BACKOFF_CAP`.
+const FIRST_BACKOFF: Duration = Duration::from_millis(100);
+const BACKOFF_CAP: Duration = Duration::from_secs(15);
 /// The time after which a message returns to its queue if it still cannot be stored elsewhere. It counts from
 /// the start of the handler. After half an hour without an acknowledgement, the broker closes the channel.
-const LONGEST_HOLD: Duration = Duration::from_secs(20 * 60);
+const HOLD_LIMIT: Duration = Duration::from_secs(20 * 60);
 
 /// The time limit for declaring the queues of a subscription. A cluster elects a leader for each new one.
-const SUBSCRIBE_TIMEOUT: Duration = Duration::from_secs(60);
+const SUBSCRIBE_WAIT: Duration = Duration::from_secs(60);
 
 /// A queue and the handler of its messages.
 pub(crate) enum Subscription {
@@ -110,7 +110,7 @@ impl RabbitMq {
         slots: mpsc::Sender<(Arc<Link>, Delivery)>,
     ) -> Option<Arc<Link>> {
         let queue = subscription.queue();
-        let mut pause = FIRST_PAUSE;
+        let mut pause = FIRST_BACKOFF;
         while !stop.is_cancelled() {
             let begun = Instant::now();
             match self.receive_once(subscription, stop, &slots).await {
@@ -119,9 +119,9 @@ impl RabbitMq {
                 Err(error) => tracing::warn!(queue, %error, "the consumer lost the broker"),
             }
             if begun.elapsed() > Duration::from_secs(30) {
-                pause = FIRST_PAUSE;
+                pause = FIRST_BACKOFF;
             }
-            pause_for(&mut pause, stop).await;
+            back_off(&mut pause, stop).await;
         }
         None
     }
@@ -135,7 +135,7 @@ impl RabbitMq {
         let queue = subscription.queue();
         let link = Arc::new(self.connect(queue).await?);
         let channel = &link.channel;
-        let subscribed = within(SUBSCRIBE_TIMEOUT, self.subscribe(channel, subscription)).await;
+        let subscribed = within(SUBSCRIBE_WAIT, self.subscribe(channel, subscription)).await;
         let mut deliveries = subscribed.inspect_err(|_| self.avoid_node_of(&link))?;
         tracing::info!(queue, "consuming");
         let tag = deliveries.tag();
@@ -257,7 +257,7 @@ impl RabbitMq {
     /// Passes a dead letter to its handler.
     ///
     /// A dead letter returns to its queue when a connection is lost, when the process ends, or after
-    /// [`LONGEST_HOLD`]. RabbitMQ 4 deletes it when it returns for the 21st time. So a dead letter that has
+    /// [`HOLD_LIMIT`]. RabbitMQ 4 deletes it when it returns for the 21st time. So a dead letter that has
     /// returned is replaced by a copy, whose count begins at zero. If the process ends before the original is
     /// acknowledged, the dead letter comes twice.
     async fn store_dead_letter(
@@ -298,7 +298,7 @@ where
     F: Future<Output = Result<(), E>>,
     E: fmt::Display,
 {
-    let mut pause = FIRST_PAUSE;
+    let mut pause = FIRST_BACKOFF;
     // If the connection is lost, the message has returned to its queue and comes again. It must not be stored
     // elsewhere as well.
     while acker.usable() {
@@ -306,8 +306,8 @@ where
             return ack(&acker).await;
         };
         tracing::warn!(%error, "a message cannot be stored yet");
-        pause_for(&mut pause, stop).await;
-        if stop.is_cancelled() || begun.elapsed() > LONGEST_HOLD {
+        back_off(&mut pause, stop).await;
+        if stop.is_cancelled() || begun.elapsed() > HOLD_LIMIT {
             let options = BasicNackOptions { requeue: true, multiple: false };
             return within(ANSWER_TIMEOUT, acker.nack(options)).await.map(drop);
         }
@@ -320,7 +320,7 @@ async fn ack(acker: &Acker) -> lapin::Result<()> {
 }
 
 /// Waits for about `pause` or until `stop`, and doubles `pause` for the next time.
-async fn pause_for(pause: &mut Duration, stop: &CancellationToken) {
+async fn back_off(pause: &mut Duration, stop: &CancellationToken) {
     let _ = timeout(pause.mul_f64(rand::random_range(0.5..1.5)), stop.cancelled()).await;
-    *pause = (*pause * 2).min(LONGEST_PAUSE);
+    *pause = (*pause * 2).min(BACKOFF_CAP);
 }

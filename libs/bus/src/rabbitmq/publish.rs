@@ -21,7 +21,7 @@ use super::{
 use crate::{FailureReason, Message, PublishError, QueueDepth};
 
 /// The longest routing key or queue name that AMQP allows, in bytes.
-const MAX_NAME_BYTES: usize = 255;
+const SHORT_STRING_BYTES: usize = 255;
 /// The length at which the error text of a dead letter is cut, in characters.
 const MAX_ERROR_CHARS: usize = 500;
 
@@ -57,8 +57,8 @@ impl RabbitMq {
 
     /// Opens a channel for queries. The broker closes it if one fails. It also closes when it is dropped.
     pub(crate) async fn side_channel(&self) -> Option<Channel> {
-        let mut link = timeout(ANSWER_TIMEOUT, self.questions.link.lock()).await.ok()?;
-        let link = self.open(&self.questions, &mut link).await.ok()?;
+        let mut link = timeout(ANSWER_TIMEOUT, self.queries.link.lock()).await.ok()?;
+        let link = self.open(&self.queries, &mut link).await.ok()?;
         timeout(ANSWER_TIMEOUT, link.connection.create_channel()).await.ok()?.ok()
     }
 
@@ -228,7 +228,7 @@ impl Outgoing {
 
     async fn send(&self, channel: &Channel) -> Result<PublisherConfirm, PublishError> {
         let Self { exchange, key, mandatory, properties, payload } = self;
-        if key.len() > MAX_NAME_BYTES {
+        if key.len() > SHORT_STRING_BYTES {
             return Err(PublishError::Unpublishable("its routing key is too long"));
         }
         let (exchange, key) = ((*exchange).into(), key.as_str().into());

@@ -19,10 +19,10 @@ pub(super) const DEAD_LETTERS: &str = "usher.dead-letters";
 
 /// The number of deliveries without an acknowledgement after which a message becomes a dead letter. Either
 /// the message crashes the process of its consumer, or another message does that while this one is handled.
-const DELIVERY_LIMIT: i32 = 20;
+const MAX_DELIVERIES: i32 = 20;
 /// The most messages that a queue holds: a day of invitations of a platform. When it is full, the broker
 /// refuses further messages, and they stay in the outbox.
-const MAX_LENGTH: i32 = 1_000_000;
+const MAX_QUEUE_MESSAGES: i32 = 1_000_000;
 
 /// A failed declaration of an exchange or a queue.
 pub(super) struct DeclareError {
@@ -74,7 +74,7 @@ pub(super) async fn declare_queue(
     declare_exchange(channel).await?;
     declare_dead_letters(channel).await?;
     let mut arguments = dead_lettering_to(DEAD_LETTERS);
-    arguments.insert("x-delivery-limit".into(), AMQPValue::LongInt(DELIVERY_LIMIT));
+    arguments.insert("x-delivery-limit".into(), AMQPValue::LongInt(MAX_DELIVERIES));
     declare(channel, queue.name, arguments).await?;
     for step in steps.0.iter().collect::<BTreeSet<_>>() {
         let mut arguments = dead_lettering_to(queue.name);
@@ -146,7 +146,7 @@ async fn declare(
     arguments.insert("x-queue-type".into(), AMQPValue::LongString("quorum".into()));
     // At-least-once dead-lettering requires reject-publish, and it is right for all queues here.
     arguments.insert("x-overflow".into(), AMQPValue::LongString("reject-publish".into()));
-    arguments.insert("x-max-length".into(), AMQPValue::LongInt(MAX_LENGTH));
+    arguments.insert("x-max-length".into(), AMQPValue::LongInt(MAX_QUEUE_MESSAGES));
     let options = QueueDeclareOptions { durable: true, ..Default::default() };
     let declared = channel.queue_declare(name.into(), options, arguments).await;
     declared.map(drop).map_err(DeclareError::of(name))

@@ -116,20 +116,20 @@ async fn the_limit_of_a_queue_holds_across_all_connections() {
     let seen = Deliveries::default();
     let received = ReceivedMessages::default();
     let now = Arc::new(AtomicU32::new(0));
-    let most = Arc::new(AtomicU32::new(0));
+    let max_running = Arc::new(AtomicU32::new(0));
     let handler: Handler = {
         let slow = slow.id;
         let seen = seen.clone();
         let keep = received.handler();
-        let most = most.clone();
+        let max_running = max_running.clone();
         Arc::new(move |message| {
             seen.note(&message);
             let is_slow = message.id == slow && !message.redelivered;
             let now = now.clone();
-            let most = most.clone();
+            let max_running = max_running.clone();
             let received = keep(message);
             Box::pin(async move {
-                most.fetch_max(now.fetch_add(1, Ordering::SeqCst) + 1, Ordering::SeqCst);
+                max_running.fetch_max(now.fetch_add(1, Ordering::SeqCst) + 1, Ordering::SeqCst);
                 if is_slow {
                     std::future::pending().await
                 }
@@ -150,8 +150,8 @@ async fn the_limit_of_a_queue_holds_across_all_connections() {
     assert!(answers.iter().all(Result::is_ok), "{answers:?}");
     eventually("all messages are handled", async || (received.ids().len() == 61).then_some(()))
         .await;
-    let most = most.load(Ordering::SeqCst);
-    assert!((2..=4).contains(&most), "{most} at once");
+    let max_running = max_running.load(Ordering::SeqCst);
+    assert!((2..=4).contains(&max_running), "{max_running} at once");
 }
 
 #[tokio::test]
@@ -387,7 +387,7 @@ async fn a_dead_letter_outlives_the_delivery_limit_of_its_queue() {
 }
 
 #[tokio::test]
-async fn only_a_broker_with_a_known_authority_gets_messages_over_tls() {
+async fn only_a_broker_with_a_trusted_ca_gets_messages_over_tls() {
     let host = broker().await;
     let url = BusUrl::RabbitMq(host.url_with_tls.clone());
     let open = |authority| Bus::open(&url, authority, RetrySteps::default());

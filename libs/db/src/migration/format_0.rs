@@ -41,7 +41,7 @@ pub(super) async fn lock_out_others(
 }
 
 /// Makes room for the new tables. Afterwards the old ones are in a schema of their own.
-pub(super) async fn set_aside(
+pub(super) async fn move_old_tables(
     tx: &crate::Transaction,
     engine: Engine,
     tables: &Tables,

@@ -17,7 +17,7 @@ const LOCK_TIMEOUT: &str = "2s";
 /// The number of times that a migration begins again because it did not get a lock.
 const MAX_ATTEMPTS: u32 = 100;
 /// The delay before the next attempt.
-const PAUSE: Duration = Duration::from_secs(1);
+const RETRY_DELAY: Duration = Duration::from_secs(1);
 
 /// Creates the tables of a service, or migrates them to the newest format. `version` is Usher's version.
 ///
@@ -31,7 +31,7 @@ pub async fn migrate(
     tables: &Tables,
     version: &str,
 ) -> Result<Migration, MigrationError> {
-    let migrated = migrate_patiently(url, tables, version).await;
+    let migrated = migrate_with_retries(url, tables, version).await;
     migrated.map_err(|error| error.naming(url.file(tables.service)))
 }
 
@@ -78,12 +78,12 @@ async fn open_existing(
 }
 
 /// Retries when another process holds a lock for too long.
-async fn migrate_patiently(
+async fn migrate_with_retries(
     url: &DatabaseUrl,
     tables: &Tables,
     version: &str,
 ) -> Result<Migration, MigrationError> {
-    let database = connect_patiently(url, tables.service).await?;
+    let database = connect_with_retries(url, tables.service).await?;
     let mut attempt = 1;
     let outcome = loop {
         match migrate_once(&database, url, tables, version).await {
@@ -91,7 +91,7 @@ async fn migrate_patiently(
                 if is_lock_timeout(&error) && attempt < MAX_ATTEMPTS =>
             {
                 attempt += 1;
-                tokio::time::sleep(PAUSE).await;
+                tokio::time::sleep(RETRY_DELAY).await;
             }
             // Perhaps a simultaneous migration has succeeded, and deleted all copies but its own.
             Err(MigrationError::Copy { .. }) if attempt == 1 => attempt += 1,
@@ -103,11 +103,11 @@ async fn migrate_patiently(
 }
 
 /// Connects again while the file is busy. SQLite does not wait if two processes prepare a new file at once.
-async fn connect_patiently(url: &DatabaseUrl, service: &str) -> Result<Database, DbErr> {
+async fn connect_with_retries(url: &DatabaseUrl, service: &str) -> Result<Database, DbErr> {
     const BUSY: &str = "5";
     for _ in 1..MAX_ATTEMPTS {
         match Database::connect_to_migrate(url, service).await {
-            Err(error) if has_code(&error, BUSY) => tokio::time::sleep(PAUSE).await,
+            Err(error) if has_code(&error, BUSY) => tokio::time::sleep(RETRY_DELAY).await,
             connected => return connected,
         }
     }
@@ -181,7 +181,7 @@ async fn change(
     match from {
         None => create_first(&tx, engine, tables).await?,
         Some(0) => {
-            format_0::set_aside(&tx, engine, tables).await?;
+            format_0::move_old_tables(&tx, engine, tables).await?;
             create_first(&tx, engine, tables).await?;
             format_0::fill(&tx, engine, tables).await?;
         }

@@ -20,7 +20,7 @@ async fn log_in(url: &str) -> Result<(), MigrationError> {
 }
 
 #[tokio::test]
-async fn a_certificate_needs_the_authority_that_has_signed_it() {
+async fn a_certificate_needs_the_ca_that_has_signed_it() {
     let server = postgres().await;
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../testkit/certificates");
     let log_in = async |authority: &str| {

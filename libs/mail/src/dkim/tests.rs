@@ -117,7 +117,7 @@ fn a_receiver_can_verify_the_signature_and_detect_changes() {
 }
 
 #[test]
-fn only_mails_of_the_domain_and_its_subdomains_are_signed() {
+fn only_emails_of_the_domain_and_its_subdomains_are_signed() {
     let dkim = dkim(ED25519_KEY);
     for author in ["example.com", "Example.COM", "people.example.com"] {
         assert_eq!(verify(&dkim, &signed(&dkim, author)), Ok(()), "{author}");

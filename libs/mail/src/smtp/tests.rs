@@ -145,7 +145,7 @@ async fn the_time_limit_of_each_answer_follows_the_rfc() {
 }
 
 #[tokio::test]
-async fn a_shutdown_gives_up_only_the_mails_that_are_not_past_data() {
+async fn a_shutdown_aborts_only_the_emails_that_are_not_past_data() {
     let (sink, stop) = (SmtpSink::start().await, CancellationToken::new());
     let send = |smtp: Smtp| {
         let smtp = smtp.stopped_by(stop.clone());
@@ -165,7 +165,7 @@ async fn a_shutdown_gives_up_only_the_mails_that_are_not_past_data() {
 }
 
 #[tokio::test]
-async fn a_late_answer_to_one_mail_does_not_count_for_the_next() {
+async fn a_late_answer_to_one_email_does_not_count_for_the_next() {
     let sink = SmtpSink::start().await;
     let smtp = open(sink.address());
     sink.reply(&[Reply::Hold, Reply::Refuse]);
@@ -183,7 +183,7 @@ async fn a_late_answer_to_one_mail_does_not_count_for_the_next() {
 }
 
 #[tokio::test]
-async fn a_connection_is_reused_even_after_a_refused_mail() {
+async fn a_connection_is_reused_even_after_a_refused_email() {
     let sink = SmtpSink::start().await;
     let smtp = open(sink.address());
     sink.reply(&[Reply::Line("250 taken"), Reply::Delay, Reply::Refuse]);
@@ -204,7 +204,7 @@ async fn a_connection_is_reused_even_after_a_refused_mail() {
 }
 
 #[tokio::test]
-async fn the_connections_of_concurrent_mails_are_reused() {
+async fn the_connections_of_concurrent_emails_are_reused() {
     let sink = SmtpSink::start().await;
     let smtp = open(sink.address());
     for wave in 1..=2 {
@@ -242,7 +242,7 @@ async fn a_closed_connection_is_replaced() {
 }
 
 #[tokio::test]
-async fn a_mail_is_only_delayed_if_the_server_refuses_the_connection() {
+async fn an_email_is_only_delayed_if_the_server_refuses_the_connection() {
     for lines in [
         &[("CONN", "554 not you")][..],
         &[GREETED, ("EHLO", "502 what?")],
@@ -275,7 +275,7 @@ async fn a_mail_is_only_delayed_if_the_server_refuses_the_connection() {
 }
 
 #[tokio::test]
-async fn an_encrypted_mail_goes_only_to_a_server_with_a_trusted_certificate() {
+async fn an_encrypted_email_goes_only_to_a_server_with_a_trusted_certificate() {
     let ca = FIRST.authority;
     for (has_starttls, scheme, tls) in [
         (false, "smtps", ""),
@@ -311,7 +311,7 @@ async fn unused_connections_are_closed() {
 }
 
 #[test]
-fn a_dot_at_the_beginning_of_a_line_does_not_end_the_mail() {
+fn a_dot_at_the_beginning_of_a_line_does_not_end_the_email() {
     for (mail, wire) in [
         ("a\r\n.\r\nb\r\n", "a\r\n..\r\nb\r\n.\r\n"),
         (".a\r\n..b", "..a\r\n...b\r\n.\r\n"),
@@ -323,7 +323,7 @@ fn a_dot_at_the_beginning_of_a_line_does_not_end_the_mail() {
 }
 
 #[tokio::test]
-async fn a_receiver_can_verify_the_signature_of_a_sent_mail() {
+async fn a_receiver_can_verify_the_signature_of_a_sent_email() {
     let sink = SmtpSink::start().await;
     let key = include_str!("../dkim/tests/rsa-2048.pem");
     // The author decides about the signature, not the address for bounces.
@@ -357,7 +357,7 @@ async fn a_receiver_can_verify_the_signature_of_a_sent_mail() {
 }
 
 #[tokio::test]
-async fn settings_choose_the_greeting_and_the_address_for_returned_mails() {
+async fn settings_choose_the_greeting_and_the_address_for_bounces() {
     let sink = SmtpSink::start().await;
     let url = format!("smtp://{}", sink.address());
     let options = SmtpOptions {

@@ -38,8 +38,8 @@ struct Inner {
 const FETCH_INTERVAL: Duration = Duration::from_secs(5);
 /// An Usher token has about 700 bytes. This limit avoids work on megabytes of garbage.
 const MAX_TOKEN_BYTES: usize = 4_096;
-/// The most tokens that are remembered. Then all are forgotten, and each is verified once more.
-const MAX_VERIFIED: usize = 10_000;
+/// The number of cached tokens at which the cache is cleared. Each is then verified once more.
+const CACHE_CAPACITY: usize = 10_000;
 
 impl Keys {
     /// Creates a fixed set of keys.
@@ -76,7 +76,7 @@ impl Keys {
             return Ok(None);
         }
         let hash = kernel::sha256(token.as_bytes());
-        let claims = match self.remembered(&hash) {
+        let claims = match self.cached(&hash) {
             Some(claims) => Some(claims),
             None => self.verify_signature(token, hash).await?,
         };
@@ -86,7 +86,7 @@ impl Keys {
     }
 
     /// Returns the cached claims of a verified token, unless its key was removed since.
-    fn remembered(&self, hash: &[u8; 32]) -> Option<Claims> {
+    fn cached(&self, hash: &[u8; 32]) -> Option<Claims> {
         let verified = self.0.verified.read().ok()?;
         let (key_id, claims) = verified.get(hash)?;
         let known = self.0.known.read().ok()?;
@@ -110,7 +110,7 @@ impl Keys {
             return Ok(None);
         };
         if let Ok(mut verified) = self.0.verified.write() {
-            if verified.len() >= MAX_VERIFIED {
+            if verified.len() >= CACHE_CAPACITY {
                 verified.clear();
             }
             verified.insert(hash, (key_id, decoded.claims.clone()));
@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn a_remembered_token_ends_with_its_time_and_with_its_key() {
+    async fn a_cached_token_is_refused_after_its_expiry_or_without_its_key() {
         let time = ManualClock::at("2026-06-01T12:00:00Z".parse().unwrap());
         let clock = Clock::Manual(time.clone());
         let signer = Signer::derive(b"first");
@@ -217,7 +217,7 @@ mod tests {
         let keys = Keys::fixed(&[signer.verifying_key().clone()]);
         let verify = async || keys.verify(&token_of(&signer, &Clock::System), &Clock::System).await;
         let claims = verify().await.unwrap().unwrap();
-        let others = (1..MAX_VERIFIED).map(|number| kernel::sha256(&number.to_be_bytes()));
+        let others = (1..CACHE_CAPACITY).map(|number| kernel::sha256(&number.to_be_bytes()));
         keys.0
             .verified
             .write()

@@ -12,7 +12,7 @@ use kernel::{Clock, Uuid};
 use crate::deadline;
 
 /// The time limit for the counting of one attempt, including the time to reconnect.
-const COUNT_TIMEOUT: Duration = Duration::from_secs(15);
+const COUNT_DEADLINE: Duration = Duration::from_secs(15);
 
 /// The attempt counter of a module's consumers, stored in its database.
 #[derive(Clone)]
@@ -34,7 +34,7 @@ impl Attempts {
             Box::pin(async move {
                 match handling.await {
                     Ok(()) => Ok(()),
-                    Err(refusal) => Err(this.count(queue, event, is_replayed, refusal).await),
+                    Err(failure) => Err(this.count(queue, event, is_replayed, failure).await),
                 }
             })
         })
@@ -45,27 +45,27 @@ impl Attempts {
         queue: Queue,
         event_id: Uuid,
         is_replayed: bool,
-        refusal: HandlerError,
+        failure: HandlerError,
     ) -> HandlerError {
-        let (why, for_good) = match &refusal {
+        let (why, for_good) = match &failure {
             HandlerError::Retry(why) | HandlerError::RetryAttempt(.., why) => (why, false),
-            HandlerError::Defer(..) => return refusal,
+            HandlerError::Defer(..) => return failure,
             HandlerError::Reject(why) => (why, true),
         };
         let refused = FailedAttempt { consumer: queue.name, event_id, for_good, is_replayed, why };
         let counting =
             attempts::count(&self.database, refused, self.steps.0.len(), self.clock.now());
         let late = || Err(DbErr::Custom("counting the attempt timed out after 15 s".to_owned()));
-        let counted = deadline::within(COUNT_TIMEOUT, counting).await.unwrap_or_else(late);
-        let min_pause = refusal.min_pause();
-        match (counted, refusal) {
+        let counted = deadline::within(COUNT_DEADLINE, counting).await.unwrap_or_else(late);
+        let min_pause = failure.min_pause();
+        match (counted, failure) {
             (Ok(attempt), HandlerError::Retry(why) | HandlerError::RetryAttempt(.., why)) => {
                 HandlerError::RetryAttempt(attempt, min_pause, why)
             }
-            (Ok(_), refusal @ (HandlerError::Defer(..) | HandlerError::Reject(_))) => refusal,
-            (Err(error), refusal) => {
+            (Ok(_), failure @ (HandlerError::Defer(..) | HandlerError::Reject(_))) => failure,
+            (Err(error), failure) => {
                 tracing::warn!(queue = queue.name, %event_id, %error, "an attempt was not counted");
-                refusal
+                failure
             }
         }
     }

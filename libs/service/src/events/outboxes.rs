@@ -14,7 +14,7 @@ use crate::{Caller, Peers, server::status};
 /// The permission at the platform, or the scope of a service account, that every call needs.
 const MANAGE: &str = "operations.manage";
 /// The number of stuck events in an answer.
-const SHOWN: u64 = 100;
+const MAX_STUCK_EVENTS: u64 = 100;
 
 /// The outbox of a service.
 pub(crate) struct Outbox {
@@ -58,7 +58,7 @@ impl OutboxService for Outbox {
     ) -> Result<Response<GetOutboxStatusResponse>, Status> {
         self.require_operator(&request).await?;
         let backlog = outbox::backlog(&self.database).await.map_err(failed)?;
-        let stuck = outbox::stuck(&self.database, SHOWN).await.map_err(failed)?;
+        let stuck = outbox::stuck(&self.database, MAX_STUCK_EVENTS).await.map_err(failed)?;
         let count = |count| i64::try_from(count).unwrap_or(i64::MAX);
         Ok(Response::new(GetOutboxStatusResponse {
             service: self.service.to_owned(),
@@ -66,7 +66,7 @@ impl OutboxService for Outbox {
             refused: count(backlog.refused),
             dead: count(backlog.dead),
             oldest_at: backlog.oldest.map(api::timestamp),
-            stuck: stuck.into_iter().map(shown).collect(),
+            stuck: stuck.into_iter().map(stuck_event).collect(),
         }))
     }
 
@@ -84,7 +84,7 @@ impl OutboxService for Outbox {
     }
 }
 
-fn shown(row: outbox::Model) -> StuckEvent {
+fn stuck_event(row: outbox::Model) -> StuckEvent {
     StuckEvent {
         id: row.id.to_string(),
         r#type: row.routing_key,

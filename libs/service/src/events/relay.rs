@@ -19,7 +19,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::{
     deadline,
-    server::module::LONG_TIMEOUT as CONSUMER_TIMEOUT,
+    server::module::LONG_HANDLER_TIMEOUT,
     telemetry::{self, Instruments, label},
 };
 
@@ -48,28 +48,28 @@ const LEASE: kernel::Duration = kernel::Duration::seconds(60);
 /// The lease on the in-process bus, where a publish waits for the consumer. There is only one relay, which
 /// releases the claims of a crashed process when it starts.
 const LEASE_IN_PROCESS: kernel::Duration = kernel::Duration::seconds(1_800);
-const _: () = assert!(CONSUMER_TIMEOUT.as_secs() < 1_800);
+const _: () = assert!(LONG_HANDLER_TIMEOUT.as_secs() < 1_800);
 /// The interval between two polls of the outbox, if no commit wakes the relay earlier.
-const POLL: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The longest backoff, before jitter, while the bus is unavailable.
-const LONGEST_PAUSE: Duration = Duration::from_secs(5);
+const BACKOFF_CAP: Duration = Duration::from_secs(5);
 /// The number of batches in progress at once.
-const MAX_BATCHES: usize = 8;
+const CONCURRENT_BATCHES: usize = 8;
 /// The number of batches in progress at once on the in-process bus. There, each batch is one event, and it is in
 /// progress until its consumer has handled it. An event whose consumer is busy is deferred after a second.
-const MAX_BATCHES_IN_PROCESS: usize = 128;
+const CONCURRENT_BATCHES_IN_PROCESS: usize = 128;
 /// The longest time that a claimed batch may wait for its turn, so that it is published within its lease. A
 /// broker may take four times 10 s for it, from the wait for the connection to the last confirmation.
-const LONGEST_WAIT: Duration = Duration::from_secs(20);
-const _: () = assert!(LONGEST_WAIT.as_secs() + 40 <= LEASE.num_seconds().unsigned_abs());
+const TURN_WAIT: Duration = Duration::from_secs(20);
+const _: () = assert!(TURN_WAIT.as_secs() + 40 <= LEASE.num_seconds().unsigned_abs());
 /// The backoff for retries of a failed write of an event's outcome. It applies only on the in-process bus, where the
 /// lease is long.
-const WRITE_PAUSES: [Duration; 3] =
+const WRITE_BACKOFF: [Duration; 3] =
     [Duration::from_secs(1), Duration::from_secs(5), Duration::from_secs(25)];
 /// The interval between two measurements of the backlog.
 const MEASURE_INTERVAL: Duration = Duration::from_secs(15);
 /// The time limit for a database query, including the time to reconnect.
-const QUERY_TIMEOUT: Duration = Duration::from_secs(15);
+const QUERY_DEADLINE: Duration = Duration::from_secs(15);
 
 impl Relay {
     /// Publishes events until `stop` is cancelled, then finishes the batches in progress.
@@ -82,11 +82,11 @@ impl Relay {
         relay.release_old_claims().await;
         let measuring = tokio::spawn(measure(relay.clone()));
         // With a broker, all batches share one channel, and one batch at a time uses it.
-        let (at_once, turns) = match relay.bus {
-            Bus::Memory(_) => (MAX_BATCHES_IN_PROCESS, MAX_BATCHES_IN_PROCESS),
-            Bus::RabbitMq(_) => (MAX_BATCHES, 1),
+        let (concurrency, turns) = match relay.bus {
+            Bus::Memory(_) => (CONCURRENT_BATCHES_IN_PROCESS, CONCURRENT_BATCHES_IN_PROCESS),
+            Bus::RabbitMq(_) => (CONCURRENT_BATCHES, 1),
         };
-        let permits = Arc::new(Semaphore::new(at_once));
+        let permits = Arc::new(Semaphore::new(concurrency));
         let turns = Arc::new(Semaphore::new(turns));
         let mut batches = JoinSet::new();
         let mut next = Next::Claim;
@@ -121,7 +121,7 @@ impl Relay {
                 }
                 Err(error) => {
                     tracing::warn!(service = relay.service, %error, "the outbox cannot be read");
-                    pause_for(POLL, &stop).await;
+                    back_off(POLL_INTERVAL, &stop).await;
                 }
             }
             if is_drained {
@@ -139,7 +139,7 @@ impl Relay {
     async fn wait_for_events(&self, batches: &mut JoinSet<Next>, stop: &CancellationToken) -> Next {
         let mut next = Next::WaitForEvents;
         while let Bus::RabbitMq(_) = self.bus
-            && let Ok(Some(done)) = timeout(POLL, batches.join_next()).await
+            && let Ok(Some(done)) = timeout(POLL_INTERVAL, batches.join_next()).await
         {
             next = next.max(done.unwrap_or(Next::Claim));
         }
@@ -150,17 +150,17 @@ impl Relay {
             () = self.database.committed().notified() => Next::Claim,
             // A claim during this batch may have found an event that had to wait for it.
             Some(done) = batches.join_next() => done.unwrap_or(Next::Claim).max(Next::Claim),
-            () = pause_for(POLL, stop) => Next::Claim,
+            () = back_off(POLL_INTERVAL, stop) => Next::Claim,
         }
     }
 
     /// Waits until the bus is available again, with exponential backoff.
     async fn wait_for_bus(&self, stop: &CancellationToken) {
-        let mut pause = POLL / 10;
-        pause_for(pause, stop).await;
+        let mut pause = POLL_INTERVAL / 10;
+        back_off(pause, stop).await;
         while !stop.is_cancelled() && !self.bus.is_available().await {
-            pause_for(pause, stop).await;
-            pause = (pause * 2).min(LONGEST_PAUSE);
+            back_off(pause, stop).await;
+            pause = (pause * 2).min(BACKOFF_CAP);
         }
     }
 
@@ -200,7 +200,7 @@ impl Relay {
     /// `claimed` is the time of the claim.
     async fn publish(&self, rows: Vec<outbox::Model>, claimed: Instant, turns: &Semaphore) -> Next {
         let turn = turns.acquire().await;
-        if claimed.elapsed() > LONGEST_WAIT / u32::from(fault::haste()) {
+        if claimed.elapsed() > TURN_WAIT / u32::from(fault::haste()) {
             drop(turn);
             tracing::info!(
                 service = self.service,
@@ -242,7 +242,7 @@ impl Relay {
                     "postponed"
                 }
                 Err(error @ PublishError::Unroutable(_)) => {
-                    self.keep_refused(row, unroutable_pause(attempt_of(row)), &error.to_string())
+                    self.keep_refused(row, unroutable_backoff(attempt_of(row)), &error.to_string())
                         .await;
                     "returned"
                 }
@@ -264,7 +264,7 @@ impl Relay {
         if let Some(error) = &bus_error {
             let events = postponed.len();
             tracing::warn!(service = self.service, events, %error, "events stay in the outbox");
-            self.postpone(&postponed, POLL).await;
+            self.postpone(&postponed, POLL_INTERVAL).await;
         }
         if bus_error.is_some() && finished.is_empty() {
             Next::WaitForBus
@@ -304,7 +304,7 @@ impl Relay {
         write: impl Fn() -> W,
     ) -> Option<T> {
         let pauses = match self.bus {
-            Bus::Memory(_) => WRITE_PAUSES.as_slice(),
+            Bus::Memory(_) => WRITE_BACKOFF.as_slice(),
             Bus::RabbitMq(_) => &[],
         };
         for pause in pauses {
@@ -362,22 +362,23 @@ fn attempt_of(row: &outbox::Model) -> u32 {
 /// Returns the backoff before an unroutable event is retried.
 ///
 /// Its consumer may not have declared the queue yet, or an operator may have to repair it.
-fn unroutable_pause(attempt: u32) -> Duration {
-    (POLL * 2_u32.saturating_pow(attempt.saturating_sub(1).min(6))).min(Duration::from_secs(60))
+fn unroutable_backoff(attempt: u32) -> Duration {
+    (POLL_INTERVAL * 2_u32.saturating_pow(attempt.saturating_sub(1).min(6)))
+        .min(Duration::from_secs(60))
 }
 
 /// Waits for about `pause` or until `stop`. Jitter keeps relays that lost the broker together from all returning at
 /// once.
-async fn pause_for(pause: Duration, stop: &CancellationToken) {
+async fn back_off(pause: Duration, stop: &CancellationToken) {
     tokio::select! {
         () = sleep(pause.mul_f64(rand::random_range(0.5..1.5))) => {}
         () = stop.cancelled() => {}
     }
 }
 
-async fn bounded<T>(question: impl Future<Output = Result<T, DbErr>>) -> Result<T, DbErr> {
+async fn bounded<T>(query: impl Future<Output = Result<T, DbErr>>) -> Result<T, DbErr> {
     let late = || Err(DbErr::Custom("the database did not answer within 15 s".to_owned()));
-    deadline::within(QUERY_TIMEOUT, question).await.unwrap_or_else(late)
+    deadline::within(QUERY_DEADLINE, query).await.unwrap_or_else(late)
 }
 
 async fn measure(relay: Arc<Relay>) {

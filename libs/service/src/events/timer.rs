@@ -12,11 +12,11 @@ use crate::{
 };
 
 /// The default interval between two polls when nothing is due.
-const POLL: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The longest backoff after consecutive failures, before jitter.
-const LONGEST_PAUSE: Duration = Duration::from_secs(30);
+const BACKOFF_CAP: Duration = Duration::from_secs(30);
 /// The time limit for one run, including the time to reconnect to the database.
-const RUN_TIMEOUT: Duration = Duration::from_secs(45);
+const RUN_DEADLINE: Duration = Duration::from_secs(45);
 
 type Work = Arc<dyn Fn() -> BoxFuture<'static, Result<bool, DbErr>> + Send + Sync>;
 
@@ -38,7 +38,7 @@ impl Timer {
     where
         F: Fn() -> BoxFuture<'static, Result<bool, DbErr>> + Send + Sync + 'static,
     {
-        Self { name, work: Arc::new(work), poll: POLL }
+        Self { name, work: Arc::new(work), poll: POLL_INTERVAL }
     }
 
     /// Sets the poll interval, instead of one second.
@@ -70,7 +70,7 @@ impl Timer {
                 }
                 Err(error) => {
                     // Jitter keeps instances that lost the database together from all returning at once.
-                    let pause = pause_after(failures).mul_f64(rand::random_range(0.5..1.5));
+                    let pause = backoff_after(failures).mul_f64(rand::random_range(0.5..1.5));
                     failures += 1;
                     tracing::warn!(timer = self.name, %error, ?pause, "a timer's run failed");
                     pause
@@ -82,13 +82,13 @@ impl Timer {
 }
 
 /// Returns the backoff after a failure: 1 s, 2 s, 4 s, … 30 s. `failures` counts the earlier consecutive ones.
-fn pause_after(failures: u32) -> Duration {
-    POLL.saturating_mul(2_u32.saturating_pow(failures)).min(LONGEST_PAUSE)
+fn backoff_after(failures: u32) -> Duration {
+    POLL_INTERVAL.saturating_mul(2_u32.saturating_pow(failures)).min(BACKOFF_CAP)
 }
 
 async fn bounded(run: impl Future<Output = Result<bool, DbErr>>) -> Result<bool, DbErr> {
     let late = || Err(DbErr::Custom("the run timed out after 45 s".to_owned()));
-    deadline::within(RUN_TIMEOUT, run).await.unwrap_or_else(late)
+    deadline::within(RUN_DEADLINE, run).await.unwrap_or_else(late)
 }
 
 #[cfg(test)]
@@ -140,7 +140,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn pauses_grow_with_failures_and_reset_after_a_success() {
+    async fn the_backoff_grows_with_failures_and_resets_after_a_success() {
         let mut answers: Vec<_> = (0..7).map(|_| failed()).collect();
         answers.extend([Ok(false), failed()]);
         let pauses = pauses(answers).await;
@@ -154,7 +154,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn a_run_that_hangs_is_cancelled_and_repeated() {
+    async fn a_run_that_hangs_is_cancelled_and_retried() {
         let stop = CancellationToken::new();
         let runs = Arc::new(Mutex::new(0));
         let stopping = stop.clone();
@@ -171,7 +171,7 @@ mod tests {
             }
         });
         timer.run(Instruments::new(), stop).await;
-        let pause = begun.elapsed() - RUN_TIMEOUT;
+        let pause = begun.elapsed() - RUN_DEADLINE;
         assert_about(&[pause.as_secs_f64()], &[1.0]);
     }
 

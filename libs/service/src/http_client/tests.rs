@@ -110,7 +110,7 @@ async fn a_name_with_a_private_address_gets_no_connection() {
 
 #[tokio::test]
 async fn a_large_response_is_refused_and_no_error_has_the_url() {
-    let length = MAX_BODY_BYTES + 1;
+    let length = MAX_RESPONSE_BYTES + 1;
     let large =
         format!("HTTP/1.1 200 OK\r\ncontent-length: {length}\r\n\r\n{}", "x".repeat(length));
     for response in [large, "no HTTP\r\n\r\n".to_owned()] {

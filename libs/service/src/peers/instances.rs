@@ -23,11 +23,11 @@ use tower::service_fn;
 use crate::tls::{self, FromFiles, TlsFiles};
 
 /// How long the addresses of a name are used before the name is looked up again.
-const FRESH: Duration = Duration::from_secs(20);
+const DNS_TTL: Duration = Duration::from_secs(20);
 /// The shortest time between two lookups.
-const SOON: Duration = Duration::from_secs(1);
+const LOOKUP_INTERVAL: Duration = Duration::from_secs(1);
 /// How long an unreachable instance is tried last.
-const REST: Duration = Duration::from_secs(5);
+const BACKOFF: Duration = Duration::from_secs(5);
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Returns the present addresses of a name.
@@ -49,7 +49,7 @@ pub(super) struct Instance {
     /// With new certificates, the process gets a new connection.
     endpoint: Arc<Endpoint>,
     pub channel: Channel,
-    rests_until: Mutex<Option<Instant>>,
+    backoff_until: Mutex<Option<Instant>>,
 }
 
 impl Instance {
@@ -66,21 +66,21 @@ impl Instance {
             .http2_keep_alive_interval(Duration::from_secs(20))
             .keep_alive_timeout(Duration::from_secs(5))
             .connect_with_connector_lazy(connect);
-        Self { address, endpoint, channel, rests_until: Mutex::default() }
+        Self { address, endpoint, channel, backoff_until: Mutex::default() }
     }
 
-    fn is_resting(&self) -> bool {
-        let end = *self.rests_until.lock().unwrap_or_else(PoisonError::into_inner);
+    fn is_backed_off(&self) -> bool {
+        let end = *self.backoff_until.lock().unwrap_or_else(PoisonError::into_inner);
         end.is_some_and(|end| end > Instant::now())
     }
 
     /// Notes that the instance is unreachable. Others are tried first for a while.
-    pub fn rest(&self, error: &ConnectError) {
-        if !self.is_resting() {
+    pub fn back_off(&self, error: &ConnectError) {
+        if !self.is_backed_off() {
             tracing::warn!(address = %self.address, %error, "an instance is unreachable");
         }
-        let end = Instant::now() + REST;
-        *self.rests_until.lock().unwrap_or_else(PoisonError::into_inner) = Some(end);
+        let end = Instant::now() + BACKOFF;
+        *self.backoff_until.lock().unwrap_or_else(PoisonError::into_inner) = Some(end);
     }
 }
 
@@ -111,7 +111,7 @@ impl Instances {
     }
 
     /// Returns all instances in the order in which a call tries them (round robin).
-    pub async fn in_turn(self: &Arc<Self>) -> Vec<Arc<Instance>> {
+    pub async fn round_robin(self: &Arc<Self>) -> Vec<Arc<Instance>> {
         let mut instances = self.lock().clone();
         if instances.is_empty() {
             self.look_up().await;
@@ -122,26 +122,26 @@ impl Instances {
         }
         let turn = self.turn.fetch_add(1, Ordering::Relaxed).checked_rem(instances.len());
         instances.rotate_left(turn.unwrap_or_default());
-        instances.sort_by_key(|instance| instance.is_resting());
+        instances.sort_by_key(|instance| instance.is_backed_off());
         instances
     }
 
     /// Returns the processes to try after all known ones have failed. Others may have replaced them.
     pub async fn others(&self) -> Vec<Arc<Instance>> {
         self.look_up().await;
-        self.lock().iter().filter(|instance| !instance.is_resting()).cloned().collect()
+        self.lock().iter().filter(|instance| !instance.is_backed_off()).cloned().collect()
     }
 
     /// Returns true if it is time for another lookup, and none is in progress.
     fn is_outdated(&self) -> bool {
         let looked_up = self.looked_up.try_lock();
-        looked_up.is_ok_and(|at| at.is_none_or(|at| at + FRESH <= Instant::now()))
+        looked_up.is_ok_and(|at| at.is_none_or(|at| at + DNS_TTL <= Instant::now()))
     }
 
     /// Resolves the name, at most once a second. If it has no address for a moment, the known ones stay.
     async fn look_up(&self) {
         let mut looked_up = self.looked_up.lock().await;
-        if looked_up.is_some_and(|at| at + SOON > Instant::now()) {
+        if looked_up.is_some_and(|at| at + LOOKUP_INTERVAL > Instant::now()) {
             return;
         }
         let found = (self.lookup)().await;
@@ -194,7 +194,7 @@ mod tests {
     }
 
     async fn ports_in_turn(instances: &Arc<Instances>) -> Vec<u16> {
-        let found = instances.in_turn().await;
+        let found = instances.round_robin().await;
         found.iter().map(|instance| instance.address.port()).collect()
     }
 
@@ -204,11 +204,11 @@ mod tests {
         let instances = instances(&ports);
         assert_eq!(ports_in_turn(&instances).await, [1, 2, 3]);
         assert_eq!(ports_in_turn(&instances).await, [2, 3, 1]);
-        let third = instances.in_turn().await.remove(0);
-        third.rest(&ConnectError("refused".into()));
+        let third = instances.round_robin().await.remove(0);
+        third.back_off(&ConnectError("refused".into()));
         assert_eq!(ports_in_turn(&instances).await, [1, 2, 3]);
         assert_eq!(ports_in_turn(&instances).await, [2, 1, 3]);
-        tokio::time::advance(REST).await;
+        tokio::time::advance(BACKOFF).await;
         assert_eq!(ports_in_turn(&instances).await, [3, 1, 2]);
     }
 
@@ -216,14 +216,14 @@ mod tests {
     async fn a_new_process_is_found_and_the_last_ones_are_kept() {
         let ports = Arc::new(Mutex::new(Vec::new()));
         let instances = instances(&ports);
-        assert!(instances.in_turn().await.is_empty());
+        assert!(instances.round_robin().await.is_empty());
         for (present, expected) in
             [(vec![1], vec![1]), (vec![1, 2], vec![1, 2]), (vec![], vec![1, 2])]
         {
             *ports.lock().unwrap() = present;
-            tokio::time::advance(FRESH).await;
+            tokio::time::advance(DNS_TTL).await;
             // The first call after that looks the name up, but does not wait for it.
-            let _ = instances.in_turn().await;
+            let _ = instances.round_robin().await;
             tokio::task::yield_now().await;
             let mut found = ports_in_turn(&instances).await;
             found.sort_unstable();
@@ -235,12 +235,12 @@ mod tests {
     async fn processes_that_replaced_all_others_are_found_at_once() {
         let ports = Arc::new(Mutex::new(vec![1]));
         let instances = instances(&ports);
-        let old = instances.in_turn().await.remove(0);
-        old.rest(&ConnectError("refused".into()));
-        tokio::time::advance(SOON).await;
+        let old = instances.round_robin().await.remove(0);
+        old.back_off(&ConnectError("refused".into()));
+        tokio::time::advance(LOOKUP_INTERVAL).await;
         assert!(instances.others().await.is_empty());
         *ports.lock().unwrap() = vec![2];
-        tokio::time::advance(SOON).await;
+        tokio::time::advance(LOOKUP_INTERVAL).await;
         // Several calls fail at the same time.
         for found in join_all([instances.others(), instances.others()]).await {
             assert_eq!(found.iter().map(|it| it.address.port()).collect::<Vec<_>>(), [2]);
@@ -253,13 +253,13 @@ mod tests {
         let files = FIRST.write(folder.path());
         let instances = Instances::new("https://127.0.0.1:1", &TlsFiles::from(files)).unwrap();
         let instances = Arc::new(instances);
-        let first = instances.in_turn().await.remove(0);
+        let first = instances.round_robin().await.remove(0);
         instances.look_up().await;
-        assert!(Arc::ptr_eq(&first, &instances.in_turn().await[0]));
+        assert!(Arc::ptr_eq(&first, &instances.round_robin().await[0]));
         SECOND.write(folder.path());
         eventually("a new connection", async || {
             instances.look_up().await;
-            (!Arc::ptr_eq(&first, &instances.in_turn().await[0])).then_some(())
+            (!Arc::ptr_eq(&first, &instances.round_robin().await[0])).then_some(())
         })
         .await;
     }

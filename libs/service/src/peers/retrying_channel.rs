@@ -31,7 +31,7 @@ use crate::{server::grpc_middleware, telemetry};
 pub struct RetryingChannel(pub(super) Arc<Instances>);
 
 /// The number of retries of a call that no instance has handled. The next connection may close just then, too.
-const REPETITIONS: u8 = 3;
+const RETRIES: u8 = 3;
 
 impl Service<Request<Body>> for RetryingChannel {
     type Response = Response<Body>;
@@ -57,8 +57,8 @@ impl Service<Request<Body>> for RetryingChannel {
                 head.headers.insert("traceparent", value);
             }
             let body = Full::new(body.collect().await?.to_bytes());
-            let mut next = VecDeque::from(instances.in_turn().await);
-            let mut repetitions = 0..REPETITIONS;
+            let mut next = VecDeque::from(instances.round_robin().await);
+            let mut repetitions = 0..RETRIES;
             let mut can_look_up = true;
             let mut why = "its name has no address".to_owned();
             loop {
@@ -74,7 +74,7 @@ impl Service<Request<Body>> for RetryingChannel {
                 if let Err(error) = &answer
                     && let Some(error) = causes(error).find_map(|it| it.downcast_ref())
                 {
-                    instance.rest(error);
+                    instance.back_off(error);
                     why = error.to_string();
                     continue;
                 }
@@ -82,7 +82,7 @@ impl Service<Request<Body>> for RetryingChannel {
                     Err(error) if was_not_handled(&error) && repetitions.next().is_some() => {
                         next.push_back(instance);
                     }
-                    Ok(answer) if is_foreign(&answer) => {
+                    Ok(answer) if is_not_grpc(&answer) => {
                         let text = "the answer is not gRPC: check the port of the service";
                         return Err(Status::unavailable(text));
                     }
@@ -100,7 +100,7 @@ impl Service<Request<Body>> for RetryingChannel {
 }
 
 /// Returns true for a response that is not gRPC. Proxies send those while they cannot reach the service.
-fn is_foreign(answer: &Response<Body>) -> bool {
+fn is_not_grpc(answer: &Response<Body>) -> bool {
     let is_grpc = |kind: &HeaderValue| kind.as_bytes().starts_with(b"application/grpc");
     !answer.headers().get(CONTENT_TYPE).is_some_and(is_grpc)
 }

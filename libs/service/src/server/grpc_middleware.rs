@@ -42,17 +42,17 @@ pub(crate) struct GrpcMiddleware {
     /// The client of the identity service. Calls have the token of the caller.
     pub identity: Peers,
     /// The time until which the identity service is not asked, because it has not answered.
-    pub silent_until: Mutex<Option<Instant>>,
+    pub backoff_until: Mutex<Option<Instant>>,
 }
 
 /// How long the identity service may take to say whether a session has ended.
 const SESSION_CHECK_TIMEOUT: Duration = Duration::from_secs(1);
 /// The backoff after a session check has failed. Otherwise every call would wait for the identity service.
-const SILENCE: Duration = Duration::from_secs(5);
+const SESSION_CHECK_BACKOFF: Duration = Duration::from_secs(5);
 
 /// Checks the caller of an RPC, limits its time, measures it and logs it.
 pub(crate) async fn guard(
-    State(boundary): State<Arc<GrpcMiddleware>>,
+    State(middleware): State<Arc<GrpcMiddleware>>,
     request: Request,
     next: Next,
 ) -> Response {
@@ -69,14 +69,14 @@ pub(crate) async fn guard(
     );
     telemetry::continue_trace(&span, header(request.headers(), "traceparent"));
     let begun = Instant::now();
-    let limit = boundary.infra.settings.rpc_timeout;
+    let limit = middleware.infra.settings.rpc_timeout;
     let asked = header(request.headers(), "grpc-timeout").and_then(deadline::parse_header);
     let time = asked.map_or(limit, |asked| asked.min(limit));
 
     // The deadline covers the time until the response begins. A stream that goes on after that has its own
     // limits: for the time without a message, and for each message.
     let response = async {
-        match deadline::within(time, boundary.pass(&path, request, next)).await {
+        match deadline::within(time, middleware.pass(&path, request, next)).await {
             Some(response) => correct_decode_error(response),
             None => refuse(Status::deadline_exceeded(
                 "the call took longer than its deadline, but may have had its effect; retry it with the same \
@@ -94,12 +94,12 @@ pub(crate) async fn guard(
     if telemetry::is_failure(code) {
         span.record("otel.status_code", "ERROR");
     }
-    boundary.measure(method, code, elapsed);
+    middleware.measure(method, code, elapsed);
     if code != Code::Ok
         && let Some(reason) = reason_of(response.headers())
     {
         let labels = [label("method", method), label("reason", reason)];
-        boundary.instruments.refusals.add(1, &labels);
+        middleware.instruments.refusals.add(1, &labels);
     }
     span.in_scope(|| tracing::info!(?code, elapsed_ms = elapsed.as_millis() as u64, "rpc"));
     response
@@ -166,8 +166,8 @@ impl GrpcMiddleware {
         }
         // After a sign-out, the token works for the rest of its ten minutes if nobody answers. Refusing it
         // instead would lock out everybody.
-        let silent_until = *self.silent_until.lock().unwrap_or_else(PoisonError::into_inner);
-        if silent_until.is_some_and(|until| Instant::now() < until) {
+        let backoff_until = *self.backoff_until.lock().unwrap_or_else(PoisonError::into_inner);
+        if backoff_until.is_some_and(|until| Instant::now() < until) {
             return Ok(false);
         }
         let peer = self.identity.identity(Auth::Bearer(token.into()));
@@ -182,8 +182,8 @@ impl GrpcMiddleware {
                     ?code,
                     "the session check is unavailable, so tokens stay valid until they expire"
                 );
-                *self.silent_until.lock().unwrap_or_else(PoisonError::into_inner) =
-                    Some(Instant::now() + SILENCE);
+                *self.backoff_until.lock().unwrap_or_else(PoisonError::into_inner) =
+                    Some(Instant::now() + SESSION_CHECK_BACKOFF);
                 Ok(false)
             }
         }

@@ -13,13 +13,13 @@ use tokio_util::sync::CancellationToken;
 use tower::ServiceExt as _;
 
 /// The number of connections at once. Further ones wait in the queue of the socket.
-const CONNECTIONS: usize = 4_096;
+const MAX_CONNECTIONS: usize = 4_096;
 /// The time limit for the headers of a request, and for an answer to a keep-alive ping.
 const HEADER_TIMEOUT: Duration = Duration::from_secs(10);
 /// The largest size of the headers of a request.
-const HEADER_BYTES: usize = 16 * 1024;
+const MAX_HEADER_BYTES: usize = 16 * 1024;
 /// The number of requests at once on an HTTP/2 connection.
-const STREAMS: u32 = 100;
+const MAX_STREAMS: u32 = 100;
 
 /// Serves requests until `stop` is cancelled, then finishes those that have begun.
 pub(crate) async fn serve(router: Router, listener: TcpListener, stop: CancellationToken) {
@@ -28,15 +28,15 @@ pub(crate) async fn serve(router: Router, listener: TcpListener, stop: Cancellat
         .http1()
         .timer(TokioTimer::new())
         .header_read_timeout(HEADER_TIMEOUT)
-        .max_buf_size(HEADER_BYTES);
+        .max_buf_size(MAX_HEADER_BYTES);
     builder
         .http2()
         .timer(TokioTimer::new())
-        .max_concurrent_streams(STREAMS)
+        .max_concurrent_streams(MAX_STREAMS)
         .max_header_list_size(16 * 1024)
         .keep_alive_interval(Duration::from_secs(30))
         .keep_alive_timeout(HEADER_TIMEOUT);
-    let permits = Arc::new(Semaphore::new(CONNECTIONS));
+    let permits = Arc::new(Semaphore::new(MAX_CONNECTIONS));
     let graceful = GracefulShutdown::new();
     loop {
         let accepted = async {

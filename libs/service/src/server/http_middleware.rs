@@ -36,7 +36,7 @@ impl HttpMiddleware {
     /// Rule: the request continues the trace in its `traceparent` header (W3C Trace Context), or begins a new
     /// one. Its name is the method and the *template* of the route, never the path. A path can contain the
     /// token of a link, and callers could invent any number of paths.
-    pub async fn observe(State(boundary): State<Self>, request: Request, next: Next) -> Response {
+    pub async fn observe(State(middleware): State<Self>, request: Request, next: Next) -> Response {
         let method = name_of(request.method());
         let matched = request.extensions().get::<MatchedPath>();
         let route = matched.map_or("unmatched", MatchedPath::as_str).to_owned();
@@ -64,7 +64,7 @@ impl HttpMiddleware {
         span.in_scope(|| tracing::info!(status, elapsed_ms = elapsed.as_millis() as u64, "http"));
         let labels =
             [label("method", method), label("route", route), label("status", i64::from(status))];
-        boundary.duration.record(elapsed.as_secs_f64(), &labels);
+        middleware.duration.record(elapsed.as_secs_f64(), &labels);
         response
     }
 }

@@ -25,7 +25,7 @@ use tonic::transport::server::{Connected, TcpConnectInfo};
 use crate::tls::{self, FromFiles};
 
 /// The number of connections at once. Further ones wait in the queue of the socket.
-const CONNECTIONS: usize = 4_096;
+const MAX_CONNECTIONS: usize = 4_096;
 
 /// The time that a client has to leave an old connection. Then the connection is cut. This also ends those that
 /// never finished their handshake, and streams that only wait for events.
@@ -49,14 +49,17 @@ pub(crate) fn accept_connections(
             }
         }
     };
-    accept(listener, age).map(greet).buffer_unordered(CONNECTIONS).filter_map(async |it| it.map(Ok))
+    accept(listener, age)
+        .map(greet)
+        .buffer_unordered(MAX_CONNECTIONS)
+        .filter_map(async |it| it.map(Ok))
 }
 
 fn accept(
     listener: TcpListener,
     age: Duration,
 ) -> impl Stream<Item = CountedConnection<TcpStream>> {
-    let permits = Arc::new(Semaphore::new(CONNECTIONS));
+    let permits = Arc::new(Semaphore::new(MAX_CONNECTIONS));
     futures::stream::unfold((listener, permits), move |(listener, permits)| async move {
         // The semaphore is never closed.
         let permit = permits.clone().acquire_owned().await.ok()?;

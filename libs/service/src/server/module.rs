@@ -117,9 +117,9 @@ pub struct Consumer {
 /// The time limit for the handling of one message. It is long enough to wait for a database that comes back,
 /// because an effect that is not recorded is repeated. It is well below the half hour after which the broker
 /// closes the channel.
-pub(crate) const TIMEOUT: Duration = Duration::from_secs(300);
+pub(crate) const HANDLER_TIMEOUT: Duration = Duration::from_secs(300);
 /// The time limit for consumers that wait for external servers.
-pub(crate) const LONG_TIMEOUT: Duration = Duration::from_secs(25 * 60);
+pub(crate) const LONG_HANDLER_TIMEOUT: Duration = Duration::from_secs(25 * 60);
 
 impl Consumer {
     /// Creates a consumer with a time limit of five minutes for each message.
@@ -130,7 +130,7 @@ impl Consumer {
         F: Fn(Message) -> W + Send + Sync + 'static,
         W: Future<Output = Result<(), HandlerError>> + Send + 'static,
     {
-        Self::within(TIMEOUT, queue, handle)
+        Self::within(HANDLER_TIMEOUT, queue, handle)
     }
 
     /// Creates a consumer with a time limit of 25 minutes for each message, for handlers that wait for
@@ -140,7 +140,7 @@ impl Consumer {
         F: Fn(Message) -> W + Send + Sync + 'static,
         W: Future<Output = Result<(), HandlerError>> + Send + 'static,
     {
-        Self::within(LONG_TIMEOUT, queue, handle)
+        Self::within(LONG_HANDLER_TIMEOUT, queue, handle)
     }
 
     fn within<F, W>(limit: Duration, queue: Queue, handle: F) -> Self

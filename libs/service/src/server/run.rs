@@ -35,16 +35,16 @@ use crate::{
 /// The time limits for work in progress after the signal to stop. Work at the edges stops first: HTTP
 /// requests, consumers, timers and relays. The gRPC services stop afterwards, because the edges may still
 /// need them.
-const GRACE_EDGES: Duration = Duration::from_millis(5_500);
-const GRACE_SERVICES: Duration = Duration::from_secs(2);
+const EDGE_SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(5_500);
+const GRPC_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 /// The time limit for closing the databases.
-const GRACE_DATABASES: Duration = Duration::from_millis(500);
+const DATABASE_CLOSE_WAIT: Duration = Duration::from_millis(500);
 /// The age at which a client is asked to leave its connection. It finishes its calls there.
-const CONNECTION_AGE: Duration = Duration::from_secs(1_800);
+const CONNECTION_LIFETIME: Duration = Duration::from_secs(1_800);
 /// The pause between two runs of the hourly work, and the age at which the records of handled and refused
 /// events are deleted. That age is longer than any pause before a retry.
-const CHORE_INTERVAL: Duration = Duration::from_secs(3_600);
-const RETENTION: kernel::Duration = kernel::Duration::days(7);
+const JOB_INTERVAL: Duration = Duration::from_secs(3_600);
+const INBOX_RETENTION: kernel::Duration = kernel::Duration::days(7);
 
 /// The listening sockets of a process. They are opened first, so that an address in use is reported early.
 pub struct Listeners {
@@ -129,7 +129,7 @@ pub async fn run(
                 routes = routes.add_service(outbox.server().max_decoding_message_size(bytes));
             }
             let (identity, instruments) = (infra.peers(name)?, Instruments::new());
-            let boundary = GrpcMiddleware {
+            let state = GrpcMiddleware {
                 name,
                 infra: infra.clone(),
                 public,
@@ -137,10 +137,10 @@ pub async fn run(
                 has_ended,
                 sessions: Default::default(),
                 identity,
-                silent_until: Default::default(),
+                backoff_until: Default::default(),
             };
             let (readiness, stop) = (readiness.clone(), stop_services.clone());
-            services.spawn(serve_grpc(routes, boundary, readiness, listener, stop));
+            services.spawn(serve_grpc(routes, state, readiness, listener, stop));
         }
         if let Some(router) = http {
             let listener = take(&mut listeners, name)?;
@@ -158,7 +158,7 @@ pub async fn run(
             edges.spawn(timer.run(Instruments::new(), stop.clone()));
         }
         if let Some(database) = database {
-            edges.spawn(do_chores(
+            edges.spawn(run_periodic_jobs(
                 name,
                 counts,
                 database.clone(),
@@ -190,11 +190,11 @@ pub async fn run(
     stop.cancel();
     readiness.stop();
     futures::future::join_all(drains.iter().map(Drain::finish)).await;
-    finish("edges", &mut edges, GRACE_EDGES).await;
+    finish("edges", &mut edges, EDGE_SHUTDOWN_TIMEOUT).await;
     stop_services.cancel();
-    finish("services", &mut services, GRACE_SERVICES).await;
+    finish("services", &mut services, GRPC_SHUTDOWN_TIMEOUT).await;
     let closing = futures::future::join_all(databases.iter().map(Database::close));
-    let _ = tokio::time::timeout(GRACE_DATABASES, closing).await;
+    let _ = tokio::time::timeout(DATABASE_CLOSE_WAIT, closing).await;
     outcome
 }
 
@@ -215,7 +215,7 @@ async fn finish<T: 'static>(what: &str, tasks: &mut JoinSet<T>, grace: Duration)
 }
 
 /// Prunes old rows and runs the other hourly jobs of a module. Several instances may do so at once.
-async fn do_chores(
+async fn run_periodic_jobs(
     service: &'static str,
     counts: bool,
     database: Database,
@@ -224,10 +224,10 @@ async fn do_chores(
     stop: CancellationToken,
 ) {
     while !stop.is_cancelled() {
-        let pruned = db::inbox::prune(&database, clock.now() - RETENTION).await;
+        let pruned = db::inbox::prune(&database, clock.now() - INBOX_RETENTION).await;
         let mut done = vec![pruned];
         if counts {
-            done.push(db::attempts::prune(&database, clock.now() - RETENTION).await);
+            done.push(db::attempts::prune(&database, clock.now() - INBOX_RETENTION).await);
         }
         for job in &jobs {
             done.push(job().await);
@@ -235,7 +235,7 @@ async fn do_chores(
         for error in done.into_iter().filter_map(Result::err) {
             tracing::warn!(service, %error, "a periodic job failed");
         }
-        let _ = tokio::time::timeout(CHORE_INTERVAL, stop.cancelled()).await;
+        let _ = tokio::time::timeout(JOB_INTERVAL, stop.cancelled()).await;
     }
 }
 
@@ -279,12 +279,12 @@ static REFLECTION: LazyLock<Routes> = LazyLock::new(|| {
 
 async fn serve_grpc(
     routes: Routes,
-    boundary: GrpcMiddleware,
+    state: GrpcMiddleware,
     readiness: Readiness,
     listener: TcpListener,
     stop: CancellationToken,
 ) -> anyhow::Result<()> {
-    let settings = boundary.infra.settings.clone();
+    let settings = state.infra.settings.clone();
     let tls = tls::server(&settings)?;
     let (reporter, health) = tonic_health::server::health_reporter();
     let guarded = routes
@@ -295,14 +295,14 @@ async fn serve_grpc(
             service_fn(|request: axum::extract::Request| REFLECTION.clone().oneshot(request)),
         )
         .with_state(())
-        .layer(middleware::from_fn_with_state(Arc::new(boundary), grpc_middleware::guard))
+        .layer(middleware::from_fn_with_state(Arc::new(state), grpc_middleware::guard))
         // After a panic the caller gets an error, not a broken connection.
         .layer(tower_http::catch_panic::CatchPanicLayer::custom(panicked));
     let reporting = tokio::spawn(report_health(reporter, readiness));
-    let served = server(settings.concurrent_streams, CONNECTION_AGE)
+    let served = server(settings.concurrent_streams, CONNECTION_LIFETIME)
         .add_routes(Routes::from(guarded))
         .serve_with_incoming_shutdown(
-            accept_connections(listener, tls, CONNECTION_AGE),
+            accept_connections(listener, tls, CONNECTION_LIFETIME),
             stop.cancelled_owned(),
         )
         .await;

@@ -28,13 +28,13 @@ pub fn refusal(
 
 /// The most bytes of violations in one error. They are sent in a header, where Base64 makes them a third longer.
 /// All headers of an answer have at most 16 KiB together.
-const VIOLATION_BYTES: usize = 7 * 1024;
+const MAX_VIOLATION_BYTES: usize = 7 * 1024;
 /// The most bytes of the message, which repeats the violations for people. In a header, each byte can take three.
-const MESSAGE_BYTES: usize = 1_000;
+const MAX_MESSAGE_BYTES: usize = 1_000;
 
 /// Returns `INVALID_ARGUMENT` with every invalid field (`google.rpc.BadRequest`), as far as they fit.
 pub fn invalid(fields: &Fields) -> Status {
-    let mut room = VIOLATION_BYTES;
+    let mut room = MAX_VIOLATION_BYTES;
     let fits = |violation: &&Violation| {
         let Violation { field, description, reason } = violation;
         // Each has up to 12 bytes of tags and lengths.
@@ -49,8 +49,8 @@ pub fn invalid(fields: &Fields) -> Status {
     let violations: Vec<_> = fields.violations().iter().take_while(fits).map(violation).collect();
     let details = ErrorDetails::with_bad_request(violations);
     let mut message = format!("invalid request: {fields}");
-    if message.len() > MESSAGE_BYTES {
-        message.truncate(message.floor_char_boundary(MESSAGE_BYTES));
+    if message.len() > MAX_MESSAGE_BYTES {
+        message.truncate(message.floor_char_boundary(MAX_MESSAGE_BYTES));
         message.push('…');
     }
     Status::with_error_details(Code::InvalidArgument, message, details)

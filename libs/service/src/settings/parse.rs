@@ -170,7 +170,7 @@ mod tests {
         for wrong in ["/", "trusts", "/trusts/", "/trusts/..", "/."] {
             assert_eq!(parse_group_path(wrong), Err(()), "{wrong}");
         }
-        assert_eq!(parse_group_path("/hee/trusts").as_deref(), Ok("/hee/trusts"));
+        assert_eq!(parse_group_path("/northfield/trusts").as_deref(), Ok("/northfield/trusts"));
     }
 
     #[test]
@@ -178,13 +178,13 @@ mod tests {
         for wrong in [
             "https://id.example",
             "https://id.example/realms/",
-            "http://id.example/realms/hee",
-            "https://id.example/realms/hee?a",
-            "https://a:b@id.example/realms/hee",
+            "http://id.example/realms/northfield",
+            "https://id.example/realms/northfield?a",
+            "https://a:b@id.example/realms/northfield",
         ] {
             assert_eq!(parse_realm_url(wrong), Err(()), "{wrong}");
         }
-        let url = "https://id.example/auth/realms/hee";
+        let url = "https://id.example/auth/realms/northfield";
         assert_eq!(parse_realm_url(&format!("{url}/")).as_deref(), Ok(url));
     }
 }

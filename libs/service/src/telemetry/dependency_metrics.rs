@@ -13,7 +13,7 @@ use crate::{Gauge, PeriodicJob, Settings, certificate_end, telemetry::label};
 /// The interval between two measurements.
 const INTERVAL: Duration = Duration::from_secs(10);
 /// The time limit for one measurement.
-const MEASUREMENT_TIMEOUT: Duration = Duration::from_secs(5);
+const MEASUREMENT_DEADLINE: Duration = Duration::from_secs(5);
 
 /// The queues of the mailer, one for each kind of email: invitations, access requests, new members, accounts, and
 /// resends.
@@ -65,7 +65,7 @@ impl DependencyMetrics {
     /// Records whether the servers answer, and does the measurements of the service, until `stop` is cancelled.
     pub(crate) async fn watch(self, stop: CancellationToken) {
         if let Some(database) = &self.database {
-            tell_about(self.service, database.clone());
+            register_database_metrics(self.service, database.clone());
         }
         let connected = Gauge::connected();
         let watching = async {
@@ -142,11 +142,11 @@ pub(crate) fn count_refused_writes() {
 
 /// Returns false if the work fails or takes too long.
 async fn is_done(work: impl Future<Output = bool>) -> bool {
-    tokio::time::timeout(MEASUREMENT_TIMEOUT, work).await.unwrap_or(false)
+    tokio::time::timeout(MEASUREMENT_DEADLINE, work).await.unwrap_or(false)
 }
 
 /// Registers the metrics of a database. They are read at each scrape.
-fn tell_about(service: &'static str, database: Database) {
+fn register_database_metrics(service: &'static str, database: Database) {
     let meter = global::meter("usher");
     let of_service = [label("service", service)];
     let [in_use, limit, events] = [0; 3].map(|_| (database.clone(), of_service.clone()));

@@ -37,12 +37,12 @@ fn a_row_among_the_people_does_not_name_the_columns() {
 }
 
 #[test]
-fn an_internal_note_is_not_mailed() {
+fn an_internal_note_is_not_emailed() {
     assert_eq!(first("email,Message (internal)\na@x.org,owes fees").personal_message, "");
 }
 
 #[test]
-fn addresses_from_mail_programs_are_read() {
+fn addresses_from_email_clients_are_read() {
     assert_eq!(outcomes(&short("email,name\na@ <a@>,Jo\nb@;,Al")), ["a@x.org", "b@x.org"]);
 }
 

@@ -15,7 +15,7 @@ const MAX_PARTS: usize = 10_000;
 /// The limit for the estimated memory of the tables of all parts. The text of the sheet comes on top.
 const MAX_TABLE_BYTES: usize = 96 * 1_024 * 1_024;
 /// The largest read. It unpacks to at most 1 MB, so a cancellation takes effect soon.
-const MAX_READ_BYTES: usize = 1_024;
+const READ_CHUNK_BYTES: usize = 1_024;
 
 /// A copy of a workbook, in which each part is either safe to parse or a syntax error.
 ///
@@ -85,7 +85,7 @@ impl<'a> Source<'a> {
 impl Read for Source<'_> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         self.cancellation.check().map_err(io::Error::other)?;
-        let length = buffer.len().min(MAX_READ_BYTES);
+        let length = buffer.len().min(READ_CHUNK_BYTES);
         let count = self.bytes.read(&mut buffer[..length])?;
         self.allowance = self.allowance.checked_sub(count).ok_or(io::ErrorKind::InvalidData)?;
         Ok(count)

@@ -141,7 +141,7 @@ impl Provider {
 }
 
 #[tokio::test]
-async fn after_the_end_of_an_idle_connection_the_mail_goes_out_at_once() {
+async fn after_the_end_of_an_idle_connection_the_email_goes_out_at_once() {
     for provider in &PROVIDERS {
         for idle in provider.idle {
             let steps = COMMANDS.into_iter().zip(provider.mail).chain([("MAIL", *idle)]);
@@ -156,7 +156,7 @@ async fn after_the_end_of_an_idle_connection_the_mail_goes_out_at_once() {
 }
 
 #[tokio::test]
-async fn an_answer_about_the_account_delays_and_one_about_the_mail_refuses() {
+async fn an_answer_about_the_account_delays_and_one_about_the_email_refuses() {
     for provider in &PROVIDERS {
         for step in provider.about_account {
             let error = provider.refuse(*step).await;
@@ -170,7 +170,7 @@ async fn an_answer_about_the_account_delays_and_one_about_the_mail_refuses() {
 }
 
 #[tokio::test]
-async fn an_answer_about_one_sender_delays_only_its_own_mail() {
+async fn an_answer_about_one_sender_delays_only_its_own_email() {
     let [amazon, _, microsoft, ..] = &PROVIDERS;
     for (provider, answer) in [
         (

@@ -98,7 +98,7 @@ async fn events_of_one_subject_are_sent_without_a_pause_between_them() {
     let times = times.lock().unwrap();
     let mut pauses: Vec<_> = times.windows(2).map(|pair| pair[1] - pair[0]).collect();
     pauses.sort_unstable();
-    assert!(pauses[pauses.len() * 3 / 4] < POLL / 2, "events wait for polls: {pauses:?}");
+    assert!(pauses[pauses.len() * 3 / 4] < POLL_INTERVAL / 2, "events wait for polls: {pauses:?}");
 }
 
 #[tokio::test]
@@ -228,8 +228,8 @@ async fn events_gather_while_a_broker_has_a_batch_but_not_for_ever() {
     tokio::time::pause();
     let stop = CancellationToken::new();
     let mut waiting = std::pin::pin!(relay.wait_for_events(&mut batches, &stop));
-    assert!(timeout(POLL / 2, &mut waiting).await.is_err());
-    assert_eq!(timeout(POLL, waiting).await, Ok(Next::Claim));
+    assert!(timeout(POLL_INTERVAL / 2, &mut waiting).await.is_err());
+    assert_eq!(timeout(POLL_INTERVAL, waiting).await, Ok(Next::Claim));
 }
 
 #[tokio::test]
@@ -241,6 +241,6 @@ async fn on_the_bus_in_the_process_a_claim_follows_each_batch() {
     batches.spawn(async { Next::WaitForEvents });
     tokio::time::pause();
     let stop = CancellationToken::new();
-    let next = timeout(POLL / 4, relay.wait_for_events(&mut batches, &stop)).await;
+    let next = timeout(POLL_INTERVAL / 4, relay.wait_for_events(&mut batches, &stop)).await;
     assert_eq!(next, Ok(Next::Claim));
 }
