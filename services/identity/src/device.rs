@@ -6,11 +6,11 @@ use api::identity::v1 as proto;
 use kernel::{DisplayName, Fields};
 use tonic::Request;
 
-use crate::{device::network::Source, error::Error};
+use crate::{device::network::ClientNetwork, error::Error};
 
 /// The device with which a person signs in.
 pub(crate) struct Device {
-    pub from: Source,
+    pub from: ClientNetwork,
     /// The token that an earlier sign-in on this device has returned. May be empty.
     pub token: String,
     pub name: String,
@@ -23,7 +23,7 @@ pub(crate) struct Device {
 impl Device {
     /// Reads the device of a call.
     ///
-    /// Errors: see [`Source::of`]; a name of more than 200 characters or with control characters.
+    /// Errors: see [`ClientNetwork::of`]; a name of more than 200 characters or with control characters.
     pub(crate) fn of<T>(call: &Request<T>, device: Option<&proto::Device>) -> Result<Self, Error> {
         let device = device.cloned().unwrap_or_default();
         let proto::Device { ip_address, token, name, is_browser, remembered_token } = device;
@@ -32,6 +32,12 @@ impl Device {
             return Err(Error::Invalid(fields));
         };
         let name = name.map(String::from).unwrap_or_default();
-        Ok(Self { from: Source::of(call, &ip_address)?, token, name, is_browser, remembered_token })
+        Ok(Self {
+            from: ClientNetwork::of(call, &ip_address)?,
+            token,
+            name,
+            is_browser,
+            remembered_token,
+        })
     }
 }

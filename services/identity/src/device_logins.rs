@@ -52,8 +52,8 @@ async fn find(
     let found = found.filter(|it| it.session_id.is_none_or(|decided_in| decided_in == session));
     let login = found.ok_or(Error::CodeWrong)?;
     // A right code is no guess. The earlier guesses still count, because everybody can get a right code.
-    let (limits, pause) = (identity.cache.counters(), guesses.pause());
-    tokio::join!(limits.lower(&guesses.key), limits.clear(&pause));
+    let (limits, lockout) = (identity.cache.counters(), guesses.lockout_key());
+    tokio::join!(limits.lower(&guesses.key), limits.clear(&lockout));
     Ok((login, code))
 }
 

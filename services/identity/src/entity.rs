@@ -1,6 +1,5 @@
 //! The tables of the service: users, sessions, challenges, directories, service accounts, and the keys of ID tokens.
 
-pub(crate) mod challenge;
 pub(crate) mod client_session;
 pub(crate) mod device_login;
 pub(crate) mod directory;
@@ -11,4 +10,5 @@ pub(crate) mod id_token_key;
 pub(crate) mod remembered_browser;
 pub(crate) mod service_account;
 pub(crate) mod session;
+pub(crate) mod ticket;
 pub(crate) mod user;

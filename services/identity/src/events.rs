@@ -11,7 +11,7 @@ impl Identity {
     /// Asks the mailer to send a mail about an account. The kind of mail says what its subject is.
     ///
     /// Event: `identity.account.mail.v1`.
-    pub(crate) async fn publish_mail(
+    pub(crate) async fn publish_email(
         &self,
         tx: &Transaction,
         mail: AccountMail,

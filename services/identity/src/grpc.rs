@@ -23,7 +23,7 @@ use tonic::{Request, Response, Status, service::Routes};
 
 use crate::{
     Identity,
-    device::{Device, network::Source},
+    device::{Device, network::ClientNetwork},
     email_changes, keys, service_accounts, users, verifications,
 };
 
@@ -120,7 +120,7 @@ impl UserService for Identity {
         request: Request<UpdateUserRequest>,
     ) -> Result<Response<UpdateUserResponse>, Status> {
         let caller = Caller::of(&request)?;
-        let from = Source::of(&request, "")?;
+        let from = ClientNetwork::of(&request, "")?;
         let answer = users::update::update(self, &caller, from, request.into_inner());
         Ok(Response::new(answer.await?))
     }
@@ -130,7 +130,7 @@ impl UserService for Identity {
         request: Request<ChangePasswordRequest>,
     ) -> Result<Response<ChangePasswordResponse>, Status> {
         let caller = Caller::of(&request)?;
-        let from = Source::of(&request, "")?;
+        let from = ClientNetwork::of(&request, "")?;
         let answer =
             users::change_password::change_password(self, &caller, from, request.into_inner());
         Ok(Response::new(answer.await?))
@@ -164,7 +164,7 @@ impl UserService for Identity {
         request: Request<EraseUserRequest>,
     ) -> Result<Response<EraseUserResponse>, Status> {
         let caller = Caller::of(&request)?;
-        let from = Source::of(&request, "")?;
+        let from = ClientNetwork::of(&request, "")?;
         let answer = users::erase::erase(self, &caller, from, request.into_inner());
         Ok(Response::new(answer.await?))
     }

@@ -35,7 +35,7 @@ where
 async fn prune_expired(identity: Identity) -> Result<(), DbErr> {
     let database = &identity.database;
     let now = identity.clock.now();
-    entity::challenge::prune(database, now).await?;
+    entity::ticket::prune(database, now).await?;
     entity::device_login::prune(database, now).await?;
     entity::remembered_browser::prune(database, now).await?;
     identity.end_expired_sessions(now).await?;
@@ -53,8 +53,8 @@ async fn dispose_unused(identity: Identity) -> Result<(), DbErr> {
 async fn rotate_keys(identity: Identity) -> Result<(), DbErr> {
     let rotated = openid::keys::rotate(&identity).await;
     rotated.map_err(|error| error.into_job_error("the keys of ID tokens stay"))?;
-    let renewed = directories::secrets::encrypt_anew(&identity).await;
+    let renewed = directories::secrets::reencrypt(&identity).await;
     renewed.map_err(|error| error.into_job_error("directories need the earlier secret key"))?;
-    let renewed = totp::encrypt_anew(&identity).await;
+    let renewed = totp::reencrypt(&identity).await;
     renewed.map_err(|error| error.into_job_error("authenticator apps need the earlier secret key"))
 }

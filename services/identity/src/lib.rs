@@ -143,19 +143,19 @@ struct Identity {
     /// Derives the codes that people enter for programs, and their hashes.
     user_code_key: SealKey,
     /// Seals the links of challenges.
-    challenge_key: SealKey,
+    link_key: SealKey,
     /// Derives the codes of challenges.
     code_key: SealKey,
     /// Seals the tokens of the challenges for a second factor.
-    gate_key: SealKey,
+    challenge_key: SealKey,
     /// Seals the tokens of remembered browsers.
     remembered_key: SealKey,
     /// Derives the secrets of new authenticator apps.
-    new_app_key: SealKey,
+    new_totp_key: SealKey,
     /// Derives new recovery codes.
     recovery_key: SealKey,
     /// Encrypts the secrets of authenticator apps.
-    app_key: SealKey,
+    totp_key: SealKey,
     /// Verifies passkeys. `None` if the public URL has no host name.
     webauthn: Option<Arc<webauthn_rs::Webauthn>>,
     openid: Arc<openid::Provider>,
@@ -170,7 +170,7 @@ struct Identity {
     /// The networks whose wrong passwords count only for each account.
     unlimited_networks: Arc<[IpNet]>,
     /// True if text messages can be sent to phones.
-    reaches_phones: bool,
+    can_send_sms: bool,
 }
 
 impl Identity {
@@ -186,12 +186,12 @@ impl Identity {
             program_key: infra.seal_key("program"),
             device_code_key: infra.seal_key("device-code"),
             user_code_key: infra.seal_key("user-code"),
-            challenge_key: infra.seal_key("challenge"),
+            link_key: infra.seal_key("challenge"),
             code_key: infra.seal_key("verification-code"),
-            gate_key: infra.seal_key("factor-challenge"),
+            challenge_key: infra.seal_key("factor-challenge"),
             remembered_key: infra.seal_key("remembered-browser"),
-            new_app_key: infra.seal_key("new-authenticator-app"),
-            app_key: infra.seal_key("authenticator-app"),
+            new_totp_key: infra.seal_key("new-authenticator-app"),
+            totp_key: infra.seal_key("authenticator-app"),
             recovery_key: infra.seal_key("recovery-codes"),
             webauthn: authenticators::passkey::relying_party(&infra.settings.public_url)
                 .map(Arc::new),
@@ -203,7 +203,7 @@ impl Identity {
             session_idle: infra.settings.session_idle,
             session_life: infra.settings.session_life,
             unlimited_networks: infra.settings.unlimited_networks.as_slice().into(),
-            reaches_phones: infra.settings.sms_url.is_some(),
+            can_send_sms: infra.settings.sms_url.is_some(),
         })
     }
 

@@ -12,9 +12,9 @@ use sea_orm::{EntityTrait as _, IntoActiveModel as _};
 
 use crate::{
     Identity,
-    device::network::Source,
+    device::network::ClientNetwork,
     entity::{
-        challenge::{self, Purpose},
+        ticket::{self, Purpose},
         user,
     },
     error::Error,
@@ -29,8 +29,8 @@ const GENERATION: i32 = 1;
 const HOUR: Duration = Duration::from_secs(3_600);
 
 /// Returns the token at the end of a challenge's link.
-pub(crate) fn link_token(identity: &Identity, challenge: Uuid) -> String {
-    identity.challenge_key.seal(Sealed { id: challenge, generation: GENERATION })
+pub(crate) fn link_token(identity: &Identity, ticket: Uuid) -> String {
+    identity.link_key.seal(Sealed { id: ticket, generation: GENERATION })
 }
 
 /// Parses the token of a link. It has 70 characters, but a wrong one is an invalid link rather than a
@@ -53,15 +53,15 @@ pub(crate) async fn find_by_token(
     identity: &Identity,
     token: &str,
     purposes: &[Purpose],
-) -> Result<challenge::Model, Error> {
-    let sealed = identity.challenge_key.open(token).ok_or(Error::LinkInvalid)?;
-    let found = challenge::Entity::find_by_id(sealed.id).one(identity.database.read()).await?;
+) -> Result<ticket::Model, Error> {
+    let sealed = identity.link_key.open(token).ok_or(Error::LinkInvalid)?;
+    let found = ticket::Entity::find_by_id(sealed.id).one(identity.database.read()).await?;
     found.filter(|found| purposes.contains(&found.purpose)).ok_or(Error::LinkInvalid)
 }
 
 /// Refuses a link that was used or has expired.
-pub(crate) fn require_pending(challenge: &challenge::Model, now: Time) -> Result<(), Error> {
-    match challenge.state_at(now) {
+pub(crate) fn require_pending(ticket: &ticket::Model, now: Time) -> Result<(), Error> {
+    match ticket.state_at(now) {
         ChallengeState::Pending => Ok(()),
         ChallengeState::Expired => Err(Error::LinkExpired),
         ChallengeState::Used | ChallengeState::Unspecified => Err(Error::LinkUsed),
@@ -72,13 +72,13 @@ pub(crate) fn require_pending(challenge: &challenge::Model, now: Time) -> Result
 /// succeeds.
 pub(crate) async fn use_link(
     tx: &Transaction,
-    challenge: &challenge::Model,
+    ticket: &ticket::Model,
     now: Time,
 ) -> Result<user::Model, Error> {
-    let user = user::lock(tx, challenge.user_id.ok_or(Error::LinkInvalid)?).await?;
+    let user = user::lock(tx, ticket.user_id.ok_or(Error::LinkInvalid)?).await?;
     let user = user.filter(|user| user.status == user::Status::Active);
     let user = user.ok_or(Error::LinkInvalid)?;
-    if challenge::use_one(tx, challenge.id, now).await? { Ok(user) } else { Err(Error::LinkUsed) }
+    if ticket::use_one(tx, ticket.id, now).await? { Ok(user) } else { Err(Error::LinkUsed) }
 }
 
 /// Stores a challenge, and asks the mailer to send its message.
@@ -87,12 +87,12 @@ pub(crate) async fn use_link(
 pub(crate) async fn send(
     identity: &Identity,
     tx: &Transaction,
-    challenge: challenge::Model,
+    ticket: ticket::Model,
     mail: AccountMail,
 ) -> Result<(), DbErr> {
-    let id = challenge.id;
-    challenge::Entity::insert(challenge.into_active_model()).exec_without_returning(&**tx).await?;
-    identity.publish_mail(tx, mail, id).await
+    let id = ticket.id;
+    ticket::Entity::insert(ticket.into_active_model()).exec_without_returning(&**tx).await?;
+    identity.publish_email(tx, mail, id).await
 }
 
 /// Mails a link for a new password to a user who has not asked for it.
@@ -102,8 +102,8 @@ pub(crate) async fn send_password_link(
     user: &user::Model,
 ) -> Result<(), DbErr> {
     let (id, now) = (identity.clock.new_id(), identity.clock.now());
-    let link = challenge::Model::new(id, Purpose::Password, user.email.clone(), now);
-    let link = challenge::Model { user_id: Some(user.id), locale: user.locale.clone(), ..link };
+    let link = ticket::Model::new(id, Purpose::Password, user.email.clone(), now);
+    let link = ticket::Model { user_id: Some(user.id), locale: user.locale.clone(), ..link };
     send(identity, tx, link, AccountMail::PasswordReset).await
 }
 
@@ -126,11 +126,12 @@ pub(crate) async fn admit(
         // Nobody can use up what others may ask for.
         _ => format!("{purpose:?} to {address} by {by}"),
     };
-    let longest = purpose.life().to_std().unwrap_or(HOUR);
-    let address = Backoff::new(MESSAGES_PER_ADDRESS, &of).with_longest_pause(longest);
+    let longest = purpose.lifetime().to_std().unwrap_or(HOUR);
+    let address = Backoff::new(MESSAGES_PER_ADDRESS, &of).with_max_delay(longest);
     let is_service = [Purpose::Code, Purpose::Registration].contains(&purpose);
-    let is_shared =
-        by.parse::<IpAddr>().is_ok_and(|ip| Source::from(ip).is_in(&identity.unlimited_networks));
+    let is_shared = by
+        .parse::<IpAddr>()
+        .is_ok_and(|ip| ClientNetwork::from(ip).is_in(&identity.unlimited_networks));
     if !is_service {
         let limit = if is_shared { MESSAGES_PER_SHARED_NETWORK } else { MESSAGES_PER_REQUESTER };
         Backoff::new(limit, by).require(&identity.cache).await?;

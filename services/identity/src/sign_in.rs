@@ -1,8 +1,8 @@
 //! The gate: every way to a session passes it.
 //!
-//! 1. The use case asks for the person's [`Rules`], before its transaction.
-//! 2. It describes what the person has proved so far: the [`Progress`] of a [`Challenge`].
-//! 3. [`pass`] returns the [`Proof`] that [`Identity::begin_session`] needs. If a [`Step`] is missing, it stores the
+//! 1. The use case asks for the person's [`Policy`], before its transaction.
+//! 2. It describes what the person has proved so far: the [`ChallengeProgress`] of a [`Challenge`].
+//! 3. [`authenticate`] returns the [`Proof`] that [`Identity::begin_session`] needs. If a [`Step`] is missing, it stores the
 //!    challenge instead, and the person answers it ([`crate::factors`]).
 
 pub(crate) mod admission;
@@ -31,7 +31,7 @@ mod view;
 
 pub(crate) use self::{
     challenge::Challenge,
-    policy::{PHONE_REQUIRED, Rules},
-    progress::Progress,
-    proof::{Passage, Proof, Term, pass, pass_program},
+    policy::{PHONE_REQUIRED, Policy},
+    progress::ChallengeProgress,
+    proof::{Authenticated, Proof, UpstreamSession, authenticate, authenticate_device},
 };

@@ -42,7 +42,7 @@ impl TestService {
     }
 
     /// A service that removes no unused accounts by itself, for tests that do it at a chosen moment.
-    pub(crate) async fn without_chores(test_infra: TestInfra) -> Self {
+    pub(crate) async fn without_jobs(test_infra: TestInfra) -> Self {
         Self::set_with(test_infra, |module| module.jobs.clear()).await
     }
 
@@ -125,7 +125,7 @@ impl TestService {
     }
 
     /// A client for challenges, which need no token.
-    pub(crate) fn challenges(&self) -> ChallengeServiceClient<Channel> {
+    pub(crate) fn links(&self) -> ChallengeServiceClient<Channel> {
         ChallengeServiceClient::new(self.served.channel.clone())
     }
 
@@ -185,7 +185,7 @@ impl Caller {
         OpenIdServiceClient::new(self.0.clone())
     }
 
-    pub(crate) fn challenges(&self) -> ChallengeServiceClient<Connection> {
+    pub(crate) fn links(&self) -> ChallengeServiceClient<Connection> {
         ChallengeServiceClient::new(self.0.clone())
     }
 

@@ -22,7 +22,7 @@ use tonic::{Code, Status};
 
 use crate::{
     Identity,
-    entity::challenge::{self, Column, Entity, Purpose},
+    entity::ticket::{self, Column, Entity, Purpose},
     error::Error,
 };
 
@@ -60,7 +60,7 @@ fn pending_codes(caller: &Caller, address: &str, now: Time) -> Select<Entity> {
 }
 
 /// Refuses further guesses after too many wrong codes, until the newest code has expired.
-fn require_guesses_left(sent: &[challenge::Model], now: Time) -> Result<(), Error> {
+fn require_guesses_left(sent: &[ticket::Model], now: Time) -> Result<(), Error> {
     match sent.last() {
         Some(newest) if sent.iter().map(|it| it.wrong_codes).sum::<i32>() >= ALLOWED => {
             let retry_after = (newest.expires_at - now).to_std().unwrap_or_default();
@@ -103,19 +103,19 @@ impl Application {
     }
 
     /// Adds the application to a challenge, whose message names it.
-    fn add_to(self, challenge: challenge::Model) -> challenge::Model {
-        challenge::Model {
+    fn add_to(self, ticket: ticket::Model) -> ticket::Model {
+        ticket::Model {
             application_id: Some(self.id),
             application_name: self.name,
             organisation_name: self.organisation_name,
             organisation_id: Some(self.organisation_id),
-            ..challenge
+            ..ticket
         }
     }
 }
 
 /// Converts a challenge for the API.
-fn into_registration(row: challenge::Model) -> Registration {
+fn into_registration(row: ticket::Model) -> Registration {
     Registration {
         id: row.id.to_string(),
         email: row.address,

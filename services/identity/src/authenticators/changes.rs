@@ -8,8 +8,9 @@ use service::Caller;
 use crate::{
     Identity,
     entity::{
-        challenge::{self, Purpose},
-        factor, remembered_browser, user,
+        factor, remembered_browser,
+        ticket::{self, Purpose},
+        user,
     },
     events::publish_names,
     links,
@@ -44,8 +45,8 @@ pub(crate) async fn announce(
     change: Change<'_>,
     by: Option<&Caller>,
 ) -> Result<(), DbErr> {
-    remembered_browser::forget_all(tx, user.id).await?;
-    challenge::end_purpose(tx, user.id, Purpose::SecondFactor, identity.clock.now()).await?;
+    remembered_browser::delete_all(tx, user.id).await?;
+    ticket::end_purpose(tx, user.id, Purpose::SecondFactor, identity.clock.now()).await?;
     if user.status == user::Status::Invited {
         return Ok(());
     }
@@ -72,7 +73,7 @@ pub(crate) async fn notify(
     };
     for notice in to_all_addresses(identity, user, Purpose::FactorNotice) {
         let notice =
-            challenge::Model { state: flag.to_owned(), display_name: name.to_owned(), ..notice };
+            ticket::Model { state: flag.to_owned(), display_name: name.to_owned(), ..notice };
         links::send(identity, tx, notice, AccountMail::FactorsChanged).await?;
     }
     Ok(())
@@ -83,23 +84,23 @@ pub(crate) fn to_all_addresses(
     identity: &Identity,
     user: &user::Model,
     purpose: Purpose,
-) -> Vec<challenge::Model> {
+) -> Vec<ticket::Model> {
     let addresses = [&user.email, &user.recovery_email].into_iter().filter(|it| !it.is_empty());
-    addresses.map(|address| challenge_to(identity, user, address, purpose)).collect()
+    addresses.map(|address| ticket_to(identity, user, address, purpose)).collect()
 }
 
 /// Returns a new challenge for one address of a user.
-pub(crate) fn challenge_to(
+pub(crate) fn ticket_to(
     identity: &Identity,
     user: &user::Model,
     address: &str,
     purpose: Purpose,
-) -> challenge::Model {
-    let new = challenge::Model::new(
+) -> ticket::Model {
+    let new = ticket::Model::new(
         identity.clock.new_id(),
         purpose,
         address.to_owned(),
         identity.clock.now(),
     );
-    challenge::Model { user_id: Some(user.id), locale: user.locale.clone(), ..new }
+    ticket::Model { user_id: Some(user.id), locale: user.locale.clone(), ..new }
 }

@@ -37,25 +37,25 @@ pub(crate) fn set_up(
         return Ok(None);
     };
     let app = factor::Model::new(&identity.clock, user, Kind::App, Vec::new());
-    let data = encryption::encrypt(&identity.app_key, app.id, secret)?;
+    let data = encryption::encrypt(&identity.totp_key, app.id, secret)?;
     Ok(Some(factor::Model { data, last_step, ..app }))
 }
 
 /// Returns the time step to which a code of this app belongs. The step may have been used before.
 pub(crate) fn check(identity: &Identity, app: &factor::Model, code: &str) -> Option<i64> {
-    let secret = encryption::decrypt(&identity.app_key, app.id, &app.data)?;
+    let secret = encryption::decrypt(&identity.totp_key, app.id, &app.data)?;
     step_of(secret, code, identity.clock.now())
 }
 
 /// Encrypts the secrets of all apps with the current secret key, while an earlier one is set.
-pub(crate) async fn encrypt_anew(identity: &Identity) -> Result<(), Error> {
-    let mut after = identity.app_key.has_earlier().then(Uuid::nil);
+pub(crate) async fn reencrypt(identity: &Identity) -> Result<(), Error> {
+    let mut after = identity.totp_key.has_earlier().then(Uuid::nil);
     while let Some(last) = after {
         let apps =
             factor::Entity::find().filter(Column::Kind.eq(Kind::App)).filter(Column::Id.gt(last));
         let apps = apps.order_by_asc(Column::Id).limit(500).all(identity.database.read()).await?;
         for app in &apps {
-            let Some(data) = encryption::renew(&identity.app_key, app.id, &app.data)? else {
+            let Some(data) = encryption::renew(&identity.totp_key, app.id, &app.data)? else {
                 continue;
             };
             let update = factor::Entity::update_many().col_expr(Column::Data, Expr::value(data));
@@ -68,7 +68,7 @@ pub(crate) async fn encrypt_anew(identity: &Identity) -> Result<(), Error> {
 
 /// Returns the 160 bits of a new app's secret. They are derived, so the page shows the same picture each time.
 fn new_secret(identity: &Identity, seed: Uuid) -> Vec<u8> {
-    identity.new_app_key.secret(Sealed { id: seed, generation: 1 })[..20].to_vec()
+    identity.new_totp_key.secret(Sealed { id: seed, generation: 1 })[..20].to_vec()
 }
 
 fn builder(secret: Vec<u8>) -> Builder {

@@ -11,9 +11,9 @@ use crate::error::Error;
 ///
 /// That is the part of the address that one customer of a network has alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) struct Source(IpAddr);
+pub(crate) struct ClientNetwork(IpAddr);
 
-impl Source {
+impl ClientNetwork {
     /// The platform itself.
     pub(crate) const PLATFORM: Self = Self(IpAddr::V4(Ipv4Addr::UNSPECIFIED));
 
@@ -38,7 +38,7 @@ impl Source {
     }
 }
 
-impl From<IpAddr> for Source {
+impl From<IpAddr> for ClientNetwork {
     fn from(ip: IpAddr) -> Self {
         Self(match ip.to_canonical() {
             IpAddr::V6(ip) => {
@@ -50,7 +50,7 @@ impl From<IpAddr> for Source {
     }
 }
 
-impl std::fmt::Display for Source {
+impl std::fmt::Display for ClientNetwork {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         self.0.fmt(f)
     }
@@ -61,13 +61,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_source_is_an_ipv4_address_or_an_ipv6_network() {
+    fn a_client_network_is_an_ipv4_address_or_an_ipv6_prefix() {
         for (ip, source) in [
             ("192.0.2.7", "192.0.2.7"),
             ("::ffff:192.0.2.7", "192.0.2.7"),
             ("2001:db8:1:2:3:4:5:6", "2001:db8:1:2::"),
         ] {
-            assert_eq!(Source::from(ip.parse::<IpAddr>().unwrap()).to_string(), source);
+            assert_eq!(ClientNetwork::from(ip.parse::<IpAddr>().unwrap()).to_string(), source);
         }
     }
 }

@@ -7,10 +7,10 @@ use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use super::INTERVAL;
 use crate::{
     Identity,
-    device::{Device, network::Source},
+    device::{Device, network::ClientNetwork},
     entity::{device_login, session, user},
     error::Error,
-    sign_in::{self, Rules},
+    sign_in::{self, Policy},
 };
 
 /// Returns the tokens of a new session, if the person has approved the device login.
@@ -58,7 +58,7 @@ async fn sign_in(
     approved_in: Uuid,
 ) -> Result<Option<FinishDeviceLoginResponse>, Error> {
     let Some((approver, _)) = identity.find_signed_in(approved_in).await? else { return Ok(None) };
-    let rules = Rules::ask(identity, approver.user_id, None).await?;
+    let policy = Policy::fetch(identity, approver.user_id, None).await?;
 
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;
@@ -70,16 +70,18 @@ async fn sign_in(
     let user = user.filter(|user| user.status == user::Status::Active);
     let open = session::open(now).filter(session::Column::Id.eq(approver.id)).one(&*tx).await?;
     let (Some(user), Some(approver)) = (user, open) else { return Ok(None) };
-    let Some(proof) = sign_in::pass_program(rules, &user, &approver) else { return Ok(None) };
+    let Some(proof) = sign_in::authenticate_device(policy, &user, &approver) else {
+        return Ok(None);
+    };
     let device = Device {
-        from: Source::PLATFORM,
+        from: ClientNetwork::PLATFORM,
         token: String::new(),
         name: login.device_name,
         is_browser: false,
         remembered_token: String::new(),
     };
     let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
-    identity.publish_mail(&tx, AccountMail::NewDevice, session.id).await?;
+    identity.publish_email(&tx, AccountMail::NewDevice, session.id).await?;
     tx.commit().await?;
     Ok(Some(FinishDeviceLoginResponse {
         state: DeviceLoginState::Approved.into(),

@@ -7,7 +7,7 @@ use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 use super::{INTERVAL, hashed};
 use crate::{
     Identity,
-    device::network::Source,
+    device::network::ClientNetwork,
     domain::user_code::UserCode,
     entity::device_login::{self, Column, Entity},
     error::Error,
@@ -27,7 +27,7 @@ const MINUTE: Duration = Duration::from_secs(60);
 /// Errors: too many device logins from one network, or altogether.
 pub(crate) async fn start(
     identity: &Identity,
-    from: Source,
+    from: ClientNetwork,
     request: StartDeviceLoginRequest,
 ) -> Result<StartDeviceLoginResponse, Error> {
     let StartDeviceLoginRequest { device_name } = request;
@@ -76,10 +76,10 @@ pub(crate) async fn start(
 }
 
 /// Bounds the number of rows, because everybody can create them.
-async fn admit(identity: &Identity, from: Source) -> Result<(), Error> {
+async fn admit(identity: &Identity, from: ClientNetwork) -> Result<(), Error> {
     // Many people may share one IP address, so the pauses are short.
     let started = Backoff::new(DEVICE_LOGINS, &from.to_string());
-    started.with_longest_pause(MINUTE).require(&identity.cache).await?;
+    started.with_max_delay(MINUTE).require(&identity.cache).await?;
     let waiting = Entity::find().filter(Column::ExpiresAt.gt(identity.clock.now()));
     if waiting.count(identity.database.read()).await? >= MOST {
         return Err(Error::TooManyAttempts { retry_after: MINUTE });

@@ -9,7 +9,7 @@ use crate::{
 };
 
 testkit::on_both_databases!(
-    a_program_signs_a_person_in_without_a_password,
+    a_client_signs_a_person_in_without_a_password,
     t17_many_decisions_and_calls_begin_one_session,
     a_denied_or_expired_code_signs_nobody_in,
     an_approval_ends_with_the_session_of_the_browser,
@@ -45,7 +45,7 @@ async fn deny(browser: &Caller, code: &str) -> String {
     reason(browser.device_logins().deny_device_login(request).await)
 }
 
-async fn a_program_signs_a_person_in_without_a_password(test_infra: TestInfra) {
+async fn a_client_signs_a_person_in_without_a_password(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let login = start(&fixture).await;
     assert!(login.verification_url.ends_with("/device"), "{}", login.verification_url);

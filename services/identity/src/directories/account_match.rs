@@ -11,23 +11,23 @@
 use api::identity::v1::DirectoryFailure::{AddressUnverified, NoAccount, OtherPerson};
 use kernel::{EmailAddress, Uuid};
 
-use super::{claims::Claims, failure::Failure, pending_authorisation::Visit};
+use super::{claims::Claims, failure::Failure, pending_authorisation::PendingAuthorisation};
 use crate::{
     Identity,
     domain::issuer::IssuerKind,
     entity::{directory, directory_domain, user},
     error::Error,
     openid::client,
-    sign_in::{Rules, invitee},
+    sign_in::{Policy, invitee},
     users::disposal,
 };
 
 /// The account that a person of a directory gets.
 #[derive(Default)]
-pub(super) struct Choice {
+pub(super) struct AccountMatch {
     /// `None` if it must be created.
     pub account: Option<user::Model>,
-    pub rules: Rules,
+    pub policy: Policy,
     /// The person's address, if the directory vouches for it and has its domain.
     pub vouched_email: Option<EmailAddress>,
     /// True if the link of an invitation has proved the mailbox of an account that is not in use.
@@ -41,21 +41,21 @@ pub(super) struct Choice {
 }
 
 /// Chooses the account. This calls the organisation service, so no transaction may be open.
-pub(super) async fn choose(
+pub(super) async fn find_account(
     identity: &Identity,
     row: &directory::Model,
-    visit: &Visit,
+    pending: &PendingAuthorisation,
     claims: &Claims,
-) -> Result<Result<Choice, Failure>, Error> {
+) -> Result<Result<AccountMatch, Failure>, Error> {
     let database = identity.database.read();
     let known = user::of_subject(row.id, &claims.subject).one(database).await?;
     let domains = directory_domain::of(database, row.id).await?;
     let is_own = |email: &&EmailAddress| domains.iter().any(|it| it == email.domain());
     let vouched_email =
         claims.email.as_ref().filter(is_own).filter(|_| claims.is_verified == Some(true)).cloned();
-    let mut choice = Choice { vouched_email, ..Choice::default() };
+    let mut matched = AccountMatch { vouched_email, ..AccountMatch::default() };
 
-    if let Some(session) = visit.session {
+    if let Some(session) = pending.session {
         let (_, user) = identity.find_signed_in(session).await?.ok_or(Error::ChallengeInvalid)?;
         let is_same_person = match known {
             Some(known) => known.id == user.id,
@@ -67,8 +67,8 @@ pub(super) async fn choose(
                 "a person wanted to connect their account to the identity of another one",
             )));
         }
-        choice.account = Some(user);
-    } else if let Some(invitee) = find_invitee(identity, visit).await? {
+        matched.account = Some(user);
+    } else if let Some(invitee) = find_invitee(identity, pending).await? {
         let invited =
             claims.email.as_ref().filter(is_own).filter(|it| it.as_str() == invitee.email);
         let holder = match invited {
@@ -78,35 +78,39 @@ pub(super) async fn choose(
             None => None,
         };
         let is_unused = holder.as_ref().is_some_and(|it| it.status == user::Status::Invited);
-        let is_vouched = choice.vouched_email.is_some();
-        choice.account = match known {
+        let is_vouched = matched.vouched_email.is_some();
+        matched.account = match known {
             Some(known) if known.id == invitee.id => Some(known),
             // The person has a new address, and was invited at that. Their account takes the invitation over.
             Some(known) => Some(known).filter(|_| is_unused && is_vouched),
             None => {
-                choice.has_link = is_unused;
-                choice.needs_code = !is_unused && !is_vouched;
+                matched.has_link = is_unused;
+                matched.needs_code = !is_unused && !is_vouched;
                 holder
             }
         };
-        if choice.account.as_ref().is_some_and(|it| it.id == invitee.id) {
-            return Ok(Ok(Choice { rules: invitee.rules, invited_phone: invitee.phone, ..choice }));
+        if matched.account.as_ref().is_some_and(|it| it.id == invitee.id) {
+            return Ok(Ok(AccountMatch {
+                policy: invitee.policy,
+                invited_phone: invitee.phone,
+                ..matched
+            }));
         }
-        if choice.account.is_none() {
+        if matched.account.is_none() {
             return Ok(Err(Failure::new(
                 OtherPerson,
                 "the token is not that of the invited address",
             )));
         }
     } else if known.is_some() {
-        choice.account = known;
+        matched.account = known;
     } else {
-        let Some(email) = &choice.vouched_email else { return Ok(Err(unverified(row, claims))) };
-        choice.account = user::of_email(email).one(database).await?;
-        if !is_expected(identity, choice.account.as_ref()).await? {
-            match visit.application {
+        let Some(email) = &matched.vouched_email else { return Ok(Err(unverified(row, claims))) };
+        matched.account = user::of_email(email).one(database).await?;
+        if !is_expected(identity, matched.account.as_ref()).await? {
+            match pending.application {
                 Some(id) if client::registers_directory_people(identity, id).await? => {
-                    choice.signed_up_with = Some(id)
+                    matched.signed_up_with = Some(id)
                 }
                 _ => {
                     return Ok(Err(Failure::new(
@@ -117,21 +121,21 @@ pub(super) async fn choose(
             }
         }
     }
-    if let Some(account) = &choice.account {
-        choice.rules = Rules::ask(identity, account.id, None).await?;
+    if let Some(account) = &matched.account {
+        matched.policy = Policy::fetch(identity, account.id, None).await?;
     }
-    Ok(Ok(choice))
+    Ok(Ok(matched))
 }
 
 /// Returns the invitee of the link with which the sign-in began, if the invitation is still pending.
 async fn find_invitee(
     identity: &Identity,
-    visit: &Visit,
+    pending: &PendingAuthorisation,
 ) -> Result<Option<invitee::Invitee>, Error> {
-    if visit.link_token.is_empty() {
+    if pending.link_token.is_empty() {
         return Ok(None);
     }
-    match invitee::find(identity, visit.link_token.clone()).await {
+    match invitee::find(identity, pending.link_token.clone()).await {
         Err(Error::LinkInvalid | Error::LinkExpired | Error::LinkRevoked | Error::LinkUsed) => {
             Ok(None)
         }

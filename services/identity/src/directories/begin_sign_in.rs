@@ -5,7 +5,7 @@ use api::identity::v1::{
 use kernel::{EmailAddress, Fields, Locale, Malformed, parse_id};
 use service::Caller;
 
-use super::{pending_authorisation::Visit, provider::Provider};
+use super::{pending_authorisation::PendingAuthorisation, provider::Provider};
 use crate::{
     Identity,
     device::Device,
@@ -60,7 +60,7 @@ pub(crate) async fn begin_sign_in(
     else {
         return Err(Error::Invalid(fields));
     };
-    let mut visit = Visit {
+    let mut pending = PendingAuthorisation {
         id: identity.clock.new_id(),
         application,
         prompt_login,
@@ -69,22 +69,22 @@ pub(crate) async fn begin_sign_in(
         began_at: identity.clock.now().timestamp(),
         locale: locale.into(),
         return_state,
-        ..Visit::default()
+        ..PendingAuthorisation::default()
     };
     let mut connecting = None;
     let email = match person {
         Person::Email(email) => email,
         Person::LinkToken(token) => {
-            visit.link_token = Fields::only("link_token", parse_token(token))?;
-            invitee::find(identity, visit.link_token.clone()).await?.email
+            pending.link_token = Fields::only("link_token", parse_token(token))?;
+            invitee::find(identity, pending.link_token.clone()).await?.email
         }
         Person::Connect(_) => {
             let caller = caller.ok_or(Error::TokenInvalid)?;
             let user =
                 identity.find_signed_in(own_session(&caller)?).await?.ok_or(Error::TokenInvalid)?.1;
-            visit.session = caller.session;
+            pending.session = caller.session;
             // Another person may be signed in to the directory at this browser.
-            visit.prompt_login = true;
+            pending.prompt_login = true;
             connecting = Some((caller, user.directory_id));
             user.email
         }
@@ -99,9 +99,9 @@ pub(crate) async fn begin_sign_in(
     }
     count_anonymous(identity, SSO_SIGN_INS, device.from).await?;
 
-    visit.directory = row.id;
+    pending.directory = row.id;
     let provider = Provider::discover(identity, &row).await;
-    let url = match provider.and_then(|it| it.sign_in_url(&visit, email.as_str())) {
+    let url = match provider.and_then(|it| it.sign_in_url(&pending, email.as_str())) {
         Ok(url) => url,
         Err(failure) => {
             failure.report(identity, row.id).await;
@@ -114,6 +114,6 @@ pub(crate) async fn begin_sign_in(
         .or_else(kernel::random_secret);
     let browser_token = browser_token
         .ok_or_else(|| Error::Internal("the machine has no random bytes".to_owned()))?;
-    visit.store(identity, &browser_token).await?;
+    pending.store(identity, &browser_token).await?;
     Ok(BeginDirectorySignInResponse { url, browser_token })
 }

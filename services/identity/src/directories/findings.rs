@@ -14,7 +14,7 @@ pub(super) async fn examine(identity: &Identity, row: &directory::Model) -> Vec<
 }
 
 async fn sign_in(identity: &Identity, row: &directory::Model) -> Vec<DirectoryFinding> {
-    let provider = match Provider::discover_anew(identity, row).await {
+    let provider = match Provider::rediscover(identity, row).await {
         Ok(provider) => provider,
         Err(failure) => {
             return vec![bad(

@@ -7,10 +7,10 @@ use kernel::Duration;
 use sea_orm::EntityTrait;
 
 use super::{
-    account_match::{self, Choice},
+    account_match::{self, AccountMatch},
     claims::Claims,
     failure::Failure,
-    pending_authorisation::Visit,
+    pending_authorisation::PendingAuthorisation,
     provider::Provider,
 };
 use crate::{
@@ -21,9 +21,9 @@ use crate::{
     error::Error,
     sessions::methods::Method,
     sign_in::{
-        self, Challenge, Progress, Term,
+        self, Challenge, ChallengeProgress, UpstreamSession,
         admission::admit,
-        linking::{Arrival, CLOCK_TOLERANCE},
+        linking::{CLOCK_TOLERANCE, FederatedLogin},
         remembered_browsers,
     },
     users::activation,
@@ -32,7 +32,7 @@ use crate::{
 /// The longest life of a session that began at a directory. Leavers are locked out there, not here.
 const LIFE: Duration = Duration::hours(12);
 
-/// Checks the answer of a directory, and signs the person in. [`choice`] says to which account.
+/// Checks the answer of a directory, and signs the person in. [`matched`] says to which account.
 ///
 /// A failure is part of the answer, so that the page can still lead on. The operator gets its exact reason. If the
 /// person needs a second factor, no account changes before its challenge is done.
@@ -44,17 +44,18 @@ pub(crate) async fn finish_sign_in(
     device: Device,
     request: FinishDirectorySignInRequest,
 ) -> Result<FinishDirectorySignInResponse, Error> {
-    let visit = Visit::take(identity, &request.state, &request.browser_token).await?;
-    let row = directory::Entity::find_by_id(visit.directory)
+    let pending =
+        PendingAuthorisation::take(identity, &request.state, &request.browser_token).await?;
+    let row = directory::Entity::find_by_id(pending.directory)
         .one(identity.database.read())
         .await?
         .ok_or(Error::ChallengeInvalid)?;
-    let outcome = match read_answer(identity, &row, &visit, request).await {
-        Ok(claims) => sign_in(identity, &row, &visit, claims, device).await,
+    let outcome = match read_answer(identity, &row, &pending, request).await {
+        Ok(claims) => sign_in(identity, &row, &pending, claims, device).await,
         Err(failure) => Ok(Err(failure)),
     };
     let answer = FinishDirectorySignInResponse {
-        return_state: visit.return_state,
+        return_state: pending.return_state,
         directory_display_name: row.display_name,
         ..Default::default()
     };
@@ -77,7 +78,7 @@ pub(crate) async fn finish_sign_in(
 async fn read_answer(
     identity: &Identity,
     row: &directory::Model,
-    visit: &Visit,
+    pending: &PendingAuthorisation,
     answer: FinishDirectorySignInRequest,
 ) -> Result<Claims, Failure> {
     let FinishDirectorySignInRequest {
@@ -108,10 +109,11 @@ async fn read_answer(
             ),
         ));
     }
-    let claims = Provider::discover(identity, row).await?.identify(visit, code).await?;
+    let claims = Provider::discover(identity, row).await?.identify(pending, code).await?;
     // The person can remove `max_age` from the URL.
-    let earliest =
-        visit.max_age.map(|age| visit.began_at - i64::from(age) - CLOCK_TOLERANCE.num_seconds());
+    let earliest = pending
+        .max_age
+        .map(|age| pending.began_at - i64::from(age) - CLOCK_TOLERANCE.num_seconds());
     match (earliest, claims.authenticated_at) {
         (Some(_), None) => Err(Failure::new(
             AnswerInvalid,
@@ -127,7 +129,7 @@ async fn read_answer(
 async fn sign_in(
     identity: &Identity,
     row: &directory::Model,
-    visit: &Visit,
+    pending: &PendingAuthorisation,
     claims: Claims,
     device: Device,
 ) -> Result<Result<CreateSessionResponse, Failure>, Error> {
@@ -135,16 +137,16 @@ async fn sign_in(
         directory::set_address_claim(&identity.database, row.id, claims.is_verified.is_some())
             .await?;
     }
-    let Choice {
+    let AccountMatch {
         account,
-        rules,
+        policy,
         vouched_email,
         has_link,
         needs_code,
         invited_phone,
         signed_up_with,
-    } = match account_match::choose(identity, row, visit, &claims).await? {
-        Ok(choice) => choice,
+    } = match account_match::find_account(identity, row, pending, &claims).await? {
+        Ok(matched) => matched,
         Err(failure) => return Ok(Err(failure)),
     };
 
@@ -171,34 +173,35 @@ async fn sign_in(
         )));
     }
     let authenticated_at = claims.authenticated_at.map(|at| at.min(now));
-    let was_joined = user.directory_id == Some(row.id);
+    let was_linked = user.directory_id == Some(row.id);
     let mut progress = match has_link {
-        true => {
-            Progress { goal: Goal::SignIn, ..Progress::of_link(rules, &user, &user.email, now) }
-        }
-        false => Progress::new(Goal::SignIn, rules, &[], authenticated_at.unwrap_or(now)),
+        true => ChallengeProgress {
+            goal: Goal::SignIn,
+            ..ChallengeProgress::of_link(policy, &user, &user.email, now)
+        },
+        false => ChallengeProgress::new(Goal::SignIn, policy, &[], authenticated_at.unwrap_or(now)),
     };
     progress.methods.add(Method::Directory);
     // The factor of a stranger at the directory must not replace the account's own at the first meeting.
-    if claims.has_mfa && row.trusts_mfa && (was_joined || !user.has_strong_factor()) {
+    if claims.has_mfa && row.trusts_mfa && (was_linked || !user.has_strong_factor()) {
         progress.methods.add(Method::DirectoryFactor);
     }
-    progress.rules = rules.after(&progress.methods);
+    progress.policy = policy.after(&progress.methods);
     progress.invited_phone = invited_phone;
-    progress.arrival = Some(Arrival {
+    progress.federated_login = Some(FederatedLogin {
         directory: row.id,
         subject: claims.subject,
-        was_joined,
+        was_linked,
         needs_code,
         account_email: user.email.clone(),
         vouched_email: vouched_email.map(String::from),
         name: claims.name.map(String::from),
-        locale: visit.locale.clone(),
+        locale: pending.locale.clone(),
         signed_up_with,
-        term: Term { authenticated_at, ends_at: now + LIFE },
+        upstream_session: UpstreamSession { authenticated_at, ends_at: now + LIFE },
     });
     let mut challenge = Challenge::new(identity, user, progress);
-    challenge.row.locale.clone_from(&visit.locale);
+    challenge.row.locale.clone_from(&pending.locale);
     remembered_browsers::apply(identity, &tx, &mut challenge, &device).await?;
-    admit(identity, sign_in::pass(identity, tx, challenge).await?, device).await.map(Ok)
+    admit(identity, sign_in::authenticate(identity, tx, challenge).await?, device).await.map(Ok)
 }

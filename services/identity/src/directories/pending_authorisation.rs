@@ -6,14 +6,14 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     Identity,
-    entity::challenge::{self, Purpose},
+    entity::ticket::{self, Purpose},
     error::Error,
     keys::encryption,
 };
 
 /// A sign-in while the browser is at the directory. It is stored as a challenge, encrypted because of its link.
 #[derive(Default, Serialize, Deserialize)]
-pub(super) struct Visit {
+pub(super) struct PendingAuthorisation {
     pub id: Uuid,
     pub directory: Uuid,
     /// The link of the invitation with which it began. May be empty.
@@ -30,7 +30,7 @@ pub(super) struct Visit {
     pub return_state: String,
 }
 
-impl Visit {
+impl PendingAuthorisation {
     /// Stores the visit for the browser that has this secret.
     pub(super) async fn store(
         &self,
@@ -43,14 +43,13 @@ impl Visit {
             self.id,
             json,
         )?);
-        let row = challenge::Model::new(
+        let row = ticket::Model::new(
             self.id,
             Purpose::Directory,
             hash(browser_token),
             identity.clock.now(),
         );
-        let insert =
-            challenge::Entity::insert(challenge::Model { state, ..row }.into_active_model());
+        let insert = ticket::Entity::insert(ticket::Model { state, ..row }.into_active_model());
         insert.exec_without_returning(identity.database.write()).await?;
         Ok(())
     }
@@ -64,13 +63,13 @@ impl Visit {
         browser_token: &str,
     ) -> Result<Self, Error> {
         let id = identity.directories.state_key.open(state).ok_or(Error::ChallengeInvalid)?.id;
-        let row = challenge::Entity::find_by_id(id).one(identity.database.read()).await?;
-        let is_open = |row: &challenge::Model| {
+        let row = ticket::Entity::find_by_id(id).one(identity.database.read()).await?;
+        let is_open = |row: &ticket::Model| {
             row.address == hash(browser_token)
                 && row.state_at(identity.clock.now()) == ChallengeState::Pending
         };
         let row = row.filter(is_open).ok_or(Error::ChallengeInvalid)?;
-        if challenge::Entity::delete_by_id(id).exec(identity.database.write()).await?.rows_affected
+        if ticket::Entity::delete_by_id(id).exec(identity.database.write()).await?.rows_affected
             == 0
         {
             return Err(Error::ChallengeInvalid);

@@ -20,7 +20,8 @@ use serde_json::Value;
 use service::{HttpClient, HttpError};
 
 use super::{
-    claims::Claims, failure::Failure, pending_authorisation::Visit, redirect_url, secrets,
+    claims::Claims, failure::Failure, pending_authorisation::PendingAuthorisation, redirect_url,
+    secrets,
 };
 use crate::{
     Identity, domain::issuer::IssuerKind, entity::directory, sign_in::linking::CLOCK_TOLERANCE,
@@ -68,7 +69,7 @@ impl<'a> Provider<'a> {
     }
 
     /// Reads the provider's description and keys, also if that was just done.
-    pub(super) async fn discover_anew(
+    pub(super) async fn rediscover(
         identity: &'a Identity,
         row: &'a directory::Model,
     ) -> Result<Self, Failure> {
@@ -77,20 +78,24 @@ impl<'a> Provider<'a> {
     }
 
     /// Returns the URL at which the person signs in. `hint` is the address that the provider may suggest.
-    pub(super) fn sign_in_url(&self, visit: &Visit, hint: &str) -> Result<String, Failure> {
-        let state = CsrfToken::new(visit.state(self.identity));
-        let nonce = Nonce::new(visit.nonce(self.identity));
-        let verifier = PkceCodeVerifier::new(visit.verifier(self.identity));
+    pub(super) fn sign_in_url(
+        &self,
+        pending: &PendingAuthorisation,
+        hint: &str,
+    ) -> Result<String, Failure> {
+        let state = CsrfToken::new(pending.state(self.identity));
+        let nonce = Nonce::new(pending.nonce(self.identity));
+        let verifier = PkceCodeVerifier::new(pending.verifier(self.identity));
         let client = self.client()?;
         let mut request = client
             .authorize_url(CoreAuthenticationFlow::AuthorizationCode, || state, || nonce)
             .add_scopes(["email", "profile"].map(|it| Scope::new(it.to_owned())))
             .set_pkce_challenge(PkceCodeChallenge::from_code_verifier_sha256(&verifier))
             .add_extra_param("login_hint", hint);
-        if visit.prompt_login {
+        if pending.prompt_login {
             request = request.add_prompt(CoreAuthPrompt::Login);
         }
-        if let Some(seconds) = visit.max_age {
+        if let Some(seconds) = pending.max_age {
             request = request.set_max_age(Duration::from_secs(seconds.into()));
         }
         Ok(request.url().0.into())
@@ -99,18 +104,23 @@ impl<'a> Provider<'a> {
     /// Exchanges the code for an ID token, verifies that, and returns the person.
     ///
     /// If the token has no address, the provider's userinfo is asked for it.
-    pub(super) async fn identify(&self, visit: &Visit, code: String) -> Result<Claims, Failure> {
+    pub(super) async fn identify(
+        &self,
+        pending: &PendingAuthorisation,
+        code: String,
+    ) -> Result<Claims, Failure> {
         let kind = IssuerKind::of(&self.row.issuer)
             .map_err(|error| Failure::new(AnswerInvalid, error.0))?;
-        let tokens = self.exchange(code, visit.verifier(self.identity)).await?.map_err(refused)?;
+        let tokens =
+            self.exchange(code, pending.verifier(self.identity)).await?.map_err(refused)?;
         let token = tokens
             .id_token()
             .ok_or_else(|| Failure::new(AnswerInvalid, "the token endpoint sent no ID token"))?;
-        let nonce = Nonce::new(visit.nonce(self.identity));
+        let nonce = Nonce::new(pending.nonce(self.identity));
         let verified = match self.verify(token, &nonce) {
             // The provider may have a new key.
             Err(ClaimsVerificationError::SignatureVerification(_)) => {
-                Self::discover_anew(self.identity, self.row).await?.verify(token, &nonce)
+                Self::rediscover(self.identity, self.row).await?.verify(token, &nonce)
             }
             verified => verified,
         };

@@ -7,7 +7,7 @@ use service::Caller;
 
 use crate::{
     Identity,
-    entity::{challenge, user},
+    entity::{ticket, user},
     error::Error,
     events::publish_names,
     permissions::require_manager,
@@ -35,7 +35,7 @@ pub(crate) async fn remove_identity(
         return Ok(RemoveDirectoryIdentityResponse {});
     }
     // A sign-in that waits for its second factor would join the account again.
-    challenge::end_purpose(&tx, id, challenge::Purpose::SecondFactor, now).await?;
+    ticket::end_purpose(&tx, id, ticket::Purpose::SecondFactor, now).await?;
     let ended = identity.end_directory_sessions(&tx, &[id]).await?;
     publish_names(
         identity,

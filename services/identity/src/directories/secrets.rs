@@ -34,7 +34,7 @@ pub(super) fn decrypt(
 }
 
 /// Encrypts the secrets of all directories with the current secret key, if an earlier one has encrypted them.
-pub(crate) async fn encrypt_anew(identity: &Identity) -> Result<(), Error> {
+pub(crate) async fn reencrypt(identity: &Identity) -> Result<(), Error> {
     let key = &identity.directories.secret_key;
     if !key.has_earlier() {
         return Ok(());

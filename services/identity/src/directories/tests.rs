@@ -10,7 +10,7 @@ use tonic::Status;
 
 use crate::{
     Identity,
-    entity::{challenge, directory, user},
+    entity::{directory, ticket, user},
     testing::{OWNER, STAFF, TestService, reason, staff, violations},
 };
 
@@ -26,7 +26,7 @@ testkit::on_both_databases!(
     a_person_without_a_password_erases_only_after_a_new_sign_in,
     deleting_a_directory_signs_its_people_out,
     a_new_key_of_the_directory_works_at_once,
-    the_secrets_are_encrypted_anew_after_a_change_of_the_key,
+    the_secrets_are_reencrypted_after_a_change_of_the_key,
 );
 
 async fn create(fixture: &TestService, directory: Directory) -> Result<Directory, Status> {
@@ -206,8 +206,8 @@ async fn t27_an_answer_works_once_in_its_browser_and_for_its_directory(test_infr
     let fixture = TestService::set(test_infra).await;
     let (issuer, _) = fixture.with_directory(false).await;
     issuer.answer_with(staff(), Signature::Genuine);
-    let answer = fixture.visit(&issuer).await;
-    for browser_token in [String::new(), fixture.visit(&issuer).await.browser_token] {
+    let answer = fixture.sso_callback(&issuer).await;
+    for browser_token in [String::new(), fixture.sso_callback(&issuer).await.browser_token] {
         assert_eq!(
             reason(
                 fixture
@@ -224,13 +224,13 @@ async fn t27_an_answer_works_once_in_its_browser_and_for_its_directory(test_infr
     let mixed_up = [
         FinishDirectorySignInRequest {
             iss: "https://other.example".to_owned(),
-            ..fixture.visit(&issuer).await
+            ..fixture.sso_callback(&issuer).await
         },
         FinishDirectorySignInRequest {
             directory_id: fixture.new_id().to_string(),
-            ..fixture.visit(&issuer).await
+            ..fixture.sso_callback(&issuer).await
         },
-        FinishDirectorySignInRequest { code: answer.code, ..fixture.visit(&issuer).await },
+        FinishDirectorySignInRequest { code: answer.code, ..fixture.sso_callback(&issuer).await },
     ];
     for request in mixed_up {
         assert_eq!(
@@ -238,8 +238,8 @@ async fn t27_an_answer_works_once_in_its_browser_and_for_its_directory(test_infr
             DirectoryFailure::AnswerInvalid
         );
     }
-    let late = fixture.visit(&issuer).await;
-    let stored = challenge::Entity::find().all(fixture.database.read()).await.unwrap();
+    let late = fixture.sso_callback(&issuer).await;
+    let stored = ticket::Entity::find().all(fixture.database.read()).await.unwrap();
     assert!(stored.iter().all(|it| !it.state.contains("link_token")) && !stored.is_empty());
     fixture.pass(Duration::minutes(15));
     assert_eq!(reason(fixture.come_back(late).await), "CHALLENGE_INVALID");
@@ -254,7 +254,7 @@ async fn t36_of_two_simultaneous_subjects_one_gets_the_account(test_infra: TestI
             json!({"sub": number.to_string(), "email": STAFF.0, "email_verified": true}),
             Signature::Genuine,
         );
-        answers.push(fixture.visit(&issuer).await);
+        answers.push(fixture.sso_callback(&issuer).await);
     }
     let outcomes =
         futures::future::join_all(answers.into_iter().map(|it| fixture.come_back(it))).await;
@@ -338,7 +338,7 @@ async fn deleting_a_directory_signs_its_people_out(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (issuer, directory) = fixture.with_directory(false).await;
     let tokens = fixture.sign_in_at(&issuer, staff()).await.tokens.unwrap();
-    let waiting = fixture.visit(&issuer).await;
+    let waiting = fixture.sso_callback(&issuer).await;
     let owner = fixture.owner().await;
     for _ in 0..2 {
         owner
@@ -367,15 +367,15 @@ async fn a_new_key_of_the_directory_works_at_once(test_infra: TestInfra) {
     assert!(fixture.sign_in_at(&issuer, staff()).await.tokens.is_some());
 }
 
-async fn the_secrets_are_encrypted_anew_after_a_change_of_the_key(test_infra: TestInfra) {
-    let mut fixture = TestService::without_chores(test_infra).await;
+async fn the_secrets_are_reencrypted_after_a_change_of_the_key(test_infra: TestInfra) {
+    let mut fixture = TestService::without_jobs(test_infra).await;
     fixture.with_directory(false).await;
     let settings = Arc::make_mut(&mut fixture.test_infra.infra.settings);
     settings.earlier_secret_keys = vec![std::mem::replace(
         &mut settings.secret_key,
         "another secret key of more than 32 bytes".into(),
     )];
-    super::secrets::encrypt_anew(
+    super::secrets::reencrypt(
         &Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap(),
     )
     .await

@@ -2,7 +2,7 @@ use api::identity::v1::{CancelEmailChangeRequest, CancelEmailChangeResponse, Cha
 use kernel::{Fields, Malformed};
 use service::Caller;
 
-use crate::{Identity, entity::challenge, error::Error, permissions::own_or_managed};
+use crate::{Identity, entity::ticket, error::Error, permissions::own_or_managed};
 
 /// Ends a change of an address that waits, so that its link no longer works. For others it needs `users.manage` at
 /// the platform.
@@ -21,9 +21,9 @@ pub(crate) async fn cancel(
 
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;
-    for waiting in challenge::email_changes(&tx, user, now).await? {
+    for waiting in ticket::email_changes(&tx, user, now).await? {
         if waiting.api_purpose() == purpose {
-            challenge::use_one(&tx, waiting.id, now).await?;
+            ticket::use_one(&tx, waiting.id, now).await?;
         }
     }
     tx.commit().await?;

@@ -7,7 +7,7 @@ use service::Caller;
 use crate::{
     Identity,
     email_addresses::{free_address, set_addresses},
-    entity::challenge::{self, Column, Purpose},
+    entity::ticket::{self, Column, Purpose},
     error::Error,
     events::publish_fields,
     links::{find_by_token, parse_token, require_pending, send, use_link},
@@ -52,16 +52,16 @@ pub(crate) async fn confirm(
         after.recovery_email = email.into();
     }
     set_addresses(&tx, &after, now).await?;
-    challenge::end_elsewhere(&tx, &after, now).await?;
+    ticket::end_elsewhere(&tx, &after, now).await?;
     publish_fields(identity, &tx, UserChange::Email, &user, &after, Some(caller)).await?;
     if is_back {
         tx.commit().await?;
         return Ok(ConfirmEmailResponse {});
     }
-    let undo = challenge::Model {
+    let undo = ticket::Model {
         user_id: Some(user.id),
         locale: user.locale,
-        ..challenge::Model::new(identity.clock.new_id(), Purpose::UndoEmail, user.email, now)
+        ..ticket::Model::new(identity.clock.new_id(), Purpose::UndoEmail, user.email, now)
     };
     send(identity, &tx, undo, AccountMail::EmailChanged).await?;
     tx.commit().await?;
@@ -79,7 +79,7 @@ async fn end_undo_links_since(
     now: Time,
 ) -> Result<bool, DbErr> {
     let undoing = Column::UserId.eq(user).and(Column::Purpose.eq(Purpose::UndoEmail));
-    let earlier = challenge::Entity::find()
+    let earlier = ticket::Entity::find()
         .filter(undoing.clone())
         .filter(Column::Address.eq(email.as_str()))
         .filter(Column::UsedAt.is_null())
@@ -87,6 +87,6 @@ async fn end_undo_links_since(
         .order_by_asc(Column::Id);
     let Some(earlier) = earlier.one(&**tx).await? else { return Ok(false) };
     let later = undoing.and(Column::CreatedAt.gt(earlier.created_at));
-    challenge::use_where(tx, later, now).await?;
+    ticket::use_where(tx, later, now).await?;
     Ok(true)
 }

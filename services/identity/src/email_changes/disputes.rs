@@ -21,7 +21,7 @@ use crate::{
     Identity,
     email_addresses::{find_invited_holder, free_address, set_addresses},
     entity::{
-        challenge::{self, Column, Purpose},
+        ticket::{self, Column, Purpose},
         user,
     },
     error::Error,
@@ -58,11 +58,11 @@ pub(crate) async fn begin(
     set_addresses(tx, &after, now).await?;
     let ended = identity.end_sessions(tx, user.id, None).await?;
     let id = identity.clock.new_id();
-    let objection = challenge::Model {
+    let objection = ticket::Model {
         user_id: Some(user.id),
         locale: user.locale.clone(),
         expires_at: now + WAIT,
-        ..challenge::Model::new(id, Purpose::UndoEmail, user.email.clone(), now)
+        ..ticket::Model::new(id, Purpose::UndoEmail, user.email.clone(), now)
     };
     send(identity, tx, objection, AccountMail::EmailReclaimed).await?;
     publish_fields(identity, tx, UserChange::Updated, user, &after, None).await?;
@@ -118,7 +118,7 @@ pub(crate) async fn end(
     let is_settled = Column::Purpose
         .ne(Purpose::UndoEmail)
         .or(Column::Address.is_in([&user.email, &user.former_email]));
-    challenge::use_where(
+    ticket::use_where(
         tx,
         Column::UserId.eq(user.id).and(is_settled).and(Column::Purpose.ne(Purpose::KeepFactors)),
         now,
@@ -138,11 +138,11 @@ async fn tell(
 ) -> Result<(), DbErr> {
     let id = identity.clock.new_id();
     let now = identity.clock.now();
-    let mail = challenge::Model {
+    let mail = ticket::Model {
         user_id: Some(user.id),
         locale: user.locale.clone(),
         used_at: Some(now),
-        ..challenge::Model::new(id, Purpose::UndoEmail, address.to_owned(), now)
+        ..ticket::Model::new(id, Purpose::UndoEmail, address.to_owned(), now)
     };
     send(identity, tx, mail, AccountMail::EmailDisputed).await
 }

@@ -1,7 +1,7 @@
 use api::identity::v1::{ListEmailChangesRequest, ListEmailChangesResponse};
 use service::Caller;
 
-use crate::{Identity, entity::challenge, error::Error, permissions::own_or_managed};
+use crate::{Identity, entity::ticket, error::Error, permissions::own_or_managed};
 
 /// Returns the changes of an account's addresses that wait. Those of others need `users.manage` at the platform.
 pub(crate) async fn list(
@@ -12,7 +12,7 @@ pub(crate) async fn list(
     let ListEmailChangesRequest { user_id } = request;
     let user = own_or_managed(identity, caller, &user_id).await?;
     let now = identity.clock.now();
-    let waiting = challenge::email_changes(identity.database.read(), user, now).await?;
+    let waiting = ticket::email_changes(identity.database.read(), user, now).await?;
     Ok(ListEmailChangesResponse {
         challenges: waiting.into_iter().map(|it| it.into_proto(now)).collect(),
     })

@@ -5,10 +5,10 @@ use service::Caller;
 
 use crate::{
     Identity,
-    device::network::Source,
+    device::network::ClientNetwork,
     email_addresses::find_invited_holder,
     entity::{
-        challenge::{self, Column, Purpose},
+        ticket::{self, Column, Purpose},
         user,
     },
     error::Error,
@@ -30,7 +30,7 @@ const WAIT: Duration = Duration::hours(24);
 pub(crate) async fn replace(
     identity: &Identity,
     caller: &Caller,
-    from: Source,
+    from: ClientNetwork,
     request: ReplaceEmailRequest,
 ) -> Result<ReplaceEmailResponse, Error> {
     let ReplaceEmailRequest { user_id, email, password } = request;
@@ -66,12 +66,12 @@ pub(crate) async fn replace(
     }
     find_invited_holder(&tx, &email, id).await?;
 
-    challenge::use_where(&tx, Column::UserId.eq(id).and(Column::Replacement.ne("")), now).await?;
-    let objection = challenge::Model {
+    ticket::use_where(&tx, Column::UserId.eq(id).and(Column::Replacement.ne("")), now).await?;
+    let objection = ticket::Model {
         user_id: Some(id),
         replacement: email.into(),
         expires_at: now + WAIT,
-        ..challenge::Model::new(identity.clock.new_id(), Purpose::UndoEmail, user.email, now)
+        ..ticket::Model::new(identity.clock.new_id(), Purpose::UndoEmail, user.email, now)
     };
     send(identity, &tx, objection, AccountMail::EmailReplaced).await?;
     publish_names(

@@ -8,7 +8,7 @@ use crate::{
     Identity,
     email_addresses::{free_address, set_addresses},
     entity::{
-        challenge::{self, Column, Purpose},
+        ticket::{self, Column, Purpose},
         user,
     },
     error::Error,
@@ -36,7 +36,7 @@ pub(crate) fn timer(identity: Identity) -> Timer {
 /// Finishes one replacement. Returns false if none is due.
 async fn finish_one(identity: &Identity) -> Result<bool, Error> {
     let now = identity.clock.now();
-    let due = challenge::replacements().filter(Column::ExpiresAt.lte(now));
+    let due = ticket::replacements().filter(Column::ExpiresAt.lte(now));
     let Some(link) = due.one(identity.database.read()).await? else { return Ok(false) };
 
     let tx = identity.database.begin().await?;
@@ -46,7 +46,7 @@ async fn finish_one(identity: &Identity) -> Result<bool, Error> {
         it.email == link.address && it.status == user::Status::Active && !it.is_disputed()
     });
     let mut ended = Vec::new();
-    if challenge::use_one(&tx, link.id, now).await?
+    if ticket::use_one(&tx, link.id, now).await?
         && let (Some(user), Ok(email)) = (user, EmailAddress::parse(&link.replacement))
     {
         match free_address(identity, &tx, &email, user.id).await {
@@ -76,11 +76,11 @@ async fn change(
         ..user.clone()
     };
     set_addresses(tx, &after, now).await?;
-    challenge::end_all(tx, user.id, now).await?;
+    ticket::end_all(tx, user.id, now).await?;
     send_password_link(identity, tx, &after).await?;
-    let undo = challenge::Model {
+    let undo = ticket::Model {
         user_id: Some(user.id),
-        ..challenge::Model::new(identity.clock.new_id(), Purpose::UndoEmail, user.email, now)
+        ..ticket::Model::new(identity.clock.new_id(), Purpose::UndoEmail, user.email, now)
     };
     send(identity, tx, undo, AccountMail::EmailReplaced).await?;
     let fields = vec!["email".to_owned(), "email_replacement".to_owned()];

@@ -4,8 +4,8 @@ use service::Caller;
 
 use crate::{
     Identity,
-    device::network::Source,
-    entity::challenge::{self, Purpose},
+    device::network::ClientNetwork,
+    entity::ticket::{self, Purpose},
     error::Error,
     links::{admit, send},
     passwords::current::{lock_own, parse_current},
@@ -21,7 +21,7 @@ use crate::{
 pub(crate) async fn request(
     identity: &Identity,
     caller: &Caller,
-    from: Source,
+    from: ClientNetwork,
     request: RequestEmailChangeRequest,
 ) -> Result<RequestEmailChangeResponse, Error> {
     let RequestEmailChangeRequest { email, password, is_recovery } = request;
@@ -42,18 +42,18 @@ pub(crate) async fn request(
     }
 
     let (id, now) = (identity.clock.new_id(), identity.clock.now());
-    let link = challenge::Model {
+    let link = ticket::Model {
         user_id: Some(caller.subject),
-        ..challenge::Model::new(id, purpose, email.into(), now)
+        ..ticket::Model::new(id, purpose, email.into(), now)
     };
     let tx = identity.database.begin().await?;
     let user = lock_own(&tx, caller, verified, now).await?;
     if user.email == link.address {
         return Err(Fields::rejected("email", Malformed("another address than yours")).into());
     }
-    let link = challenge::Model { locale: user.locale, ..link };
+    let link = ticket::Model { locale: user.locale, ..link };
     // Only the newest new address can be confirmed.
-    challenge::end_purpose(&tx, caller.subject, purpose, now).await?;
+    ticket::end_purpose(&tx, caller.subject, purpose, now).await?;
     send(identity, &tx, link, AccountMail::EmailConfirmation).await?;
     tx.commit().await?;
     Ok(RequestEmailChangeResponse {})

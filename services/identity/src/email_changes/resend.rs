@@ -2,7 +2,7 @@ use api::identity::v1::{AccountMail, ResendEmailChangeRequest, ResendEmailChange
 use kernel::{Fields, Malformed};
 use service::Caller;
 
-use crate::{Identity, entity::challenge, error::Error, links::admit};
+use crate::{Identity, entity::ticket, error::Error, links::admit};
 
 /// Mails the link for a new address of the caller again. The link and its end stay the same, so it needs no
 /// password. It counts like the first mail.
@@ -14,7 +14,7 @@ pub(crate) async fn resend(
     request: ResendEmailChangeRequest,
 ) -> Result<ResendEmailChangeResponse, Error> {
     let waiting =
-        challenge::email_changes(identity.database.read(), caller.subject, identity.clock.now());
+        ticket::email_changes(identity.database.read(), caller.subject, identity.clock.now());
     let mut links = waiting.await?.into_iter().filter(|it| it.replacement.is_empty());
     let link = links.find(|it| it.api_purpose() == request.purpose());
     let link = Fields::only("purpose", link.ok_or(Malformed("a change of an address that waits")))?;
@@ -25,7 +25,7 @@ pub(crate) async fn resend(
     }
 
     let tx = identity.database.begin().await?;
-    identity.publish_mail(&tx, AccountMail::EmailConfirmation, link.id).await?;
+    identity.publish_email(&tx, AccountMail::EmailConfirmation, link.id).await?;
     tx.commit().await?;
     Ok(ResendEmailChangeResponse {})
 }

@@ -9,7 +9,7 @@ use tonic::Status;
 
 use crate::{
     entity::{
-        challenge::{self, Purpose},
+        ticket::{self, Purpose},
         user,
     },
     testing::{Caller, OWNER, TestService, reason, violations},
@@ -44,7 +44,7 @@ async fn request(who: &Caller, email: &str, is_recovery: bool) -> Result<(), Sta
         password: OWNER.1.to_owned(),
         is_recovery,
     };
-    who.challenges().request_email_change(request).await.map(|_| ())
+    who.links().request_email_change(request).await.map(|_| ())
 }
 
 /// Returns the mail with the newest link for a purpose.
@@ -53,8 +53,8 @@ pub(crate) async fn mail(
     purpose: Purpose,
     mail: AccountMail,
 ) -> GetAccountMailResponse {
-    let found = challenge::Entity::find().filter(challenge::Column::Purpose.eq(purpose));
-    let found = found.order_by_desc(challenge::Column::Id).one(fixture.database.read()).await;
+    let found = ticket::Entity::find().filter(ticket::Column::Purpose.eq(purpose));
+    let found = found.order_by_desc(ticket::Column::Id).one(fixture.database.read()).await;
     let subject_id = found.unwrap().unwrap().id.to_string();
     let request = GetAccountMailRequest { mail: mail.into(), subject_id };
     let mut mailer = fixture.account("accounts.mail").users();
@@ -67,12 +67,12 @@ pub(crate) fn token(mail: &GetAccountMailResponse) -> String {
 
 async fn confirm(who: &Caller, link_token: &str) -> Result<(), Status> {
     let request = ConfirmEmailRequest { link_token: link_token.to_owned() };
-    who.challenges().confirm_email(request).await.map(|_| ())
+    who.links().confirm_email(request).await.map(|_| ())
 }
 
 pub(crate) async fn undo(fixture: &TestService, link_token: &str) -> Result<(), Status> {
     let request = UndoEmailChangeRequest { link_token: link_token.to_owned() };
-    fixture.challenges().undo_email_change(request).await.map(|_| ())
+    fixture.links().undo_email_change(request).await.map(|_| ())
 }
 
 /// Changes the address of the platform owner. Returns the token of the link that undoes it.
@@ -105,7 +105,7 @@ async fn a_new_address_counts_after_its_confirmation(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let caller = owner(&fixture).await;
     let wrong = RequestEmailChangeRequest { email: NEW.to_owned(), ..Default::default() };
-    let refused = caller.challenges().request_email_change(wrong).await;
+    let refused = caller.links().request_email_change(wrong).await;
     assert_eq!(violations(refused), ["password"]);
     request(&caller, "first@example.com", false).await.unwrap();
     let first = token(&mail(&fixture, Purpose::Email, AccountMail::EmailConfirmation).await);
@@ -135,7 +135,7 @@ async fn the_earliest_undo_link_wins(test_infra: TestInfra) {
     // A second change of the address does not disable the first link.
     undo(&fixture, &second).await.unwrap();
     let request = InspectChallengeLinkRequest { link_token: first.clone() };
-    let found = fixture.challenges().inspect_challenge_link(request).await.unwrap().into_inner();
+    let found = fixture.links().inspect_challenge_link(request).await.unwrap().into_inner();
     assert_eq!(found.challenge.unwrap().email_dispute, None, "the page offers to undo the change");
     undo(&fixture, &first).await.unwrap();
     assert_eq!(reason(undo(&fixture, &second).await), "LINK_USED");
@@ -154,7 +154,7 @@ async fn a_recovery_address_gets_the_link_for_a_new_password(test_infra: TestInf
     assert_eq!(reason(fixture.sign_in((NEW, OWNER.1)).await), "CREDENTIALS_INVALID");
     let forgotten = async || {
         let request = RequestPasswordResetRequest { email: NEW.to_owned(), ..Default::default() };
-        fixture.challenges().request_password_reset(request).await.unwrap();
+        fixture.links().request_password_reset(request).await.unwrap();
         mail(&fixture, Purpose::Password, AccountMail::PasswordReset).await
     };
     let link = forgotten().await;
@@ -166,7 +166,7 @@ async fn a_recovery_address_gets_the_link_for_a_new_password(test_infra: TestInf
         password: "an old grey mare".to_owned(),
         device: None,
     };
-    assert_eq!(reason(fixture.challenges().reset_password(request).await), "LINK_USED");
+    assert_eq!(reason(fixture.links().reset_password(request).await), "LINK_USED");
     assert!(forgotten().await.superseded);
 }
 
@@ -214,7 +214,7 @@ async fn t03_nobody_confirms_an_address_for_somebody_else(test_infra: TestInfra)
     // A person who is led to the link of a stranger does not lose their address to them.
     assert_eq!(reason(confirm(&fixture.person(), &link).await), "LINK_INVALID");
     let request = ConfirmEmailRequest { link_token: link.clone() };
-    let anonymous = fixture.challenges().confirm_email(request).await;
+    let anonymous = fixture.links().confirm_email(request).await;
     assert_eq!(reason(anonymous), "TOKEN_INVALID");
     confirm(&caller, &link).await.unwrap();
 }
@@ -243,8 +243,8 @@ async fn a_person_who_has_come_back_to_an_address_keeps_it(test_infra: TestInfra
     confirm(&caller, &link).await.unwrap();
     assert_eq!(email(&fixture).await, OWNER.0);
     // The address in between got no link to undo this.
-    let undoing = challenge::Column::Purpose.eq(Purpose::UndoEmail);
-    let links = challenge::Entity::find().filter(undoing).all(fixture.database.read()).await;
+    let undoing = ticket::Column::Purpose.eq(Purpose::UndoEmail);
+    let links = ticket::Entity::find().filter(undoing).all(fixture.database.read()).await;
     assert_eq!(links.unwrap().len(), 1);
     undo(&fixture, &first).await.unwrap();
     assert_eq!(email(&fixture).await, OWNER.0);
@@ -255,18 +255,18 @@ async fn a_link_for_a_new_password_ends_with_its_address(test_infra: TestInfra) 
     let caller = owner(&fixture).await;
     assert_eq!(violations(request(&caller, OWNER.0, true).await), ["email"], "it is the first one");
     let forgotten = RequestPasswordResetRequest { email: OWNER.0.to_owned(), ..Default::default() };
-    fixture.challenges().request_password_reset(forgotten).await.unwrap();
+    fixture.links().request_password_reset(forgotten).await.unwrap();
     let link = token(&mail(&fixture, Purpose::Password, AccountMail::PasswordReset).await);
     change(&fixture, NEW, false).await;
     let request = InspectChallengeLinkRequest { link_token: link };
-    let found = fixture.challenges().inspect_challenge_link(request).await.unwrap().into_inner();
+    let found = fixture.links().inspect_challenge_link(request).await.unwrap().into_inner();
     assert_eq!(found.challenge.unwrap().state(), ChallengeState::Used);
 }
 
 async fn a_waiting_address_is_sent_again_or_cancelled_by_its_person(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let person = owner(&fixture).await;
-    let mut challenges = person.challenges();
+    let mut challenges = person.links();
     request(&person, NEW, false).await.unwrap();
     let link = token(&mail(&fixture, Purpose::Email, AccountMail::EmailConfirmation).await);
     let waiting = challenges.list_email_changes(ListEmailChangesRequest::default()).await;
@@ -280,7 +280,7 @@ async fn a_waiting_address_is_sent_again_or_cancelled_by_its_person(test_infra: 
     assert_eq!(reason(challenges.resend_email_change(again).await), "TOO_MANY_ATTEMPTS");
     let cancel = CancelEmailChangeRequest { user_id, purpose };
     assert_eq!(
-        reason(fixture.person().challenges().cancel_email_change(cancel.clone()).await),
+        reason(fixture.person().links().cancel_email_change(cancel.clone()).await),
         "PERMISSION_MISSING"
     );
     challenges.cancel_email_change(cancel).await.unwrap();

@@ -7,7 +7,7 @@ use crate::{
     Identity,
     email_addresses::set_addresses,
     entity::{
-        challenge::{self, Purpose},
+        ticket::{self, Purpose},
         user,
     },
     error::Error,
@@ -47,12 +47,12 @@ pub(crate) async fn undo(
         tx.commit().await?;
         return Ok(UndoEmailChangeResponse {});
     }
-    let later = challenge::Column::UserId.eq(user.id).and(
-        challenge::Column::Purpose
+    let later = ticket::Column::UserId.eq(user.id).and(
+        ticket::Column::Purpose
             .ne(Purpose::UndoEmail)
-            .or(challenge::Column::CreatedAt.gte(found.created_at)),
+            .or(ticket::Column::CreatedAt.gte(found.created_at)),
     );
-    challenge::use_where(&tx, later.and(challenge::Column::Purpose.ne(Purpose::KeepFactors)), now)
+    ticket::use_where(&tx, later.and(ticket::Column::Purpose.ne(Purpose::KeepFactors)), now)
         .await?;
     let ended = if email.as_str() != user.email {
         // Only this branch: a recovery address gets no codes, and the mailbox alone must not remove a factor.

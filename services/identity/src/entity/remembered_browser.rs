@@ -28,7 +28,7 @@ pub(crate) fn of_user(user: Uuid, now: Time) -> Select<Entity> {
 }
 
 /// Forgets all browsers of a user.
-pub(crate) async fn forget_all(tx: &Transaction, user: Uuid) -> Result<(), DbErr> {
+pub(crate) async fn delete_all(tx: &Transaction, user: Uuid) -> Result<(), DbErr> {
     Entity::delete_many().filter(Column::UserId.eq(user)).exec(&**tx).await.map(drop)
 }
 

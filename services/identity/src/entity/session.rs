@@ -177,7 +177,7 @@ async fn lock_and_end(
 }
 
 /// Deletes the names of a user's devices.
-pub(crate) async fn forget_devices(tx: &Transaction, user: Uuid) -> Result<(), DbErr> {
+pub(crate) async fn clear_device_names(tx: &Transaction, user: Uuid) -> Result<(), DbErr> {
     Entity::update_many()
         .col_expr(Column::DeviceName, Expr::value(""))
         .filter(Column::UserId.eq(user))

@@ -6,7 +6,7 @@ use super::resets;
 use crate::{
     Identity,
     entity::{
-        challenge::{self, Purpose},
+        ticket::{self, Purpose},
         user,
     },
     error::Error,
@@ -38,7 +38,7 @@ pub(crate) async fn cancel_reset(
     let tx = identity.database.begin().await?;
     let user = user::lock(&tx, id).await?.ok_or(Error::UserNotFound)?;
     if let Some(link) = link {
-        let link = challenge::Entity::find_by_id(link).one(&*tx).await?;
+        let link = ticket::Entity::find_by_id(link).one(&*tx).await?;
         require_pending(&link.ok_or(Error::LinkInvalid)?, now)?;
     }
     if resets::of(&user, now).is_some() {

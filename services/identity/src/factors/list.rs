@@ -8,7 +8,7 @@ use crate::{
     entity::{factor, remembered_browser, user},
     error::Error,
     permissions::own_or_managed,
-    sign_in::Rules,
+    sign_in::Policy,
 };
 
 /// Returns the factors of the caller. Those of another person need `users.manage` at the platform.
@@ -39,7 +39,7 @@ pub(crate) async fn list(
         recovery_codes: i32::try_from(rows.len() - factors.len()).unwrap_or(i32::MAX),
         factors,
         remembered_browsers: i32::try_from(browsers).unwrap_or(i32::MAX),
-        sign_in_policy: Some(Rules::ask_policy(identity, id, None).await?),
+        sign_in_policy: Some(Policy::fetch_proto(identity, id, None).await?),
         reset: resets::of(&user, now),
     })
 }

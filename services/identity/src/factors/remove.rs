@@ -28,7 +28,7 @@ pub(crate) async fn remove(
     let RemoveFactorRequest { id } = request;
     let id = Fields::only("id", parse_id(&id))?;
     let current = own_session(caller)?;
-    let rules = require_recent_factor(identity, caller).await?;
+    let policy = require_recent_factor(identity, caller).await?;
 
     let tx = identity.database.begin().await?;
     let mut user = user::lock(&tx, caller.subject).await?.ok_or(Error::UserNotFound)?;
@@ -37,13 +37,13 @@ pub(crate) async fn remove(
     let removed = present.iter().find(|it| it.id == id).ok_or(Error::FactorNotFound)?;
     if present.len() > 1 {
         factor::Entity::delete_by_id(id).exec(&*tx).await?;
-    } else if rules.strength == Strength::Strong {
+    } else if policy.strength == Strength::Strong {
         return Err(Error::LastFactor);
     } else {
         factor::Entity::delete_many().filter(Column::UserId.eq(user.id)).exec(&*tx).await?;
         user.first_factor_at = None;
         user::save_factors(&tx, &user).await?;
-        step_up::forget_factors(&tx, current).await?;
+        step_up::clear_factors(&tx, current).await?;
     }
     changes::announce(identity, &tx, &user, Change::Removed(&removed.display_name), Some(caller))
         .await?;

@@ -6,7 +6,7 @@ use super::resets;
 use crate::{
     Identity,
     authenticators::changes,
-    entity::{challenge::Purpose, user},
+    entity::{ticket::Purpose, user},
     error::Error,
     links,
     permissions::require_manager,

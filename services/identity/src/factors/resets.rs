@@ -10,8 +10,9 @@ use crate::{
     Identity,
     authenticators::changes::{self, Change},
     entity::{
-        challenge::{self, Purpose},
-        factor, user,
+        factor,
+        ticket::{self, Purpose},
+        user,
     },
     events::publish_names,
 };
@@ -52,7 +53,7 @@ pub(super) async fn end(
     user: user::Model,
     now: Time,
 ) -> Result<user::Model, DbErr> {
-    challenge::end_purpose(tx, user.id, Purpose::KeepFactors, now).await?;
+    ticket::end_purpose(tx, user.id, Purpose::KeepFactors, now).await?;
     Ok(user::Model {
         reset_requester_id: None,
         reset_requested_at: None,

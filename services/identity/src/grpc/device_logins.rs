@@ -2,7 +2,7 @@ use api::identity::v1::{device_login_service_server::DeviceLoginService, *};
 use service::Caller;
 use tonic::{Request, Response, Status};
 
-use crate::{Identity, device::network::Source, device_logins};
+use crate::{Identity, device::network::ClientNetwork, device_logins};
 
 #[tonic::async_trait]
 impl DeviceLoginService for Identity {
@@ -10,7 +10,7 @@ impl DeviceLoginService for Identity {
         &self,
         request: Request<StartDeviceLoginRequest>,
     ) -> Result<Response<StartDeviceLoginResponse>, Status> {
-        let from = Source::of(&request, "")?;
+        let from = ClientNetwork::of(&request, "")?;
         Ok(Response::new(device_logins::start::start(self, from, request.into_inner()).await?))
     }
 

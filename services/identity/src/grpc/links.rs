@@ -4,7 +4,7 @@ use tonic::{Request, Response, Status};
 
 use crate::{
     Identity,
-    device::{Device, network::Source},
+    device::{Device, network::ClientNetwork},
     email_changes, links, password_resets, sign_up,
 };
 
@@ -84,7 +84,7 @@ impl ChallengeService for Identity {
         request: Request<ReplaceEmailRequest>,
     ) -> Result<Response<ReplaceEmailResponse>, Status> {
         let caller = Caller::of(&request)?;
-        let from = Source::of(&request, "")?;
+        let from = ClientNetwork::of(&request, "")?;
         Ok(Response::new(
             email_changes::replace::replace(self, &caller, from, request.into_inner()).await?,
         ))
@@ -95,7 +95,7 @@ impl ChallengeService for Identity {
         request: Request<RequestEmailChangeRequest>,
     ) -> Result<Response<RequestEmailChangeResponse>, Status> {
         let caller = Caller::of(&request)?;
-        let from = Source::of(&request, "")?;
+        let from = ClientNetwork::of(&request, "")?;
         let answer = email_changes::request::request(self, &caller, from, request.into_inner());
         Ok(Response::new(answer.await?))
     }

@@ -10,13 +10,13 @@ pub(crate) fn is_phone(address: &str) -> bool {
 }
 
 /// Returns the code of a challenge: six digits. It is derived from the identifier, so nobody has to store it.
-pub(crate) fn code_of(identity: &Identity, challenge: Uuid) -> String {
-    to_code(identity.code_key.secret(Sealed { id: challenge, generation: 1 }))
+pub(crate) fn code_of(identity: &Identity, ticket: Uuid) -> String {
+    to_code(identity.code_key.secret(Sealed { id: ticket, generation: 1 }))
 }
 
 /// Returns true if this is the code of a challenge. It may be from before a change of the secret key.
-pub(crate) fn is_code_of(identity: &Identity, challenge: Uuid, code: &str) -> bool {
-    let mut secrets = identity.code_key.secrets(Sealed { id: challenge, generation: 1 });
+pub(crate) fn is_code_of(identity: &Identity, ticket: Uuid, code: &str) -> bool {
+    let mut secrets = identity.code_key.secrets(Sealed { id: ticket, generation: 1 });
     secrets.any(|secret| to_code(secret) == code)
 }
 

@@ -7,7 +7,7 @@ use sea_orm::EntityTrait as _;
 use super::{find_by_token, parse_token};
 use crate::{
     Identity,
-    entity::{challenge::Purpose, user},
+    entity::{ticket::Purpose, user},
     error::Error,
 };
 
@@ -32,18 +32,18 @@ pub(crate) async fn inspect(
     let found = find_by_token(identity, &token, &WITH_LINKS).await?;
     let purpose = found.purpose;
     let id = found.user_id.filter(|_| matches!(purpose, Purpose::Password | Purpose::UndoEmail));
-    let mut challenge = found.into_proto(identity.clock.now());
+    let mut link = found.into_proto(identity.clock.now());
     if let Some(id) = id
         && let Some(user) = user::Entity::find_by_id(id).one(identity.database.read()).await?
     {
         if purpose == Purpose::UndoEmail {
             // The link of an even earlier address begins a dispute of its own.
-            let is_party = [&user.email, &user.former_email].contains(&&challenge.email);
-            challenge.email_dispute = user.dispute().filter(|_| is_party);
-        } else if challenge.state() == ChallengeState::Pending {
+            let is_party = [&user.email, &user.former_email].contains(&&link.email);
+            link.email_dispute = user.dispute().filter(|_| is_party);
+        } else if link.state() == ChallengeState::Pending {
             // The link may have gone to the recovery address.
-            challenge.email = user.email;
+            link.email = user.email;
         }
     }
-    Ok(InspectChallengeLinkResponse { challenge: Some(challenge) })
+    Ok(InspectChallengeLinkResponse { challenge: Some(link) })
 }

@@ -25,7 +25,7 @@ use crate::{
     entity::{client_session, session},
     error::Error,
     sessions::methods::Methods,
-    sign_in::{Rules, linking::CLOCK_TOLERANCE, step_up},
+    sign_in::{Policy, linking::CLOCK_TOLERANCE, step_up},
 };
 
 /// How long a code is valid.
@@ -43,19 +43,20 @@ pub(crate) async fn authorise(
     request: AuthoriseRequest,
 ) -> Result<AuthoriseResponse, Error> {
     let person = caller.filter(Caller::is_person);
-    let asked = GetClientRequest {
+    let client_request = GetClientRequest {
         client_id: request.client_id.clone(),
         client_secret: String::new(),
         user_id: person.as_ref().map(|person| person.subject.to_string()).unwrap_or_default(),
         organisation_id: request.organisation_id.clone(),
     };
-    let client = client::find(identity, asked.clone()).await?.ok_or(Error::ApplicationNotFound)?;
+    let client =
+        client::find(identity, client_request.clone()).await?.ok_or(Error::ApplicationNotFound)?;
     let (registered, is_public) = (&client.application.redirect_urls, client.application.public);
     if !redirect::is_registered(registered, &request.redirect_uri, is_public) {
         return Err(Error::RedirectNotRegistered);
     }
     let next = match Parameters::parse(request, &client.application) {
-        Ok(wanted) => next_step(identity, person.as_ref(), &client, asked, wanted).await?,
+        Ok(wanted) => next_step(identity, person.as_ref(), &client, client_request, wanted).await?,
         Err(error) => Next::Error(error),
     };
     let has_registration = client.has_registration();
@@ -67,19 +68,19 @@ async fn next_step(
     identity: &Identity,
     person: Option<&Caller>,
     client: &Client,
-    asked: GetClientRequest,
+    client_request: GetClientRequest,
     wanted: Parameters,
 ) -> Result<Next, Error> {
     let session = match find_session(identity, person, &wanted).await? {
         Ok(session) => session,
         Err(sign_in) => return Ok(sign_in),
     };
-    if let Some(refusal) = refuse_access(identity, client, asked, &wanted).await? {
+    if let Some(refusal) = refuse_access(identity, client, client_request, &wanted).await? {
         return Ok(refusal);
     }
-    let rules = client.rules.and(Rules::of(wanted.strength));
+    let policy = client.policy.and(Policy::of(wanted.strength));
     let proved = Methods::read(&session.methods);
-    let is_too_weak = proved.strength() < rules.strength
+    let is_too_weak = proved.strength() < policy.strength
         || proved.for_applications().strength() < wanted.strength;
     if let Some(person) = person
         && is_too_weak
@@ -87,7 +88,7 @@ async fn next_step(
         if wanted.is_silent {
             return Ok(wanted.refuse("login_required", "the person must prove a second factor"));
         }
-        let challenge = step_up::begin_own(identity, person, Goal::Strengthen, rules).await?;
+        let challenge = step_up::begin_own(identity, person, Goal::Strengthen, policy).await?;
         return Ok(Next::ChallengeToken(
             step_up::store(identity, challenge).await?.token(identity),
         ));
@@ -158,14 +159,14 @@ async fn is_expected(identity: &Identity, user: Uuid, wanted: &Parameters) -> Re
 async fn refuse_access(
     identity: &Identity,
     client: &Client,
-    asked: GetClientRequest,
+    client_request: GetClientRequest,
     wanted: &Parameters,
 ) -> Result<Option<Next>, Error> {
     let is_open = client.application.open;
     if !client.access.is_empty() || is_open && !wanted.names_organisation {
         return Ok(None);
     }
-    let anywhere = GetClientRequest { organisation_id: String::new(), ..asked };
+    let anywhere = GetClientRequest { organisation_id: String::new(), ..client_request };
     let has_other = wanted.names_organisation
         && (is_open
             || client::find(identity, anywhere).await?.is_some_and(|it| !it.access.is_empty()));

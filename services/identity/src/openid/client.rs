@@ -15,7 +15,7 @@ use crate::{
     entity::{client_session, id_token_key::Algorithm},
     error::Error,
     sessions::methods::Methods,
-    sign_in::Rules,
+    sign_in::Policy,
 };
 
 /// An application that signs people in, and the access of one person to it.
@@ -30,7 +30,7 @@ pub(super) struct Client {
     /// The flat claim `roles`.
     pub roles: Vec<String>,
     /// The rules for the person's sign-in.
-    pub rules: Rules,
+    pub policy: Policy,
     is_authenticated: bool,
 }
 
@@ -57,7 +57,7 @@ pub(super) async fn find(
         has_more_access,
         root_id,
     } = answer;
-    let rules = sign_in_policy.unwrap_or_default().into();
+    let policy = sign_in_policy.unwrap_or_default().into();
     let application = application.unwrap_or_default();
     let id = parse_id(&application.id)
         .map_err(|_| Error::Internal("an application without an identifier".to_owned()))?;
@@ -70,7 +70,7 @@ pub(super) async fn find(
         access,
         has_more_access,
         roles,
-        rules,
+        policy,
         is_authenticated: authenticated,
     }))
 }
@@ -142,7 +142,7 @@ impl Client {
         let has_access = !self.access.is_empty() || is_open;
         let allowed = &self.application.scopes;
         has_access
-            && Methods::read(&session.methods).strength() >= self.rules.strength
+            && Methods::read(&session.methods).strength() >= self.policy.strength
             && client_scope::are_allowed(&session.scope, allowed)
             && claims::are_allowed(&session.claims, allowed)
             && claims::are_allowed(&session.id_token_claims, allowed)
@@ -151,14 +151,14 @@ impl Client {
     /// Leaves out the access and the roles for which a sign-in is too weak.
     pub(super) fn retain_access_of(&mut self, session: &client_session::Model) {
         let strength = Methods::read(&session.methods).strength();
-        if strength < self.rules.strength {
+        if strength < self.policy.strength {
             self.access.clear();
             self.roles.clear();
         }
         self.access.retain(|access| {
-            let policy =
+            let demanded =
                 SignInPolicy { sign_in_factor: access.sign_in_factor, ..Default::default() };
-            strength >= Rules::from(policy).strength
+            strength >= Policy::from(demanded).strength
         });
     }
 

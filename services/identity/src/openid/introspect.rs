@@ -29,12 +29,12 @@ pub(crate) async fn introspect(
     let grant = Grant::find(identity, sealed).await?.filter(|it| it.user.is_some() && is_own(it));
     // Usually the caller has got the token itself. Then one call also reads the person's access.
     let own = grant.as_ref().map(|it| &it.session).filter(|it| Some(it.application_id) == id);
-    let asked = GetClientRequest {
+    let client_request = GetClientRequest {
         client_id,
         client_secret,
         ..own.map(client::request_of).unwrap_or_default()
     };
-    let client = client::authenticate(identity, asked).await?;
+    let client = client::authenticate(identity, client_request).await?;
     if client.application.public {
         return Err(Error::ClientInvalid);
     }

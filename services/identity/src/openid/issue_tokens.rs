@@ -52,8 +52,8 @@ pub(crate) async fn issue_tokens(
     let grant = Grant::find(identity, sealed).await?;
     let grant = grant.filter(|it| parse_id(&client_id) == Ok(it.session.application_id));
     let of_grant = grant.as_ref().map(|it| client::request_of(&it.session)).unwrap_or_default();
-    let asked = GetClientRequest { client_id, client_secret, ..of_grant };
-    let client = client::authenticate(identity, asked).await?;
+    let client_request = GetClientRequest { client_id, client_secret, ..of_grant };
+    let client = client::authenticate(identity, client_request).await?;
     let Grant { generation, session, user, signed_in } = grant.ok_or(Error::GrantInvalid)?;
     let is_code = generation == 0;
     if is_code && !is_of_request(&session, &redirect_uri, &code_verifier) {

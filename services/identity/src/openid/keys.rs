@@ -108,7 +108,7 @@ pub(crate) async fn rotate(identity: &Identity) -> Result<(), Error> {
     let now = identity.clock.now();
     let rows = Entity::find().order_by_asc(Column::Id).all(identity.database.read()).await?;
     for row in &rows {
-        encrypt_anew(identity, row).await?;
+        reencrypt(identity, row).await?;
     }
     for algorithm in Algorithm::iter() {
         let keys: Vec<_> = rows.iter().filter(|row| row.algorithm == algorithm).collect();
@@ -150,7 +150,7 @@ pub(super) async fn store(
 }
 
 /// Encrypts a private key with the current secret key, if an earlier one has encrypted it.
-async fn encrypt_anew(identity: &Identity, row: &Model) -> Result<(), Error> {
+async fn reencrypt(identity: &Identity, row: &Model) -> Result<(), Error> {
     let renewed = encryption::renew(&identity.openid.private_keys, row.id, &row.private_key)?;
     let Some(private_key) = renewed else { return Ok(()) };
     Entity::update_many()

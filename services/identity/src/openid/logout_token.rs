@@ -26,8 +26,9 @@ pub(crate) async fn write(
     logout: ApplicationLogoutDue,
 ) -> Result<Option<LogoutToken>, Error> {
     let ApplicationLogoutDue { session_id, user_id, application_id } = logout;
-    let asked = GetClientRequest { client_id: application_id.clone(), ..Default::default() };
-    let Some(client) = client::find(identity, asked).await? else { return Ok(None) };
+    let client_request =
+        GetClientRequest { client_id: application_id.clone(), ..Default::default() };
+    let Some(client) = client::find(identity, client_request).await? else { return Ok(None) };
     let Ok(url) = Url::parse(&client.application.backchannel_logout_url) else { return Ok(None) };
     let key = keys::signing(identity, client.algorithm()).await?;
     let now = identity.clock.now().timestamp();

@@ -47,7 +47,7 @@ impl Parameters {
         application: &Application,
     ) -> Result<Self, AuthorisationError> {
         let (is_public, allowed) = (application.public, &application.scopes);
-        if let Some((error, description)) = find_mistake(&request, is_public) {
+        if let Some((error, description)) = find_violation(&request, is_public) {
             return Err(refusal(error, description));
         }
         let AuthoriseRequest {
@@ -113,7 +113,7 @@ impl Parameters {
 }
 
 /// Returns the first mistake in a request: the error for the application and its description.
-fn find_mistake(
+fn find_violation(
     request: &AuthoriseRequest,
     is_public: bool,
 ) -> Option<(&'static str, &'static str)> {
@@ -143,8 +143,8 @@ fn find_mistake(
         (is_contradictory, invalid, "prompt=none excludes other values"),
         (is_wrong_nonce, invalid, "nonce must have at most 500 visible characters"),
     ];
-    let mistake = checks.into_iter().find(|(is_wrong, ..)| *is_wrong)?;
-    Some((mistake.1, mistake.2))
+    let violation = checks.into_iter().find(|(is_wrong, ..)| *is_wrong)?;
+    Some((violation.1, violation.2))
 }
 
 /// Returns an error for the application. The description is in ASCII, without quotation marks and backslashes

@@ -19,8 +19,8 @@ pub(crate) async fn revoke(
     request: RevokeTokenRequest,
 ) -> Result<RevokeTokenResponse, Error> {
     let RevokeTokenRequest { client_id, client_secret, token } = request;
-    let asked = GetClientRequest { client_id, client_secret, ..Default::default() };
-    let client = client::authenticate(identity, asked).await?;
+    let client_request = GetClientRequest { client_id, client_secret, ..Default::default() };
+    let client = client::authenticate(identity, client_request).await?;
     let access = access_token::read(identity, &token).await?.map(|it| it.sealed);
     let sealed = access.or_else(|| identity.openid.refresh_tokens.open(&token));
     if let Some(sealed) = sealed {

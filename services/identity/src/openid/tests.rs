@@ -47,7 +47,7 @@ struct Scene {
 
 impl Scene {
     async fn set(test_infra: TestInfra) -> Self {
-        let fixture = TestService::without_chores(test_infra).await;
+        let fixture = TestService::without_jobs(test_infra).await;
         let identity = Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
         super::keys::store(&identity, Algorithm::Rs256, RSA_KEY.to_vec()).await.unwrap();
         for id in [PORTAL, SHOP] {

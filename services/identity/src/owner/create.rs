@@ -6,7 +6,7 @@ use service::{Event, Settings};
 
 use crate::{
     Identity,
-    device::network::Source,
+    device::network::ClientNetwork,
     domain::password::{NewPassword, PasswordError},
     entity::user,
     error::Error,
@@ -46,7 +46,7 @@ pub(crate) async fn create(identity: &Identity, settings: &Settings) -> anyhow::
     let password = NewPassword::parse(password.expose_secret())
         .map_err(|error| anyhow::anyhow!("{SETTING}: {error}"))?;
     let about = [settings.owner_email.as_str()];
-    let hash = identity.hashing.hash_new(Source::PLATFORM, password, &about, SETTING).await;
+    let hash = identity.hashing.hash_new(ClientNetwork::PLATFORM, password, &about, SETTING).await;
     let hash = hash.map_err(|error| match error {
         Error::Invalid(_) => anyhow::anyhow!("{SETTING}: {}", PasswordError::Guessable),
         error => anyhow::anyhow!("the platform owner's password could not be hashed: {error:?}"),

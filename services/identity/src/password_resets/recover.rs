@@ -8,7 +8,7 @@ use crate::{
     Identity, NAME,
     email_changes::disputes,
     entity::{
-        challenge::{self, Purpose},
+        ticket::{self, Purpose},
         user,
     },
     links::link_token,
@@ -52,11 +52,11 @@ pub async fn recover(infra: &Infra, email: &str) -> anyhow::Result<String> {
     }
     let (id, now) = (identity.clock.new_id(), identity.clock.now());
     user::separate(&tx, user::Column::Id.eq(user.id), now).await?;
-    let link = challenge::Model {
+    let link = ticket::Model {
         user_id: Some(user.id),
-        ..challenge::Model::new(id, Purpose::Password, email.into(), now)
+        ..ticket::Model::new(id, Purpose::Password, email.into(), now)
     };
-    challenge::Entity::insert(link.into_active_model()).exec_without_returning(&*tx).await?;
+    ticket::Entity::insert(link.into_active_model()).exec_without_returning(&*tx).await?;
     tx.commit().await?;
     Ok(format!("{}/new-password/{}", identity.public_url, link_token(&identity, id)))
 }
@@ -82,7 +82,7 @@ mod tests {
             password: "an old grey mare".to_owned(),
             device: None,
         };
-        fixture.challenges().reset_password(request).await.unwrap();
+        fixture.links().reset_password(request).await.unwrap();
         fixture.sign_in((OWNER.0, "an old grey mare")).await.unwrap();
     }
 }

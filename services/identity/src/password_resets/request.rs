@@ -5,7 +5,7 @@ use crate::{
     Identity,
     device::Device,
     entity::{
-        challenge::{self, Purpose},
+        ticket::{self, Purpose},
         user,
     },
     error::Error,
@@ -49,11 +49,11 @@ pub(crate) async fn request(
     let (id, now) = (identity.clock.new_id(), identity.clock.now());
     // Without an account, nobody needs to know the address later.
     let address = user.map(|_| email.to_string()).unwrap_or_default();
-    let link = challenge::Model {
+    let link = ticket::Model {
         user_id: user.map(|user| user.id),
         locale: locale.into(),
         return_to: return_path,
-        ..challenge::Model::new(id, Purpose::Password, address, now)
+        ..ticket::Model::new(id, Purpose::Password, address, now)
     };
     let tx = identity.database.begin().await?;
     send(identity, &tx, link, AccountMail::PasswordReset).await?;

@@ -7,13 +7,13 @@ use crate::{
     device::Device,
     domain::password::{NewPassword, PasswordError},
     entity::{
-        challenge::{self, Purpose},
+        ticket::{self, Purpose},
         user,
     },
     error::Error,
     events::publish_change,
     links::{find_by_token, parse_token, require_pending},
-    sign_in::{self, Passage, Rules, reset_link},
+    sign_in::{self, Authenticated, Policy, reset_link},
 };
 
 /// Sets a new password with a mailed link, and signs the person in.
@@ -52,18 +52,19 @@ pub(crate) async fn reset_password(
     let about = [user.email.as_str(), &user.display_name];
     let hash = identity.hashing.hash_new(device.from, password, &about, "password").await?;
 
-    let rules = Rules::ask(identity, id, None).await?;
+    let policy = Policy::fetch(identity, id, None).await?;
 
     let tx = identity.database.begin().await?;
-    let challenge = reset_link::lock(identity, &tx, &found, rules).await?;
+    let challenge = reset_link::lock(identity, &tx, &found, policy).await?;
     let challenge = challenge.resume(identity, &tx, &challenge_token).await?;
-    let Passage { tx, user, proof, mut ended, .. } = sign_in::pass(identity, tx, challenge).await?;
-    challenge::end_all(&tx, user.id, now).await?;
+    let Authenticated { tx, user, proof, mut ended, .. } =
+        sign_in::authenticate(identity, tx, challenge).await?;
+    ticket::end_all(&tx, user.id, now).await?;
     user::set_password(&tx, &user, hash, now).await?;
     ended.extend(identity.end_sessions(&tx, user.id, None).await?);
     let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
     publish_change(identity, &tx, user.id, UserChange::Password, None, None).await?;
-    identity.publish_mail(&tx, AccountMail::PasswordChanged, user.id).await?;
+    identity.publish_email(&tx, AccountMail::PasswordChanged, user.id).await?;
     tx.commit().await?;
 
     identity.mark_ended(&ended).await;

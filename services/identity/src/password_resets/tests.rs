@@ -7,20 +7,20 @@ use testkit::{TestInfra, race};
 use tonic::Status;
 
 use crate::{
-    entity::{challenge, user},
+    entity::{ticket, user},
     testing::{OWNER, TestService, reason, violations},
 };
 
 testkit::on_both_databases!(
-    a_mailed_link_sets_a_new_password_and_ends_everything_else,
+    a_reset_link_sets_a_new_password_and_ends_everything_else,
     t01_a_forged_link_is_refused,
     t04_a_link_works_once_and_only_for_its_purpose,
     t14_only_a_link_that_works_sets_a_password,
     t17_of_fifty_submissions_of_one_link_one_succeeds,
     t18_an_unknown_address_causes_the_same_work,
     t25_a_link_sets_only_the_password_of_its_own_account,
-    many_requests_for_one_address_send_few_mails,
-    a_mail_about_an_account_is_only_for_the_mailer,
+    many_requests_for_one_address_send_few_emails,
+    an_account_email_is_only_for_the_mailer,
 );
 
 const NEW: &str = "an old grey mare";
@@ -32,12 +32,12 @@ async fn request(fixture: &TestService, email: &str) -> Result<(), Status> {
         return_path: "/invite".to_owned(),
         device: None,
     };
-    fixture.challenges().request_password_reset(request).await.map(|_| ())
+    fixture.links().request_password_reset(request).await.map(|_| ())
 }
 
 /// Returns the identifiers of all challenges, the newest last.
-async fn challenges(fixture: &TestService) -> Vec<Uuid> {
-    let rows = challenge::Entity::find().order_by_asc(challenge::Column::Id);
+async fn tickets(fixture: &TestService) -> Vec<Uuid> {
+    let rows = ticket::Entity::find().order_by_asc(ticket::Column::Id);
     let rows = rows.all(fixture.database.read()).await.unwrap();
     rows.into_iter().map(|row| row.id).collect()
 }
@@ -51,7 +51,7 @@ async fn mail(fixture: &TestService, kind: AccountMail, subject: Uuid) -> GetAcc
 /// Requests a link for the platform owner, and returns its token.
 async fn link(fixture: &TestService) -> String {
     request(fixture, OWNER.0).await.unwrap();
-    let newest = challenges(fixture).await.pop().unwrap();
+    let newest = tickets(fixture).await.pop().unwrap();
     let mail = mail(fixture, AccountMail::PasswordReset, newest).await;
     assert_eq!((&*mail.template, &*mail.locale), ("password-reset", "de-AT"));
     assert_eq!(mail.recipient_email, OWNER.0);
@@ -64,7 +64,7 @@ async fn reset(
     password: &str,
 ) -> Result<ResetPasswordResponse, Status> {
     let request = reset_request(link_token, password);
-    Ok(fixture.challenges().reset_password(request).await?.into_inner())
+    Ok(fixture.links().reset_password(request).await?.into_inner())
 }
 
 fn reset_request(link_token: &str, password: &str) -> ResetPasswordRequest {
@@ -78,11 +78,11 @@ fn reset_request(link_token: &str, password: &str) -> ResetPasswordRequest {
 
 async fn state(fixture: &TestService, link_token: &str) -> Result<ChallengeState, Status> {
     let request = InspectChallengeLinkRequest { link_token: link_token.to_owned() };
-    let found = fixture.challenges().inspect_challenge_link(request).await?.into_inner();
+    let found = fixture.links().inspect_challenge_link(request).await?.into_inner();
     Ok(found.challenge.unwrap().state())
 }
 
-async fn a_mailed_link_sets_a_new_password_and_ends_everything_else(test_infra: TestInfra) {
+async fn a_reset_link_sets_a_new_password_and_ends_everything_else(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let before = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
     let (link, other) = (link(&fixture).await, link(&fixture).await);
@@ -159,10 +159,10 @@ async fn t17_of_fifty_submissions_of_one_link_one_succeeds(mut test_infra: TestI
     std::sync::Arc::make_mut(&mut test_infra.infra.settings).hashing_permits = 4;
     let fixture = TestService::set(test_infra).await;
     let link = link(&fixture).await;
-    let (challenges, request) = (fixture.challenges(), reset_request(&link, NEW));
+    let (links, request) = (fixture.links(), reset_request(&link, NEW));
     let outcomes = race(50, |_| {
-        let (mut challenges, request) = (challenges.clone(), request.clone());
-        async move { reason(challenges.reset_password(request).await) }
+        let (mut links, request) = (links.clone(), request.clone());
+        async move { reason(links.reset_password(request).await) }
     });
     let outcomes = outcomes.await;
     let of = |reason: &str| outcomes.iter().filter(|outcome| *outcome == reason).count();
@@ -175,16 +175,16 @@ async fn t18_an_unknown_address_causes_the_same_work(test_infra: TestInfra) {
     let count = async || {
         let events = db::outbox::Entity::find().all(fixture.database.read()).await.unwrap();
         let mails = events.iter().filter(|event| event.routing_key == "identity.account.mail.v1");
-        (challenges(&fixture).await.len(), mails.count())
+        (tickets(&fixture).await.len(), mails.count())
     };
     request(&fixture, OWNER.0).await.unwrap();
     assert_eq!(count().await, (1, 1));
     request(&fixture, "nobody@example.com").await.unwrap();
     assert_eq!(count().await, (2, 2));
-    let newest = challenges(&fixture).await.pop().unwrap();
+    let newest = tickets(&fixture).await.pop().unwrap();
     assert!(mail(&fixture, AccountMail::PasswordReset, newest).await.superseded);
     // Nothing is kept about a person who has no account.
-    let row = challenge::Entity::find_by_id(newest).one(fixture.database.read()).await.unwrap();
+    let row = ticket::Entity::find_by_id(newest).one(fixture.database.read()).await.unwrap();
     assert_eq!(row.unwrap().address, "");
 }
 
@@ -200,12 +200,12 @@ async fn t25_a_link_sets_only_the_password_of_its_own_account(test_infra: TestIn
     assert_eq!(reason(reset(&fixture, &link, NEW).await), "LINK_INVALID");
 }
 
-async fn many_requests_for_one_address_send_few_mails(test_infra: TestInfra) {
+async fn many_requests_for_one_address_send_few_emails(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     for _ in 0..10 {
         request(&fixture, OWNER.0).await.unwrap();
     }
-    assert_eq!(challenges(&fixture).await.len(), 3);
+    assert_eq!(tickets(&fixture).await.len(), 3);
     for number in 0..19 {
         request(&fixture, &format!("person-{number}@example.com")).await.unwrap();
     }
@@ -213,10 +213,10 @@ async fn many_requests_for_one_address_send_few_mails(test_infra: TestInfra) {
     assert_eq!(reason(request(&fixture, "another@example.com").await), "TOO_MANY_ATTEMPTS");
 }
 
-async fn a_mail_about_an_account_is_only_for_the_mailer(test_infra: TestInfra) {
+async fn an_account_email_is_only_for_the_mailer(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     request(&fixture, OWNER.0).await.unwrap();
-    let id = challenges(&fixture).await.pop().unwrap().to_string();
+    let id = tickets(&fixture).await.pop().unwrap().to_string();
     let request = GetAccountMailRequest { mail: AccountMail::PasswordReset.into(), subject_id: id };
     for caller in [fixture.account("users.read"), fixture.person()] {
         assert_eq!(reason(caller.users().get_account_mail(request.clone()).await), "SCOPE_MISSING");

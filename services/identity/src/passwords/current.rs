@@ -7,7 +7,7 @@ use service::{Caller, CallerKind};
 use super::lockout::Attempt;
 use crate::{
     Identity,
-    device::network::Source,
+    device::network::ClientNetwork,
     entity::{
         session,
         user::{self, Status},
@@ -45,7 +45,7 @@ impl Identity {
     pub(crate) async fn require_presence(
         &self,
         caller: &Caller,
-        from: Source,
+        from: ClientNetwork,
         password: &str,
     ) -> Result<Option<Time>, Error> {
         if password.is_empty() {
@@ -78,7 +78,7 @@ impl Identity {
     pub(crate) async fn require_password(
         &self,
         caller: &Caller,
-        from: Source,
+        from: ClientNetwork,
         password: SecretString,
     ) -> Result<Option<Time>, Error> {
         let CallerKind::Person { email, .. } = &caller.kind else {
@@ -93,7 +93,7 @@ impl Identity {
         user: Uuid,
         email: &EmailAddress,
         session: Uuid,
-        from: Source,
+        from: ClientNetwork,
         password: SecretString,
     ) -> Result<Option<Time>, Error> {
         // The session stands for the device. Many people may use the same gateway, so its IP address says
@@ -112,7 +112,7 @@ impl Identity {
             }
             Ok(false) => Err(attempt.fail().await),
             Err(error) => {
-                attempt.take_back().await;
+                attempt.refund().await;
                 Err(error)
             }
         }

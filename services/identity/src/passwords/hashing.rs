@@ -32,7 +32,7 @@ use secrecy::{ExposeSecret as _, SecretString};
 use tokio::sync::{Semaphore, oneshot};
 
 use crate::{
-    device::network::Source,
+    device::network::ClientNetwork,
     domain::password::{NewPassword, PasswordError},
     error::Error,
 };
@@ -44,7 +44,7 @@ pub(crate) struct Hashing {
     /// The places for passwords that are being hashed or wait. If all are taken, a call fails at once.
     queue: Semaphore,
     /// The limits of each source that has passwords here.
-    sources: Mutex<HashMap<Source, Arc<SourceLimits>>>,
+    networks: Mutex<HashMap<ClientNetwork, Arc<NetworkLimits>>>,
     size: usize,
     /// The number of calls that were refused because no place was free.
     refused: AtomicU64,
@@ -63,7 +63,7 @@ const PLACES_PER_PERMIT: usize = 32;
 const FLOOD_PER_PERMIT: usize = 4;
 
 /// The limits for the passwords of one source.
-struct SourceLimits {
+struct NetworkLimits {
     /// Half of the places in the queue.
     places: Semaphore,
     /// As many as there are permits: no more passwords of this source can be ahead of those of others.
@@ -76,7 +76,7 @@ impl Hashing {
             permits: Arc::new(Semaphore::new(permits)),
             memories: Arc::default(),
             queue: Semaphore::new(permits * PLACES_PER_PERMIT),
-            sources: Mutex::default(),
+            networks: Mutex::default(),
             size: permits,
             refused: AtomicU64::new(0),
             #[cfg(test)]
@@ -90,14 +90,14 @@ impl Hashing {
     }
 
     /// The limits of a source. Forgets the sources that have no passwords here.
-    fn limits_of(&self, from: Source) -> Arc<SourceLimits> {
-        let mut sources = self.sources.lock().unwrap_or_else(PoisonError::into_inner);
-        sources.retain(|_, limits| Arc::strong_count(limits) > 1);
-        let new = || SourceLimits {
+    fn limits_of(&self, from: ClientNetwork) -> Arc<NetworkLimits> {
+        let mut networks = self.networks.lock().unwrap_or_else(PoisonError::into_inner);
+        networks.retain(|_, limits| Arc::strong_count(limits) > 1);
+        let new = || NetworkLimits {
             places: Semaphore::new(self.size * PLACES_PER_PERMIT / 2),
             turns: Semaphore::new(self.size),
         };
-        sources.entry(from).or_insert_with(|| Arc::new(new())).clone()
+        networks.entry(from).or_insert_with(|| Arc::new(new())).clone()
     }
 
     /// Refuses a call at once if no place is free, before it has cost anything else.
@@ -116,7 +116,11 @@ impl Hashing {
     }
 
     /// Hashes a password. Returns a PHC string.
-    pub(crate) async fn hash(&self, from: Source, password: SecretString) -> Result<String, Error> {
+    pub(crate) async fn hash(
+        &self,
+        from: ClientNetwork,
+        password: SecretString,
+    ) -> Result<String, Error> {
         self.run(from, move |memory| hash(memory, &password)).await?
     }
 
@@ -126,7 +130,7 @@ impl Hashing {
     /// easily guessed.
     pub(crate) async fn hash_new(
         &self,
-        from: Source,
+        from: ClientNetwork,
         password: NewPassword,
         about: &[&str],
         field: &'static str,
@@ -152,7 +156,7 @@ impl Hashing {
     /// exist.
     pub(crate) async fn verify(
         &self,
-        from: Source,
+        from: ClientNetwork,
         password: SecretString,
         hash: Option<String>,
     ) -> Result<bool, Error> {
@@ -174,7 +178,7 @@ impl Hashing {
 
     async fn run<T: Send + 'static>(
         &self,
-        from: Source,
+        from: ClientNetwork,
         work: impl FnOnce(&mut Memory) -> T + Send + 'static,
     ) -> Result<T, Error> {
         #[cfg(test)]
@@ -303,9 +307,10 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn a_source_with_many_passwords_does_not_delay_another() {
+    async fn a_network_with_many_passwords_does_not_delay_another() {
         let hashing = Arc::new(Hashing::new(1));
-        let (other, greedy) = (Source::PLATFORM, Source::from(IpAddr::from([192, 0, 2, 7])));
+        let (other, greedy) =
+            (ClientNetwork::PLATFORM, ClientNetwork::from(IpAddr::from([192, 0, 2, 7])));
         let (done, mut order) = mpsc::unbounded_channel();
         let (begin, begun) = oneshot::channel::<()>();
         let run = |from, work: Box<dyn FnOnce(&mut Memory) + Send>| {
@@ -331,7 +336,7 @@ mod tests {
         }
         assert_eq!(refused, 1, "half of the queue is for others");
         assert!(hashing.limits_of(other).places.available_permits() > 0);
-        assert_eq!(hashing.sources.lock().unwrap().len(), 1, "the first source is forgotten");
+        assert_eq!(hashing.networks.lock().unwrap().len(), 1, "the first source is forgotten");
     }
 
     #[cfg(target_os = "linux")]
@@ -339,7 +344,8 @@ mod tests {
     async fn only_a_flood_of_passwords_has_a_low_priority() {
         let hashing = Hashing::new(1);
         let niceness = || rustix::process::nice(0).unwrap();
-        let of_hashing = async || hashing.run(Source::PLATFORM, move |_| niceness()).await.unwrap();
+        let of_hashing =
+            async || hashing.run(ClientNetwork::PLATFORM, move |_| niceness()).await.unwrap();
         assert_eq!(of_hashing().await, niceness());
         let _others = hashing.queue.try_acquire_many(FLOOD_PER_PERMIT as u32).unwrap();
         assert_eq!(of_hashing().await, (niceness() + 10).min(19));
@@ -351,7 +357,7 @@ mod tests {
         let hash: PasswordHash = argon2().hash_password(typed.as_bytes()).unwrap();
         for (password, expected) in [(typed, true), ("zwo\u{308}lf", false)] {
             let verified =
-                hashing.verify(Source::PLATFORM, password.into(), Some(hash.to_string()));
+                hashing.verify(ClientNetwork::PLATFORM, password.into(), Some(hash.to_string()));
             assert_eq!(verified.await.unwrap(), expected, "{password}");
         }
     }
@@ -360,11 +366,11 @@ mod tests {
     async fn all_passwords_are_hashed_in_the_same_memory() {
         let hashing = Hashing::new(1);
         for password in ["an old grey mare", "a new grey mare"] {
-            let hash = hashing.hash(Source::PLATFORM, password.into()).await.unwrap();
+            let hash = hashing.hash(ClientNetwork::PLATFORM, password.into()).await.unwrap();
             argon2().verify_password(password.as_bytes(), &*hash).unwrap();
             let verify = async |password: &str, hash: Option<&String>| {
                 let verified =
-                    hashing.verify(Source::PLATFORM, password.into(), hash.cloned()).await;
+                    hashing.verify(ClientNetwork::PLATFORM, password.into(), hash.cloned()).await;
                 verified.unwrap()
             };
             assert!(verify(password, Some(&hash)).await);

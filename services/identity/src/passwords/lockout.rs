@@ -15,7 +15,7 @@ use kernel::EmailAddress;
 use service::rate_limits::hashed;
 
 use crate::{
-    device::network::Source,
+    device::network::ClientNetwork,
     error::Error,
     rate_limits::{
         ACCOUNTS_PER_NETWORK, PASSWORDS_PER_ACCOUNT, PASSWORDS_PER_ACCOUNT_AND_NETWORK,
@@ -39,9 +39,9 @@ pub(crate) struct Attempt<'a> {
     /// The key that says that the account has signed in from this source.
     familiar: String,
     /// The key of the number of such sources.
-    sources: String,
+    networks: String,
     /// The pause of the source, if the attempt goes on in spite of it.
-    skipped_pause: Duration,
+    skipped_lockout: Duration,
 }
 
 impl<'a> Attempt<'a> {
@@ -51,7 +51,7 @@ impl<'a> Attempt<'a> {
     pub(crate) async fn begin(
         cache: &'a Cache,
         email: &EmailAddress,
-        from: Source,
+        from: ClientNetwork,
         device: Option<i32>,
         unlimited: &[IpNet],
     ) -> Result<Self, Error> {
@@ -73,9 +73,16 @@ impl<'a> Attempt<'a> {
             ),
         };
         let familiar = per_network.key(hashed(&format!("{email} known at {from}")));
-        let sources = per_network.key(hashed(&format!("sources of {email}")));
-        let mut attempt =
-            Self { cache, own, others, count: 0, familiar, sources, skipped_pause: Duration::ZERO };
+        let networks = per_network.key(hashed(&format!("sources of {email}")));
+        let mut attempt = Self {
+            cache,
+            own,
+            others,
+            count: 0,
+            familiar,
+            networks,
+            skipped_lockout: Duration::ZERO,
+        };
         match attempt.admit().await {
             Duration::ZERO => Ok(attempt),
             retry_after => Err(Error::TooManyAttempts { retry_after }),
@@ -84,19 +91,19 @@ impl<'a> Attempt<'a> {
 
     /// Returns how long the attempt must wait.
     async fn admit(&mut self) -> Duration {
-        let Self { cache, own, others, count, familiar, skipped_pause, .. } = self;
-        let Some([account, source]) = others else {
+        let Self { cache, own, others, count, familiar, skipped_lockout, .. } = self;
+        let Some([account, network]) = others else {
             let (counted, left) = own.enter(cache).await;
             *count = counted;
             return left;
         };
         let limits = cache.counters();
-        let pauses = [own.pause(), account.pause(), source.pause()];
-        let [first, second, third] = pauses.each_ref().map(|pause| limits.remaining(pause));
+        let lockouts = [own.lockout_key(), account.lockout_key(), network.lockout_key()];
+        let [first, second, third] = lockouts.each_ref().map(|lockout| limits.remaining(lockout));
         let (first, second, third) = tokio::join!(first, second, third);
         let mut left = first.max(second);
         if !third.is_zero() && limits.value(familiar).await > 0 {
-            *skipped_pause = third;
+            *skipped_lockout = third;
         } else {
             left = left.max(third);
         }
@@ -119,18 +126,18 @@ impl<'a> Attempt<'a> {
     /// Only the first failure of a source at an account counts against the source. Many people may share one
     /// IP address, and each mistypes a password now and then.
     pub(crate) async fn fail(self) -> Error {
-        if let Some([_, source]) = self.others.as_ref().filter(|_| self.count == 1) {
-            let count = self.cache.counters().count(&source.key, source.limit.window).await;
-            source.admit(self.cache, count).await;
+        if let Some([_, network]) = self.others.as_ref().filter(|_| self.count == 1) {
+            let count = self.cache.counters().count(&network.key, network.limit.window).await;
+            network.admit(self.cache, count).await;
         }
-        match self.skipped_pause {
+        match self.skipped_lockout {
             Duration::ZERO => Error::CredentialsInvalid,
             retry_after => Error::TooManyAttempts { retry_after },
         }
     }
 
     /// Takes the attempt back: the password was not checked, so this was no guess.
-    pub(crate) async fn take_back(self) {
+    pub(crate) async fn refund(self) {
         let limits = self.cache.counters();
         limits.lower(&self.own.key).await;
         if let Some([account, _]) = &self.others {
@@ -144,19 +151,20 @@ impl<'a> Attempt<'a> {
     /// count of the account from all sources together.
     pub(crate) async fn succeed(self) {
         tokio::join!(self.own.clear(self.cache), self.become_familiar());
-        let Some([account, source]) = &self.others else { return };
+        let Some([account, network]) = &self.others else { return };
         let limits = self.cache.counters();
         limits.lower(&account.key).await;
         if self.count > 1 {
-            limits.lower(&source.key).await;
+            limits.lower(&network.key).await;
         }
     }
 
     /// Remembers the source for the account. These are counters, because marks must keep their room in the cache.
     async fn become_familiar(&self) {
-        let Self { cache, familiar, sources, .. } = self;
+        let Self { cache, familiar, networks, .. } = self;
         let limits = cache.counters();
-        if limits.value(familiar).await == 0 && limits.count(sources, FAMILIAR).await <= MAX_SOURCES
+        if limits.value(familiar).await == 0
+            && limits.count(networks, FAMILIAR).await <= MAX_SOURCES
         {
             limits.count(familiar, FAMILIAR).await;
         }
@@ -175,10 +183,10 @@ mod tests {
     async fn an_attempt_that_is_taken_back_does_not_count() {
         let cache = Cache::open(&CacheUrl::Memory, None).unwrap();
         let ada = EmailAddress::parse("ada@example.com").unwrap();
-        let from = Source::from(IpAddr::from([192, 0, 2, 7]));
+        let from = ClientNetwork::from(IpAddr::from([192, 0, 2, 7]));
         for device in [None, Some(1)] {
             for _ in 0..20 {
-                Attempt::begin(&cache, &ada, from, device, &[]).await.unwrap().take_back().await;
+                Attempt::begin(&cache, &ada, from, device, &[]).await.unwrap().refund().await;
             }
             for _ in 0..10 {
                 Attempt::begin(&cache, &ada, from, device, &[]).await.unwrap().fail().await;
@@ -190,7 +198,7 @@ mod tests {
 
     #[tokio::test]
     async fn people_of_one_building_do_not_wait_for_the_mistakes_of_strangers() {
-        let from = Source::from(IpAddr::from([192, 0, 2, 7]));
+        let from = ClientNetwork::from(IpAddr::from([192, 0, 2, 7]));
         for (networks, is_limited) in
             [(Vec::new(), true), (vec!["192.0.2.0/24".parse().unwrap()], false)]
         {

@@ -5,7 +5,7 @@ use std::time::Duration;
 use cache::{Cache, RateLimit};
 use service::rate_limits::hashed;
 
-use crate::{Identity, device::network::Source, error::Error};
+use crate::{Identity, device::network::ClientNetwork, error::Error};
 
 const FIRST_PAUSE: Duration = Duration::from_secs(30);
 const LONGEST_PAUSE: Duration = Duration::from_secs(3_600);
@@ -14,7 +14,7 @@ const LONGEST_PAUSE: Duration = Duration::from_secs(3_600);
 pub(crate) async fn count_anonymous(
     identity: &Identity,
     limit: RateLimit,
-    from: Source,
+    from: ClientNetwork,
 ) -> Result<(), Error> {
     if from.is_in(&identity.unlimited_networks) {
         return Ok(());
@@ -29,26 +29,26 @@ pub(crate) struct Backoff {
     /// The key in the cache.
     pub(crate) key: String,
     pub(crate) limit: RateLimit,
-    longest_pause: Duration,
+    max_delay: Duration,
 }
 
 impl Backoff {
     /// Creates the counter of a subject, such as a mail address.
     pub(crate) fn new(limit: RateLimit, subject: &str) -> Self {
-        Self { key: limit.key(hashed(subject)), limit, longest_pause: LONGEST_PAUSE }
+        Self { key: limit.key(hashed(subject)), limit, max_delay: LONGEST_PAUSE }
     }
 
     /// Shortens the longest pause.
-    pub(crate) fn with_longest_pause(mut self, pause: Duration) -> Self {
-        self.longest_pause = self.longest_pause.min(pause);
+    pub(crate) fn with_max_delay(mut self, lockout: Duration) -> Self {
+        self.max_delay = self.max_delay.min(lockout);
         self
     }
 
-    pub(crate) fn pause(&self) -> String {
+    pub(crate) fn lockout_key(&self) -> String {
         format!("{}:pause", self.key)
     }
 
-    fn pauses(&self) -> String {
+    fn lockouts_key(&self) -> String {
         format!("{}:pauses", self.key)
     }
 
@@ -62,7 +62,7 @@ impl Backoff {
 
     /// Counts an attempt, unless there is a pause. Returns the count, and how long this attempt must wait.
     pub(crate) async fn enter(&self, cache: &Cache) -> (u64, Duration) {
-        let left = cache.counters().remaining(&self.pause()).await;
+        let left = cache.counters().remaining(&self.lockout_key()).await;
         if !left.is_zero() {
             return (0, left);
         }
@@ -78,18 +78,19 @@ impl Backoff {
             return Duration::ZERO;
         }
         let limits = cache.counters();
-        let before = limits.value(&self.pauses()).await.min(7);
-        let pause = (FIRST_PAUSE * (1 << before)).min(self.longest_pause);
-        if limits.count(&self.pause(), pause).await > 1 {
-            return limits.remaining(&self.pause()).await;
+        let before = limits.value(&self.lockouts_key()).await.min(7);
+        let lockout = (FIRST_PAUSE * (1 << before)).min(self.max_delay);
+        if limits.count(&self.lockout_key(), lockout).await > 1 {
+            return limits.remaining(&self.lockout_key()).await;
         }
-        limits.count(&self.pauses(), self.limit.window).await;
+        limits.count(&self.lockouts_key(), self.limit.window).await;
         Duration::ZERO
     }
 
     /// Forgets all attempts and pauses.
     pub(crate) async fn clear(&self, cache: &Cache) {
-        let (limits, pause, pauses) = (cache.counters(), self.pause(), self.pauses());
-        tokio::join!(limits.clear(&self.key), limits.clear(&pause), limits.clear(&pauses));
+        let (limits, lockout, lockouts) =
+            (cache.counters(), self.lockout_key(), self.lockouts_key());
+        tokio::join!(limits.clear(&self.key), limits.clear(&lockout), limits.clear(&lockouts));
     }
 }

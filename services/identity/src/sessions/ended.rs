@@ -24,9 +24,9 @@ const OVERLAP: kernel::Duration = kernel::Duration::seconds(20);
 
 /// Marks sessions as ended, for as long as one of their access tokens can live.
 pub(crate) async fn mark(cache: &Cache, sessions: &[Uuid]) -> Result<(), Unavailable> {
-    let life = Duration::from_secs(LIFETIME_SECONDS.unsigned_abs());
+    let lifetime = Duration::from_secs(LIFETIME_SECONDS.unsigned_abs());
     let keys: Vec<_> = sessions.iter().map(|session| ended_session(*session)).collect();
-    cache.mark_each(&keys, life).await
+    cache.mark_each(&keys, lifetime).await
 }
 
 /// Returns the timer that keeps the cache complete.
@@ -87,11 +87,11 @@ mod tests {
     use crate::testing::{OWNER, TestService, reason};
 
     testkit::on_both_databases!(
-        a_cache_that_was_away_learns_which_sessions_have_ended,
+        a_cache_that_was_unavailable_learns_which_sessions_have_ended,
         a_session_is_checked_in_the_database,
     );
 
-    async fn a_cache_that_was_away_learns_which_sessions_have_ended(test_infra: TestInfra) {
+    async fn a_cache_that_was_unavailable_learns_which_sessions_have_ended(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;
         let mut identity =
             crate::Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();

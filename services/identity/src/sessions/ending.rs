@@ -35,7 +35,7 @@ impl Identity {
         user: Uuid,
         except: Option<Uuid>,
     ) -> Result<Vec<Uuid>, DbErr> {
-        remembered_browser::forget_all(tx, user).await?;
+        remembered_browser::delete_all(tx, user).await?;
         let ended = session::end_all(tx, user, except, self.clock.now()).await?;
         self.tell_applications(tx, &ended).await?;
         Ok(ended)

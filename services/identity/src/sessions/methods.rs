@@ -8,10 +8,13 @@ use serde::{Deserialize, Serialize};
 pub(crate) enum Method {
     Password,
     /// A code or a link that was mailed to the account's address.
-    Mail,
+    #[serde(rename = "Mail")]
+    Email,
     /// A code in a text message.
-    Phone,
-    App,
+    #[serde(rename = "Phone")]
+    Sms,
+    #[serde(rename = "App")]
+    Totp,
     Passkey,
     RecoveryCode,
     /// The person has entered a code in this browser before.
@@ -22,7 +25,7 @@ pub(crate) enum Method {
     Directory,
     /// The directory has asked for a second factor, and the platform owner trusts that.
     DirectoryFactor,
-    /// Marks that [`Self::Mail`] is a link for a new password. So the mailbox was the only factor.
+    /// Marks that [`Self::Email`] is a link for a new password. So the mailbox was the only factor.
     ResetLink,
 }
 
@@ -31,9 +34,9 @@ pub(crate) enum Method {
 /// A passkey may be synchronised between devices, so it counts as a software key.
 const METHODS: [(Method, &str, Strength, Option<&str>); 11] = [
     (Method::Password, "password", Strength::Password, Some("pwd")),
-    (Method::Mail, "mail", Strength::Code, Some("otp")),
-    (Method::Phone, "phone", Strength::Code, Some("sms")),
-    (Method::App, "app", Strength::Strong, Some("otp")),
+    (Method::Email, "mail", Strength::Code, Some("otp")),
+    (Method::Sms, "phone", Strength::Code, Some("sms")),
+    (Method::Totp, "app", Strength::Strong, Some("otp")),
     (Method::Passkey, "passkey", Strength::Strong, Some("swk")),
     (Method::RecoveryCode, "recovery_code", Strength::Strong, Some("otp")),
     (Method::RememberedCode, "remembered_code", Strength::Code, None),
@@ -79,7 +82,7 @@ impl Methods {
     /// Returns the methods that count for applications. A link for a new password is no second factor there.
     pub(crate) fn for_applications(mut self) -> Self {
         if self.0.remove(&Method::ResetLink) {
-            self.remove(Method::Mail);
+            self.remove(Method::Email);
         }
         self
     }

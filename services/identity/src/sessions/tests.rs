@@ -11,7 +11,7 @@ use tonic::Status;
 
 use crate::{
     Identity,
-    device::{Device, network::Source},
+    device::{Device, network::ClientNetwork},
     entity::{session, user},
     error::Error,
     password_resets::request::request as request_password_reset,
@@ -152,7 +152,7 @@ async fn t18_known_and_unknown_addresses_cause_the_same_work(test_infra: TestInf
     };
     let device = || Device {
         remembered_token: String::new(),
-        from: Source::PLATFORM,
+        from: ClientNetwork::PLATFORM,
         token: String::new(),
         name: String::new(),
         is_browser: true,

@@ -5,11 +5,11 @@ use db::{DbErr, Transaction};
 use kernel::Uuid;
 use sea_orm::{EntityTrait as _, IntoActiveModel as _};
 
-use super::{Passage, Proof};
+use super::{Authenticated, Proof};
 use crate::{
     Identity,
     device::Device,
-    entity::{challenge::Purpose, session, user},
+    entity::{session, ticket::Purpose, user},
     error::Error,
     links,
     sessions::tokens::PROGRAM_IDLE,
@@ -17,7 +17,7 @@ use crate::{
 
 /// Returns true if a person who must change their password gets a link for that. It counts like one that they have
 /// asked for. Call this before the transaction.
-pub(crate) async fn may_mail_link(
+pub(crate) async fn may_email_link(
     identity: &Identity,
     user: &user::Model,
     device: &Device,
@@ -35,7 +35,7 @@ pub(crate) async fn require_usable(
     identity: &Identity,
     tx: Transaction,
     user: &user::Model,
-    may_mail: bool,
+    may_email: bool,
 ) -> Result<Transaction, Error> {
     if user.is_disputed() {
         return Err(Error::EmailDisputed);
@@ -43,7 +43,7 @@ pub(crate) async fn require_usable(
     if !user.must_change_password {
         return Ok(tx);
     }
-    if may_mail {
+    if may_email {
         links::send_password_link(identity, &tx, user).await?;
     }
     tx.commit().await?;
@@ -65,14 +65,14 @@ pub(crate) fn known_device(
 /// Event: `identity.account.mail.v1`, if a browser is new and the account is not.
 pub(crate) async fn admit(
     identity: &Identity,
-    passage: Passage,
+    authenticated: Authenticated,
     device: Device,
 ) -> Result<CreateSessionResponse, Error> {
-    let Passage { tx, user, proof, ended, is_new } = passage;
+    let Authenticated { tx, user, proof, ended, is_new } = authenticated;
     let is_known = known_device(identity, &device, &user).is_some();
     let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
     if device.is_browser && !is_known && !is_new {
-        identity.publish_mail(&tx, AccountMail::NewDevice, session.id).await?;
+        identity.publish_email(&tx, AccountMail::NewDevice, session.id).await?;
     }
     tx.commit().await?;
     identity.mark_ended(&ended).await;
@@ -108,8 +108,8 @@ impl Identity {
             revoked_at: None,
             methods: proof.methods().to_string(),
             proved_at: proof.proved_at(),
-            authenticated_at: proof.term().and_then(|it| it.authenticated_at),
-            ends_at: proof.term().map(|it| it.ends_at),
+            authenticated_at: proof.upstream_session().and_then(|it| it.authenticated_at),
+            ends_at: proof.upstream_session().map(|it| it.ends_at),
         };
         session.expires_at = session.limit(expires_at);
         let row = session.clone().into_active_model();

@@ -8,15 +8,16 @@ use sea_orm::{
     ActiveModelTrait, ColumnTrait, EntityTrait, IntoActiveModel, QueryFilter, sea_query::Expr,
 };
 
-use super::{Challenge, PHONE_REQUIRED, Rules, codes, view::describe};
+use super::{Challenge, PHONE_REQUIRED, Policy, codes, view::describe};
 use crate::{
     Identity,
     authenticators::{passkey, recovery_codes, totp},
     device::Device,
     domain::next_step::Step,
     entity::{
-        challenge::{self, Column},
-        factor, user,
+        factor,
+        ticket::{self, Column},
+        user,
     },
     error::Error,
     passwords::current::parse_current,
@@ -111,7 +112,7 @@ async fn apply(
             challenge.progress.prove(Method::Passkey, now);
         }
         (Step::Phone | Step::ConfirmPhone, Answer::Phone(phone)) => {
-            if phone.is_empty() && challenge.progress.rules.requires_phone {
+            if phone.is_empty() && challenge.progress.policy.requires_phone {
                 return Err(Fields::rejected("phone", PHONE_REQUIRED).into());
             }
             challenge.progress.phone = Some(phone);
@@ -119,7 +120,7 @@ async fn apply(
         (Step::SetUp, Answer::Code(code)) => {
             let app = totp::set_up(identity, challenge.user.id, challenge.row.id, &code)?;
             challenge.progress.new_factors.push(app.ok_or(Error::CodeWrong)?);
-            challenge.progress.prove(Method::App, now);
+            challenge.progress.prove(Method::Totp, now);
         }
         (Step::SetUp, Answer::Passkey(credential)) => {
             let ceremony = challenge.progress.ceremony.as_ref();
@@ -163,7 +164,7 @@ async fn lock_named_user(
     credential: &str,
 ) -> Result<(Transaction, Challenge), Error> {
     let id = passkey::named_user(identity, credential)?;
-    let rules = Rules::ask(identity, id, None).await?;
+    let policy = Policy::fetch(identity, id, None).await?;
 
     let tx = identity.database.begin().await?;
     let user = user::lock(&tx, id).await?;
@@ -171,13 +172,13 @@ async fn lock_named_user(
         .filter(|it| it.status == user::Status::Active && it.has_strong_factor())
         .ok_or(Error::PasskeyInvalid)?;
     let row = Challenge::find_row(identity, &tx, token).await?;
-    let claim = challenge::Entity::update_many().col_expr(Column::UserId, Expr::value(id));
+    let claim = ticket::Entity::update_many().col_expr(Column::UserId, Expr::value(id));
     let claimed =
         claim.filter(Column::Id.eq(row.id)).filter(Column::UserId.is_null()).exec(&*tx).await?;
     if claimed.rows_affected == 0 {
         return Err(Error::StepWrong);
     }
     let mut progress = Challenge::progress_of(&row)?;
-    progress.rules = rules;
+    progress.policy = policy;
     Ok((tx, Challenge { row, user, progress }))
 }

@@ -1,11 +1,11 @@
 use api::identity::v1::{BeginLinkChallengeRequest, BeginLinkChallengeResponse};
 use kernel::{Fields, Locale, parse_phone};
 
-use super::{Rules, invitee, reset_link, view::describe};
+use super::{Policy, invitee, reset_link, view::describe};
 use crate::{
     Identity,
     domain::next_step::Step,
-    entity::challenge::Purpose,
+    entity::ticket::Purpose,
     error::Error,
     links::{find_by_token, parse_token},
 };
@@ -28,11 +28,11 @@ pub(crate) async fn begin_link_challenge(
 
     let tx;
     let mut challenge;
-    if identity.challenge_key.open(&token).is_some() {
+    if identity.link_key.open(&token).is_some() {
         let link = find_by_token(identity, &token, &[Purpose::Password]).await?;
-        let rules = Rules::ask(identity, link.user_id.ok_or(Error::LinkInvalid)?, None).await?;
+        let policy = Policy::fetch(identity, link.user_id.ok_or(Error::LinkInvalid)?, None).await?;
         tx = identity.database.begin().await?;
-        challenge = reset_link::lock(identity, &tx, &link, rules).await?;
+        challenge = reset_link::lock(identity, &tx, &link, policy).await?;
     } else {
         let invitee = invitee::find(identity, token).await?;
         tx = identity.database.begin().await?;

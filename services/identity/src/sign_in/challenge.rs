@@ -3,34 +3,35 @@ use db::Transaction;
 use kernel::{Sealed, Uuid};
 use sea_orm::{ColumnTrait, EntityTrait, IntoActiveModel, QueryFilter, sea_query::Expr};
 
-use super::Progress;
+use super::ChallengeProgress;
 use crate::{
     Identity,
     domain::next_step::{Goal, Step, next_step},
     entity::{
-        challenge::{self, Column, Entity, Purpose},
-        session, user,
+        session,
+        ticket::{self, Column, Entity, Purpose},
+        user,
     },
     error::Error,
 };
 
 /// A challenge for a second factor that is not over, with its user.
 pub(crate) struct Challenge {
-    pub row: challenge::Model,
+    pub row: ticket::Model,
     pub user: user::Model,
-    pub progress: Progress,
+    pub progress: ChallengeProgress,
 }
 
 impl Challenge {
     /// Creates a challenge. It is stored only if a step is missing.
-    pub(crate) fn new(identity: &Identity, user: user::Model, progress: Progress) -> Self {
-        let row = challenge::Model { user_id: Some(user.id), ..Self::new_row(identity) };
+    pub(crate) fn new(identity: &Identity, user: user::Model, progress: ChallengeProgress) -> Self {
+        let row = ticket::Model { user_id: Some(user.id), ..Self::new_row(identity) };
         Self { row, user, progress }
     }
 
     /// Creates the row of a challenge that has no user yet.
-    pub(crate) fn new_row(identity: &Identity) -> challenge::Model {
-        challenge::Model::new(
+    pub(crate) fn new_row(identity: &Identity) -> ticket::Model {
+        ticket::Model::new(
             identity.clock.new_id(),
             Purpose::SecondFactor,
             String::new(),
@@ -43,8 +44,8 @@ impl Challenge {
         identity: &Identity,
         connection: &db::Connection,
         token: &str,
-    ) -> Result<challenge::Model, Error> {
-        let sealed = identity.gate_key.open(token).ok_or(Error::ChallengeInvalid)?;
+    ) -> Result<ticket::Model, Error> {
+        let sealed = identity.challenge_key.open(token).ok_or(Error::ChallengeInvalid)?;
         let row = Entity::find_by_id(sealed.id).one(connection).await?;
         let now = identity.clock.now();
         row.filter(|row| row.state_at(now) == ChallengeState::Pending)
@@ -88,7 +89,7 @@ impl Challenge {
         if row.user_id != Some(self.user.id) || progress.goal != Goal::UseLink {
             return Err(Error::ChallengeInvalid);
         }
-        progress.rules = progress.rules.and(self.progress.rules);
+        progress.policy = progress.policy.and(self.progress.policy);
         progress.phone = progress.phone.or(self.progress.phone);
         Ok(Self { row, user: self.user, progress })
     }
@@ -97,13 +98,15 @@ impl Challenge {
     async fn check(
         identity: &Identity,
         connection: &db::Connection,
-        row: challenge::Model,
+        row: ticket::Model,
         user: Option<user::Model>,
     ) -> Result<Self, Error> {
         let progress = Self::progress_of(&row)?;
         let can_sign_in = |user: &user::Model| match user.status {
             user::Status::Active => true,
-            user::Status::Invited => progress.goal == Goal::UseLink || progress.arrival.is_some(),
+            user::Status::Invited => {
+                progress.goal == Goal::UseLink || progress.federated_login.is_some()
+            }
             user::Status::Suspended => false,
         };
         let user = user.filter(can_sign_in).ok_or(Error::ChallengeInvalid)?;
@@ -114,7 +117,7 @@ impl Challenge {
         Ok(Self { row, user, progress })
     }
 
-    pub(crate) fn progress_of(row: &challenge::Model) -> Result<Progress, Error> {
+    pub(crate) fn progress_of(row: &ticket::Model) -> Result<ChallengeProgress, Error> {
         serde_json::from_str(&row.state).map_err(|_| Error::ChallengeInvalid)
     }
 
@@ -131,7 +134,7 @@ impl Challenge {
     }
 
     pub(crate) fn token_of(identity: &Identity, id: Uuid) -> String {
-        identity.gate_key.seal(Sealed { id, generation: 1 })
+        identity.challenge_key.seal(Sealed { id, generation: 1 })
     }
 
     /// Stores the progress.
@@ -142,8 +145,8 @@ impl Challenge {
     /// Stores the progress in a row, which may be new.
     pub(crate) async fn save_row(
         tx: &Transaction,
-        row: &mut challenge::Model,
-        progress: &Progress,
+        row: &mut ticket::Model,
+        progress: &ChallengeProgress,
     ) -> Result<(), Error> {
         let is_new = row.state.is_empty();
         row.state =

@@ -14,8 +14,8 @@ use crate::{
     },
     domain::next_step::{Channel, Step},
     entity::{
-        challenge::{self, Purpose},
         factor::{self, Kind},
+        ticket::{self, Purpose},
         user,
     },
     error::Error,
@@ -51,10 +51,10 @@ pub(super) async fn find_sent(
     challenge: &Challenge,
     step: Step,
     now: Time,
-) -> Result<Vec<challenge::Model>, DbErr> {
-    use challenge::Column;
+) -> Result<Vec<ticket::Model>, DbErr> {
+    use ticket::Column;
     let Some(recipient) = recipient(challenge, step) else { return Ok(Vec::new()) };
-    challenge::Entity::find()
+    ticket::Entity::find()
         .filter(Column::Id.is_in(challenge.progress.codes.iter().copied()))
         .filter(Column::Address.eq(recipient))
         .filter(Column::UsedAt.is_null())
@@ -90,24 +90,24 @@ pub(super) async fn use_code(
     }
     let method = match step {
         Step::Strong if is_recovery_code => Some(Method::RecoveryCode),
-        Step::Strong => use_app_code(identity, tx, &challenge.user, code).await?,
+        Step::Strong => use_totp_code(identity, tx, &challenge.user, code).await?,
         _ => use_sent_code(identity, tx, challenge, step, code).await?,
     };
     let user = &mut challenge.user;
     if method.is_none() || user.wrong_codes > 0 {
         user.wrong_codes = if method.is_some() { 0 } else { user.wrong_codes.saturating_add(1) };
-        user.codes_paused_until = pause_after(user.wrong_codes).map(|pause| now + pause);
+        user.codes_paused_until = lockout_after(user.wrong_codes).map(|lockout| now + lockout);
         user::save_factors(tx, user).await?;
     }
     if user.wrong_codes == ALLOWED && user.status == user::Status::Active {
         // Nobody is asked for a code without a first factor. So if this is not the owner, they must act.
-        let notice = changes::challenge_to(identity, user, &user.email, Purpose::FactorNotice);
+        let notice = changes::ticket_to(identity, user, &user.email, Purpose::FactorNotice);
         links::send(identity, tx, notice, AccountMail::CodeLockout).await?;
     }
     Ok(method)
 }
 
-fn pause_after(wrong_codes: i32) -> Option<Duration> {
+fn lockout_after(wrong_codes: i32) -> Option<Duration> {
     let beyond = u32::try_from(wrong_codes - ALLOWED).ok()?;
     Some(Duration::seconds(30 << beyond.min(7)).min(Duration::hours(1)))
 }
@@ -124,12 +124,12 @@ async fn use_sent_code(
     if !sent.iter().any(|it| is_code_of(identity, it.id, code)) {
         return Ok(None);
     }
-    challenge::use_where(tx, challenge::Column::Id.is_in(sent.iter().map(|it| it.id)), now).await?;
-    Ok(Some(if step == Step::Code(Channel::Email) { Method::Mail } else { Method::Phone }))
+    ticket::use_where(tx, ticket::Column::Id.is_in(sent.iter().map(|it| it.id)), now).await?;
+    Ok(Some(if step == Step::Code(Channel::Email) { Method::Email } else { Method::Sms }))
 }
 
 /// Errors: [`Error::CodeWrong`] for a code of an app that was used before. That is no guess, so it is not counted.
-async fn use_app_code(
+async fn use_totp_code(
     identity: &Identity,
     tx: &Transaction,
     user: &user::Model,
@@ -144,7 +144,7 @@ async fn use_app_code(
             }
             let used = factor::Model { last_step, last_used_at: Some(identity.clock.now()), ..row };
             used.into_active_model().reset_all().update(&**tx).await?;
-            return Ok(Some(Method::App));
+            return Ok(Some(Method::Totp));
         }
     }
     Ok(None)

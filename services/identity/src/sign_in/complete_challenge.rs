@@ -3,9 +3,9 @@ use api::identity::v1::{
 };
 
 use super::{
-    Challenge, Passage,
-    admission::{admit, may_mail_link, require_usable},
-    pass, remembered_browsers, step_up,
+    Authenticated, Challenge,
+    admission::{admit, may_email_link, require_usable},
+    authenticate, remembered_browsers, step_up,
 };
 use crate::{
     Identity,
@@ -33,27 +33,32 @@ pub(crate) async fn complete_challenge(
         return Err(Error::StepWrong);
     }
     // A person who comes from their directory needs no password.
-    let needs_password = found.progress.arrival.is_none();
-    let may_mail = needs_password && may_mail_link(identity, &found.user, &device).await;
+    let needs_password = found.progress.federated_login.is_none();
+    let may_email = needs_password && may_email_link(identity, &found.user, &device).await;
 
     let tx = identity.database.begin().await?;
     let challenge = Challenge::lock(identity, &tx, &challenge_token).await?;
     let tx = if needs_password {
-        require_usable(identity, tx, &challenge.user, may_mail).await?
+        require_usable(identity, tx, &challenge.user, may_email).await?
     } else {
         tx
     };
-    let passage = pass(identity, tx, challenge).await?;
+    let authenticated = authenticate(identity, tx, challenge).await?;
     let remembered_token = match remember && device.is_browser {
         true => {
-            remembered_browsers::remember(identity, &passage.tx, passage.user.id, &passage.proof)
-                .await?
+            remembered_browsers::remember(
+                identity,
+                &authenticated.tx,
+                authenticated.user.id,
+                &authenticated.proof,
+            )
+            .await?
         }
         false => String::new(),
     };
     let Some(session) = found.row.session_id else {
         let CreateSessionResponse { tokens, user, device_token } =
-            admit(identity, passage, device).await?;
+            admit(identity, authenticated, device).await?;
         return Ok(CompleteFactorChallengeResponse {
             tokens,
             user,
@@ -61,7 +66,7 @@ pub(crate) async fn complete_challenge(
             remembered_token,
         });
     };
-    let Passage { tx, user, proof, ended, .. } = passage;
+    let Authenticated { tx, user, proof, ended, .. } = authenticated;
     step_up::add_proof(&tx, session, &proof).await?;
     tx.commit().await?;
     identity.mark_ended(&ended).await;

@@ -8,9 +8,9 @@ use sea_orm::{
 use secrecy::SecretString;
 
 use super::{
-    Challenge, Progress, Rules,
-    admission::{admit, known_device, may_mail_link, require_usable},
-    pass, remembered_browsers,
+    Challenge, ChallengeProgress, Policy,
+    admission::{admit, known_device, may_email_link, require_usable},
+    authenticate, remembered_browsers,
 };
 use crate::{
     Identity,
@@ -56,7 +56,7 @@ pub(crate) async fn create_session(
     let matches = match identity.hashing.verify(device.from, password.clone(), hash).await {
         Ok(matches) => matches,
         Err(error) => {
-            attempt.take_back().await;
+            attempt.refund().await;
             return Err(error);
         }
     };
@@ -64,7 +64,7 @@ pub(crate) async fn create_session(
         return Err(attempt.fail().await);
     };
     if user.status == user::Status::Suspended {
-        attempt.take_back().await;
+        attempt.refund().await;
         return Err(Error::AccountSuspended);
     }
 
@@ -73,8 +73,8 @@ pub(crate) async fn create_session(
         // The next sign-in can do it.
         tracing::warn!(?error, "a password is not hashed anew");
     }
-    let rules = Rules::ask(identity, user.id, None).await?;
-    let may_mail = may_mail_link(identity, &user, &device).await;
+    let policy = Policy::fetch(identity, user.id, None).await?;
+    let may_email = may_email_link(identity, &user, &device).await;
 
     let tx = identity.database.begin().await?;
     // The account may have been suspended, or got another password, while this one was hashed.
@@ -85,11 +85,12 @@ pub(crate) async fn create_session(
         .one(&*tx)
         .await?;
     let user = current.ok_or(Error::CredentialsInvalid)?;
-    let tx = require_usable(identity, tx, &user, may_mail).await?;
-    let progress = Progress::new(Goal::SignIn, rules, &[Method::Password], identity.clock.now());
+    let tx = require_usable(identity, tx, &user, may_email).await?;
+    let progress =
+        ChallengeProgress::new(Goal::SignIn, policy, &[Method::Password], identity.clock.now());
     let mut challenge = Challenge::new(identity, user, progress);
     remembered_browsers::apply(identity, &tx, &mut challenge, &device).await?;
-    admit(identity, pass(identity, tx, challenge).await?, device).await
+    admit(identity, authenticate(identity, tx, challenge).await?, device).await
 }
 
 /// Hashes the password anew if its hash was made with earlier parameters.

@@ -7,7 +7,7 @@ use kernel::{EmailAddress, Uuid, parse_id};
 use service::Auth;
 use tonic::Code;
 
-use super::{Challenge, Progress, Rules};
+use super::{Challenge, ChallengeProgress, Policy};
 use crate::{
     Identity,
     entity::{directory, user},
@@ -21,7 +21,7 @@ pub(crate) struct Invitee {
     /// The number that the inviter has named. May be empty.
     pub phone: String,
     /// The rules of the invitation's organisation, and of those that the person is in.
-    pub rules: Rules,
+    pub policy: Policy,
     /// True if the organisation refuses password accounts.
     pub wants_directory: bool,
 }
@@ -42,13 +42,13 @@ pub(crate) async fn find(identity: &Identity, link_token: String) -> Result<Invi
         InvitationState::Pending if !invitation.obstacle.is_empty() => Err(Error::LinkRevoked),
         InvitationState::Pending => {
             let id = parse_id(&invitation.invitee_id).map_err(|_| Error::LinkInvalid)?;
-            let rules =
-                Rules::ask(identity, id, parse_id(&invitation.organisation_id).ok()).await?;
+            let policy =
+                Policy::fetch(identity, id, parse_id(&invitation.organisation_id).ok()).await?;
             Ok(Invitee {
                 id,
                 email: invitation.email,
                 phone: invitation.phone,
-                rules,
+                policy,
                 wants_directory,
             })
         }
@@ -80,11 +80,12 @@ impl Invitee {
         {
             return Err(Error::DirectoryRequired);
         }
-        let progress = Progress::of_link(self.rules, &user, &self.email, identity.clock.now());
+        let progress =
+            ChallengeProgress::of_link(self.policy, &user, &self.email, identity.clock.now());
         Ok(Challenge::new(
             identity,
             user,
-            Progress { phone, invited_phone: self.phone, ..progress },
+            ChallengeProgress { phone, invited_phone: self.phone, ..progress },
         ))
     }
 }

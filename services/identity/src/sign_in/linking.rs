@@ -6,11 +6,11 @@ use kernel::{Duration, EmailAddress, Uuid};
 use sea_orm::{ActiveModelTrait, EntityTrait, IntoActiveModel, QuerySelect, sea_query::LockType};
 use serde::{Deserialize, Serialize};
 
-use super::Term;
+use super::UpstreamSession;
 use crate::{
     Identity,
     email_addresses::{free_address, set_addresses},
-    entity::{challenge, directory, user},
+    entity::{directory, ticket, user},
     error::Error,
     events::{publish_fields, publish_names},
     passwords::hashing::random_hash,
@@ -21,11 +21,12 @@ pub(crate) const CLOCK_TOLERANCE: Duration = Duration::minutes(1);
 
 /// A person whom a directory has identified, on the way through the gate.
 #[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct Arrival {
+pub(crate) struct FederatedLogin {
     pub directory: Uuid,
     pub subject: String,
     /// True if the account had this identity when it was chosen.
-    pub was_joined: bool,
+    #[serde(rename = "was_joined")]
+    pub was_linked: bool,
     /// True if a mailed code must prove the mailbox first.
     pub needs_code: bool,
     /// The address that the account had then.
@@ -36,10 +37,11 @@ pub(crate) struct Arrival {
     pub name: Option<String>,
     pub locale: String,
     pub signed_up_with: Option<Uuid>,
-    pub term: Term,
+    #[serde(rename = "term")]
+    pub upstream_session: UpstreamSession,
 }
 
-impl Arrival {
+impl FederatedLogin {
     /// Joins a locked account to the directory, or else lets its address follow that there. Returns the ended sessions.
     ///
     /// Errors: the account or the directory has changed while the person answered a challenge.
@@ -52,8 +54,8 @@ impl Arrival {
         if user.is_disputed() {
             return Err(Error::EmailDisputed);
         }
-        let is_joined = user.directory_id == Some(self.directory);
-        if is_joined && user.directory_subject == self.subject {
+        let is_linked = user.directory_id == Some(self.directory);
+        if is_linked && user.directory_subject == self.subject {
             self.follow_address(identity, tx, user).await?;
             return Ok(Vec::new());
         }
@@ -62,16 +64,16 @@ impl Arrival {
             .one(&**tx)
             .await?
             .is_some();
-        if is_joined || self.was_joined || !has_directory || user.email != self.account_email {
+        if is_linked || self.was_linked || !has_directory || user.email != self.account_email {
             return Err(Error::ChallengeInvalid);
         }
-        self.join(identity, tx, user).await
+        self.link(identity, tx, user).await
     }
 
     /// Gives the account its identity. Every earlier way into it ends, so that the directory can lock a leaver out.
     ///
     /// Events: `identity.user.changed.v1`, and `identity.account.mail.v1` if the account was in use.
-    async fn join(
+    async fn link(
         self,
         identity: &Identity,
         tx: &Transaction,
@@ -88,7 +90,7 @@ impl Arrival {
             user.display_name = self.name.or(invited_name).unwrap_or_else(local_part);
             user::WORDS.replace(tx, user.id, &user.display_name).await?;
         } else {
-            identity.publish_mail(tx, AccountMail::DirectoryJoined, user.id).await?;
+            identity.publish_email(tx, AccountMail::DirectoryJoined, user.id).await?;
         }
         user.directory_id = Some(self.directory);
         user.directory_subject = self.subject;
@@ -106,7 +108,7 @@ impl Arrival {
             return Err(Error::ChallengeInvalid);
         }
         saved?;
-        challenge::end_all(tx, user.id, now).await?;
+        ticket::end_all(tx, user.id, now).await?;
         publish_names(
             identity,
             tx,

@@ -13,12 +13,12 @@ use crate::{
     sessions::methods::{Method, Methods},
 };
 
-/// The violation for an empty number under [`Rules::requires_phone`].
+/// The violation for an empty number under [`Policy::requires_phone`].
 pub(crate) const PHONE_REQUIRED: Malformed = Malformed("a number: your organisation requires one");
 
 /// The demands that organisations, or an application, make on a sign-in.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Rules {
+pub(crate) struct Policy {
     #[serde(with = "StoredStrength")]
     pub strength: Strength,
     pub requires_phone: bool,
@@ -32,29 +32,32 @@ enum StoredStrength {
     Strong,
 }
 
-impl Rules {
+impl Policy {
     /// Asks the organisation service for the rules of a person, who may be about to join another organisation.
     ///
     /// This is a remote call, so no transaction may be open. If it fails, nobody signs in.
-    pub(crate) async fn ask(
+    pub(crate) async fn fetch(
         identity: &Identity,
         user: Uuid,
         joining: Option<Uuid>,
     ) -> Result<Self, Error> {
-        Self::ask_policy(identity, user, joining).await.map(Self::from)
+        Self::fetch_proto(identity, user, joining).await.map(Self::from)
     }
 
     /// Returns the rules of a person as the organisation service names them.
-    pub(crate) async fn ask_policy(
+    pub(crate) async fn fetch_proto(
         identity: &Identity,
         user: Uuid,
         joining: Option<Uuid>,
     ) -> Result<SignInPolicy, Error> {
-        Ok(Self::ask_demands(identity, user, joining).await?.sign_in_policy.unwrap_or_default())
+        Ok(Self::fetch_with_origins(identity, user, joining)
+            .await?
+            .sign_in_policy
+            .unwrap_or_default())
     }
 
     /// Returns the rules of a person, with the names of the organisations that demand them.
-    pub(crate) async fn ask_demands(
+    pub(crate) async fn fetch_with_origins(
         identity: &Identity,
         user: Uuid,
         joining: Option<Uuid>,
@@ -101,12 +104,12 @@ impl Rules {
     }
 
     /// Returns true if codes go to the phone, and so its number must be confirmed.
-    pub(crate) fn use_phone(self, identity: &Identity) -> bool {
-        self.requires_phone && self.strength > Strength::Password && identity.reaches_phones
+    pub(crate) fn uses_sms(self, identity: &Identity) -> bool {
+        self.requires_phone && self.strength > Strength::Password && identity.can_send_sms
     }
 }
 
-impl From<SignInPolicy> for Rules {
+impl From<SignInPolicy> for Policy {
     fn from(policy: SignInPolicy) -> Self {
         let strength = match SignInFactor::try_from(policy.sign_in_factor) {
             Ok(SignInFactor::Unspecified | SignInFactor::Inherit | SignInFactor::None) => {

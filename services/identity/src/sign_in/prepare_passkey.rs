@@ -1,6 +1,6 @@
 use api::identity::v1::{PreparePasskeyRequest, PreparePasskeyResponse};
 
-use super::{Challenge, Progress};
+use super::{Challenge, ChallengeProgress};
 use crate::{
     Identity,
     authenticators::passkey,
@@ -44,7 +44,7 @@ async fn begin_sign_in(
     let (ceremony, options) = passkey::begin_use(identity, &[])?;
     count_anonymous(identity, PASSKEY_SIGN_INS, device.from).await?;
     let mut row = Challenge::new_row(identity);
-    let progress = Progress { ceremony: Some(ceremony), ..Progress::default() };
+    let progress = ChallengeProgress { ceremony: Some(ceremony), ..ChallengeProgress::default() };
     let tx = identity.database.begin().await?;
     Challenge::save_row(&tx, &mut row, &progress).await?;
     tx.commit().await?;

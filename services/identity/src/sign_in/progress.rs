@@ -3,7 +3,7 @@
 use kernel::{Strength, Time, Uuid};
 use serde::{Deserialize, Serialize};
 
-use super::{Rules, linking::Arrival};
+use super::{Policy, linking::FederatedLogin};
 use crate::{
     Identity,
     authenticators::passkey::Ceremony,
@@ -15,10 +15,11 @@ use crate::{
 /// The proofs and entries of a challenge so far.
 #[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct Progress {
+pub(crate) struct ChallengeProgress {
     #[serde(with = "StoredGoal")]
     pub goal: Goal,
-    pub rules: Rules,
+    #[serde(rename = "rules")]
+    pub policy: Policy,
     pub methods: Methods,
     /// Stands for [`Method::ResetLink`], which Usher 0.2.0 cannot read in `methods`.
     pub is_by_reset_link: bool,
@@ -37,7 +38,8 @@ pub(crate) struct Progress {
     /// The factor that the person has set up, and its recovery codes. They count once the challenge has passed.
     pub new_factors: Vec<factor::Model>,
     /// The sign-in at a directory with which the challenge began. The account is joined once the challenge has passed.
-    pub arrival: Option<Arrival>,
+    #[serde(rename = "arrival")]
+    pub federated_login: Option<FederatedLogin>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -51,24 +53,24 @@ enum StoredGoal {
     ChangePhone,
 }
 
-impl Progress {
+impl ChallengeProgress {
     /// Begins a challenge in which the person has proved these methods a moment ago.
-    pub(crate) fn new(goal: Goal, rules: Rules, methods: &[Method], now: Time) -> Self {
-        let mut progress = Self { goal, rules, proved_at: Some(now), ..Self::default() };
+    pub(crate) fn new(goal: Goal, policy: Policy, methods: &[Method], now: Time) -> Self {
+        let mut progress = Self { goal, policy, proved_at: Some(now), ..Self::default() };
         methods.iter().for_each(|method| progress.methods.add(*method));
         progress
     }
 
     /// Begins the challenge of a mailed link. If a second factor is wanted, a link to the account's address is one.
-    pub(crate) fn of_link(rules: Rules, user: &user::Model, address: &str, now: Time) -> Self {
-        let proves_mailbox = rules.strength > Strength::Password && address == user.email;
-        Self::new(Goal::UseLink, rules, if proves_mailbox { &[Method::Mail] } else { &[] }, now)
+    pub(crate) fn of_link(policy: Policy, user: &user::Model, address: &str, now: Time) -> Self {
+        let proves_mailbox = policy.strength > Strength::Password && address == user.email;
+        Self::new(Goal::UseLink, policy, if proves_mailbox { &[Method::Email] } else { &[] }, now)
     }
 
     /// Notes that the person has proved a second factor.
     pub(crate) fn prove(&mut self, method: Method, now: Time) {
         self.methods.add(method);
-        self.is_by_reset_link &= method != Method::Mail;
+        self.is_by_reset_link &= method != Method::Email;
         self.proved_at = Some(now);
         self.codes.clear();
         self.ceremony = None;
@@ -82,17 +84,17 @@ impl Progress {
         };
         StepFacts {
             goal: self.goal,
-            required: self.rules.strength,
-            requires_phone: self.rules.requires_phone,
-            uses_sms: self.rules.use_phone(identity),
-            needs_mailbox: self.arrival.as_ref().is_some_and(|it| it.needs_code),
+            required: self.policy.strength,
+            requires_phone: self.policy.requires_phone,
+            uses_sms: self.policy.uses_sms(identity),
+            needs_mailbox: self.federated_login.as_ref().is_some_and(|it| it.needs_code),
             has_password: user.has_password,
             has_strong_factor: user.has_strong_factor(),
             has_phone: !user.phone.is_empty(),
             has_confirmed_phone: user.is_phone_confirmed(),
             proved_first_factor: has(Method::Password) || has(Method::Directory),
-            proved_email: has(Method::Mail),
-            proved_sms: has(Method::Phone),
+            proved_email: has(Method::Email),
+            proved_sms: has(Method::Sms),
             is_code_waived: has(Method::RememberedCode) || has(Method::DirectoryFactor),
             proved_strong: self.methods.strength() == Strength::Strong,
             is_entered_phone_confirmed: self.phone.as_ref().map(is_confirmed),

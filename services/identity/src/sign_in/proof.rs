@@ -3,12 +3,12 @@ use db::Transaction;
 use kernel::{Time, Uuid};
 use serde::{Deserialize, Serialize};
 
-use super::{Challenge, Progress, Rules};
+use super::{Challenge, ChallengeProgress, Policy};
 use crate::{
     Identity,
     authenticators::changes::{self, Change},
     domain::next_step::{Goal, Step},
-    entity::{challenge as table, session, user},
+    entity::{session, ticket, user},
     error::Error,
     events::publish_names,
     sessions::methods::{Method, Methods},
@@ -18,12 +18,12 @@ use crate::{
 pub(crate) struct Proof {
     methods: Methods,
     proved_at: Option<Time>,
-    term: Option<Term>,
+    upstream_session: Option<UpstreamSession>,
 }
 
 /// The times of a sign-in at a directory.
 #[derive(Clone, Copy, Serialize, Deserialize)]
-pub(crate) struct Term {
+pub(crate) struct UpstreamSession {
     /// `None` if the directory does not say when the person has signed in.
     pub authenticated_at: Option<Time>,
     /// The latest end of all sessions and tokens that rest on it.
@@ -40,13 +40,13 @@ impl Proof {
         self.proved_at
     }
 
-    pub(crate) fn term(&self) -> Option<Term> {
-        self.term
+    pub(crate) fn upstream_session(&self) -> Option<UpstreamSession> {
+        self.upstream_session
     }
 }
 
 /// The outcome of a challenge that has passed the gate.
-pub(crate) struct Passage {
+pub(crate) struct Authenticated {
     /// The transaction, to go on with.
     pub tx: Transaction,
     /// The user, with the changes of the challenge.
@@ -64,13 +64,16 @@ pub(crate) struct Passage {
 ///
 /// Errors: [`Error::SecondFactorRequired`], after the transaction was committed with the challenge. So call this before
 /// any change that must wait for the factor. [`Error::DirectoryRequired`] for any other way into a directory's account.
-pub(crate) async fn pass(
+pub(crate) async fn authenticate(
     identity: &Identity,
     tx: Transaction,
     mut challenge: Challenge,
-) -> Result<Passage, Error> {
+) -> Result<Authenticated, Error> {
     let begins_session = challenge.row.session_id.is_none();
-    if begins_session && challenge.user.needs_directory() && challenge.progress.arrival.is_none() {
+    if begins_session
+        && challenge.user.needs_directory()
+        && challenge.progress.federated_login.is_none()
+    {
         return Err(Error::DirectoryRequired);
     }
     if challenge.step(identity) != Step::Done {
@@ -78,48 +81,50 @@ pub(crate) async fn pass(
         tx.commit().await?;
         return Err(Error::SecondFactorRequired(challenge.token(identity)));
     }
-    if challenge.is_stored() && !table::use_one(&tx, challenge.row.id, identity.clock.now()).await?
+    if challenge.is_stored()
+        && !ticket::use_one(&tx, challenge.row.id, identity.clock.now()).await?
     {
         return Err(Error::ChallengeInvalid);
     }
     let is_new = challenge.user.status == user::Status::Invited;
     let mut ended = store_factors(identity, &tx, &mut challenge).await?;
-    let Progress { goal, mut methods, is_by_reset_link, proved_at, arrival, .. } =
-        challenge.progress;
+    let ChallengeProgress {
+        goal, mut methods, is_by_reset_link, proved_at, federated_login, ..
+    } = challenge.progress;
     if is_by_reset_link {
         methods.add(Method::ResetLink);
     }
-    let term = arrival.as_ref().map(|it| it.term);
-    if let Some(arrival) = arrival {
-        ended.extend(arrival.apply(identity, &tx, &mut challenge.user).await?);
+    let upstream_session = federated_login.as_ref().map(|it| it.upstream_session);
+    if let Some(federated_login) = federated_login {
+        ended.extend(federated_login.apply(identity, &tx, &mut challenge.user).await?);
     }
     if goal == Goal::UseLink {
         // The call that has the link sets the password.
         methods.add(Method::Password);
     }
-    Ok(Passage {
+    Ok(Authenticated {
         tx,
         user: challenge.user,
-        proof: Proof { methods, proved_at, term },
+        proof: Proof { methods, proved_at, upstream_session },
         ended,
         is_new,
     })
 }
 
 /// Lets a program pass with the proof of the session that has approved it. `None` if that session is too weak.
-pub(crate) fn pass_program(
-    rules: Rules,
+pub(crate) fn authenticate_device(
+    policy: Policy,
     user: &user::Model,
     approver: &session::Model,
 ) -> Option<Proof> {
     let methods = Methods::read(&approver.methods);
-    let term = approver
+    let upstream_session = approver
         .ends_at
-        .map(|ends_at| Term { authenticated_at: approver.authenticated_at, ends_at });
-    (methods.strength() >= rules.strength_for(user)).then_some(Proof {
+        .map(|ends_at| UpstreamSession { authenticated_at: approver.authenticated_at, ends_at });
+    (methods.strength() >= policy.strength_for(user)).then_some(Proof {
         methods,
         proved_at: None,
-        term,
+        upstream_session,
     })
 }
 

@@ -1,10 +1,10 @@
 use db::Transaction;
 use sea_orm::EntityTrait;
 
-use super::{Challenge, Progress, Rules};
+use super::{Challenge, ChallengeProgress, Policy};
 use crate::{
     Identity,
-    entity::{challenge, user},
+    entity::{ticket, user},
     error::Error,
     links::require_pending,
     sessions::methods::Method,
@@ -16,21 +16,20 @@ use crate::{
 pub(crate) async fn lock(
     identity: &Identity,
     tx: &Transaction,
-    link: &challenge::Model,
-    rules: Rules,
+    link: &ticket::Model,
+    policy: Policy,
 ) -> Result<Challenge, Error> {
     let now = identity.clock.now();
     let user = user::lock(tx, link.user_id.unwrap_or_default()).await?;
     let user = user.filter(|user| user.status == user::Status::Active).ok_or(Error::LinkInvalid)?;
     // Another call may have used the link while this one waited for the lock.
-    let link =
-        challenge::Entity::find_by_id(link.id).one(&**tx).await?.ok_or(Error::LinkInvalid)?;
+    let link = ticket::Entity::find_by_id(link.id).one(&**tx).await?.ok_or(Error::LinkInvalid)?;
     require_pending(&link, now)?;
     if user.is_disputed() || ![&user.email, &user.recovery_email].contains(&&link.address) {
         return Err(Error::LinkInvalid);
     }
-    let mut progress = Progress::of_link(rules, &user, &link.address, now);
-    progress.is_by_reset_link = progress.methods.has(Method::Mail);
+    let mut progress = ChallengeProgress::of_link(policy, &user, &link.address, now);
+    progress.is_by_reset_link = progress.methods.has(Method::Email);
     let mut challenge = Challenge::new(identity, user, progress);
     challenge.row.locale = link.locale;
     Ok(challenge)

@@ -6,7 +6,7 @@ use super::{Challenge, codes, view::describe};
 use crate::{
     Identity,
     domain::next_step::Step,
-    entity::challenge::{self, Column, Purpose},
+    entity::ticket::{self, Column, Purpose},
     error::Error,
     links,
     rate_limits::{CODES_PER_NEW_NUMBER, backoff::Backoff},
@@ -32,7 +32,7 @@ pub(crate) async fn send_code(
     let recipient =
         codes::recipient(&challenge, challenge.step(identity)).ok_or(Error::StepWrong)?;
 
-    let recent = challenge::Entity::find()
+    let recent = ticket::Entity::find()
         .filter(Column::UserId.eq(challenge.user.id))
         .filter(Column::Purpose.eq(Purpose::SignInCode))
         .filter(Column::CreatedAt.gt(now - PERIOD))
@@ -42,10 +42,10 @@ pub(crate) async fn send_code(
         return Err(Error::TooManyAttempts { retry_after });
     }
 
-    let code = challenge::Model {
+    let code = ticket::Model {
         user_id: Some(challenge.user.id),
         locale: challenge.row.locale.clone(),
-        ..challenge::Model::new(
+        ..ticket::Model::new(
             identity.clock.new_id(),
             Purpose::SignInCode,
             recipient.to_owned(),

@@ -5,11 +5,11 @@ use kernel::{Strength, Time, Uuid};
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, QueryOrder, sea_query::Expr};
 use service::Caller;
 
-use super::{Challenge, Progress, Proof, Rules};
+use super::{Challenge, ChallengeProgress, Policy, Proof};
 use crate::{
     Identity,
     domain::next_step::{Goal, Step, needs_set_up},
-    entity::{challenge, session, user},
+    entity::{session, ticket, user},
     error::Error,
     sessions::{
         RECENT,
@@ -36,11 +36,11 @@ pub(crate) async fn require_strength(
     if proved == Strength::Strong {
         return Ok(());
     }
-    let rules = Rules::ask(identity, user.id, None).await?;
-    if proved >= rules.strength_for(user) {
+    let policy = Policy::fetch(identity, user.id, None).await?;
+    if proved >= policy.strength_for(user) {
         return Ok(());
     }
-    let challenge = begin(identity, session, user.clone(), Goal::Strengthen, rules);
+    let challenge = begin(identity, session, user.clone(), Goal::Strengthen, policy);
     Err(Error::SecondFactorRequired(store(identity, challenge).await?.token(identity)))
 }
 
@@ -51,10 +51,10 @@ pub(crate) async fn require_strength(
 pub(crate) async fn require_recent_factor(
     identity: &Identity,
     caller: &Caller,
-) -> Result<Rules, Error> {
-    let challenge = begin_own(identity, caller, Goal::Confirm, Rules::default()).await?;
+) -> Result<Policy, Error> {
+    let challenge = begin_own(identity, caller, Goal::Confirm, Policy::default()).await?;
     if challenge.step(identity) == Step::Done {
-        return Ok(challenge.progress.rules);
+        return Ok(challenge.progress.policy);
     }
     Err(Error::SecondFactorRequired(store(identity, challenge).await?.token(identity)))
 }
@@ -64,12 +64,12 @@ pub(crate) async fn begin_own(
     identity: &Identity,
     caller: &Caller,
     goal: Goal,
-    more: Rules,
+    more: Policy,
 ) -> Result<Challenge, Error> {
     let signed_in = identity.find_signed_in(own_session(caller)?).await?;
     let (session, user) = signed_in.ok_or(Error::TokenInvalid)?;
-    let rules = Rules::ask(identity, user.id, None).await?.and(more);
-    Ok(begin(identity, &session, user, goal, rules))
+    let policy = Policy::fetch(identity, user.id, None).await?.and(more);
+    Ok(begin(identity, &session, user, goal, policy))
 }
 
 /// Creates a challenge for a session. The methods that the session has proved in the last minutes count.
@@ -78,12 +78,13 @@ fn begin(
     session: &session::Model,
     user: user::Model,
     goal: Goal,
-    rules: Rules,
+    policy: Policy,
 ) -> Challenge {
     let now = identity.clock.now();
     let is_recent = |time: Time| now < time + RECENT;
     let proved = Methods::read(&session.methods);
-    let mut progress = Progress { goal, rules: rules.after(&proved), ..Progress::default() };
+    let mut progress =
+        ChallengeProgress { goal, policy: policy.after(&proved), ..ChallengeProgress::default() };
     if session.proved_at.is_some_and(is_recent) {
         progress.proved_at = session.proved_at;
         // An application that asks for a second factor wants more than the link that began the session.
@@ -104,8 +105,8 @@ fn begin(
 ///
 /// A challenge for a new factor or number is never shared: a copy of the session could read the secret of the new app.
 pub(crate) async fn store(identity: &Identity, mut new: Challenge) -> Result<Challenge, Error> {
-    use challenge::Column;
-    let of_session = challenge::Entity::find()
+    use ticket::Column;
+    let of_session = ticket::Entity::find()
         .filter(Column::UserId.eq(new.user.id))
         .filter(Column::SessionId.eq(new.row.session_id))
         .filter(Column::UsedAt.is_null())
@@ -116,7 +117,7 @@ pub(crate) async fn store(identity: &Identity, mut new: Challenge) -> Result<Cha
         let recent = of_session.clone().filter(Column::CreatedAt.gt(identity.clock.now() - RECENT));
         for row in recent.all(identity.database.read()).await? {
             let progress = Challenge::progress_of(&row)?;
-            if progress.goal == new.progress.goal && progress.rules == new.progress.rules {
+            if progress.goal == new.progress.goal && progress.policy == new.progress.policy {
                 return Ok(Challenge { row, user: new.user, progress });
             }
         }
@@ -127,7 +128,7 @@ pub(crate) async fn store(identity: &Identity, mut new: Challenge) -> Result<Cha
     let unanswered = of_session.filter(Column::State.eq(&new.row.state)).all(&*tx).await?;
     if let Some(surplus) = unanswered.get(MAX_UNANSWERED..).filter(|it| !it.is_empty()) {
         let surplus = Column::Id.is_in(surplus.iter().map(|row| row.id));
-        challenge::Entity::delete_many().filter(surplus).exec(&*tx).await?;
+        ticket::Entity::delete_many().filter(surplus).exec(&*tx).await?;
     }
     tx.commit().await?;
     Ok(new)
@@ -156,7 +157,7 @@ pub(crate) async fn add_proof(tx: &Transaction, id: Uuid, proof: &Proof) -> Resu
 }
 
 /// Takes the second factors from a session, because the person has removed their last strong factor.
-pub(crate) async fn forget_factors(tx: &Transaction, id: Uuid) -> Result<(), Error> {
+pub(crate) async fn clear_factors(tx: &Transaction, id: Uuid) -> Result<(), Error> {
     let session = session::Entity::find_by_id(id).one(&**tx).await?.ok_or(Error::TokenInvalid)?;
     let mut methods = Methods::default();
     // A session that began with a passkey has proved no password.

@@ -14,7 +14,7 @@ use tonic_types::StatusExt;
 use totp_rs::Totp;
 
 use crate::{
-    entity::challenge::{self, Purpose},
+    entity::ticket::{self, Purpose},
     testing::{Caller, OWNER, TestService, reason},
 };
 
@@ -115,9 +115,9 @@ impl TestService {
 
     /// Returns the messages for the challenges of one purpose, the newest last.
     async fn messages(&self, purpose: Purpose, kind: AccountMail) -> Vec<GetAccountMailResponse> {
-        let rows = challenge::Entity::find()
-            .filter(challenge::Column::Purpose.eq(purpose))
-            .order_by_asc(challenge::Column::Id);
+        let rows = ticket::Entity::find()
+            .filter(ticket::Column::Purpose.eq(purpose))
+            .order_by_asc(ticket::Column::Id);
         let mut messages = Vec::new();
         for row in rows.all(self.database.read()).await.unwrap() {
             let request =

@@ -1,7 +1,7 @@
 use api::identity::v1::{FactorChallenge, FactorGoal, FactorKind, FactorStep};
 use kernel::Strength;
 
-use super::{Challenge, Rules, codes};
+use super::{Challenge, Policy, codes};
 use crate::{
     Identity,
     authenticators::{recovery_codes, totp},
@@ -24,7 +24,7 @@ pub(super) async fn describe(
         step: FactorStep::from(step).into(),
         goal: FactorGoal::from(progress.goal).into(),
         user_id: user.id.to_string(),
-        phone_required: progress.rules.requires_phone,
+        phone_required: progress.policy.requires_phone,
         demanded_by: demanded_by(identity, challenge, step).await.unwrap_or_default(),
         ..Default::default()
     };
@@ -77,12 +77,12 @@ async fn demanded_by(identity: &Identity, challenge: &Challenge, step: Step) -> 
         (_, Step::Code(_)) => Some(Strength::Code),
         (_, Step::Strong | Step::SetUp) => Some(Strength::Strong),
     };
-    if needed.is_some_and(|needed| challenge.progress.rules.strength < needed) {
+    if needed.is_some_and(|needed| challenge.progress.policy.strength < needed) {
         return None;
     }
-    let demands = Rules::ask_demands(identity, challenge.user.id, None).await.ok()?;
+    let demands = Policy::fetch_with_origins(identity, challenge.user.id, None).await.ok()?;
     let Some(needed) = needed else { return Some(demands.phone_demanded_by) };
-    (Rules::from(demands.sign_in_policy?).strength >= needed).then_some(demands.factor_demanded_by)
+    (Policy::from(demands.sign_in_policy?).strength >= needed).then_some(demands.factor_demanded_by)
 }
 
 impl From<Step> for FactorStep {

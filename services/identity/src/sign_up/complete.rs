@@ -8,14 +8,14 @@ use crate::{
     device::Device,
     domain::{next_step::Goal, password::NewPassword},
     entity::{
-        challenge::{self, Purpose},
+        ticket::{self, Purpose},
         user,
     },
     error::Error,
     links::{find_by_token, parse_token, require_pending},
     openid::client,
     sessions::methods::Method,
-    sign_in::{self, Challenge, Passage, Progress, Rules},
+    sign_in::{self, Authenticated, Challenge, ChallengeProgress, Policy},
     users::activation,
 };
 
@@ -51,14 +51,14 @@ pub(crate) async fn complete(
         .filter(user::Column::Email.eq(&link.address))
         .one(identity.database.read())
         .await?;
-    let rules = match invited {
-        Some(user) => Rules::ask(identity, user.id, None).await?,
-        None => Rules::default(),
+    let policy = match invited {
+        Some(user) => Policy::fetch(identity, user.id, None).await?,
+        None => Policy::default(),
     };
 
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;
-    if !challenge::use_one(&tx, link.id, now).await? {
+    if !ticket::use_one(&tx, link.id, now).await? {
         return Err(Error::LinkUsed);
     }
     let id = activation::lock_or_create(&tx, &link.address, now).await?.id;
@@ -70,16 +70,18 @@ pub(crate) async fn complete(
         .await?;
     let user = activation::activate(identity, &tx, id, &name, hash, &locale).await?;
     // The challenge has the address, so it must be erased with the account.
-    challenge::Entity::update_many()
-        .col_expr(challenge::Column::UserId, Expr::value(id))
-        .filter(challenge::Column::Id.eq(link.id))
+    ticket::Entity::update_many()
+        .col_expr(ticket::Column::UserId, Expr::value(id))
+        .filter(ticket::Column::Id.eq(link.id))
         .exec(&*tx)
         .await?;
-    let mut progress =
-        Progress { goal: Goal::SignIn, ..Progress::of_link(rules, &user, &link.address, now) };
+    let mut progress = ChallengeProgress {
+        goal: Goal::SignIn,
+        ..ChallengeProgress::of_link(policy, &user, &link.address, now)
+    };
     progress.methods.add(Method::Password);
-    let Passage { tx, user, proof, .. } =
-        sign_in::pass(identity, tx, Challenge::new(identity, user, progress)).await?;
+    let Authenticated { tx, user, proof, .. } =
+        sign_in::authenticate(identity, tx, Challenge::new(identity, user, progress)).await?;
     let session = identity.begin_session(&tx, id, &device, &proof).await?;
     tx.commit().await?;
     let tokens = identity.tokens(&user, &session)?;

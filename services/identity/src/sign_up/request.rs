@@ -5,7 +5,7 @@ use crate::{
     Identity,
     device::Device,
     entity::{
-        challenge::{self, Purpose},
+        ticket::{self, Purpose},
         user,
     },
     error::Error,
@@ -42,7 +42,7 @@ pub(crate) async fn request(
         return Ok(RequestSignUpResponse {});
     }
     let holder = user::of_email(&email).one(identity.database.read()).await?;
-    let link = challenge::Model {
+    let link = ticket::Model {
         // The challenge has the address, so it must be erased with the account.
         user_id: holder.filter(|it| it.status != user::Status::Invited).map(|it| it.id),
         locale: locale.into(),
@@ -50,7 +50,7 @@ pub(crate) async fn request(
         application_id: Some(application_id),
         application_name: application.display_name,
         organisation_id: parse_id(&application.organisation_id).ok(),
-        ..challenge::Model::new(
+        ..ticket::Model::new(
             identity.clock.new_id(),
             Purpose::SignUp,
             email.into(),

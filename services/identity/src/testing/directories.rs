@@ -55,7 +55,7 @@ impl TestService {
     }
 
     /// Sends a browser to a directory. Returns the request with which it comes back.
-    pub(crate) async fn visit(&self, issuer: &Issuer) -> FinishDirectorySignInRequest {
+    pub(crate) async fn sso_callback(&self, issuer: &Issuer) -> FinishDirectorySignInRequest {
         let request = BeginDirectorySignInRequest {
             person: Some(Person::Email(STAFF.0.to_owned())),
             ..Default::default()
@@ -98,6 +98,6 @@ impl TestService {
         claims: Value,
     ) -> FinishDirectorySignInResponse {
         issuer.answer_with(claims, Signature::Genuine);
-        self.come_back(self.visit(issuer).await).await.unwrap()
+        self.come_back(self.sso_callback(issuer).await).await.unwrap()
     }
 }

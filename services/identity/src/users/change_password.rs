@@ -4,9 +4,9 @@ use service::{Caller, CallerKind};
 
 use crate::{
     Identity,
-    device::network::Source,
+    device::network::ClientNetwork,
     domain::password::{NewPassword, PasswordError},
-    entity::{challenge, user},
+    entity::{ticket, user},
     error::Error,
     events::publish_change,
     passwords::current::{lock_own, parse_current},
@@ -23,7 +23,7 @@ use crate::{
 pub(crate) async fn change_password(
     identity: &Identity,
     caller: &Caller,
-    from: Source,
+    from: ClientNetwork,
     request: ChangePasswordRequest,
 ) -> Result<ChangePasswordResponse, Error> {
     let ChangePasswordRequest { current_password, new_password } = request;
@@ -48,10 +48,10 @@ pub(crate) async fn change_password(
     let tx = identity.database.begin().await?;
     let user = lock_own(&tx, caller, verified, now).await?;
     user::set_password(&tx, &user, hash, now).await?;
-    challenge::end_all(&tx, user.id, now).await?;
+    ticket::end_all(&tx, user.id, now).await?;
     let ended = identity.end_sessions(&tx, user.id, Some(current)).await?;
     publish_change(identity, &tx, user.id, UserChange::Password, Some(caller), None).await?;
-    identity.publish_mail(&tx, AccountMail::PasswordChanged, user.id).await?;
+    identity.publish_email(&tx, AccountMail::PasswordChanged, user.id).await?;
     tx.commit().await?;
     identity.mark_ended(&ended).await;
     Ok(ChangePasswordResponse {})

@@ -15,7 +15,9 @@ use secrecy::SecretString;
 use service::{Caller, batch};
 
 use super::activation::new_row;
-use crate::{Identity, device::network::Source, domain::password, entity::user, error::Error};
+use crate::{
+    Identity, device::network::ClientNetwork, domain::password, entity::user, error::Error,
+};
 
 /// One parsed request for an account.
 struct AccountRequest {
@@ -163,7 +165,7 @@ async fn of_emails(
 
 async fn row(identity: &Identity, wanted: &AccountRequest) -> Result<user::ActiveModel, Error> {
     let password_hash = match wanted.random_password {
-        true => Some(identity.hashing.hash(Source::PLATFORM, new_password()?).await?),
+        true => Some(identity.hashing.hash(ClientNetwork::PLATFORM, new_password()?).await?),
         false => None,
     };
     Ok(user::ActiveModel {
@@ -330,7 +332,7 @@ mod tests {
         invite(&fixture, wanted("ada@example.com", true)).await;
         // Nobody knows the password, so the test replaces it with one that it knows.
         let hash = crate::passwords::hashing::Hashing::new(1)
-            .hash(Source::PLATFORM, SecretString::from(PASSWORD))
+            .hash(ClientNetwork::PLATFORM, SecretString::from(PASSWORD))
             .await;
         let set_status = async |status: user::Status| {
             user::Entity::update_many()

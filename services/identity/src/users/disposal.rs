@@ -133,7 +133,7 @@ async fn mail(identity: &Identity, user: &Model) -> Result<bool, DbErr> {
     if mailed.rows_affected == 0 {
         return Ok(false);
     }
-    identity.publish_mail(&tx, AccountMail::RegistrationExpired, user.id).await?;
+    identity.publish_email(&tx, AccountMail::RegistrationExpired, user.id).await?;
     tx.commit().await?;
     Ok(true)
 }

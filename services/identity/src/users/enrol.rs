@@ -8,7 +8,7 @@ use crate::{
     domain::password::NewPassword,
     error::Error,
     links::parse_token,
-    sign_in::{self, Passage, invitee},
+    sign_in::{self, Authenticated, invitee},
 };
 
 /// Gives an invited user a name and a password, and signs them in.
@@ -48,7 +48,7 @@ pub(crate) async fn enrol(
     };
 
     let invitee = invitee::find(identity, token).await?;
-    if invitee.rules.requires_phone && !invitee.rules.use_phone(identity) {
+    if invitee.policy.requires_phone && !invitee.policy.uses_sms(identity) {
         phone = phone.or(Some(invitee.phone.clone()).filter(|it| !it.is_empty()));
     }
     let about = [invitee.email.as_str(), &display_name];
@@ -58,7 +58,8 @@ pub(crate) async fn enrol(
     let mut challenge = invitee.lock(identity, &tx, phone).await?;
     challenge.row.locale = locale.as_str().to_owned();
     let challenge = challenge.resume(identity, &tx, &challenge_token).await?;
-    let Passage { tx, user, proof, .. } = sign_in::pass(identity, tx, challenge).await?;
+    let Authenticated { tx, user, proof, .. } =
+        sign_in::authenticate(identity, tx, challenge).await?;
     let user = activate(identity, &tx, user.id, &name, hash, &locale).await?;
     let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
     tx.commit().await?;

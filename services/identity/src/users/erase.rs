@@ -12,8 +12,8 @@ use tonic_types::StatusExt as _;
 
 use crate::{
     Identity,
-    device::network::Source,
-    entity::{challenge, former_user, session, user},
+    device::network::ClientNetwork,
+    entity::{former_user, session, ticket, user},
     error::Error,
     events::publish_change,
     passwords::current::lock_own,
@@ -32,7 +32,7 @@ use crate::{
 pub(crate) async fn erase(
     identity: &Identity,
     caller: &Caller,
-    from: Source,
+    from: ClientNetwork,
     request: EraseUserRequest,
 ) -> Result<EraseUserResponse, Error> {
     let EraseUserRequest { id, password } = request;
@@ -64,11 +64,11 @@ pub(crate) async fn erase(
         None => user::lock(&tx, id).await?.ok_or(Error::UserNotFound)?,
     };
     let ended = identity.end_sessions(&tx, id, None).await?;
-    session::forget_devices(&tx, id).await?;
+    session::clear_device_names(&tx, id).await?;
     // A link to create an account can have the address without belonging to the user.
-    challenge::Entity::delete_many()
-        .filter(challenge::Column::Purpose.eq(challenge::Purpose::SignUp))
-        .filter(challenge::Column::Address.eq(&user.email))
+    ticket::Entity::delete_many()
+        .filter(ticket::Column::Purpose.eq(ticket::Purpose::SignUp))
+        .filter(ticket::Column::Address.eq(&user.email))
         .exec(&*tx)
         .await?;
     user::remove(&tx, &user, now).await?;

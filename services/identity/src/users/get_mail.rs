@@ -9,8 +9,8 @@ use super::{disposal, organisation_path};
 use crate::{
     Identity,
     entity::{
-        challenge::{self, Purpose},
         session,
+        ticket::{self, Purpose},
         user::{self, Status},
     },
     error::Error,
@@ -118,7 +118,7 @@ async fn email_reclaimed(identity: &Identity, id: Uuid) -> Contents {
 
 /// The mail goes to one of the two addresses, and says how the dispute stands now.
 async fn email_disputed(identity: &Identity, id: Uuid) -> Contents {
-    let found = challenge::Entity::find_by_id(id).one(identity.database.read()).await?;
+    let found = ticket::Entity::find_by_id(id).one(identity.database.read()).await?;
     let Some(told) = found else { return Ok(None) };
     let Some(user) = active_user(identity, told.user_id).await? else { return Ok(None) };
     let variables = match user.is_disputed() {
@@ -189,7 +189,7 @@ async fn sign_in_code(identity: &Identity, id: Uuid) -> Contents {
 
 /// A new password ends the notice like every challenge, but its mail must still go out.
 async fn factor_notice(identity: &Identity, id: Uuid, template: &str) -> Contents {
-    let found = challenge::Entity::find_by_id(id).one(identity.database.read()).await?;
+    let found = ticket::Entity::find_by_id(id).one(identity.database.read()).await?;
     let Some(notice) = found else { return Ok(None) };
     let Some(user) = active_user(identity, notice.user_id).await? else { return Ok(None) };
     let variables = vec![
@@ -253,14 +253,14 @@ async fn registration_expired(identity: &Identity, id: Uuid) -> Contents {
 async fn of_account(
     identity: &Identity,
     id: Uuid,
-) -> Result<Option<(challenge::Model, user::Model)>, Error> {
-    let Some(challenge) = pending(identity, id).await? else { return Ok(None) };
-    let user = active_user(identity, challenge.user_id).await?;
-    Ok(user.map(|user| (challenge, user)))
+) -> Result<Option<(ticket::Model, user::Model)>, Error> {
+    let Some(ticket) = pending(identity, id).await? else { return Ok(None) };
+    let user = active_user(identity, ticket.user_id).await?;
+    Ok(user.map(|user| (ticket, user)))
 }
 
-async fn pending(identity: &Identity, id: Uuid) -> Result<Option<challenge::Model>, Error> {
-    let found = challenge::Entity::find_by_id(id).one(identity.database.read()).await?;
+async fn pending(identity: &Identity, id: Uuid) -> Result<Option<ticket::Model>, Error> {
+    let found = ticket::Entity::find_by_id(id).one(identity.database.read()).await?;
     let now = identity.clock.now();
     Ok(found.filter(|it| it.state_at(now) == ChallengeState::Pending))
 }
@@ -274,7 +274,7 @@ async fn active_user(identity: &Identity, id: Option<Uuid>) -> Result<Option<use
 type Variables = Vec<(&'static str, String)>;
 
 /// Returns the link of a challenge to a page of the gateway, and its end.
-fn link_variables(identity: &Identity, link: &challenge::Model, page: &str) -> Variables {
+fn link_variables(identity: &Identity, link: &ticket::Model, page: &str) -> Variables {
     let token = links::link_token(identity, link.id);
     vec![
         ("link", format!("{}/{page}/{token}", identity.public_url)),
@@ -306,49 +306,49 @@ fn to_user(user: user::Model, template: &str, variables: Variables) -> GetAccoun
 
 /// Like [`to_user`], but to the address and in the language of a challenge.
 fn to_address(
-    challenge: challenge::Model,
+    ticket: ticket::Model,
     user: user::Model,
     template: &str,
     variables: Variables,
 ) -> GetAccountMailResponse {
-    let locale = match challenge.locale {
+    let locale = match ticket.locale {
         locale if locale.is_empty() => user.locale.clone(),
         locale => locale,
     };
-    let recipient_email = challenge.address;
+    let recipient_email = ticket.address;
     GetAccountMailResponse { recipient_email, locale, ..to_user(user, template, variables) }
 }
 
 /// Returns a message that an application has asked for, to a person who may have no account.
 async fn of_application(
     identity: &Identity,
-    challenge: challenge::Model,
+    ticket: ticket::Model,
     template: &str,
     mut variables: Variables,
 ) -> Contents {
-    assert!(matches!(challenge.purpose, Purpose::Code | Purpose::Registration | Purpose::SignUp));
-    let organisation_path = match challenge.organisation_id {
+    assert!(matches!(ticket.purpose, Purpose::Code | Purpose::Registration | Purpose::SignUp));
+    let organisation_path = match ticket.organisation_id {
         Some(organisation) => organisation_path(identity, organisation).await?,
         None => Vec::new(),
     };
-    variables.push(("application_name", challenge.application_name));
-    variables.push(("organisation_name", challenge.organisation_name));
+    variables.push(("application_name", ticket.application_name));
+    variables.push(("organisation_name", ticket.organisation_name));
     variables.retain(|(_, text)| !text.is_empty());
     let variables = variables.into_iter().map(|(name, text)| (name.to_owned(), text));
-    let (email, phone) = match challenge.address {
+    let (email, phone) = match ticket.address {
         phone if is_phone(&phone) => (String::new(), phone),
         email => (email, String::new()),
     };
     Ok(Some(GetAccountMailResponse {
         superseded: false,
-        user_id: challenge.id.to_string(),
+        user_id: ticket.id.to_string(),
         recipient_email: email,
         recipient_phone: phone,
-        recipient_display_name: challenge.display_name,
-        locale: challenge.locale,
+        recipient_display_name: ticket.display_name,
+        locale: ticket.locale,
         template: template.to_owned(),
         variables: variables.collect(),
-        application_id: challenge.application_id.map(|id| id.to_string()).unwrap_or_default(),
+        application_id: ticket.application_id.map(|id| id.to_string()).unwrap_or_default(),
         organisation_path,
     }))
 }

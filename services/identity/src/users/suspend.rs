@@ -5,7 +5,7 @@ use service::Caller;
 use crate::{
     Identity,
     entity::{
-        challenge,
+        ticket,
         user::{self, Status},
     },
     error::Error,
@@ -40,7 +40,7 @@ pub(crate) async fn suspend(
         Status::Invited => return Err(Error::NotEnrolled),
     }
     let user = user::set_status(&tx, user, Status::Suspended, now).await?;
-    challenge::end_all(&tx, id, now).await?;
+    ticket::end_all(&tx, id, now).await?;
     let ended = identity.end_sessions(&tx, id, None).await?;
     publish_change(identity, &tx, id, UserChange::Suspended, Some(caller), None).await?;
     tx.commit().await?;

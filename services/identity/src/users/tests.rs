@@ -6,7 +6,7 @@ use testkit::TestInfra;
 use tonic::Status;
 
 use crate::{
-    entity::{challenge, user},
+    entity::{ticket, user},
     testing::{Caller, OWNER, TestService, reason, violations},
 };
 
@@ -254,7 +254,7 @@ async fn a_person_can_be_asked_for_a_new_password(test_infra: TestInfra) {
     let wrong = fixture.sign_in((OWNER.0, "a wrong password")).await;
     assert_eq!(reason(wrong), "CREDENTIALS_INVALID", "only the password reveals it");
     // The sign-in with the right password has caused a mail with a link.
-    let link = challenge::Entity::find().one(fixture.database.read()).await.unwrap().unwrap();
+    let link = ticket::Entity::find().one(fixture.database.read()).await.unwrap().unwrap();
     let request = GetAccountMailRequest {
         mail: AccountMail::PasswordReset.into(),
         subject_id: link.id.to_string(),
@@ -266,10 +266,10 @@ async fn a_person_can_be_asked_for_a_new_password(test_infra: TestInfra) {
         password: OWNER.1.to_owned(),
         device: None,
     };
-    let unchanged = fixture.challenges().reset_password(request.clone()).await;
+    let unchanged = fixture.links().reset_password(request.clone()).await;
     assert_eq!(violations(unchanged), ["password"], "somebody else may know it");
     request.password = "an old grey mare".to_owned();
-    fixture.challenges().reset_password(request).await.unwrap();
+    fixture.links().reset_password(request).await.unwrap();
     fixture.sign_in((OWNER.0, "an old grey mare")).await.unwrap();
 }
 

@@ -6,9 +6,9 @@ use service::Caller;
 use crate::{
     Identity,
     authenticators::changes::{self, Change},
-    device::network::Source,
+    device::network::ClientNetwork,
     entity::{
-        challenge,
+        ticket,
         user::{self, Column},
     },
     error::Error,
@@ -34,7 +34,7 @@ const PATHS: [&str; 6] =
 pub(crate) async fn update(
     identity: &Identity,
     caller: &Caller,
-    from: Source,
+    from: ClientNetwork,
     request: UpdateUserRequest,
 ) -> Result<UpdateUserResponse, Error> {
     let UpdateUserRequest { user, update_mask, password } = request;
@@ -79,8 +79,8 @@ pub(crate) async fn update(
         verified = Some(identity.require_presence(caller, from, &password).await?);
     }
     if is_own && let Some(Some(number)) = &phone {
-        let rules = require_recent_factor(identity, caller).await?;
-        if rules.requires_phone && number.is_none() {
+        let policy = require_recent_factor(identity, caller).await?;
+        if policy.requires_phone && number.is_none() {
             return Err(Fields::rejected("user.phone", PHONE_REQUIRED).into());
         }
     }
@@ -114,7 +114,7 @@ pub(crate) async fn update(
     }
     if has("recovery_email") {
         after.recovery_email.clear();
-        challenge::end_elsewhere(&tx, &after, now).await?;
+        ticket::end_elsewhere(&tx, &after, now).await?;
     }
     if has("must_change_password") {
         if wanted.must_change_password && before.needs_directory() {
@@ -125,7 +125,7 @@ pub(crate) async fn update(
     let mut ended = Vec::new();
     if after.must_change_password && !before.must_change_password {
         // Somebody who knows the password may be signed in.
-        challenge::end_all(&tx, id, now).await?;
+        ticket::end_all(&tx, id, now).await?;
         ended = identity.end_sessions(&tx, id, None).await?;
     }
     if after != before {

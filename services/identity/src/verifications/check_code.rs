@@ -10,7 +10,7 @@ use service::Caller;
 use super::{pending_codes, read_address, require_guesses_left, require_scope};
 use crate::{
     Identity,
-    entity::challenge::{self, Column, Entity},
+    entity::ticket::{self, Column, Entity},
     error::Error,
     links::codes::is_code_of,
 };
@@ -44,7 +44,7 @@ pub(crate) async fn check_code(
     let is_right = sent.iter().any(|it| is_code_of(identity, it.id, &code));
     if is_right {
         let ids = sent.iter().map(|it| it.id);
-        challenge::use_where(&tx, Column::Id.is_in(ids), now).await?;
+        ticket::use_where(&tx, Column::Id.is_in(ids), now).await?;
     } else {
         Entity::update_many()
             .col_expr(Column::WrongCodes, Expr::col(Column::WrongCodes).add(1))

@@ -4,7 +4,7 @@ use url::Url;
 
 use crate::{
     Identity,
-    entity::challenge::{self, Purpose},
+    entity::ticket::{self, Purpose},
     error::Error,
     links::{find_by_token, parse_token, require_pending},
 };
@@ -23,7 +23,7 @@ pub(crate) async fn confirm_registration(
         let now = identity.clock.now();
         require_pending(&found, now)?;
         let tx = identity.database.begin().await?;
-        challenge::use_one(&tx, found.id, now).await?;
+        ticket::use_one(&tx, found.id, now).await?;
         tx.commit().await?;
     }
     let mut url = Url::parse(&found.return_to)

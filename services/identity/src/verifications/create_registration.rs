@@ -5,7 +5,7 @@ use service::Caller;
 use super::{Application, into_registration, require_scope};
 use crate::{
     Identity,
-    entity::challenge::{self, Purpose},
+    entity::ticket::{self, Purpose},
     error::Error,
     links,
 };
@@ -43,12 +43,12 @@ pub(crate) async fn create_registration(
     }
 
     let (id, now) = (identity.clock.new_id(), identity.clock.now());
-    let link = application.add_to(challenge::Model {
+    let link = application.add_to(ticket::Model {
         requester_id: Some(caller.subject),
         display_name: name.map(String::from).unwrap_or_default(),
         locale: locale.into(),
         return_to,
-        ..challenge::Model::new(id, Purpose::Registration, email.into(), now)
+        ..ticket::Model::new(id, Purpose::Registration, email.into(), now)
     });
     let registration = Some(into_registration(link.clone()));
     let tx = identity.database.begin().await?;

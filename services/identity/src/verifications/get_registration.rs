@@ -6,7 +6,7 @@ use service::Caller;
 use super::{into_registration, require_scope};
 use crate::{
     Identity,
-    entity::challenge::{Column, Entity, Purpose},
+    entity::ticket::{Column, Entity, Purpose},
     error::Error,
 };
 

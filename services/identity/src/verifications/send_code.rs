@@ -5,7 +5,7 @@ use service::Caller;
 use super::{Application, pending_codes, read_address, require_guesses_left, require_scope};
 use crate::{
     Identity,
-    entity::challenge::{self, Purpose},
+    entity::ticket::{self, Purpose},
     error::Error,
     links::{self, codes::is_phone},
 };
@@ -28,7 +28,7 @@ pub(crate) async fn send_code(
         return Err(Error::Invalid(fields));
     };
     require_scope(caller)?;
-    if is_phone(&address) && !identity.reaches_phones {
+    if is_phone(&address) && !identity.can_send_sms {
         return Err(Error::PhonesUnsupported);
     }
     let application = match application {
@@ -45,10 +45,10 @@ pub(crate) async fn send_code(
         return Err(Error::TooManyAttempts { retry_after });
     }
 
-    let code = challenge::Model {
+    let code = ticket::Model {
         requester_id: Some(caller.subject),
         locale: locale.into(),
-        ..challenge::Model::new(id, Purpose::Code, address, now)
+        ..ticket::Model::new(id, Purpose::Code, address, now)
     };
     let expires_at = Some(api::timestamp(code.expires_at));
     let code = match application {

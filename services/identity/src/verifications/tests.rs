@@ -5,7 +5,7 @@ use testkit::{TestInfra, race};
 use tonic::Status;
 
 use crate::{
-    entity::challenge,
+    entity::ticket,
     testing::{Caller, TestService, reason, violations},
 };
 
@@ -13,7 +13,7 @@ testkit::on_both_databases!(
     every_code_works_until_it_expires,
     wrong_codes_are_counted_together,
     t17_of_fifty_right_codes_one_succeeds,
-    a_phone_gets_its_code_by_text_message,
+    a_phone_gets_its_code_by_sms,
     a_registration_leads_back_to_its_application,
     people_go_back_only_to_registered_urls,
     verifications_need_the_scope_and_belong_to_their_account,
@@ -41,7 +41,7 @@ async fn check(who: &Caller, email: &str, code: &str) -> Result<(), Status> {
 
 /// Returns the message for the newest challenge.
 async fn newest(fixture: &TestService, mail: AccountMail) -> GetAccountMailResponse {
-    let rows = challenge::Entity::find().order_by_desc(challenge::Column::Id);
+    let rows = ticket::Entity::find().order_by_desc(ticket::Column::Id);
     let subject_id = rows.one(fixture.database.read()).await.unwrap().unwrap().id.to_string();
     let request = GetAccountMailRequest { mail: mail.into(), subject_id };
     let mut mailer = fixture.account("accounts.mail").users();
@@ -125,7 +125,7 @@ async fn t17_of_fifty_right_codes_one_succeeds(test_infra: TestInfra) {
     assert_eq!(answers.iter().filter(|answer| answer.is_ok()).count(), 1);
 }
 
-async fn a_phone_gets_its_code_by_text_message(mut test_infra: TestInfra) {
+async fn a_phone_gets_its_code_by_sms(mut test_infra: TestInfra) {
     let settings = std::sync::Arc::make_mut(&mut test_infra.infra.settings);
     settings.sms_url = Some(mail::SmsUrl::Mailbox);
     let fixture = TestService::set(test_infra).await;

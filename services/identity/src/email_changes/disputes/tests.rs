@@ -54,7 +54,7 @@ async fn assert_locked(fixture: &TestService) {
     assert_eq!(reason(fixture.sign_in((ADA, OWNER.1)).await), "CREDENTIALS_INVALID");
     for email in [ADA, NEW] {
         let request = RequestPasswordResetRequest { email: email.to_owned(), ..Default::default() };
-        fixture.challenges().request_password_reset(request).await.unwrap();
+        fixture.links().request_password_reset(request).await.unwrap();
         let link = mail(fixture, Purpose::Password, AccountMail::PasswordReset).await;
         assert!(link.superseded, "{email}");
     }
@@ -75,7 +75,7 @@ async fn reset(fixture: &TestService, link_token: &str) {
         password: "an old grey mare".to_owned(),
         device: None,
     };
-    fixture.challenges().reset_password(request).await.unwrap();
+    fixture.links().reset_password(request).await.unwrap();
 }
 
 async fn t32_an_earlier_address_gets_an_account_after_a_day_of_silence(test_infra: TestInfra) {
@@ -116,8 +116,7 @@ async fn t32_after_an_objection_an_administrator_decides(test_infra: TestInfra) 
     let told = token(&mail(&fixture, Purpose::UndoEmail, AccountMail::EmailReclaimed).await);
     let inspect = async |link: &str| {
         let request = InspectChallengeLinkRequest { link_token: link.to_owned() };
-        let found =
-            fixture.challenges().inspect_challenge_link(request).await.unwrap().into_inner();
+        let found = fixture.links().inspect_challenge_link(request).await.unwrap().into_inner();
         found.challenge.unwrap().email_dispute
     };
     assert!(inspect(&link).await.unwrap().ends_at.is_some());
@@ -210,7 +209,7 @@ async fn replace(by: &Caller, user: Uuid, password: &str) -> Result<(), tonic::S
         email: NEW.to_owned(),
         password: password.to_owned(),
     };
-    by.challenges().replace_email(request).await.map(drop)
+    by.links().replace_email(request).await.map(drop)
 }
 
 async fn t32_the_platform_owner_replaces_an_address_after_a_day_of_silence(test_infra: TestInfra) {
@@ -249,7 +248,7 @@ async fn t32_an_objection_stops_the_replacement_of_an_address(test_infra: TestIn
     let warning = mail(&fixture, Purpose::UndoEmail, AccountMail::EmailReplaced).await;
     undo(&fixture, &token(&warning)).await.unwrap();
     assert_eq!(get(&fixture, ada).await, before);
-    assert!(challenge::replacements().one(fixture.database.read()).await.unwrap().is_none());
+    assert!(ticket::replacements().one(fixture.database.read()).await.unwrap().is_none());
 }
 
 async fn t32_a_password_reset_stops_the_replacement_of_an_address(test_infra: TestInfra) {
@@ -257,7 +256,7 @@ async fn t32_a_password_reset_stops_the_replacement_of_an_address(test_infra: Te
     let ada = create(&fixture, ADA).await;
     replace(&sign_in(&fixture, OWNER.0).await, ada, OWNER.1).await.unwrap();
     let request = RequestPasswordResetRequest { email: ADA.to_owned(), ..Default::default() };
-    fixture.challenges().request_password_reset(request).await.unwrap();
+    fixture.links().request_password_reset(request).await.unwrap();
     choose_password(&fixture, ADA).await;
-    assert!(challenge::replacements().one(fixture.database.read()).await.unwrap().is_none());
+    assert!(ticket::replacements().one(fixture.database.read()).await.unwrap().is_none());
 }

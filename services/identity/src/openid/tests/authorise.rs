@@ -280,8 +280,8 @@ async fn a_person_signs_in_on_behalf_of_one_organisation(test_infra: TestInfra) 
     scene.change(|it| it.application.organisation_needed = true);
     assert_eq!(organisation_of(request()).await, first);
     scene.change(|it| it.access.push(access(2)));
-    let Next::Organisation(choice) = scene.next(request()).await else { panic!("no choice") };
-    let ids: Vec<_> = choice.organisations.into_iter().map(|it| it.id).collect();
+    let Next::Organisation(matched) = scene.next(request()).await else { panic!("no choice") };
+    let ids: Vec<_> = matched.organisations.into_iter().map(|it| it.id).collect();
     assert_eq!(ids, [&*first, &*second]);
     assert_eq!(organisation_of(at(&second)).await, second);
 }

@@ -24,7 +24,7 @@ async fn ids(scene: &Scene) -> Vec<String> {
 
 /// Without a key, ten calls at once create one.
 async fn the_first_key_is_created_when_it_is_needed(test_infra: TestInfra) {
-    let fixture = TestService::without_chores(test_infra).await;
+    let fixture = TestService::without_jobs(test_infra).await;
     let identity = Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
     let first = testkit::race(10, |_| {
         let identity = identity.clone();

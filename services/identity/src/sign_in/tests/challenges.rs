@@ -3,21 +3,21 @@ use tonic::Code;
 use super::*;
 
 testkit::on_both_databases!(
-    a_program_that_repeats_a_refused_refresh_fills_no_table,
+    a_client_that_retries_a_refused_refresh_fills_no_table,
     at_most_20_browsers_are_remembered,
     a_challenge_gives_one_session_and_only_when_it_is_done,
-    nobody_signs_in_while_the_rules_are_unknown,
-    a_stricter_rule_stops_a_refresh_until_the_factor_is_proved,
+    nobody_signs_in_while_the_policy_is_unknown,
+    a_stricter_policy_stops_a_refresh_until_the_factor_is_proved,
     t24_a_new_password_waits_for_the_strong_factor,
     t24_a_new_password_waits_for_the_set_up_and_for_the_phone,
     a_link_takes_no_challenge_of_a_sign_in,
-    a_program_gets_no_more_than_the_browser_that_approves_it,
+    a_client_gets_no_more_than_the_browser_that_approves_it,
     t35_a_remembered_browser_answers_no_stronger_demand,
     a_browser_is_forgotten_when_factors_or_password_change,
     t35_a_remembered_browser_changes_no_password_and_erases_no_account,
     a_step_names_the_organisation_that_demands_it,
     a_new_password_keeps_the_time_of_the_first,
-    without_a_gateway_for_text_messages_codes_go_by_mail,
+    without_an_sms_gateway_codes_go_by_email,
 );
 
 const NEW: &str = "an old grey mare";
@@ -25,7 +25,7 @@ const NEW: &str = "an old grey mare";
 /// Asks for a new password, and returns the token of the mailed link.
 async fn password_link(fixture: &TestService) -> String {
     let request = RequestPasswordResetRequest { email: OWNER.0.to_owned(), ..Default::default() };
-    fixture.challenges().request_password_reset(request).await.unwrap();
+    fixture.links().request_password_reset(request).await.unwrap();
     fixture.link(Purpose::Password, AccountMail::PasswordReset).await
 }
 
@@ -40,7 +40,7 @@ async fn reset(
         device: None,
         challenge_token: challenge.to_owned(),
     };
-    Ok(fixture.challenges().reset_password(request).await?.into_inner())
+    Ok(fixture.links().reset_password(request).await?.into_inner())
 }
 
 async fn sign_in_remembered(
@@ -79,7 +79,7 @@ async fn a_challenge_gives_one_session_and_only_when_it_is_done(test_infra: Test
     fixture.refresh(sessions[0].get_ref().tokens.as_ref().unwrap()).await.unwrap();
 }
 
-async fn nobody_signs_in_while_the_rules_are_unknown(test_infra: TestInfra) {
+async fn nobody_signs_in_while_the_policy_is_unknown(test_infra: TestInfra) {
     let fixture = fixture(test_infra).await;
     let tokens = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
     let link = password_link(&fixture).await;
@@ -93,7 +93,7 @@ async fn nobody_signs_in_while_the_rules_are_unknown(test_infra: TestInfra) {
     assert_eq!(reason(fixture.sign_in(OWNER).await), "OK");
 }
 
-async fn a_stricter_rule_stops_a_refresh_until_the_factor_is_proved(test_infra: TestInfra) {
+async fn a_stricter_policy_stops_a_refresh_until_the_factor_is_proved(test_infra: TestInfra) {
     let fixture = fixture(test_infra).await;
     let request = CreateSessionRequest {
         email: OWNER.0.to_owned(),
@@ -167,7 +167,7 @@ async fn a_link_takes_no_challenge_of_a_sign_in(test_infra: TestInfra) {
     );
 }
 
-async fn a_program_gets_no_more_than_the_browser_that_approves_it(test_infra: TestInfra) {
+async fn a_client_gets_no_more_than_the_browser_that_approves_it(test_infra: TestInfra) {
     let fixture = fixture(test_infra).await;
     let browser = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
     let approved = async || {
@@ -237,7 +237,7 @@ async fn a_browser_is_forgotten_when_factors_or_password_change(test_infra: Test
     assert_eq!(sign_in_remembered(&fixture, NEW, &remembered).await, "SECOND_FACTOR_REQUIRED");
 }
 
-async fn without_a_gateway_for_text_messages_codes_go_by_mail(test_infra: TestInfra) {
+async fn without_an_sms_gateway_codes_go_by_email(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     fixture.want(SignInFactor::Code, PhoneNumberPolicy::Required);
     let token = fixture.challenge().await;
@@ -252,7 +252,7 @@ async fn without_a_gateway_for_text_messages_codes_go_by_mail(test_infra: TestIn
     assert_eq!(fixture.enter_code(&fixture.challenge().await).await, OWNER.0);
 }
 
-async fn a_program_that_repeats_a_refused_refresh_fills_no_table(test_infra: TestInfra) {
+async fn a_client_that_retries_a_refused_refresh_fills_no_table(test_infra: TestInfra) {
     let fixture = fixture(test_infra).await;
     let tokens = fixture.sign_in(OWNER).await.unwrap().tokens.unwrap();
     fixture.want_factor(SignInFactor::Strong);
@@ -261,8 +261,7 @@ async fn a_program_that_repeats_a_refused_refresh_fills_no_table(test_infra: Tes
     for _ in 0..25 {
         challenge_of(fixture.refresh(&tokens).await);
     }
-    let rows =
-        challenge::Entity::find().filter(challenge::Column::Purpose.eq(Purpose::SecondFactor));
+    let rows = ticket::Entity::find().filter(ticket::Column::Purpose.eq(Purpose::SecondFactor));
     assert_eq!(rows.all(fixture.database.read()).await.unwrap().len(), 21);
     assert_eq!(fixture.step(&answered).await, FactorStep::SetUp);
 }

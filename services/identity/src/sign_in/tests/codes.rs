@@ -1,14 +1,14 @@
 use super::*;
 
 testkit::on_both_databases!(
-    a_recovery_code_works_during_a_pause,
+    a_recovery_code_works_during_a_lockout,
     a_number_that_nobody_has_confirmed_gets_few_codes,
-    t17_of_50_submissions_of_a_mailed_code_one_wins,
+    t17_of_50_submissions_of_an_emailed_code_one_wins,
     t17_of_50_submissions_of_an_app_or_recovery_code_one_wins,
     t17_the_code_that_has_set_up_an_app_signs_nobody_in,
     a_code_works_only_in_its_sign_in_and_for_ten_minutes,
     a_code_confirms_only_the_number_that_has_got_it,
-    a_code_by_mail_is_never_a_strong_factor,
+    a_code_by_email_is_never_a_strong_factor,
     wrong_codes_count_for_the_account_while_the_cache_is_down,
     an_account_gets_ten_codes_an_hour,
     only_the_first_lockout_sends_an_email,
@@ -24,7 +24,7 @@ async fn winners(fixture: &TestService, tokens: &[String], answer: &Answer) -> u
     answers.await.into_iter().flatten().count()
 }
 
-async fn t17_of_50_submissions_of_a_mailed_code_one_wins(test_infra: TestInfra) {
+async fn t17_of_50_submissions_of_an_emailed_code_one_wins(test_infra: TestInfra) {
     let fixture = fixture(test_infra).await;
     fixture.want_factor(SignInFactor::Code);
     let token = fixture.challenge().await;
@@ -82,7 +82,7 @@ async fn a_code_confirms_only_the_number_that_has_got_it(test_infra: TestInfra) 
     assert_eq!(reason(fixture.answer(&token, code(&sent)).await), "CODE_WRONG");
 }
 
-async fn a_code_by_mail_is_never_a_strong_factor(test_infra: TestInfra) {
+async fn a_code_by_email_is_never_a_strong_factor(test_infra: TestInfra) {
     let fixture = fixture(test_infra).await;
     fixture.want_factor(SignInFactor::Strong);
     let token = fixture.challenge().await;
@@ -128,7 +128,7 @@ async fn an_account_gets_ten_codes_an_hour(test_infra: TestInfra) {
     fixture.send(&fixture.challenge().await).await.unwrap();
 }
 
-async fn a_recovery_code_works_during_a_pause(test_infra: TestInfra) {
+async fn a_recovery_code_works_during_a_lockout(test_infra: TestInfra) {
     let fixture = fixture(test_infra).await;
     let WithApp { app, recovery_codes, .. } = fixture.with_app().await;
     let token = fixture.challenge().await;

@@ -161,9 +161,9 @@ async fn t35_undoing_an_address_removes_the_factor_of_its_thief(test_infra: Test
         password: OWNER.1.to_owned(),
         is_recovery: false,
     };
-    thief.challenges().request_email_change(request).await.unwrap();
+    thief.links().request_email_change(request).await.unwrap();
     let link_token = fixture.link(Purpose::Email, AccountMail::EmailConfirmation).await;
-    thief.challenges().confirm_email(ConfirmEmailRequest { link_token }).await.unwrap();
+    thief.links().confirm_email(ConfirmEmailRequest { link_token }).await.unwrap();
     let tokens = fixture.sign_in(("thief@example.com", OWNER.1)).await.unwrap().tokens.unwrap();
     let token = fixture.begin(&tokens, FactorGoal::AddFactor).await;
     assert_eq!(fixture.enter_code(&token).await, "thief@example.com");
@@ -172,7 +172,7 @@ async fn t35_undoing_an_address_removes_the_factor_of_its_thief(test_infra: Test
     let user_id = fixture.complete(&token).await.unwrap().user.unwrap().id;
 
     let link_token = fixture.link(Purpose::UndoEmail, AccountMail::EmailChanged).await;
-    fixture.challenges().undo_email_change(UndoEmailChangeRequest { link_token }).await.unwrap();
+    fixture.links().undo_email_change(UndoEmailChangeRequest { link_token }).await.unwrap();
     let listed = fixture.manager().factors().list_factors(ListFactorsRequest { user_id }).await;
     assert_eq!(listed.unwrap().into_inner().factors, []);
 }
@@ -186,7 +186,7 @@ async fn another_address_needs_the_present_factor(test_infra: TestInfra) {
         password: OWNER.1.to_owned(),
         is_recovery: false,
     };
-    challenge_of(fixture.own(&tokens).challenges().request_email_change(request).await);
+    challenge_of(fixture.own(&tokens).links().request_email_change(request).await);
 }
 
 async fn a_copy_of_the_session_never_reads_the_secret_of_a_new_app(test_infra: TestInfra) {
@@ -217,9 +217,9 @@ async fn t24_undoing_a_recovery_address_removes_no_factor(test_infra: TestInfra)
         password: OWNER.1.to_owned(),
         is_recovery: true,
     };
-    owner.challenges().request_email_change(request).await.unwrap();
+    owner.links().request_email_change(request).await.unwrap();
     let link_token = fixture.link(Purpose::RecoveryEmail, AccountMail::EmailConfirmation).await;
-    owner.challenges().confirm_email(ConfirmEmailRequest { link_token }).await.unwrap();
+    owner.links().confirm_email(ConfirmEmailRequest { link_token }).await.unwrap();
     fixture.with_app().await;
     let notices = fixture.messages(Purpose::FactorNotice, AccountMail::FactorsChanged).await;
     assert_eq!(
@@ -229,14 +229,14 @@ async fn t24_undoing_a_recovery_address_removes_no_factor(test_infra: TestInfra)
 
     // A thief of the mailbox has both links.
     let link_token = fixture.link(Purpose::UndoEmail, AccountMail::EmailChanged).await;
-    fixture.challenges().undo_email_change(UndoEmailChangeRequest { link_token }).await.unwrap();
+    fixture.links().undo_email_change(UndoEmailChangeRequest { link_token }).await.unwrap();
     let link_token = fixture.link(Purpose::Password, AccountMail::PasswordReset).await;
     let request = ResetPasswordRequest {
         link_token,
         password: "an old grey mare".to_owned(),
         ..Default::default()
     };
-    challenge_of(fixture.challenges().reset_password(request).await);
+    challenge_of(fixture.links().reset_password(request).await);
 }
 
 async fn an_app_works_after_a_change_of_the_secret_key(test_infra: TestInfra) {
@@ -249,7 +249,7 @@ async fn an_app_works_after_a_change_of_the_secret_key(test_infra: TestInfra) {
         "another secret of more than 32 characters".into(),
     );
     settings.earlier_secret_keys = vec![earlier];
-    totp::encrypt_anew(&Identity::open(&infra, fixture.database.clone()).unwrap()).await.unwrap();
+    totp::reencrypt(&Identity::open(&infra, fixture.database.clone()).unwrap()).await.unwrap();
 
     Arc::make_mut(&mut infra.settings).earlier_secret_keys.clear();
     let identity = Identity::open(&infra, fixture.database.clone()).unwrap();

@@ -4,7 +4,7 @@ use super::*;
 
 testkit::on_both_databases!(
     lost_factors_go_a_day_after_two_administrators_agree,
-    the_mailed_link_stops_a_reset_whatever_administrators_do,
+    the_emailed_link_stops_a_reset_whatever_administrators_do,
     a_request_waits_a_week_and_a_program_is_no_administrator,
     an_operator_removes_all_factors_at_once,
 );
@@ -44,7 +44,7 @@ async fn lost_factors_go_a_day_after_two_administrators_agree(test_infra: TestIn
     assert_eq!((listed.factors.len(), listed.recovery_codes, listed.reset), (0, 0, None));
 }
 
-async fn the_mailed_link_stops_a_reset_whatever_administrators_do(test_infra: TestInfra) {
+async fn the_emailed_link_stops_a_reset_whatever_administrators_do(test_infra: TestInfra) {
     let fixture = fixture(test_infra).await;
     fixture.with_app().await;
     let id = owner_id(&fixture).await;

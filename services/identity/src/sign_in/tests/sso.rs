@@ -8,9 +8,9 @@ use super::*;
 use crate::testing::{STAFF, staff};
 
 testkit::on_both_databases!(
-    t24_a_sign_in_at_a_directory_ends_at_the_gate,
+    t24_an_sso_sign_in_still_needs_mfa,
     a_factor_of_the_directory_counts_only_if_the_owner_trusts_it,
-    t24_an_account_is_joined_only_after_its_second_factor,
+    t24_an_account_is_linked_only_after_its_second_factor,
     a_passkey_alone_does_not_let_a_leaver_in,
     a_person_without_a_password_is_asked_for_a_code_instead,
 );
@@ -18,7 +18,7 @@ testkit::on_both_databases!(
 /// A directory on this machine needs a public URL on this machine.
 const LOCAL: &str = "http://localhost:8080";
 
-async fn local_stage(mut test_infra: TestInfra) -> TestService {
+async fn local_fixture(mut test_infra: TestInfra) -> TestService {
     Arc::make_mut(&mut test_infra.infra.settings).public_url = LOCAL.to_owned();
     TestService::set(test_infra).await
 }
@@ -49,8 +49,8 @@ impl TestService {
     }
 }
 
-async fn t24_a_sign_in_at_a_directory_ends_at_the_gate(test_infra: TestInfra) {
-    let fixture = local_stage(test_infra).await;
+async fn t24_an_sso_sign_in_still_needs_mfa(test_infra: TestInfra) {
+    let fixture = local_fixture(test_infra).await;
     let (issuer, _) = fixture.with_directory(true).await;
     fixture.want_factor(SignInFactor::Code);
     let answer = fixture.sign_in_at(&issuer, staff()).await;
@@ -64,7 +64,7 @@ async fn t24_a_sign_in_at_a_directory_ends_at_the_gate(test_infra: TestInfra) {
 }
 
 async fn a_factor_of_the_directory_counts_only_if_the_owner_trusts_it(test_infra: TestInfra) {
-    let fixture = local_stage(test_infra).await;
+    let fixture = local_fixture(test_infra).await;
     let (issuer, stored) = fixture.with_directory(false).await;
     let owner = fixture.owner().await;
     fixture.want_factor(SignInFactor::Strong);
@@ -92,8 +92,8 @@ async fn a_factor_of_the_directory_counts_only_if_the_owner_trusts_it(test_infra
     fixture.refresh(&tokens).await.unwrap();
 }
 
-async fn t24_an_account_is_joined_only_after_its_second_factor(test_infra: TestInfra) {
-    let fixture = local_stage(test_infra).await;
+async fn t24_an_account_is_linked_only_after_its_second_factor(test_infra: TestInfra) {
+    let fixture = local_fixture(test_infra).await;
     let (issuer, _) = fixture.with_directory(true).await;
     let earlier = fixture.sign_in(STAFF).await.unwrap().tokens.unwrap();
     let browser = fixture.add_passkey(&earlier).await;
@@ -109,7 +109,7 @@ async fn t24_an_account_is_joined_only_after_its_second_factor(test_infra: TestI
 }
 
 async fn a_passkey_alone_does_not_let_a_leaver_in(test_infra: TestInfra) {
-    let fixture = local_stage(test_infra).await;
+    let fixture = local_fixture(test_infra).await;
     let (issuer, _) = fixture.with_directory(false).await;
     let browser =
         fixture.add_passkey(&fixture.sign_in_at(&issuer, staff()).await.tokens.unwrap()).await;
@@ -118,7 +118,7 @@ async fn a_passkey_alone_does_not_let_a_leaver_in(test_infra: TestInfra) {
 }
 
 async fn a_person_without_a_password_is_asked_for_a_code_instead(test_infra: TestInfra) {
-    let fixture = local_stage(test_infra).await;
+    let fixture = local_fixture(test_infra).await;
     let (issuer, _) = fixture.with_directory(false).await;
     let tokens = fixture.sign_in_at(&issuer, staff()).await.tokens.unwrap();
     assert_eq!(

@@ -7,11 +7,11 @@ use super::*;
 use crate::testing::{TestService, reason};
 
 testkit::on_both_databases!(
-    an_unused_account_is_removed_after_its_mail,
-    a_person_who_knows_gets_no_second_mail,
+    an_unused_account_is_removed_after_its_email,
+    a_person_who_knows_gets_no_second_email,
     a_new_invitation_wins,
     a_dry_run_changes_nothing,
-    many_instances_send_one_mail,
+    many_instances_send_one_email,
 );
 
 async fn invite(fixture: &TestService, email: &str) -> String {
@@ -58,8 +58,8 @@ async fn settle(fixture: &TestService, id: &str) {
     crate::consumers::settle(&identity, id.parse().unwrap()).await.unwrap();
 }
 
-async fn an_unused_account_is_removed_after_its_mail(test_infra: TestInfra) {
-    let fixture = TestService::without_chores(test_infra).await;
+async fn an_unused_account_is_removed_after_its_email(test_infra: TestInfra) {
+    let fixture = TestService::without_jobs(test_infra).await;
     let (ada, eve) =
         (invite(&fixture, "ada@example.com").await, invite(&fixture, "eve@x.org").await);
     is_unused(&fixture, &ada, None);
@@ -82,8 +82,8 @@ async fn an_unused_account_is_removed_after_its_mail(test_infra: TestInfra) {
     assert_ne!(invite(&fixture, "ada@example.com").await, ada);
 }
 
-async fn a_person_who_knows_gets_no_second_mail(test_infra: TestInfra) {
-    let fixture = TestService::without_chores(test_infra).await;
+async fn a_person_who_knows_gets_no_second_email(test_infra: TestInfra) {
+    let fixture = TestService::without_jobs(test_infra).await;
     let ada = invite(&fixture, "ada@example.com").await;
     fixture.pass(Duration::hours(48));
     is_unused(&fixture, &ada, Some(api::timestamp(fixture.test_infra.infra.clock.now())));
@@ -93,7 +93,7 @@ async fn a_person_who_knows_gets_no_second_mail(test_infra: TestInfra) {
 }
 
 async fn a_new_invitation_wins(test_infra: TestInfra) {
-    let fixture = TestService::without_chores(test_infra).await;
+    let fixture = TestService::without_jobs(test_infra).await;
     let ada = invite(&fixture, "ada@example.com").await;
     is_unused(&fixture, &ada, None);
     fixture.pass(Duration::hours(2));
@@ -109,7 +109,7 @@ async fn a_new_invitation_wins(test_infra: TestInfra) {
 }
 
 async fn a_dry_run_changes_nothing(test_infra: TestInfra) {
-    let fixture = TestService::without_chores(test_infra).await;
+    let fixture = TestService::without_jobs(test_infra).await;
     let (ada, eve) =
         (invite(&fixture, "ada@example.com").await, invite(&fixture, "eve@x.org").await);
     is_unused(&fixture, &ada, None);
@@ -125,8 +125,8 @@ async fn a_dry_run_changes_nothing(test_infra: TestInfra) {
     assert_eq!(reason(answer), "PERMISSION_MISSING");
 }
 
-async fn many_instances_send_one_mail(test_infra: TestInfra) {
-    let fixture = TestService::without_chores(test_infra).await;
+async fn many_instances_send_one_email(test_infra: TestInfra) {
+    let fixture = TestService::without_jobs(test_infra).await;
     let ada = invite(&fixture, "ada@example.com").await;
     is_unused(&fixture, &ada, None);
     fixture.pass(Duration::hours(2));

@@ -35,7 +35,7 @@ pub(crate) struct Model {
     pub wrong_codes: i32,
     /// The address that the account gets when this undo link expires unused. Empty for all other links.
     pub replacement: String,
-    /// The [`crate::sign_in::Progress`] as JSON, an encrypted visit to a directory, or the change that a notice names.
+    /// The [`crate::sign_in::ChallengeProgress`] as JSON, an encrypted visit to a directory, or the change that a notice names.
     pub state: String,
     /// The session that a second factor strengthens.
     pub session_id: Option<Uuid>,
@@ -76,7 +76,7 @@ pub(crate) enum Purpose {
 
 impl Purpose {
     /// How long the link or code works.
-    pub(crate) fn life(self) -> Duration {
+    pub(crate) fn lifetime(self) -> Duration {
         match self {
             Self::Password => Duration::hours(1),
             Self::Email | Self::RecoveryEmail => Duration::days(1),
@@ -116,7 +116,7 @@ impl Model {
             state: String::new(),
             session_id: None,
             created_at: now,
-            expires_at: now + purpose.life(),
+            expires_at: now + purpose.lifetime(),
             used_at: None,
         }
     }
