@@ -29,13 +29,13 @@ use crate::{Message, RetrySteps, Unreachable};
 use publish::Publisher;
 use topology::DeclareError;
 
-/// The time limit for one answer of the broker.
+/// Time for RabbitMQ to respond or to confirm a batch of events.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(10);
 /// The time limit for the confirmation of a refused message. It is longer, because no other consumer handles
 /// the message meanwhile, and each further try could add one more copy of it to the queue.
 const REPUBLISH_WAIT: Duration = Duration::from_secs(60);
 
-/// The time limit for a connection to a node, while others are left to try.
+/// Time to connect to a RabbitMQ node, before the next one is tried.
 const NODE_TIMEOUT: Duration = Duration::from_secs(3);
 /// The heartbeat interval in seconds. Both sides close a silent connection after two of them.
 const HEARTBEAT: u16 = 15;

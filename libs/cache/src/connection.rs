@@ -14,9 +14,9 @@ use tokio::time::timeout;
 
 use crate::primary::Primary;
 
-/// The time limit for a connection, and for each answer.
+/// Time to connect to Redis, and for each of its responses.
 const RESPONSE_TIMEOUT: Duration = Duration::from_secs(1);
-/// The time limit for asking the Sentinels, of which some may be silent.
+/// Time for the Redis Sentinels to name the primary.
 const SENTINEL_TIMEOUT: Duration = Duration::from_secs(3);
 /// The shortest time between two connection attempts. Without a connection, commands fail at once meanwhile.
 const RECONNECT_INTERVAL: Duration = Duration::from_millis(500);

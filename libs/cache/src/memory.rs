@@ -4,9 +4,10 @@ use std::time::{Duration, Instant};
 
 use moka::{Expiry, future::Cache as Moka, ops::compute::Op};
 
-/// The cache inside one process, with at most 100,000 marks and 100,000 counters.
-///
-/// They are stored apart, so that many counters cannot displace a mark.
+/// Entries of each kind in the in-memory cache: rate limit counters, and marks such as ended sessions.
+const MAX_ENTRIES: u64 = 100_000;
+
+/// The in-memory cache. Marks and counters are stored apart, so that many counters cannot displace a mark.
 #[derive(Clone)]
 pub struct MemoryCache {
     marks: Moka<String, Entry>,
@@ -15,7 +16,7 @@ pub struct MemoryCache {
 
 impl Default for MemoryCache {
     fn default() -> Self {
-        let store = || Moka::builder().max_capacity(100_000).expire_after(EntryExpiry).build();
+        let store = || Moka::builder().max_capacity(MAX_ENTRIES).expire_after(EntryExpiry).build();
         Self { marks: store(), counters: store() }
     }
 }

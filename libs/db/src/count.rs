@@ -6,7 +6,7 @@ use sea_orm::{
     sea_query::{Asterisk, CaseStatement, Expr, Func, Query, SimpleExpr, Value},
 };
 
-/// The maximum of rows that [`count`] counts. A larger number would make long lists slow.
+/// Rows that are counted for the total of a list. A larger number would make long lists slow.
 const MAX_COUNTED: u64 = 1000;
 
 /// Returns the number of rows that a query finds, at most 1000. So 1000 means 1000 or more.

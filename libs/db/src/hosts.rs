@@ -13,6 +13,8 @@ use tokio::time::{Instant, sleep, timeout_at};
 
 /// The head start of each host over the next one, and the delay before a host is retried.
 const RETRY_DELAY: Duration = Duration::from_millis(250);
+/// Time after which PostgreSQL cancels a statement.
+const STATEMENT_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The hosts in `database_url`.
 pub(crate) struct Hosts {
@@ -30,7 +32,7 @@ impl Hosts {
             Some(options.application_name(&format!("usher-{service}")).options([
                 ("search_path", service),
                 ("default_transaction_isolation", "read committed"),
-                ("statement_timeout", "10s"),
+                ("statement_timeout", format!("{}s", STATEMENT_TIMEOUT.as_secs()).as_str()),
                 ("idle_in_transaction_session_timeout", "30s"),
             ]))
         };

@@ -13,7 +13,7 @@ use sea_orm::{
 
 use crate::{Database, Transaction};
 
-/// How long a request is remembered. After that, its identifier counts as new.
+/// Retention of an idempotency key. After that, the key counts as new.
 pub const REMEMBERED: Duration = Duration::hours(24);
 /// The number of rows that one statement removes. It locks these rows, and on SQLite the whole database.
 const BATCH_SIZE: u64 = 1_000;

@@ -11,6 +11,11 @@ use sea_orm::{
 
 use self::{order::Order, token::Token};
 
+/// Items in one page of a list.
+const MAX_PAGE_SIZE: i32 = 100;
+/// Items in one page of a list that contains only identifiers.
+const MAX_LARGE_PAGE_SIZE: i32 = 1000;
+
 /// A request for one page of a list: the rows after a given place (AIP-158, keyset pagination).
 ///
 /// Every page costs the same, if an index has the order's columns.
@@ -49,7 +54,7 @@ impl PageRequest {
     /// Reads `page_size` (0 means 50, at most 1000) and `page_token`, for lists that contain only
     /// identifiers. Notes violations; the rows are in the order of creation.
     pub fn parse_large(fields: &mut Fields, page_size: i32, page_token: &str) -> Option<Self> {
-        let max_size = (1000, Malformed("1 to 1000, or 0 for the default of 50"));
+        let max_size = (MAX_LARGE_PAGE_SIZE, Malformed("1 to 1000, or 0 for the default of 50"));
         Self::parse_sized(fields, (page_size, max_size), page_token, "", &[])
     }
 
@@ -64,7 +69,7 @@ impl PageRequest {
         order_by: &str,
         keys: &'static [&'static str],
     ) -> Option<Self> {
-        let max_size = (100, Malformed("1 to 100, or 0 for the default of 50"));
+        let max_size = (MAX_PAGE_SIZE, Malformed("1 to 100, or 0 for the default of 50"));
         Self::parse_sized(fields, (page_size, max_size), page_token, order_by, keys)
     }
 

@@ -20,14 +20,14 @@ use tokio::{
 
 use crate::hosts::Hosts;
 
-/// The time limit for a free slot and, if needed, a new connection.
+/// Time to get a free or new connection to PostgreSQL.
 const ACQUIRE_TIMEOUT: Duration = Duration::from_secs(5);
-/// The time limit for an answer. A server that works ends each statement after 10 s.
+/// Time for PostgreSQL to respond before it counts as unavailable. A working server cancels the statement earlier.
 pub(crate) const ANSWER_TIMEOUT: Duration = Duration::from_secs(12);
 const CLOSE_WAIT: Duration = Duration::from_secs(1);
-/// The age at which a connection is closed. Its process on the server grows with time.
+/// Lifetime of a connection to PostgreSQL. Its process on the server grows with time.
 const CONNECTION_LIFETIME: Duration = Duration::from_secs(30 * 60);
-/// Surplus connections are closed after this time without use, before a firewall forgets them.
+/// Idle time after which a surplus connection to PostgreSQL is closed. A firewall might otherwise forget it.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(120);
 /// The shortest time between two refused writes that retire connections. A server can be read-only for long.
 const REFUSAL_INTERVAL: Duration = Duration::from_secs(5);

@@ -10,7 +10,7 @@ pub struct Colour([u8; 3]);
 
 /// The darkest background of a light page.
 const BACKGROUND: Colour = Colour([0xf3, 0xf5, 0xf8]);
-/// The contrast that text needs (WCAG 2.2, criterion 1.4.3).
+/// Contrast ratio of a branding colour against a light page (WCAG 2.2, criterion 1.4.3).
 const MIN_CONTRAST: f64 = 4.5;
 
 impl Colour {

@@ -15,6 +15,10 @@ use crate::{Malformed, visible};
 #[derive(Clone, Debug, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct EmailAddress(String);
 
+/// Size of an email address.
+const MAX_ADDRESS_BYTES: usize = 254;
+/// Size of the local part of an email address, before the `@`.
+const MAX_LOCAL_PART_BYTES: usize = 64;
 const EXPECTED: Malformed = Malformed("an email address such as ada@example.com");
 
 impl EmailAddress {
@@ -29,11 +33,11 @@ impl EmailAddress {
         let (local, domain) = text.rsplit_once('@').ok_or(EXPECTED)?;
         let local: String = local.to_lowercase().nfkc().collect();
         let domain = MailDomain::parse(domain).map_err(|_| EXPECTED)?;
-        if local.len() > 64 || !is_dot_atom(&local) {
+        if local.len() > MAX_LOCAL_PART_BYTES || !is_dot_atom(&local) {
             return Err(EXPECTED);
         }
         let address = format!("{local}@{domain}");
-        if address.len() > 254 { Err(EXPECTED) } else { Ok(Self(address)) }
+        if address.len() > MAX_ADDRESS_BYTES { Err(EXPECTED) } else { Ok(Self(address)) }
     }
 
     /// The normalised text.

@@ -1,6 +1,6 @@
 //! URLs with several hosts, such as `postgres://usher@a:5432,b:5432/usher`.
 
-/// The most hosts in one URL.
+/// Hosts in one URL of the database, the broker or the cache.
 const MAX_HOSTS: usize = 9;
 
 /// Returns one URL for each host. Returns `None` if one of several hosts is empty, or if there are over nine.

@@ -60,11 +60,8 @@ pub fn parse_duration(text: &str) -> Option<Duration> {
 /// Parses an identifier: a UUID in its usual form.
 pub fn parse_id(text: &str) -> Result<Uuid, Malformed> {
     // `Uuid::parse_str` also accepts braces and URNs. An API needs only one spelling.
-    if text.len() != 36 {
-        return Err(Malformed("a UUID such as 01890a5d-ac96-774b-bcce-b302099a8057"));
-    }
-    Uuid::parse_str(text)
-        .map_err(|_| Malformed("a UUID such as 01890a5d-ac96-774b-bcce-b302099a8057"))
+    let id = Uuid::parse_str(text).ok().filter(|_| text.len() == 36);
+    id.ok_or(Malformed("a UUID such as 01890a5d-ac96-774b-bcce-b302099a8057"))
 }
 
 /// Returns the smallest identifier (UUIDv7) that can be created at a given time.

@@ -2,6 +2,9 @@
 
 use crate::Malformed;
 
+/// Characters of a language tag.
+const MAX_CHARS: usize = 35;
+
 /// A language tag (BCP 47), or no language.
 ///
 /// Rule: a language of two or three letters, and perhaps a script, a region and variants, such as `de-AT`. At
@@ -19,7 +22,7 @@ impl Locale {
         let rest_fits = parts.all(|part| {
             (1..=8).contains(&part.len()) && part.bytes().all(|b| b.is_ascii_alphanumeric())
         });
-        if text.is_empty() || (is_language && rest_fits && text.len() <= 35) {
+        if text.is_empty() || (is_language && rest_fits && text.len() <= MAX_CHARS) {
             Ok(Self(text.to_owned()))
         } else {
             Err(Malformed("a language tag (BCP 47) such as en or de-AT"))

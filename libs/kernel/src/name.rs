@@ -14,6 +14,8 @@ use crate::Malformed;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DisplayName(String);
 
+/// Characters of a display name, such as that of a person or an organisation.
+const MAX_CHARS: usize = 200;
 const EXPECTED: Malformed = Malformed("1 to 200 characters without control characters");
 
 impl DisplayName {
@@ -24,7 +26,8 @@ impl DisplayName {
             return Err(EXPECTED);
         }
         let name: String = visible(text).trim().nfc().collect();
-        if name.chars().all(is_blank) || name.chars().count() > 200 || name.chars().any(misleads) {
+        let is_too_long = name.chars().count() > MAX_CHARS;
+        if is_too_long || name.chars().all(is_blank) || name.chars().any(misleads) {
             return Err(EXPECTED);
         }
         Ok(Self(name))

@@ -2,9 +2,9 @@
 
 use unicode_normalization::{UnicodeNormalization as _, char::is_combining_mark};
 
-/// The most words that are taken from one text.
+/// Words of a name or a query that a search considers.
 const MAX_WORDS: usize = 32;
-/// The greatest length of a word, in bytes.
+/// Size of the part of each word that a search considers.
 const MAX_WORD_BYTES: usize = 64;
 
 /// Converts a text to the form that is used for searching and sorting.

@@ -20,6 +20,7 @@ pub struct Mailbox {
     writing: Arc<Mutex<()>>,
 }
 
+/// Emails that the embedded mailbox keeps.
 const MAX_EMAILS: usize = 1_000;
 
 /// An email as a reader of the mailbox sees it.

@@ -35,26 +35,20 @@ use super::{
     url::{Security, SmtpUrl},
 };
 
-/// The time limit for a connection to one IP address of the server.
+/// Time to connect to one IP address of the mail server.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(30);
-/// The time limits for each answer: the minimum that RFC 5321, section 4.5.3.2, asks of a client. The RFC has
-/// no figures for EHLO, STARTTLS and AUTH.
-mod timeouts {
-    use std::time::Duration;
 
-    const MINUTE: u64 = 60;
-    /// The time to connect, the greeting (5 min) and the answer to EHLO.
-    pub(super) const GREETING: Duration = Duration::from_secs(6 * MINUTE);
-    pub(super) const STARTTLS: Duration = Duration::from_secs(2 * MINUTE);
-    pub(super) const AUTH: Duration = Duration::from_secs(2 * MINUTE);
-    pub(super) const MAIL: Duration = Duration::from_secs(5 * MINUTE);
-    pub(super) const RCPT: Duration = Duration::from_secs(5 * MINUTE);
-    pub(super) const DATA: Duration = Duration::from_secs(2 * MINUTE);
-    /// The time to send the email in one block (3 min) and to get the answer to the final dot (10 min).
-    pub(super) const MESSAGE: Duration = Duration::from_secs(13 * MINUTE);
-}
+// The minimums that RFC 5321, section 4.5.3.2, asks of a client. It has none for EHLO, STARTTLS and AUTH.
+/// Time for the mail server to accept a connection, send its greeting and answer EHLO.
+const GREETING_TIMEOUT: Duration = Duration::from_secs(6 * 60);
+/// Time for the mail server to answer STARTTLS, AUTH or DATA.
+const COMMAND_TIMEOUT: Duration = Duration::from_secs(2 * 60);
+/// Time for the mail server to answer MAIL or RCPT.
+const ENVELOPE_TIMEOUT: Duration = Duration::from_secs(5 * 60);
+/// Time for the mail server to receive and confirm an email. The RFC asks for 3 and 10 minutes.
+const MESSAGE_TIMEOUT: Duration = Duration::from_secs(13 * 60);
 
-/// The time after which an unused connection is closed.
+/// Idle time after which a connection to the mail server is closed.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
 /// The time limit for QUIT.
 const QUIT_WAIT: Duration = Duration::from_secs(5);
@@ -194,7 +188,7 @@ impl Smtp {
         failure: CommandError,
     ) -> MailError {
         if can_continue(&failure)
-            && ask(timeouts::MAIL, "RSET", session.command(Rset)).await.is_ok()
+            && ask(ENVELOPE_TIMEOUT, "RSET", session.command(Rset)).await.is_ok()
         {
             self.keep(session);
         }
@@ -232,18 +226,18 @@ impl Smtp {
             wrapped,
             None,
         );
-        let mut session = ask(timeouts::GREETING, "its greeting", connecting).await?;
+        let mut session = ask(GREETING_TIMEOUT, "its greeting", connecting).await?;
         let upgrades = match url.security {
             Security::Tls | Security::None => false,
             Security::StartTls => true,
             Security::Opportunistic => session.can_starttls(),
         };
         if upgrades {
-            ask(timeouts::STARTTLS, "STARTTLS", session.starttls(tls.clone(), name)).await?;
+            ask(COMMAND_TIMEOUT, "STARTTLS", session.starttls(tls.clone(), name)).await?;
         }
         if let Some((user, password)) = &url.account {
             let account = Credentials::new(user.clone(), password.expose_secret().to_owned());
-            ask(timeouts::AUTH, "AUTH", session.auth(DEFAULT_MECHANISMS, &account)).await?;
+            ask(COMMAND_TIMEOUT, "AUTH", session.auth(DEFAULT_MECHANISMS, &account)).await?;
         }
         Ok(session)
     }
@@ -295,7 +289,7 @@ async fn start_mail(
         }
     }
     let mail = Mail::new(envelope.from().cloned(), parameters);
-    Ok(ask(timeouts::MAIL, "MAIL", session.command(mail)).await.map(|_| ()))
+    Ok(ask(ENVELOPE_TIMEOUT, "MAIL", session.command(mail)).await.map(|_| ()))
 }
 
 /// Sends RCPT and DATA, the second and third round trip.
@@ -305,15 +299,15 @@ async fn start_data(
 ) -> Result<(), CommandError> {
     for recipient in envelope.to() {
         let recipient = Rcpt::new(recipient.clone(), Vec::new());
-        ask(timeouts::RCPT, "RCPT", session.command(recipient)).await?;
+        ask(ENVELOPE_TIMEOUT, "RCPT", session.command(recipient)).await?;
     }
-    let go_on = ask(timeouts::DATA, "DATA", session.command(Data)).await?;
+    let go_on = ask(COMMAND_TIMEOUT, "DATA", session.command(Data)).await?;
     if go_on.has_code(354) { Ok(()) } else { Err(CommandError::Unexpected) }
 }
 
 /// Sends the email itself.
 async fn transmit(session: &mut AsyncSmtpConnection, raw: &[u8]) -> Result<(), CommandError> {
-    let taken = ask(timeouts::MESSAGE, "the email", session.command(DotStuffed(raw))).await?;
+    let taken = ask(MESSAGE_TIMEOUT, "the email", session.command(DotStuffed(raw))).await?;
     let is_taken = taken.code().severity == Severity::PositiveCompletion;
     if is_taken { Ok(()) } else { Err(CommandError::Unexpected) }
 }

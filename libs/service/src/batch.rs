@@ -26,7 +26,7 @@ pub trait Batched: Clone + Send + 'static {
     type Context: Clone + Send + Sync + 'static;
     /// The answer or the error of one call.
     type Answer: Send + 'static;
-    /// The most calls in one batch.
+    /// The number of calls in a full batch.
     const MAX_CALLS: usize = MAX_REQUESTS;
 
     /// Runs one call.
@@ -147,7 +147,7 @@ pub async fn with_half_deadline<T>(step: impl Future<Output = T>) -> anyhow::Res
     deadline::within(time, step).await.context("no answer in time")
 }
 
-/// The most requests in one call of a batch RPC.
+/// Requests in one call of a batch RPC.
 pub const MAX_REQUESTS: usize = 100;
 
 /// Checks the field `requests` of a batch RPC.

@@ -22,15 +22,13 @@ use url::{Host, Url};
 
 use crate::{Environment, Settings, tls::tls_client};
 
-/// The time to connect to a webhook, an identity provider or an SMS gateway.
+/// Time to connect to a webhook, an identity provider or an SMS gateway.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
-/// The time for a whole request to a webhook or an SMS gateway.
-///
-/// Standard Webhooks recommends 15 to 30 seconds.
+/// Time for a whole request to a webhook or an SMS gateway. Standard Webhooks recommends 15 to 30 seconds.
 const TOTAL_TIMEOUT: Duration = Duration::from_secs(30);
 /// Node.js and Apache close an idle connection after five seconds. A request must not cross that.
 const KEEP_ALIVE: Duration = Duration::from_secs(4);
-/// The size of a response from an identity provider or Keycloak.
+/// Size of a response from an identity provider or Keycloak.
 const MAX_RESPONSE_BYTES: usize = 1024 * 1024;
 /// The number of sets of CAs for which connections are kept.
 const POOL_CAPACITY: usize = 100;

@@ -241,9 +241,9 @@ fn channel(url: &str, files: &TlsFiles) -> anyhow::Result<RetryingChannel> {
 #[derive(Clone)]
 pub struct CallContext(Auth);
 
-/// The time limit for a call that is not part of another call.
+/// Time for a call between services that is not part of another call.
 const BACKGROUND_CALL_TIMEOUT: Duration = Duration::from_secs(10);
-/// The longest time limit for a call. It equals the longest time limit that the settings allow for answers.
+/// The longest deadline of a call. It equals the maximum of the setting `rpc_timeout`.
 const DEADLINE_CAP: Duration = Duration::from_secs(60);
 
 impl Interceptor for CallContext {

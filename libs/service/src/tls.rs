@@ -21,7 +21,7 @@ use x509_parser::{certificate::X509Certificate, prelude::FromDer as _, time::ASN
 
 use crate::Settings;
 
-/// The time limit for a handshake.
+/// Time for a TLS handshake of a gRPC connection.
 pub(crate) const HANDSHAKE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The certificate of one side, its key, and the CAs of the other side: by default, the paths of their files.

@@ -4,6 +4,9 @@ use chrono::{Datelike as _, NaiveDate, NaiveTime};
 use kernel::{DisplayName, EmailAddress, Time, fold, misleads, parse_id, visible};
 use prost_types::{Duration, Timestamp};
 
+/// Characters of an import cell with roles, an organisation, a lifetime or a webhook URL.
+pub(crate) const MAX_CELL_CHARS: usize = 2_000;
+
 /// Replaces tabs and line breaks with a space, and drops invisible characters.
 pub(crate) fn one_line(text: &str) -> String {
     let text = visible(text);
@@ -58,7 +61,7 @@ pub(crate) fn name(text: &str) -> Result<String, String> {
 
 /// Reads the keys of roles, with spaces, commas or semicolons between them.
 pub(crate) fn keys(text: &str) -> Result<Vec<String>, String> {
-    let text = at_most(text, 2_000)?;
+    let text = at_most(text, MAX_CELL_CHARS)?;
     Ok(text.split([',', ';']).flat_map(str::split_whitespace).map(str::to_owned).collect())
 }
 
@@ -68,7 +71,7 @@ pub(crate) fn id(text: &str) -> Result<String, String> {
 
 /// Reads whole hours, also as `72.0` or `7.2E+01`. `1.000` could be one or a thousand, and is refused.
 pub(crate) fn hours(text: &str) -> Result<Duration, String> {
-    at_most(text, 2_000)?;
+    at_most(text, MAX_CELL_CHARS)?;
     let number = fold(text).replace(' ', "").replace(',', ".");
     let hours = number.parse::<f64>().ok().filter(|_| !number.ends_with(".000"));
     let hours = hours.filter(|it| it.fract() == 0.0 && (1.0..=2_160.0).contains(it));

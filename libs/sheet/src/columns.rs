@@ -121,7 +121,9 @@ pub(crate) static COLUMNS: [Column; 17] = [
     Column {
         name: "callback_url",
         other_names: "",
-        read: |row, text, _| cells::at_most(text, 2_000).map(|it| row.invitation.callback_url = it),
+        read: |row, text, _| {
+            cells::at_most(text, cells::MAX_CELL_CHARS).map(|it| row.invitation.callback_url = it)
+        },
     },
     Column {
         name: "membership_valid_from",

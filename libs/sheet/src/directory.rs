@@ -7,7 +7,7 @@ use kernel::fold;
 
 use crate::{
     Row,
-    cells::{at_most, excerpt},
+    cells::{MAX_CELL_CHARS, at_most, excerpt},
 };
 
 /// The roles and organisations that rows can name.
@@ -65,7 +65,7 @@ impl DirectoryIndex {
 
     /// Returns the identifier of an organisation.
     pub fn organisation(&self, text: &str) -> Result<String, String> {
-        at_most(text, 2_000)?;
+        at_most(text, MAX_CELL_CHARS)?;
         let by_id = self.ids.get(text);
         if let Some(id) = by_id.filter(|id| id.eq_ignore_ascii_case(text)) {
             return Ok(id.clone());
@@ -87,7 +87,7 @@ impl DirectoryIndex {
     ///
     /// Names are not split at spaces: `User Administrator` is one role of another system.
     pub fn read_roles(&self, row: &mut Row, text: &str) -> Result<(), String> {
-        at_most(text, 2_000)?;
+        at_most(text, MAX_CELL_CHARS)?;
         if self.role_names.contains_key(&fold(text)) {
             return self.read_role(row, text);
         }

@@ -7,7 +7,7 @@ use std::{mem::replace, sync::Arc};
 
 use crate::{Cancellation, cells, text::Text};
 
-/// The maximum of columns, as in Excel. Each takes far more memory than the comma that makes it.
+/// Columns of an import file, as in Excel. Each takes far more memory than the comma that makes it.
 pub(crate) const MAX_COLUMNS: usize = 16_384;
 /// The number of cells in which a row's address is looked for.
 const ADDRESS_COLUMNS: usize = 50;

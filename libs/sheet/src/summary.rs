@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use crate::{Row, cells::excerpt, records::Record};
 
-/// The number of skipped lines and of unknown languages that are named.
+/// Skipped lines, and unknown languages, that the preview of an import names.
 const MAX_NAMED: usize = 20;
-/// The number of roles that are counted, besides those that need a confirmation.
+/// Roles that the preview of an import counts, besides those that need a confirmation.
 const MAX_ROLES: usize = 100;
 
 /// The roles of the good rows, and the parts of a file that were left out.

@@ -11,7 +11,7 @@ use encoding_rs::{UTF_8, UTF_16BE, UTF_16LE};
 
 use crate::{Cancellation, Encoding, Sheet, SheetError, workbook};
 
-/// The largest file on disk. It holds millions of people.
+/// Size of an import file that the command line reads. It holds millions of people.
 const MAX_BYTES: usize = 256 * 1_024 * 1_024;
 
 /// The bytes of a file.

@@ -8,9 +8,9 @@ use calamine::{DataRef, Reader as _, SheetType, SheetVisible, Xlsx};
 use crate::{Cancellation, SheetError};
 use archive::{BoundedArchive, Source};
 
-/// The limit for the unpacked workbook, and for the text of its sheet.
+/// Size of an imported workbook when unpacked, and of the text of its sheet.
 const MAX_BYTES: usize = 64 * 1_024 * 1_024;
-/// The limit for the text of a row. The first rows are held in memory together.
+/// Size of the text of one row of an imported workbook. The first rows are held in memory together.
 const MAX_ROW_BYTES: usize = 512 * 1_024;
 /// The end of the year 9999 in the days that Excel counts.
 const LAST_SERIAL_DATE: f64 = 2_958_466.0;

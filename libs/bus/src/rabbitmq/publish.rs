@@ -22,7 +22,7 @@ use crate::{FailureReason, Message, PublishError, QueueDepth};
 
 /// The longest routing key or queue name that AMQP allows, in bytes.
 const SHORT_STRING_BYTES: usize = 255;
-/// The length at which the error text of a dead letter is cut, in characters.
+/// Characters of the error text of a dead letter in RabbitMQ.
 const MAX_ERROR_CHARS: usize = 500;
 
 /// Publishes messages over a connection of its own.

@@ -17,11 +17,10 @@ pub(super) const EXCHANGE: &str = "usher.events";
 /// The queue of all dead letters.
 pub(super) const DEAD_LETTERS: &str = "usher.dead-letters";
 
-/// The number of deliveries without an acknowledgement after which a message becomes a dead letter. Either
-/// the message crashes the process of its consumer, or another message does that while this one is handled.
+/// Unacknowledged deliveries of a message before it is dead-lettered. Either the message crashes its consumer's
+/// process, or another message does that while this one is handled.
 const MAX_DELIVERIES: i32 = 20;
-/// The most messages that a queue holds: a day of invitations of a platform. When it is full, the broker
-/// refuses further messages, and they stay in the outbox.
+/// Messages in one RabbitMQ queue. When it is full, the broker refuses further messages, and they stay in the outbox.
 const MAX_QUEUE_MESSAGES: i32 = 1_000_000;
 
 /// A failed declaration of an exchange or a queue.

@@ -12,9 +12,9 @@ use super::{
 };
 use crate::{Database, DatabaseUrl, Engine, reported};
 
-/// The longest time for which a statement waits for a lock. Meanwhile, all later statements wait behind it.
-const LOCK_TIMEOUT: &str = "2s";
-/// The number of times that a migration begins again because it did not get a lock.
+/// Time for which a migration waits for a lock before it retries. Meanwhile, all later statements wait behind it.
+const LOCK_TIMEOUT: Duration = Duration::from_secs(2);
+/// Attempts of a migration that does not get its locks.
 const MAX_ATTEMPTS: u32 = 100;
 /// The delay before the next attempt.
 const RETRY_DELAY: Duration = Duration::from_secs(1);
@@ -173,7 +173,8 @@ async fn change(
             "SET LOCAL statement_timeout = 0;
              SELECT pg_advisory_xact_lock(hashtextextended('usher-migrate-{schema}', 0));
              CREATE SCHEMA IF NOT EXISTS \"{schema}\";
-             SET LOCAL lock_timeout = '{LOCK_TIMEOUT}'"
+             SET LOCAL lock_timeout = '{}s'",
+            LOCK_TIMEOUT.as_secs()
         );
         tx.execute_unprepared(&lock).await.map_err(login::explain)?;
     }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use kernel::{EmailAddress, Strength, Time, Uuid};
 use tonic::{Code, Request, Status};
 
-use crate::{Auth, Claims, LIFETIME_SECONDS};
+use crate::{Auth, Claims, auth::token::ACCESS_TOKEN_LIFETIME};
 
 /// The caller of an RPC. All its data comes from a verified access token.
 #[derive(Clone, Debug)]
@@ -78,7 +78,7 @@ impl Caller {
     /// The caller has no token, so no other service can be called in their name. `as_of` is the time at which the data
     /// in `kind` was read.
     pub fn absent(subject: Uuid, kind: CallerKind, as_of: Time) -> Self {
-        let expires_at = as_of + kernel::Duration::seconds(LIFETIME_SECONDS);
+        let expires_at = as_of + ACCESS_TOKEN_LIFETIME;
         Self {
             subject,
             kind,
@@ -130,7 +130,7 @@ impl Caller {
 
     /// Returns when the token was issued, and so when its claims were current.
     pub fn issued_at(&self) -> Time {
-        self.expires_at - kernel::Duration::seconds(LIFETIME_SECONDS)
+        self.expires_at - ACCESS_TOKEN_LIFETIME
     }
 
     /// Returns an error if the token has expired.

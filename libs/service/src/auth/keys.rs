@@ -36,8 +36,10 @@ struct Inner {
 
 /// The shortest time between two fetches of the keys, so that forged tokens cause no traffic.
 const FETCH_INTERVAL: Duration = Duration::from_secs(5);
-/// An Usher token has about 700 bytes. This limit avoids work on megabytes of garbage.
+/// Size of an access token that Usher will verify. Its own have about 700 bytes.
 const MAX_TOKEN_BYTES: usize = 4_096;
+/// Clock skew between instances that is tolerated at the start of an access token's lifetime.
+const MAX_CLOCK_SKEW: kernel::Duration = kernel::Duration::seconds(5);
 /// The number of cached tokens at which the cache is cleared. Each is then verified once more.
 const CACHE_CAPACITY: usize = 10_000;
 
@@ -81,8 +83,8 @@ impl Keys {
             None => self.verify_signature(token, hash).await?,
         };
         let now = clock.now().timestamp();
-        // Allow 5 s of clock skew at the start of the lifetime, but none at its end.
-        Ok(claims.filter(|claims| now < claims.exp && claims.nbf <= now + 5))
+        let latest_start = now + MAX_CLOCK_SKEW.num_seconds();
+        Ok(claims.filter(|claims| now < claims.exp && claims.nbf <= latest_start))
     }
 
     /// Returns the cached claims of a verified token, unless its key was removed since.

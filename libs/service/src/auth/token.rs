@@ -7,8 +7,10 @@ use jsonwebtoken::{Algorithm, EncodingKey, Header};
 use kernel::{Time, Uuid};
 use serde::{Deserialize, Serialize};
 
-/// The lifetime of an access token: 10 minutes.
-pub const LIFETIME_SECONDS: i64 = 600;
+/// Lifetime of an access token.
+pub(crate) const ACCESS_TOKEN_LIFETIME: kernel::Duration = kernel::Duration::minutes(10);
+/// The lifetime of an access token, in seconds.
+pub const LIFETIME_SECONDS: i64 = ACCESS_TOKEN_LIFETIME.num_seconds();
 
 /// The issuer and the audience of every access token.
 pub(crate) const ISSUER: &str = "usher";

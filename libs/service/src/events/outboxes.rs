@@ -13,7 +13,7 @@ use crate::{Caller, Peers, server::status};
 
 /// The permission at the platform, or the scope of a service account, that every call needs.
 const MANAGE: &str = "operations.manage";
-/// The number of stuck events in an answer.
+/// Stuck events that the status of an outbox lists.
 const MAX_STUCK_EVENTS: u64 = 100;
 
 /// The outbox of a service.

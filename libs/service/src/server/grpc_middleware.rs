@@ -45,7 +45,7 @@ pub(crate) struct GrpcMiddleware {
     pub backoff_until: Mutex<Option<Instant>>,
 }
 
-/// How long the identity service may take to say whether a session has ended.
+/// Time for the identity service to check a session while Redis is unavailable.
 const SESSION_CHECK_TIMEOUT: Duration = Duration::from_secs(1);
 /// The backoff after a session check has failed. Otherwise every call would wait for the identity service.
 const SESSION_CHECK_BACKOFF: Duration = Duration::from_secs(5);

@@ -12,13 +12,13 @@ use tokio::{net::TcpListener, sync::Semaphore};
 use tokio_util::sync::CancellationToken;
 use tower::ServiceExt as _;
 
-/// The number of connections at once. Further ones wait in the queue of the socket.
+/// Concurrent connections to an HTTP port. Further ones wait in the socket's backlog.
 const MAX_CONNECTIONS: usize = 4_096;
-/// The time limit for the headers of a request, and for an answer to a keep-alive ping.
+/// Time for a client to send the headers of an HTTP request, or to answer a keep-alive ping.
 const HEADER_TIMEOUT: Duration = Duration::from_secs(10);
-/// The largest size of the headers of a request.
+/// Size of the headers of an HTTP request.
 const MAX_HEADER_BYTES: usize = 16 * 1024;
-/// The number of requests at once on an HTTP/2 connection.
+/// Concurrent requests on one HTTP/2 connection to an HTTP port.
 const MAX_STREAMS: u32 = 100;
 
 /// Serves requests until `stop` is cancelled, then finishes those that have begun.

@@ -24,7 +24,7 @@ use tonic::transport::server::{Connected, TcpConnectInfo};
 
 use crate::tls::{self, FromFiles};
 
-/// The number of connections at once. Further ones wait in the queue of the socket.
+/// Concurrent connections to a gRPC port. Further ones wait in the socket's backlog.
 const MAX_CONNECTIONS: usize = 4_096;
 
 /// The time that a client has to leave an old connection. Then the connection is cut. This also ends those that

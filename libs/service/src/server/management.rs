@@ -54,6 +54,8 @@ struct Inner {
     was_ready: bool,
 }
 
+/// Time for one check of the readiness probe.
+const CHECK_TIMEOUT: Duration = Duration::from_secs(2);
 const STOPPING: &str = "the process is stopping";
 
 #[derive(Clone)]
@@ -126,7 +128,7 @@ impl Readiness {
 
 async fn failures(checks: &[(&'static str, Check)]) -> Vec<String> {
     let asked = checks.iter().map(|(name, check)| async move {
-        let answer = tokio::time::timeout(Duration::from_secs(2), check()).await;
+        let answer = tokio::time::timeout(CHECK_TIMEOUT, check()).await;
         let what =
             answer.unwrap_or_else(|_| Err("the check timed out after 2 s".to_owned())).err()?;
         Some(format!("{name}: {what}"))

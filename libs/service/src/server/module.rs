@@ -114,11 +114,10 @@ pub struct Consumer {
     handler: Handler,
 }
 
-/// The time limit for the handling of one message. It is long enough to wait for a database that comes back,
-/// because an effect that is not recorded is repeated. It is well below the half hour after which the broker
-/// closes the channel.
+/// Time for a consumer to handle one message. It outlasts a database failover, because an unrecorded effect is
+/// repeated. It is well below the half hour after which the broker closes the channel.
 pub(crate) const HANDLER_TIMEOUT: Duration = Duration::from_secs(300);
-/// The time limit for consumers that wait for external servers.
+/// Time for a consumer to handle one message if it waits for an external server.
 pub(crate) const LONG_HANDLER_TIMEOUT: Duration = Duration::from_secs(25 * 60);
 
 impl Consumer {

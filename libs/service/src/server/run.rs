@@ -32,18 +32,17 @@ use crate::{
     tls,
 };
 
-/// The time limits for work in progress after the signal to stop. Work at the edges stops first: HTTP
-/// requests, consumers, timers and relays. The gRPC services stop afterwards, because the edges may still
-/// need them.
+/// Time for HTTP requests, consumers, timers and relays to finish during a shutdown.
 const EDGE_SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(5_500);
+/// Further time for gRPC calls to finish during a shutdown. They stop last, because other work may need them.
 const GRPC_SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 /// The time limit for closing the databases.
 const DATABASE_CLOSE_WAIT: Duration = Duration::from_millis(500);
-/// The age at which a client is asked to leave its connection. It finishes its calls there.
+/// Lifetime of a gRPC connection. The client then finishes its calls there, and reconnects.
 const CONNECTION_LIFETIME: Duration = Duration::from_secs(1_800);
-/// The pause between two runs of the hourly work, and the age at which the records of handled and refused
-/// events are deleted. That age is longer than any pause before a retry.
+/// The interval between two runs of the periodic jobs.
 const JOB_INTERVAL: Duration = Duration::from_secs(3_600);
+/// Retention of the records by which consumers deduplicate events and count attempts. It exceeds any retry backoff.
 const INBOX_RETENTION: kernel::Duration = kernel::Duration::days(7);
 
 /// The listening sockets of a process. They are opened first, so that an address in use is reported early.

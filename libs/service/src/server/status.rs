@@ -26,10 +26,10 @@ pub fn refusal(
     Status::with_error_details(code, message, details)
 }
 
-/// The most bytes of violations in one error. They are sent in a header, where Base64 makes them a third longer.
-/// All headers of an answer have at most 16 KiB together.
+/// Size of the field violations in one error. They are sent in a header, where Base64 makes them a third longer. All
+/// headers of a response have at most 16 KiB together.
 const MAX_VIOLATION_BYTES: usize = 7 * 1024;
-/// The most bytes of the message, which repeats the violations for people. In a header, each byte can take three.
+/// Size of the message of a validation error. In a header, each byte can take three.
 const MAX_MESSAGE_BYTES: usize = 1_000;
 
 /// Returns `INVALID_ARGUMENT` with every invalid field (`google.rpc.BadRequest`), as far as they fit.

@@ -71,16 +71,14 @@ pub(super) fn parse_mail_certificates(text: &str) -> Result<Certificate, ()> {
 
 /// The lifetime of a link: one hour to 90 days.
 pub(super) fn parse_lifetime(text: &str) -> Result<kernel::Duration, ()> {
-    let life = kernel::parse_duration(text).ok_or(())?;
-    let fits = kernel::Duration::hours(1) <= life && life <= kernel::Duration::days(90);
-    if fits { Ok(life) } else { Err(()) }
+    let allowed = kernel::Duration::hours(1)..=kernel::Duration::days(90);
+    kernel::parse_duration(text).filter(|it| allowed.contains(it)).ok_or(())
 }
 
 /// The lifetime of a browser session: five minutes to 90 days.
 pub(super) fn parse_session(text: &str) -> Result<kernel::Duration, ()> {
-    let life = kernel::parse_duration(text).ok_or(())?;
-    let fits = kernel::Duration::minutes(5) <= life && life <= kernel::Duration::days(90);
-    if fits { Ok(life) } else { Err(()) }
+    let allowed = kernel::Duration::minutes(5)..=kernel::Duration::days(90);
+    kernel::parse_duration(text).filter(|it| allowed.contains(it)).ok_or(())
 }
 
 /// Parses how long before expiry a reminder is sent: at most 30 days, or `0` for no reminder.

@@ -10,9 +10,9 @@ use super::{
 };
 use crate::{Cancellation, SheetError};
 
-/// The maximum of parts in an archive.
+/// Files in the ZIP archive of an imported workbook.
 const MAX_PARTS: usize = 10_000;
-/// The limit for the estimated memory of the tables of all parts. The text of the sheet comes on top.
+/// Estimated memory for the styles, shared strings and other tables of an imported workbook.
 const MAX_TABLE_BYTES: usize = 96 * 1_024 * 1_024;
 /// The largest read. It unpacks to at most 1 MB, so a cancellation takes effect soon.
 const READ_CHUNK_BYTES: usize = 1_024;

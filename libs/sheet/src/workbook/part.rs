@@ -8,12 +8,12 @@ use std::io::{BufReader, Read};
 
 use quick_xml::{Reader, events::Event};
 
-/// The limit for a tag, a text, a cell, an entry of a table, and all open tags together.
-/// A cell of Excel has at most 32,767 characters.
+/// Size of one XML tag, text, cell or table entry of an imported workbook, and of all open tags together. A cell of
+/// Excel has at most 32,767 characters.
 const MAX_ITEM_BYTES: usize = 1_024 * 1_024;
-/// The maximum of relationships in a part. Calamine reads those that lead to other parts, and no hyperlinks.
+/// Relationships in one part of an imported workbook. Calamine reads those that lead to other parts, and no hyperlinks.
 const MAX_RELATIONSHIPS: usize = 10_000;
-/// The limit for the tag of a relationship.
+/// Size of the XML tag of a relationship in an imported workbook.
 const MAX_RELATIONSHIP_BYTES: usize = 1_024;
 
 /// The reason why calamine must not read a part.
