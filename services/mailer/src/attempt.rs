@@ -68,7 +68,7 @@ struct Attempt {
     group: Option<Member>,
 }
 
-/// The longest time that the mail server may take for a whole mail.
+/// Time for the mail server to accept one email.
 ///
 /// RFC 5321 asks a client to wait for each answer, up to half an hour in all. The broker also waits half an
 /// hour for an acknowledgement. So a message may be held for 25 minutes:
@@ -88,7 +88,7 @@ const EXTEND_INTERVAL: Duration = Duration::from_secs(20);
 /// as long as the message may be held. Nobody else gets the message meanwhile, so nobody takes over a claim
 /// that has lapsed.
 const RECORD_BACKOFF: [Duration; 2] = [Duration::from_millis(100), Duration::from_secs(3)];
-/// The time limit for one call that records an attempt, extends a claim or renews a token.
+/// Time for one RPC of the mailer that records an attempt, extends a claim or renews a token.
 const CALL_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Sends a mail, unless it was sent already or given up.

@@ -56,7 +56,7 @@ impl Mailer {
 /// The request of an RPC that also has a batch RPC.
 pub(crate) trait Request: Message + Clone + 'static {
     type Response: Send + 'static;
-    const MAX_REQUESTS: usize;
+    const BATCH_SIZE: usize;
 
     fn waiting(all: &Waiting) -> &Batches<Call<Self>>;
 
@@ -82,7 +82,7 @@ pub(crate) struct Call<R> {
 impl<R: Request> Batched for Call<R> {
     type Context = Services;
     type Answer = Result<R::Response, Status>;
-    const MAX_CALLS: usize = R::MAX_REQUESTS;
+    const MAX_CALLS: usize = R::BATCH_SIZE;
 
     async fn run_one(self, services: &Services) -> Self::Answer {
         self.request.send(&services.peers, self.auth).await
@@ -115,7 +115,7 @@ macro_rules! request {
     ) => {
         impl Request for $request {
             type Response = $response;
-            const MAX_REQUESTS: usize = $max;
+            const BATCH_SIZE: usize = $max;
 
             fn waiting(all: &Waiting) -> &Batches<Call<Self>> {
                 &all.$waiting

@@ -7,11 +7,11 @@ use std::collections::VecDeque;
 use kernel::{Duration, EmailAddress, Time};
 use service::{HandlerError, Message};
 
-/// So many refusals in a row, for different addresses, begin a pause.
-const REFUSALS: usize = 3;
+/// Consecutive refusals of Usher's SMTP account, for different recipients, after which sending pauses.
+const MAX_CONSECUTIVE_REFUSALS: usize = 3;
 /// The time between two trial mails.
 const TRIAL_INTERVAL: Duration = Duration::minutes(1);
-const MAX_ADDRESSES: usize = 100;
+const REMEMBERED_ADDRESSES: usize = 100;
 
 /// Decides whether mails may go out.
 #[derive(Default)]
@@ -42,10 +42,10 @@ impl CircuitBreaker {
     /// Notes an answer about the account.
     pub(crate) fn note_refusal(&mut self, address: &EmailAddress, now: Time) {
         if !self.addresses.contains(address) {
-            self.addresses.truncate(MAX_ADDRESSES - 1);
+            self.addresses.truncate(REMEMBERED_ADDRESSES - 1);
             self.addresses.push_front(address.clone());
         }
-        if self.addresses.len() >= REFUSALS && !self.is_open() {
+        if self.addresses.len() >= MAX_CONSECUTIVE_REFUSALS && !self.is_open() {
             self.next_trial = Some(now + TRIAL_INTERVAL);
             tracing::error!(
                 "sending is paused, because the mail server refuses the account; \

@@ -16,6 +16,9 @@ use lettre::{
 /// The sender's name if the notification service gives none.
 const DEFAULT_NAME: &str = "Usher";
 
+/// Characters of a subject or name in an email header. The rest is cut off.
+const MAX_HEADER_CHARS: usize = 900;
+
 /// The sender of a mail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Author {
@@ -116,12 +119,12 @@ fn address(address: &EmailAddress) -> Address {
     Address::new_dangerous(local.trim_end_matches('@'), address.domain())
 }
 
-/// Makes a text fit into one header: control characters become spaces, and it is cut at 900 characters.
+/// Makes a text fit into one header: control characters become spaces, and a long text is cut.
 ///
 /// lettre breaks lines only at spaces, and no line may have more than 998 characters (RFC 5322, section
 /// 2.1.1).
 fn header_text(text: &str) -> String {
-    let line = text.chars().map(|c| if c.is_control() { ' ' } else { c }).take(900);
+    let line = text.chars().map(|c| if c.is_control() { ' ' } else { c }).take(MAX_HEADER_CHARS);
     line.collect::<String>().trim().to_owned()
 }
 
@@ -139,9 +142,9 @@ fn body_text(text: &str) -> String {
 #[derive(Clone)]
 struct Subject(String);
 
-/// The most bytes of text in one encoded word. A line has at most 76 characters, and the first line begins
+/// The bytes of text in one encoded word. A line has at most 76 characters, and the first line begins
 /// with the header's name (RFC 2047, section 2).
-const MAX_WORD_BYTES: usize = 39;
+const ENCODED_WORD_BYTES: usize = 39;
 
 impl Header for Subject {
     fn name() -> HeaderName {
@@ -158,7 +161,8 @@ impl Header for Subject {
         }
         let mut words = vec![String::new()];
         for c in self.0.chars() {
-            let is_full = words.last().is_none_or(|it| it.len() + c.len_utf8() > MAX_WORD_BYTES);
+            let is_full =
+                words.last().is_none_or(|it| it.len() + c.len_utf8() > ENCODED_WORD_BYTES);
             words.extend(is_full.then(String::new));
             words.last_mut().into_iter().for_each(|word| word.push(c));
         }
