@@ -22,13 +22,19 @@ pub(crate) struct Branding {
 /// The brands of the organisations that have just sent mails. Many mails at once then need only one call.
 pub(crate) struct BrandingCache(moka::future::Cache<Uuid, Branding>);
 
-const KEPT: Duration = Duration::from_secs(5);
-const MAX_KEPT: u64 = 200;
-const TIME: Duration = Duration::from_secs(2);
+const CACHE_TTL: Duration = Duration::from_secs(5);
+const CACHE_CAPACITY: u64 = 200;
+/// Time to read an organisation's branding for an email. After it, the email gets Usher's own.
+const BRANDING_TIMEOUT: Duration = Duration::from_secs(2);
 
 impl BrandingCache {
     pub(crate) fn new() -> Self {
-        Self(moka::future::Cache::builder().time_to_live(KEPT).max_capacity(MAX_KEPT).build())
+        Self(
+            moka::future::Cache::builder()
+                .time_to_live(CACHE_TTL)
+                .max_capacity(CACHE_CAPACITY)
+                .build(),
+        )
     }
 
     /// Returns the brand of an organisation, as it was at most five seconds ago.
@@ -42,7 +48,7 @@ pub(crate) async fn read(peers: &Peers, organisation: Uuid) -> Branding {
     if organisation == PLATFORM {
         return Branding::default();
     }
-    let answer = deadline::within(TIME, fetch(peers, organisation)).await;
+    let answer = deadline::within(BRANDING_TIMEOUT, fetch(peers, organisation)).await;
     answer.and_then(Result::ok).unwrap_or_default()
 }
 

@@ -167,16 +167,16 @@ fn require_alone(subject: &str, events: &[Event<'_>], variables: &Variables) -> 
     Ok(())
 }
 
-/// Appends to a part of a mail, which may have [`LARGEST`] bytes. Fuel limits the steps of a template, but
+/// Appends to a part of a mail, which may have [`MAX_BODY_BYTES`] bytes. Fuel limits the steps of a template, but
 /// not the length of its output.
 fn write(page: &mut String, more: &str) -> Result<(), Error> {
-    if page.len() + more.len() > LARGEST {
+    if page.len() + more.len() > MAX_BODY_BYTES {
         return Err(Error::TooLarge);
     }
     page.push_str(more);
     Ok(())
 }
 
-/// The largest size of the text and of the HTML of a mail, in bytes. A filled template, and the HTML with the
-/// page around it, may have twice as many.
-const LARGEST: usize = 256 * 1024;
+/// Size of the text part and of the HTML part of an email. A filled template, and the HTML with its layout,
+/// may be twice as large.
+const MAX_BODY_BYTES: usize = 256 * 1024;

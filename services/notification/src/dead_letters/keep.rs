@@ -19,6 +19,9 @@ use crate::{
     },
 };
 
+/// Retention of a dead letter after it was replayed or discarded.
+const DEAD_LETTER_RETENTION: Duration = Duration::days(30);
+
 /// The prefix of the mailer's queues, whose messages become mails.
 const MAILER: &str = "mailer.";
 /// The event of a mail that is to be sent again.
@@ -76,7 +79,7 @@ pub(crate) async fn keep(notification: &Notification, dead: DeadLetter) -> Resul
 
 /// Deletes the dead letters that were decided more than 30 days ago.
 pub(crate) async fn prune(notification: &Notification) -> Result<(), DbErr> {
-    let until = notification.clock.now() - Duration::days(30);
+    let until = notification.clock.now() - DEAD_LETTER_RETENTION;
     dead_letter::prune(notification.database.write(), until).await
 }
 

@@ -11,11 +11,11 @@ use mail_parser::{ContentType, Message, MessageParser, MimeHeaders as _};
 
 use crate::domain::bounce::{Kind, Report, parse_feedback, parse_status};
 
-/// The size of the largest mail that is read, in bytes.
-pub(super) const MOST_BYTES: usize = 1_048_576;
-/// The number of parts that are read. A report has three.
-const MOST_PARTS: usize = 10;
-/// The size of the largest header field that is read. Parsing its parameters takes quadratic time.
+/// Size of a bounce or complaint report.
+pub(super) const MAX_REPORT_BYTES: usize = 1_048_576;
+/// MIME parts that are read from a bounce report. A report has three.
+const MAX_REPORT_PARTS: usize = 10;
+/// Size of a header field in a bounce report. Parsing its parameters takes quadratic time.
 const MAX_FIELD_BYTES: usize = 4_096;
 
 /// Parses a report. Returns `None` if the mail is not a report, or has neither a `Message-ID` nor a [`ReturnTag`].
@@ -112,7 +112,7 @@ fn parts<'a>(body: &'a [u8], boundary: &[u8]) -> Vec<&'a [u8]> {
             if let Some(start) = start {
                 parts.push(&body[start..at]);
             }
-            start = (!after.starts_with(b"--") && parts.len() < MOST_PARTS).then_some(next);
+            start = (!after.starts_with(b"--") && parts.len() < MAX_REPORT_PARTS).then_some(next);
             if start.is_none() {
                 return parts;
             }
@@ -197,8 +197,8 @@ mod tests {
             let _ = parse(&whole.as_bytes()[..end]);
         }
         // Deeply nested mails, and a very large number of parts.
-        let nested = "Content-Type: message/rfc822\r\n\r\n".repeat(MOST_BYTES / 32);
-        let many = "--b\r\n".repeat(MOST_BYTES / 5);
+        let nested = "Content-Type: message/rfc822\r\n\r\n".repeat(MAX_REPORT_BYTES / 32);
+        let many = "--b\r\n".repeat(MAX_REPORT_BYTES / 5);
         for rest in [nested, many] {
             let head = "Content-Type: multipart/report; boundary=b\r\n\r\n--b\r\n";
             assert_eq!(parse(format!("{head}{rest}").as_bytes()), None);

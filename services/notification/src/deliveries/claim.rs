@@ -12,7 +12,7 @@ use super::{claim_request::ClaimRequest, event, new_message_id, require_worker, 
 use crate::{
     Notification,
     domain::{
-        delivery::{MOST_CRASHES, Reason},
+        delivery::{MAX_CRASHES, Reason},
         template::Template,
     },
     entity::{
@@ -143,7 +143,7 @@ impl Claims<'_> {
     fn claim_or_end(&self, mail: &ClaimRequest, row: &mut Model) {
         let template = mail.template.key();
         let suppressed = self.suppressed.get(&row.recipient).filter(|why| why.blocks(template));
-        if row.losses >= MOST_CRASHES {
+        if row.losses >= MAX_CRASHES {
             row.change_state(State::Failed, Reason::CrashLoop, self.now);
         } else if let Some(why) = suppressed {
             row.change_state(State::Suppressed, why.delivery_reason(), self.now);

@@ -10,15 +10,15 @@ use crate::{
     },
 };
 
-/// How long deliveries are kept. They contain the addresses of people, also of those who have left.
-const KEPT: Duration = Duration::days(180);
+/// Retention of the delivery record of an email. It contains an address, also after its owner has left.
+const DELIVERY_RETENTION: Duration = Duration::days(180);
 
 /// The number of deliveries that are deleted in one transaction.
 const BATCH_SIZE: u64 = 1_000;
 
 /// Deletes the deliveries whose mail was asked for more than 180 days ago, unless it is still to be sent.
 pub(crate) async fn prune(notification: &Notification) -> Result<(), DbErr> {
-    let oldest_kept = first_id_at(notification.clock.now() - KEPT);
+    let oldest_kept = first_id_at(notification.clock.now() - DELIVERY_RETENTION);
     loop {
         let tx = notification.database.begin().await?;
         let old = Entity::find()
@@ -61,7 +61,7 @@ mod tests {
         let old = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Sent, "").await;
         fixture.pass(Duration::days(1));
         let young = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Sent, "").await;
-        fixture.pass(KEPT - Duration::hours(1));
+        fixture.pass(DELIVERY_RETENTION - Duration::hours(1));
         prune(&fixture.notification).await.unwrap();
         let database = fixture.notification.database.read();
         let left = Entity::find().order_by_asc(Column::Id).all(database).await.unwrap();

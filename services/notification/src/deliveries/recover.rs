@@ -8,7 +8,7 @@ use service::{MAIL_QUEUES, Timer};
 use super::publish;
 use crate::{
     Notification,
-    domain::delivery::{CLAIM_GRACE, LOST_AFTER, MOST_CRASHES, QUEUE_GRACE, Reason},
+    domain::delivery::{CLAIM_GRACE, MAX_CRASHES, QUEUE_GRACE, RECOVERY_TIMEOUT, Reason},
     entity::{
         attempt,
         delivery::{self, BATCH_SIZE, Model, State},
@@ -116,13 +116,13 @@ async fn requeue_or_fail(tx: &Transaction, row: &mut Model, now: Time) -> Result
         row.claim_id = None;
         row.losses += 1;
     }
-    if row.losses >= MOST_CRASHES {
+    if row.losses >= MAX_CRASHES {
         row.change_state(State::Failed, Reason::CrashLoop, now);
     } else if was_recovered {
         row.change_state(State::Failed, Reason::Lost, now);
     } else {
         row.change_state(State::Queued, Reason::Recovered, now);
-        row.overdue_at = Some(now + LOST_AFTER);
+        row.overdue_at = Some(now + RECOVERY_TIMEOUT);
     }
     Ok(())
 }
@@ -225,7 +225,7 @@ mod tests {
         assert_eq!(changes_after(Duration::seconds(124), true).await, []);
         assert_eq!(changes_after(SECOND, false).await, []);
         assert_eq!(changes_after(SECOND, true).await, [pair("queued", "recovered")]);
-        let nearly_a_day = LOST_AFTER - SECOND;
+        let nearly_a_day = RECOVERY_TIMEOUT - SECOND;
         assert_eq!(changes_after(nearly_a_day, true).await.len(), 1, "it is recovered once");
     }
 
@@ -246,7 +246,7 @@ mod tests {
         let delivery = fixture.claim(&mail).await.delivery.unwrap();
         fixture.pass(CLAIM_LIFETIME + CLAIM_GRACE);
         recover(&fixture.notification).await.unwrap();
-        let [before, after] = changes_around(&fixture, &delivery.id, LOST_AFTER).await;
+        let [before, after] = changes_around(&fixture, &delivery.id, RECOVERY_TIMEOUT).await;
         assert_eq!(before, [pair("queued", "recovered")]);
         assert_eq!(after, [pair("queued", "recovered"), pair("failed", "lost")]);
 
@@ -261,7 +261,7 @@ mod tests {
         let fixture = TestService::set(test_infra).await;
         let mail = fixture.new_mail();
         let mut id = String::new();
-        for _ in 0..MOST_CRASHES {
+        for _ in 0..MAX_CRASHES {
             id = fixture.claim(&mail).await.delivery.unwrap().id;
             fixture.pass(CLAIM_LIFETIME + CLAIM_GRACE);
             recover(&fixture.notification).await.unwrap();

@@ -5,7 +5,7 @@ use mail::ReturnTag;
 use service::Caller;
 
 use super::{
-    bounce_report::{self, MOST_BYTES},
+    bounce_report::{self, MAX_REPORT_BYTES},
     publish,
 };
 use crate::{
@@ -40,7 +40,7 @@ pub(crate) async fn report_bounce(
     request: ReportBounceRequest,
 ) -> Result<ReportBounceResponse, Error> {
     let ReportBounceRequest { raw } = request;
-    if raw.len() > MOST_BYTES {
+    if raw.len() > MAX_REPORT_BYTES {
         return Err(Fields::rejected("raw", "expected at most 1 MiB").into());
     }
     if !caller.has_scope(REPORT) {
@@ -414,7 +414,7 @@ mod tests {
 
     async fn the_largest_report_is_accepted_and_strangers_are_refused(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;
-        let large = ReportBounceRequest { raw: vec![b' '; MOST_BYTES - 1_000] };
+        let large = ReportBounceRequest { raw: vec![b' '; MAX_REPORT_BYTES - 1_000] };
         let mut mailer = fixture.account("bounces.report").deliveries();
         let answer = mailer.report_bounce(large).await.unwrap().into_inner();
         assert_eq!(answer.outcome(), BounceOutcome::Unreadable);

@@ -12,7 +12,7 @@ use super::{find_to_resend, may_see_all, new_message_id, publish, to_api};
 use crate::{
     Notification,
     domain::{
-        delivery::{MOST_GENERATIONS, Reason},
+        delivery::{MAX_GENERATIONS, Reason},
         template::Template,
     },
     entity::{
@@ -94,8 +94,8 @@ async fn require_resendable(
     if !may_be_sent {
         return Err(Error::DeliveryNotResendable(row.state.as_str()));
     }
-    if row.generation >= MOST_GENERATIONS {
-        return Err(Error::DeliveryResentTooOften(MOST_GENERATIONS));
+    if row.generation >= MAX_GENERATIONS {
+        return Err(Error::DeliveryResentTooOften(MAX_GENERATIONS));
     }
     if suppression::blocking_reason(connection, &row.recipient, &row.template).await?.is_some() {
         return Err(Error::AddressSuppressed);
@@ -297,7 +297,7 @@ mod tests {
         let fixture = TestService::set(test_infra).await;
         let mail = fixture.new_mail();
         let id = fixture.attempt(&mail, AttemptOutcome::Sent, "").await.id;
-        for _ in 1..MOST_GENERATIONS {
+        for _ in 1..MAX_GENERATIONS {
             resend(&fixture, &id, true).await.unwrap();
             fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
         }

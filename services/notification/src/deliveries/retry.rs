@@ -8,10 +8,10 @@ use crate::{
     entity::{attempt, delivery::Model},
 };
 
-/// The longest time for a mail whose link or code ends (RFC 5321, section 4.5.4.1).
-const WITH_LINK: Duration = Duration::days(5);
-/// The time for other mails. It outlasts the daily limit of a provider.
-const WITHOUT_LINK: Duration = Duration::hours(30);
+/// Time for which a delayed email is retried while its link or code is valid. See RFC 5321, section 4.5.4.1.
+const MAX_RETRY_TIME_WITH_LINK: Duration = Duration::days(5);
+/// Time for which a delayed email without an expiring link or code is retried. It outlasts a provider's daily limit.
+const MAX_RETRY_TIME_WITHOUT_LINK: Duration = Duration::hours(30);
 
 /// Returns the time of the next attempt for a delayed mail, or `None` if it is given up.
 ///
@@ -29,6 +29,8 @@ pub(super) async fn next_attempt(
         return Ok(Some(next));
     }
     let start = attempt::start_of_generation(tx, row).await?.unwrap_or(row.created_at);
-    let end = link_end.map_or(start + WITHOUT_LINK, |end| end.min(start + WITH_LINK));
+    let end = link_end.map_or(start + MAX_RETRY_TIME_WITHOUT_LINK, |end| {
+        end.min(start + MAX_RETRY_TIME_WITH_LINK)
+    });
     Ok((next < end).then_some(next))
 }

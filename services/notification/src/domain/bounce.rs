@@ -49,8 +49,8 @@ pub(crate) enum Verdict {
     Complained,
 }
 
-/// The number of groups that are read. The report about a mail of Usher has two.
-const MOST_GROUPS: usize = 20;
+/// Groups of status fields that are read from a bounce report. A report about Usher's email has two.
+const MAX_STATUS_GROUPS: usize = 20;
 /// The fields that are read.
 const FIELDS: [&str; 6] = [
     "original-recipient",
@@ -145,7 +145,7 @@ fn groups(body: &str) -> Vec<HashMap<String, String>> {
             if !group.is_empty() {
                 groups.push(std::mem::take(&mut group));
             }
-            if groups.len() == MOST_GROUPS {
+            if groups.len() == MAX_STATUS_GROUPS {
                 break;
             }
             last.clear();

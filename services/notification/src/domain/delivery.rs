@@ -4,8 +4,8 @@ use kernel::{Duration, Fields, Malformed, Uuid, parse_id};
 
 use super::status::EnhancedStatus;
 
-/// The time that a claim lasts unless it is extended. It is short, because after a worker's crash the mail
-/// waits for the end of the claim.
+/// Lifetime of a mailer's claim on a delivery, unless it is extended. It is short, because after a crash the
+/// email waits until the claim expires.
 pub(crate) const CLAIM_LIFETIME: Duration = Duration::minutes(1);
 
 /// The time after the end of a claim in which the worker may still have the message. A broker takes a message
@@ -15,15 +15,18 @@ pub(crate) const CLAIM_GRACE: Duration = Duration::minutes(30);
 /// The time that a message may wait in queues after it is due. Then it counts as lost.
 pub(crate) const QUEUE_GRACE: Duration = Duration::hours(1);
 
-/// The time that a recovered delivery waits for a worker. Then it fails with reason `lost`.
-pub(crate) const LOST_AFTER: Duration = Duration::days(1);
+/// Time that a recovered delivery waits for a mailer before it fails with the reason `lost`.
+pub(crate) const RECOVERY_TIMEOUT: Duration = Duration::days(1);
 
-/// The number of claims in a row that may end without a record. A mail that crashes its workers so often
-/// fails. The broker has the same limit for a message.
-pub(crate) const MOST_CRASHES: i32 = 20;
+/// Consecutive crashes of mailers on one email before its delivery fails. The broker has the same limit for a
+/// message.
+pub(crate) const MAX_CRASHES: i32 = 20;
 
-/// The number of times that a delivery may be started. The limit protects mailboxes from too many resends.
-pub(crate) const MOST_GENERATIONS: i32 = 20;
+/// Times that one email can be sent, including resends.
+pub(crate) const MAX_GENERATIONS: i32 = 20;
+
+/// Stored characters of a mail server's reply or of a dead letter's error.
+const MAX_REPLY_CHARS: usize = 500;
 
 /// The topic of a mail: an invitation, an access request or a user. Exactly one field is set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -238,10 +241,10 @@ impl Cause {
     }
 }
 
-/// Returns the first 500 characters of a mail server's answer or of a consumer's error, without control
+/// Returns the beginning of a mail server's answer or of a consumer's error, without control
 /// characters. A database or a terminal could fail on those.
 pub(crate) fn sanitise_reply(words: &str) -> String {
-    words.chars().map(|c| if c.is_control() { ' ' } else { c }).take(500).collect()
+    words.chars().map(|c| if c.is_control() { ' ' } else { c }).take(MAX_REPLY_CHARS).collect()
 }
 
 #[cfg(test)]

@@ -5,8 +5,8 @@ use kernel::{Fields, Malformed, Uuid, parse_id};
 /// The organisation above all roots. Its templates and sender apply where no nearer organisation has its own.
 pub(crate) const PLATFORM: Uuid = Uuid::nil();
 
-/// The largest number of levels in a tree.
-const DEEPEST: usize = 8;
+/// The number of levels that the organisation service allows at most.
+const TREE_DEPTH: usize = 8;
 
 /// An organisation with the organisations above it, and an application if there is one.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,7 +31,7 @@ impl Place {
     ) -> Option<Self> {
         let organisation = fields.read("organisation_id", parse_id(organisation_id));
         let application = fields.read_optional("application_id", application_id, parse_id);
-        if path.len() > DEEPEST {
+        if path.len() > TREE_DEPTH {
             fields.reject("organisation_path", Malformed("at most 8 organisations"));
             return None;
         }

@@ -54,8 +54,10 @@ pub(crate) enum Value {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Variables(pub(crate) BTreeMap<&'static str, Value>);
 
-const MOST_VALUES: usize = 32;
-const LONGEST_VALUE: usize = 2_000;
+/// Template variables of one email.
+const MAX_VARIABLES: usize = 32;
+/// Characters in the value of a template variable.
+const MAX_VALUE_CHARS: usize = 2_000;
 
 impl Variables {
     /// Returns a sample of every variable.
@@ -108,7 +110,7 @@ impl Variables {
         template: Template,
         mut given: HashMap<String, String>,
     ) -> Option<Self> {
-        if given.len() > MOST_VALUES {
+        if given.len() > MAX_VARIABLES {
             fields.reject("variables", "expected at most 32");
             return None;
         }
@@ -181,7 +183,7 @@ impl Variable {
     }
 
     fn parse(&self, text: &str) -> Result<Value, &'static str> {
-        if text.chars().count() > LONGEST_VALUE {
+        if text.chars().count() > MAX_VALUE_CHARS {
             return Err("expected at most 2,000 characters");
         }
         let nothing = Ok(Value::Line(String::new()));

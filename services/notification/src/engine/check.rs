@@ -3,11 +3,11 @@
 use super::{Engine, markup, piece, sample, source::Source};
 use crate::{
     domain::template::{Language, Template},
-    engine::violation::{MOST_VIOLATIONS, Violation, engine_violation},
+    engine::violation::{MAX_VIOLATIONS, Violation, engine_violation},
 };
 
-/// The largest size of a template, in bytes.
-pub(crate) const LARGEST_SOURCE: usize = 64 * 1024;
+/// Size of an email template.
+pub(crate) const MAX_TEMPLATE_BYTES: usize = 64 * 1024;
 /// Returns the violations of a template.
 ///
 /// The form, the variables and the markup must be right. Then sample mails are made, with and without the
@@ -18,8 +18,8 @@ pub(super) fn check(
     language: &Language,
     source: &str,
 ) -> Vec<Violation> {
-    if source.len() > LARGEST_SOURCE {
-        let message = format!("expected at most {LARGEST_SOURCE} bytes");
+    if source.len() > MAX_TEMPLATE_BYTES {
+        let message = format!("expected at most {MAX_TEMPLATE_BYTES} bytes");
         return vec![Violation { line: 1, message }];
     }
     let mut wrong = Vec::new();
@@ -54,7 +54,7 @@ pub(super) fn check(
     }
     wrong.sort();
     wrong.dedup();
-    wrong.truncate(MOST_VIOLATIONS);
+    wrong.truncate(MAX_VIOLATIONS);
     wrong
 }
 

@@ -6,7 +6,7 @@ use pulldown_cmark::{Event, HeadingLevel, Tag, TagEnd};
 
 use super::{
     Error,
-    markup::{Button, DEEPEST, is_safe},
+    markup::{Button, MAX_MARKUP_DEPTH, is_safe},
     write,
 };
 
@@ -138,7 +138,7 @@ impl Page<'_> {
             // Only the content of these is drawn: pictures, code, and links to unsafe addresses.
             _ => (String::new(), ""),
         };
-        if self.closes.len() > DEEPEST {
+        if self.closes.len() > MAX_MARKUP_DEPTH {
             return Err(Error::TooDeep);
         }
         self.closes.push(close);

@@ -7,20 +7,20 @@ use pulldown_cmark::{Event, LinkType, Options, Parser, Tag, TagEnd};
 use super::{
     Error,
     piece::{self, Kind, Piece},
-    violation::{MOST_VIOLATIONS, Violation},
+    violation::{MAX_VIOLATIONS, Violation},
 };
 use crate::domain::{template::Template, variable};
 
-/// The deepest nesting of a mail. The cost of drawing a mail is its length times its depth.
-pub(super) const DEEPEST: usize = 10;
+/// Nesting of Markdown elements in an email. Rendering costs its length times its depth.
+pub(super) const MAX_MARKUP_DEPTH: usize = 10;
 
-/// The largest number of spaces and marks of quotations and lists at the beginning of a line.
-const MOST_MARKS: usize = 50;
+/// Spaces, quotation marks and list marks at the beginning of a line in an email template.
+const MAX_LEADING_MARKS: usize = 50;
 
 /// Parses Markdown. Fails if a line begins with too many marks: for every line, the parser goes through all open
 /// quotations and lists, which would take long.
 pub(super) fn parse(markdown: &str) -> Result<Vec<Event<'_>>, Error> {
-    match markdown.lines().any(|line| marks(line) > MOST_MARKS) {
+    match markdown.lines().any(|line| marks(line) > MAX_LEADING_MARKS) {
         true => Err(Error::TooDeep),
         false => Ok(Parser::new_ext(markdown, Options::empty()).collect()),
     }
@@ -154,7 +154,7 @@ pub(super) const TOO_DEEP: &str = "expected less nesting";
 /// Returns the violations in the markup of a body. `first` is the number of its first line.
 ///
 /// The body is checked with every branch of every condition. Whatever the values are, the drawn mail has no
-/// other markup. The search stops after [`MOST_VIOLATIONS`].
+/// other markup. The search stops after [`MAX_VIOLATIONS`].
 pub(super) fn check(pieces: &[Piece<'_>], template: Template, first: usize) -> Vec<Violation> {
     let mut masked = String::new();
     for Piece { kind, inner, raw, line: _ } in pieces {
@@ -171,7 +171,7 @@ pub(super) fn check(pieces: &[Piece<'_>], template: Template, first: usize) -> V
             masked.extend(raw.chars().filter(|c| *c == '\n'));
         }
     }
-    if let Some(index) = masked.lines().position(|line| marks(line) > MOST_MARKS) {
+    if let Some(index) = masked.lines().position(|line| marks(line) > MAX_LEADING_MARKS) {
         return vec![Violation { line: first + index, message: TOO_DEEP.to_owned() }];
     }
     let line_at = |offset: usize| first + masked[..offset].matches('\n').count();
@@ -179,7 +179,7 @@ pub(super) fn check(pieces: &[Piece<'_>], template: Template, first: usize) -> V
     for (event, range) in Parser::new_ext(&masked, Options::empty()).into_offset_iter() {
         // Finding the number of a line reads all text before it. So the search itself must end, not only the
         // list.
-        if wrong.len() == MOST_VIOLATIONS {
+        if wrong.len() == MAX_VIOLATIONS {
             return wrong;
         }
         depth = match &event {
@@ -203,7 +203,7 @@ pub(super) fn check(pieces: &[Piece<'_>], template: Template, first: usize) -> V
             ),
             Event::Start(Tag::Image { .. }) => Some("pictures are not allowed"),
             // A quotation in a sample adds a level, and so do the items of a list.
-            Event::Start(_) if depth >= DEEPEST => Some(TOO_DEEP),
+            Event::Start(_) if depth >= MAX_MARKUP_DEPTH => Some(TOO_DEEP),
             Event::Text(_) if is_unclosed_emphasis(&masked, range.clone()) => {
                 Some("`**` or `__` is not closed")
             }
@@ -215,7 +215,7 @@ pub(super) fn check(pieces: &[Piece<'_>], template: Template, first: usize) -> V
     }
     for (at, _) in masked.match_indices("](") {
         let is_escaped = masked[..at].ends_with('\\');
-        if wrong.len() == MOST_VIOLATIONS {
+        if wrong.len() == MAX_VIOLATIONS {
             break;
         }
         if !is_escaped && !links.iter().any(|link| link.contains(&at)) {

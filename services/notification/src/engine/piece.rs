@@ -25,10 +25,10 @@ pub(super) enum Kind {
     Comment,
 }
 
-/// The deepest nesting of conditions.
-const DEEPEST: usize = 16;
-/// The largest length of a condition, in bytes.
-const LONGEST_CONDITION: usize = 500;
+/// Nesting of conditions in an email template.
+const MAX_CONDITION_DEPTH: usize = 16;
+/// Size of a condition in an email template.
+const MAX_CONDITION_BYTES: usize = 500;
 
 /// Cuts a part of a template into pieces. `line` is the number of its first line.
 pub(super) fn cut(part: &str, mut line: usize) -> Result<Vec<Piece<'_>>, Violation> {
@@ -121,8 +121,10 @@ fn statement(text: &str, template: Template, depth: &mut usize) -> Result<(), St
     match word {
         "if" | "elif" => {
             *depth += usize::from(word == "if");
-            if *depth > DEEPEST {
-                return Err(format!("expected at most {DEEPEST} conditions inside each other"));
+            if *depth > MAX_CONDITION_DEPTH {
+                return Err(format!(
+                    "expected at most {MAX_CONDITION_DEPTH} conditions inside each other"
+                ));
             }
             check_condition(condition, template)
         }
@@ -137,8 +139,8 @@ fn statement(text: &str, template: Template, depth: &mut usize) -> Result<(), St
 
 /// Checks the words of a condition. Their order is checked when the condition is compiled.
 fn check_condition(condition: &str, template: Template) -> Result<(), String> {
-    if condition.len() > LONGEST_CONDITION {
-        return Err(format!("expected a condition of at most {LONGEST_CONDITION} characters"));
+    if condition.len() > MAX_CONDITION_BYTES {
+        return Err(format!("expected a condition of at most {MAX_CONDITION_BYTES} characters"));
     }
     let mut rest = condition.trim_start();
     while let Some(first) = rest.chars().next() {

@@ -13,8 +13,8 @@ use crate::domain::{
     variable::{self, OUTCOMES, Variables},
 };
 
-/// The largest length of a subject, in characters.
-const LONGEST_SUBJECT: usize = 200;
+/// Characters in the subject of an email template, filled with sample values.
+const MAX_SUBJECT_CHARS: usize = 200;
 
 /// Returns the violations in sample mails, with and without the optional variables, and with each outcome of
 /// a request.
@@ -68,7 +68,7 @@ fn check_sample(
         |line, message: &str| wrong.push(Violation { line, message: message.to_owned() });
     match engine.0.subject(parts.subject, language, variables) {
         Ok(subject) if subject.is_empty() => reject(1, "there is no subject"),
-        Ok(subject) if subject.chars().count() > LONGEST_SUBJECT => {
+        Ok(subject) if subject.chars().count() > MAX_SUBJECT_CHARS => {
             reject(1, "expected a subject of at most 200 characters");
         }
         Ok(_) => {}

@@ -7,14 +7,14 @@ use std::{collections::BTreeMap, io};
 
 use minijinja::{AutoEscape, Environment, ErrorKind, UndefinedBehavior, Value};
 
-use super::{LARGEST, escape, violation::Violation};
+use super::{MAX_BODY_BYTES, escape, violation::Violation};
 use crate::domain::{
     template::Language,
     variable::{self, Variables},
 };
 
-/// The number of steps that one part of a template may take. Built-in templates take fewer than a hundred.
-const FUEL: u64 = 10_000;
+/// Steps of the template engine for the subject or body of an email. Built-in templates take fewer than a hundred.
+const MAX_TEMPLATE_STEPS: u64 = 10_000;
 
 /// The page around the HTML of every mail.
 const LAYOUT: &str = include_str!("../../templates/layout.html");
@@ -66,7 +66,7 @@ impl Sandbox {
     pub(super) fn new() -> Result<Self, Error> {
         let mut environment = Environment::empty();
         environment.set_undefined_behavior(UndefinedBehavior::Strict);
-        environment.set_fuel(Some(FUEL));
+        environment.set_fuel(Some(MAX_TEMPLATE_STEPS));
         environment.set_auto_escape_callback(|name| match name {
             IN_SUBJECT => AutoEscape::None,
             IN_BODY => AutoEscape::Custom("markdown".into()),
@@ -191,7 +191,7 @@ struct Page(Vec<u8>);
 
 impl io::Write for Page {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        if self.0.len() + bytes.len() > 2 * LARGEST {
+        if self.0.len() + bytes.len() > 2 * MAX_BODY_BYTES {
             return Err(io::Error::new(io::ErrorKind::FileTooLarge, "the mail is too large"));
         }
         self.0.extend_from_slice(bytes);

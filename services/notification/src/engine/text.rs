@@ -10,7 +10,7 @@ use pulldown_cmark::{Event, Tag, TagEnd};
 
 use super::{
     Error,
-    markup::{Button, DEEPEST, is_safe},
+    markup::{Button, MAX_MARKUP_DEPTH, is_safe},
     write,
 };
 use crate::domain::variable::Variables;
@@ -163,7 +163,7 @@ impl Page {
         };
         // An item's text ends where a list in it begins.
         self.end_paragraph()?;
-        if self.open.len() > DEEPEST {
+        if self.open.len() > MAX_MARKUP_DEPTH {
             return Err(Error::TooDeep);
         }
         self.open.push(Block::new(kind));

@@ -2,8 +2,8 @@ use std::fmt;
 
 use kernel::ViolationReason;
 
-/// The number of violations that are reported.
-pub(super) const MOST_VIOLATIONS: usize = 50;
+/// Errors that are reported for one email template.
+pub(super) const MAX_VIOLATIONS: usize = 50;
 
 /// A violation in a line of a template. Lines are counted from 1.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -48,9 +48,9 @@ pub(crate) enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
 
-/// The number of attempts that callers see of a delivery. Only a delivery that was resent often, or that
-/// crashed many workers, has more.
-const SHOWN_ATTEMPTS: u64 = 100;
+/// Attempts that are shown for one email delivery. Only a delivery that was resent often, or that crashed many
+/// workers, has more.
+const MAX_SHOWN_ATTEMPTS: u64 = 100;
 
 /// Records the beginning of the last counted attempt of each delivery.
 pub(crate) async fn begin(
@@ -148,7 +148,7 @@ pub(crate) async fn list_last(
     let mut rows = Entity::find()
         .filter(Column::DeliveryId.eq(delivery))
         .order_by_desc(Column::Number)
-        .limit(SHOWN_ATTEMPTS)
+        .limit(MAX_SHOWN_ATTEMPTS)
         .all(connection)
         .await?;
     rows.reverse();

@@ -231,8 +231,8 @@ pub(crate) async fn count(
         .await
 }
 
-/// The number of versions that are kept of an override.
-const KEPT_VERSIONS: i32 = 50;
+/// Stored versions of one customised email template.
+const MAX_VERSIONS: i32 = 50;
 
 /// A new version of an override.
 pub(crate) struct NewVersion {
@@ -288,7 +288,7 @@ pub(crate) async fn save(
         .filter(Column::Template.eq(key.template.key()))
         .filter(Column::ApplicationId.eq(key.application_id))
         .filter(Column::Language.eq(key.language.tag()))
-        .filter(Column::Version.lte(version - KEPT_VERSIONS))
+        .filter(Column::Version.lte(version - MAX_VERSIONS))
         .exec(connection)
         .await?;
     Ok(Some(row))

@@ -9,6 +9,9 @@ use crate::{
     rights,
 };
 
+/// Characters in the note of a suppression list entry.
+const MAX_NOTE_CHARS: usize = 200;
+
 /// Puts an address on the suppression list, so that it gets no more mails.
 ///
 /// An address that is there already keeps its first reason, and its entry is returned. If it has only
@@ -49,7 +52,7 @@ pub(crate) async fn create_suppression(
 
 fn parse_note(note: &str) -> Result<String, Malformed> {
     let note = visible(note);
-    let fits = note.chars().count() <= 200 && !note.chars().any(misleads);
+    let fits = note.chars().count() <= MAX_NOTE_CHARS && !note.chars().any(misleads);
     if fits {
         Ok(note)
     } else {

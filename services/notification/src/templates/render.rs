@@ -20,7 +20,7 @@ use crate::{
     error::Error,
 };
 
-/// The most mails in one call. Each can have half a megabyte, and a gRPC client takes four.
+/// Emails in one `BatchRenderMails` call. Each can have half a megabyte, and a gRPC client takes four.
 const MAX_MAILS: usize = 6;
 
 /// Fills the template that applies, and returns the mail with its sender.

@@ -7,7 +7,7 @@ use kernel::Uuid;
 use testkit::TestInfra;
 use tonic_types::StatusExt as _;
 
-use super::update::MOST_OVERRIDES;
+use super::update::MAX_OVERRIDES;
 use crate::{
     domain::template::{Locale, Template as TemplateName},
     entity::template::{NewVersion, OverrideKey, save},
@@ -382,7 +382,7 @@ async fn an_organisation_has_a_limit_of_overrides(test_infra: TestInfra) {
     let leaf = tree.path[2];
     let database = &fixture.notification.database;
     let tx = database.begin().await.unwrap();
-    for number in 0..MOST_OVERRIDES {
+    for number in 0..MAX_OVERRIDES {
         let key = OverrideKey {
             organisation_id: leaf,
             application_id: Uuid::nil(),

@@ -10,9 +10,9 @@ use crate::{
     rights,
 };
 
-/// The number of overrides that an organisation or application may have or have had. It is enough for every
-/// template in about twenty languages.
-pub(super) const MOST_OVERRIDES: u64 = 300;
+/// Customised email templates of one organisation or application, including deleted ones. Each language counts
+/// separately.
+pub(super) const MAX_OVERRIDES: u64 = 300;
 
 /// Overrides a template at an organisation or application, as a new version.
 ///
@@ -51,9 +51,9 @@ pub(crate) async fn update_template(
     let newest = template::newest(&tx, &key).await?;
     check_etag(&etag, newest.as_ref())?;
     if newest.is_none()
-        && template::count(&tx, key.organisation_id, key.application_id).await? >= MOST_OVERRIDES
+        && template::count(&tx, key.organisation_id, key.application_id).await? >= MAX_OVERRIDES
     {
-        return Err(Error::TemplateLimitReached(MOST_OVERRIDES));
+        return Err(Error::TemplateLimitReached(MAX_OVERRIDES));
     }
     let saved = template::save(&tx, &key, newest.as_ref(), saved).await?;
     let saved = saved.ok_or(Error::EtagMismatch)?;

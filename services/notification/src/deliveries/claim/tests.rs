@@ -121,24 +121,21 @@ async fn a_mail_that_crashes_every_worker_fails_and_is_published_once(test_infra
     let fixture = TestService::set(test_infra).await;
     let mail = fixture.new_mail();
     let mut claims = 0;
-    let dead_lettered = loop {
+    let failed = loop {
         let claim = fixture.claim(&mail).await;
         if claim.claim_id.is_empty() {
             break claim.delivery.unwrap();
         }
         claims += 1;
-        assert!(claims <= MOST_CRASHES, "it goes on for ever");
+        assert!(claims <= MAX_CRASHES, "it goes on for ever");
         fixture.pass(CLAIM_LIFETIME);
     };
-    assert_eq!(claims, MOST_CRASHES);
-    assert_eq!(
-        (dead_lettered.state(), dead_lettered.reason.as_str()),
-        (DeliveryState::Failed, "crash_loop")
-    );
+    assert_eq!(claims, MAX_CRASHES);
+    assert_eq!((failed.state(), failed.reason.as_str()), (DeliveryState::Failed, "crash_loop"));
     assert_eq!(fixture.claim(&mail).await.claim_id, "");
     let changes = [("failed".to_owned(), "crash_loop".to_owned())];
-    assert_eq!(fixture.delivery_changes(&dead_lettered.id).await, changes);
-    let attempts = fixture.look_at(&dead_lettered.id).await.attempts;
+    assert_eq!(fixture.delivery_changes(&failed.id).await, changes);
+    let attempts = fixture.look_at(&failed.id).await.attempts;
     assert!(attempts.iter().all(|it| it.outcome() == AttemptOutcome::Lost));
 }
 
@@ -146,7 +143,7 @@ async fn a_record_resets_the_count_of_crashes(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let mail = fixture.new_mail();
     for _ in 0..2 {
-        for _ in 1..MOST_CRASHES {
+        for _ in 1..MAX_CRASHES {
             assert_ne!(fixture.claim(&mail).await.claim_id, "");
             fixture.pass(CLAIM_LIFETIME);
         }
@@ -162,18 +159,15 @@ async fn a_failed_delivery_starts_again_only_after_a_replay(test_infra: TestInfr
         fixture.pass(kernel::Duration::hours(3));
         fixture.attempt(&mail, AttemptOutcome::Delayed, "unreachable").await;
     }
-    let dead_lettered = fixture.claim(&mail).await;
-    assert_eq!(dead_lettered.claim_id, "");
-    let dead_lettered = dead_lettered.delivery.unwrap();
-    assert_eq!(
-        (dead_lettered.state(), dead_lettered.reason.as_str()),
-        (DeliveryState::Failed, "exhausted")
-    );
+    let failed = fixture.claim(&mail).await;
+    assert_eq!(failed.claim_id, "");
+    let failed = failed.delivery.unwrap();
+    assert_eq!((failed.state(), failed.reason.as_str()), (DeliveryState::Failed, "exhausted"));
 
     let replayed = ClaimDeliveryRequest { replayed: true, ..mail.clone() };
     let again = fixture.attempt(&replayed, AttemptOutcome::Delayed, "unreachable").await;
     assert_eq!((again.state(), again.generation), (DeliveryState::Queued, 2));
-    assert_ne!(again.message_id, dead_lettered.message_id);
+    assert_ne!(again.message_id, failed.message_id);
     // Other copies of the event, replayed or not, continue the same delivery.
     let sent = fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
     assert_eq!(sent.message_id, again.message_id);
