@@ -22,8 +22,8 @@ use crate::{
     sessions::own_session,
 };
 
-/// How often the program may ask for its tokens.
-const INTERVAL: kernel::Duration = kernel::Duration::seconds(5);
+/// Time between two polls of a device login.
+const MIN_POLL_INTERVAL: kernel::Duration = kernel::Duration::seconds(5);
 
 /// Returns the input of the keyed hash of a code.
 fn hashed(code: UserCode) -> Sealed {

@@ -41,7 +41,7 @@ use service::{Caller, Event, HttpClient, Infra};
 
 use crate::{Identity, entity::directory, error::Error, permissions::require_owner};
 
-/// The most directories of a platform.
+/// Directories (SSO identity providers) of the platform.
 const MAX_DIRECTORIES: u64 = 100;
 
 /// The keys and the client with which Usher talks to directories.

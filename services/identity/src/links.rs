@@ -23,10 +23,11 @@ use crate::{
     },
 };
 
+/// Size of the `return_path` of a password reset or a sign-up.
+const MAX_RETURN_PATH_BYTES: usize = 8_000;
+
 /// The link to a challenge has this generation. There are no others.
 const GENERATION: i32 = 1;
-
-const HOUR: Duration = Duration::from_secs(3_600);
 
 /// Returns the token at the end of a challenge's link.
 pub(crate) fn link_token(identity: &Identity, ticket: Uuid) -> String {
@@ -44,7 +45,9 @@ pub(crate) fn parse_token(text: String) -> Result<String, Malformed> {
 
 /// Parses the path of a page of the gateway, or the empty text.
 pub(crate) fn parse_return_path(text: String) -> Result<String, Malformed> {
-    let is_path = text.starts_with('/') && text.len() <= 8_000 && !text.contains(char::is_control);
+    let is_path = text.starts_with('/')
+        && text.len() <= MAX_RETURN_PATH_BYTES
+        && !text.contains(char::is_control);
     if text.is_empty() || is_path { Ok(text) } else { Err(Malformed("a path such as /invite")) }
 }
 
@@ -126,7 +129,7 @@ pub(crate) async fn admit(
         // Nobody can use up what others may ask for.
         _ => format!("{purpose:?} to {address} by {by}"),
     };
-    let longest = purpose.lifetime().to_std().unwrap_or(HOUR);
+    let longest = purpose.lifetime().to_std().unwrap_or(Duration::MAX);
     let address = Backoff::new(MESSAGES_PER_ADDRESS, &of).with_max_delay(longest);
     let is_service = [Purpose::Code, Purpose::Registration].contains(&purpose);
     let is_shared = by

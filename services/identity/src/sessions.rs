@@ -17,8 +17,8 @@ use service::Caller;
 
 use crate::error::Error;
 
-/// How long a proof is enough for a change of the factors.
-pub(crate) const RECENT: Duration = Duration::minutes(5);
+/// Time for which a sign-in or a second factor authorises sensitive changes.
+pub(crate) const RECENT_PROOF_LIFETIME: Duration = Duration::minutes(5);
 
 /// Returns the session of the caller, who must be a person.
 pub(crate) fn own_session(caller: &Caller) -> Result<Uuid, Error> {

@@ -45,8 +45,8 @@ fn read_address(fields: &mut Fields, email: &str, phone: &str) -> Option<String>
     }
 }
 
-/// How many wrong codes are allowed for an address, until its codes expire.
-const ALLOWED: i32 = 5;
+/// Wrong verification codes for one address, until its codes expire.
+const MAX_WRONG_CODES: i32 = 5;
 
 /// Finds the codes for an address that have not expired, the newest last.
 fn pending_codes(caller: &Caller, address: &str, now: Time) -> Select<Entity> {
@@ -62,7 +62,7 @@ fn pending_codes(caller: &Caller, address: &str, now: Time) -> Select<Entity> {
 /// Refuses further guesses after too many wrong codes, until the newest code has expired.
 fn require_guesses_left(sent: &[ticket::Model], now: Time) -> Result<(), Error> {
     match sent.last() {
-        Some(newest) if sent.iter().map(|it| it.wrong_codes).sum::<i32>() >= ALLOWED => {
+        Some(newest) if sent.iter().map(|it| it.wrong_codes).sum::<i32>() >= MAX_WRONG_CODES => {
             let retry_after = (newest.expires_at - now).to_std().unwrap_or_default();
             Err(Error::TooManyAttempts { retry_after })
         }

@@ -4,7 +4,7 @@ use api::identity::v1::{
 use kernel::{Duration, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 
-use super::INTERVAL;
+use super::MIN_POLL_INTERVAL;
 use crate::{
     Identity,
     device::{Device, network::ClientNetwork},
@@ -40,7 +40,10 @@ pub(crate) async fn finish(
         }
         Some(_) => Ok(answer(DeviceLoginState::Denied)),
         // An answer can take longer than the one before it, so the program may seem to be a second early.
-        None if login.polled_at.is_some_and(|at| now < at + INTERVAL - Duration::seconds(1)) => {
+        None if login
+            .polled_at
+            .is_some_and(|at| now < at + MIN_POLL_INTERVAL - Duration::seconds(1)) =>
+        {
             Ok(answer(DeviceLoginState::SlowDown))
         }
         None => {

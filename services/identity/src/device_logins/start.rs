@@ -4,7 +4,7 @@ use api::identity::v1::{StartDeviceLoginRequest, StartDeviceLoginResponse};
 use kernel::{DisplayName, Fields, Sealed};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*};
 
-use super::{INTERVAL, hashed};
+use super::{MIN_POLL_INTERVAL, hashed};
 use crate::{
     Identity,
     device::network::ClientNetwork,
@@ -14,10 +14,10 @@ use crate::{
     rate_limits::{DEVICE_LOGINS, backoff::Backoff},
 };
 
-/// How long the codes work.
-const LIFE: kernel::Duration = kernel::Duration::minutes(10);
-/// The most device logins that can wait at the same time.
-const MOST: u64 = 10_000;
+/// Lifetime of the codes of a device login (`usher login`).
+const DEVICE_LOGIN_LIFETIME: kernel::Duration = kernel::Duration::minutes(10);
+/// Pending device logins of the platform.
+const MAX_PENDING_LOGINS: u64 = 10_000;
 const MINUTE: Duration = Duration::from_secs(60);
 
 /// Begins a device login. Returns the secret of the program, and the code that the person enters.
@@ -52,7 +52,7 @@ pub(crate) async fn start(
             created_at: now,
             polled_at: None,
             used_at: None,
-            expires_at: now + LIFE,
+            expires_at: now + DEVICE_LOGIN_LIFETIME,
         };
         let insert = Entity::insert(login.into_active_model());
         match insert.exec_without_returning(identity.database.write()).await {
@@ -70,8 +70,8 @@ pub(crate) async fn start(
         device_code: identity.device_code_key.seal(Sealed { id, generation: 1 }),
         user_code: code.to_string(),
         verification_url: format!("{}/device", identity.public_url),
-        expires_in: duration(LIFE),
-        interval: duration(INTERVAL),
+        expires_in: duration(DEVICE_LOGIN_LIFETIME),
+        interval: duration(MIN_POLL_INTERVAL),
     })
 }
 
@@ -81,7 +81,7 @@ async fn admit(identity: &Identity, from: ClientNetwork) -> Result<(), Error> {
     let started = Backoff::new(DEVICE_LOGINS, &from.to_string());
     started.with_max_delay(MINUTE).require(&identity.cache).await?;
     let waiting = Entity::find().filter(Column::ExpiresAt.gt(identity.clock.now()));
-    if waiting.count(identity.database.read()).await? >= MOST {
+    if waiting.count(identity.database.read()).await? >= MAX_PENDING_LOGINS {
         return Err(Error::TooManyAttempts { retry_after: MINUTE });
     }
     Ok(())

@@ -17,6 +17,9 @@ use crate::{
     sign_in::{invitee, step_up::require_recent_factor},
 };
 
+/// Size of the `return_state` of an SSO sign-in.
+const MAX_RETURN_STATE_BYTES: usize = 32_000;
+
 /// The length of the secret that ties a sign-in to its browser.
 const BROWSER_TOKEN_LENGTH: usize = 43;
 
@@ -52,7 +55,7 @@ pub(crate) async fn begin_sign_in(
     let max_age =
         max_age.map(|it| u32::try_from(it.seconds).map_err(|_| Malformed("zero or more seconds")));
     let max_age = fields.read("max_age", max_age.transpose());
-    if return_state.len() > 32_000 {
+    if return_state.len() > MAX_RETURN_STATE_BYTES {
         fields.reject("return_state", Malformed("at most 32,000 bytes"));
     }
     let (Some(person), Some(application), Some(locale), Some(max_age), true) =

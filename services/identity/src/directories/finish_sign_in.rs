@@ -23,14 +23,14 @@ use crate::{
     sign_in::{
         self, Challenge, ChallengeProgress, UpstreamSession,
         admission::admit,
-        linking::{CLOCK_TOLERANCE, FederatedLogin},
+        linking::{FederatedLogin, MAX_CLOCK_SKEW},
         remembered_browsers,
     },
     users::activation,
 };
 
-/// The longest life of a session that began at a directory. Leavers are locked out there, not here.
-const LIFE: Duration = Duration::hours(12);
+/// Lifetime of a session that began with SSO. Leavers are locked out at the identity provider, not here.
+const SSO_SESSION_LIFETIME: Duration = Duration::hours(12);
 
 /// Checks the answer of a directory, and signs the person in. [`matched`] says to which account.
 ///
@@ -111,9 +111,8 @@ async fn read_answer(
     }
     let claims = Provider::discover(identity, row).await?.identify(pending, code).await?;
     // The person can remove `max_age` from the URL.
-    let earliest = pending
-        .max_age
-        .map(|age| pending.began_at - i64::from(age) - CLOCK_TOLERANCE.num_seconds());
+    let earliest =
+        pending.max_age.map(|age| pending.began_at - i64::from(age) - MAX_CLOCK_SKEW.num_seconds());
     match (earliest, claims.authenticated_at) {
         (Some(_), None) => Err(Failure::new(
             AnswerInvalid,
@@ -198,7 +197,7 @@ async fn sign_in(
         name: claims.name.map(String::from),
         locale: pending.locale.clone(),
         signed_up_with,
-        upstream_session: UpstreamSession { authenticated_at, ends_at: now + LIFE },
+        upstream_session: UpstreamSession { authenticated_at, ends_at: now + SSO_SESSION_LIFETIME },
     });
     let mut challenge = Challenge::new(identity, user, progress);
     challenge.row.locale.clone_from(&pending.locale);

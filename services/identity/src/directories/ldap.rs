@@ -16,10 +16,13 @@ use crate::{
     entity::{directory, directory_domain},
 };
 
-/// The most people in an answer.
+/// Size of an LDAP filter.
+const MAX_FILTER_BYTES: usize = 2_000;
+
+/// People in the result of an LDAP search.
 pub(super) const MAX_PEOPLE: usize = 20;
 
-/// The time limit for connecting, binding and searching together.
+/// Timeout of an LDAP search, including connecting and binding.
 const LDAP_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// The attributes that are searched and read: those of Active Directory and of OpenLDAP. Servers ignore unknown ones.
@@ -88,7 +91,7 @@ pub(super) fn parse_url(text: &str) -> Result<String, Malformed> {
 /// Parses a filter, or the empty text.
 pub(super) fn parse_filter(text: &str) -> Result<String, Malformed> {
     let fits = text.is_empty()
-        || text.len() <= 2_000
+        || text.len() <= MAX_FILTER_BYTES
             && text.starts_with('(')
             && text.matches('(').count() <= 100
             && !text.contains(char::is_control)

@@ -24,10 +24,10 @@ use super::{
     secrets,
 };
 use crate::{
-    Identity, domain::issuer::IssuerKind, entity::directory, sign_in::linking::CLOCK_TOLERANCE,
+    Identity, domain::issuer::IssuerKind, entity::directory, sign_in::linking::MAX_CLOCK_SKEW,
 };
 
-/// The time limit for one request to a provider.
+/// Timeout of one request to an SSO identity provider.
 const PROVIDER_TIMEOUT: Duration = Duration::from_secs(4);
 
 type Client = CoreClient<
@@ -182,7 +182,7 @@ impl<'a> Provider<'a> {
             self.metadata.jwks().clone(),
         )
         .set_allowed_algs(self.metadata.id_token_signing_alg_values_supported().clone())
-        .set_time_fn(move || now - CLOCK_TOLERANCE);
+        .set_time_fn(move || now - MAX_CLOCK_SKEW);
         Ok(token.claims(&verifier, nonce)?.subject().clone())
     }
 

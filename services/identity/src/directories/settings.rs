@@ -19,6 +19,11 @@ use crate::{
     error::Error,
 };
 
+/// Size of a directory's CA certificates.
+const MAX_CA_BYTES: usize = 32_000;
+/// Size of a directory's issuer, client ID, secret or LDAP name.
+const MAX_FIELD_BYTES: usize = 500;
+
 /// The fields that can be changed.
 pub(super) const CHANGEABLE: [&str; 12] = [
     "display_name",
@@ -35,7 +40,7 @@ pub(super) const CHANGEABLE: [&str; 12] = [
     "search_organisation_ids",
 ];
 
-/// The most domains of a directory, and the most organisations that search it.
+/// Domains of one directory, and organisations that may search it.
 const MAX_ITEMS: usize = 100;
 
 /// A directory with its domains.
@@ -146,7 +151,7 @@ pub(super) fn parse_issuer(identity: &Identity, text: &str) -> Result<String, Ma
         .ok()
         .filter(|url| is_plain(url) && identity.directories.http.check(url).is_ok());
     if url.is_none()
-        || text.len() > 500
+        || text.len() > MAX_FIELD_BYTES
         || !text.bytes().all(|it| it.is_ascii_graphic())
         || text.contains("/.well-known/")
     {
@@ -190,7 +195,7 @@ fn read_list(fields: &mut Fields, name: &str, texts: &[String], parse: Parser) -
 }
 
 fn parse_line(text: &str) -> Result<String, Malformed> {
-    let fits = text.len() <= 500 && !text.contains(char::is_control);
+    let fits = text.len() <= MAX_FIELD_BYTES && !text.contains(char::is_control);
     if fits { Ok(text.to_owned()) } else { Err(Malformed("one line of at most 500 characters")) }
 }
 
@@ -204,7 +209,7 @@ fn parse_required(text: &str) -> Result<String, Malformed> {
 
 /// Parses certificates. A text with a private key is refused, because answers show it.
 fn parse_authorities(text: &str) -> Result<String, Malformed> {
-    let fits = text.len() <= 32_000
+    let fits = text.len() <= MAX_CA_BYTES
         && !text.contains("PRIVATE KEY")
         && !text.contains('\0')
         && (text.is_empty() || service::tls_client(text).is_ok());

@@ -2,6 +2,11 @@ use std::fmt;
 
 use kernel::{ViolationReason, normalise_password};
 
+/// Characters of a new password.
+const MIN_PASSWORD_LENGTH: usize = 15;
+/// Characters of a new password.
+const MAX_PASSWORD_LENGTH: usize = 128;
+
 /// A new password that a person may choose.
 ///
 /// Rule: 15 to 128 characters as long as there is no second factor. There are no composition rules (NIST SP
@@ -44,7 +49,7 @@ impl NewPassword {
     pub(crate) fn parse(text: &str) -> Result<Self, PasswordError> {
         let text = normalise_password(text);
         let length = text.chars().count();
-        if !(15..=128).contains(&length) {
+        if !(MIN_PASSWORD_LENGTH..=MAX_PASSWORD_LENGTH).contains(&length) {
             return Err(PasswordError::Length);
         }
         Ok(Self(text))

@@ -1,15 +1,16 @@
 /// The machine itself, in URLs of programs that run on the device of a person.
 const LOOPBACK: [&str; 2] = ["http://127.0.0.1", "http://[::1]"];
 
-/// The most characters of a redirect URL.
-const LONGEST: usize = 2_000;
+/// Size of a loopback redirect URL with a free port.
+const MAX_LOOPBACK_URL_BYTES: usize = 2_000;
 
 /// Returns true if an application has registered this URL.
 ///
 /// URLs are compared character by character (RFC 9700, 2.1). A program on the device of a person cannot choose
 /// its port, so the port is free for public applications on this machine (RFC 8252, 7.3).
 pub(crate) fn is_registered(registered: &[String], url: &str, is_public: bool) -> bool {
-    let without_port = split_loopback(url).filter(|_| is_public && url.len() <= LONGEST);
+    let without_port =
+        split_loopback(url).filter(|_| is_public && url.len() <= MAX_LOOPBACK_URL_BYTES);
     registered.iter().any(|known| {
         known == url || without_port.is_some() && split_loopback(known) == without_port
     })

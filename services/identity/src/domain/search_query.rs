@@ -1,5 +1,10 @@
 use kernel::Malformed;
 
+/// Words of an LDAP search.
+const MAX_WORDS: usize = 5;
+/// Characters of an LDAP search.
+const MAX_LENGTH: usize = 100;
+
 /// The parts of a name, a user name or an address by which a directory is searched.
 pub(crate) struct SearchQuery(Vec<String>);
 
@@ -10,8 +15,8 @@ impl SearchQuery {
             text.split(|c: char| c.is_whitespace() || c == ',').filter(|it| !it.is_empty()),
         );
         let is_long = |word: &&str| word.chars().filter(|c| c.is_alphanumeric()).count() >= 3;
-        if words.len() > 5
-            || text.chars().count() > 100
+        if words.len() > MAX_WORDS
+            || text.chars().count() > MAX_LENGTH
             || !words.iter().any(is_long)
             || words.iter().any(|it| it.contains(char::is_control))
         {

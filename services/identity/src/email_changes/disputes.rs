@@ -29,8 +29,8 @@ use crate::{
     links::send,
 };
 
-/// How long the present address can object.
-const WAIT: Duration = Duration::hours(24);
+/// Time to object before a disputed account returns to its earlier email address.
+const DISPUTE_OBJECTION_TIMEOUT: Duration = Duration::hours(24);
 
 /// Begins a dispute, or another one with an even earlier address. The user's row must be locked.
 ///
@@ -51,7 +51,7 @@ pub(crate) async fn begin(
         user.is_disputed() && user.dispute_ends_at.is_none() || user.needs_directory();
     let after = user::Model {
         former_email: former.into(),
-        dispute_ends_at: (!is_undecided).then_some(now + WAIT),
+        dispute_ends_at: (!is_undecided).then_some(now + DISPUTE_OBJECTION_TIMEOUT),
         must_change_password: true,
         ..user.clone()
     };
@@ -61,7 +61,7 @@ pub(crate) async fn begin(
     let objection = ticket::Model {
         user_id: Some(user.id),
         locale: user.locale.clone(),
-        expires_at: now + WAIT,
+        expires_at: now + DISPUTE_OBJECTION_TIMEOUT,
         ..ticket::Model::new(id, Purpose::UndoEmail, user.email.clone(), now)
     };
     send(identity, tx, objection, AccountMail::EmailReclaimed).await?;

@@ -18,8 +18,8 @@ use crate::{
     permissions::require_owner,
 };
 
-/// How long the present address can object.
-const WAIT: Duration = Duration::hours(24);
+/// Time to object before the platform owner's replacement of an email address takes effect.
+const REPLACEMENT_OBJECTION_TIMEOUT: Duration = Duration::hours(24);
 
 /// Begins to give another address to a person who has lost their password and their mailbox.
 ///
@@ -70,7 +70,7 @@ pub(crate) async fn replace(
     let objection = ticket::Model {
         user_id: Some(id),
         replacement: email.into(),
-        expires_at: now + WAIT,
+        expires_at: now + REPLACEMENT_OBJECTION_TIMEOUT,
         ..ticket::Model::new(identity.clock.new_id(), Purpose::UndoEmail, user.email, now)
     };
     send(identity, &tx, objection, AccountMail::EmailReplaced).await?;

@@ -2,8 +2,8 @@ use db::{Database, Transaction};
 use kernel::{Duration, Time};
 use sea_orm::entity::prelude::*;
 
-/// How long a browser is remembered.
-const LIFE: Duration = Duration::days(30);
+/// Time for which a remembered browser skips MFA.
+const REMEMBERED_BROWSER_LIFETIME: Duration = Duration::days(30);
 
 /// A browser in which a password is enough, because the person has proved a second factor there.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -24,7 +24,9 @@ impl ActiveModelBehavior for ActiveModel {}
 
 /// Selects the browsers that are remembered for a user.
 pub(crate) fn of_user(user: Uuid, now: Time) -> Select<Entity> {
-    Entity::find().filter(Column::UserId.eq(user)).filter(Column::CreatedAt.gt(now - LIFE))
+    Entity::find()
+        .filter(Column::UserId.eq(user))
+        .filter(Column::CreatedAt.gt(now - REMEMBERED_BROWSER_LIFETIME))
 }
 
 /// Forgets all browsers of a user.
@@ -34,5 +36,10 @@ pub(crate) async fn delete_all(tx: &Transaction, user: Uuid) -> Result<(), DbErr
 
 /// Deletes the browsers whose time is over.
 pub(crate) async fn prune(database: &Database, now: Time) -> Result<(), DbErr> {
-    db::prune(database, Column::Id, Entity::find().filter(Column::CreatedAt.lt(now - LIFE))).await
+    db::prune(
+        database,
+        Column::Id,
+        Entity::find().filter(Column::CreatedAt.lt(now - REMEMBERED_BROWSER_LIFETIME)),
+    )
+    .await
 }

@@ -8,6 +8,9 @@ use sea_orm::{
 
 use super::client_session;
 
+/// Retention of an ended session.
+const ENDED_SESSION_RETENTION: Duration = Duration::days(1);
+
 /// The generation of the refresh token that a browser keeps in a cookie. It never changes, because two tabs
 /// may refresh at once.
 pub(crate) const BROWSER: i32 = 0;
@@ -194,6 +197,6 @@ pub(crate) fn ended_since(time: Time) -> Select<Entity> {
 /// Forgets sessions that were ended more than a day ago, or have expired without that.
 pub(crate) async fn prune(database: &Database, now: Time) -> Result<(), DbErr> {
     let expired = Column::RevokedAt.is_null().and(Column::ExpiresAt.lt(now));
-    let over = expired.or(Column::RevokedAt.lt(now - Duration::days(1)));
+    let over = expired.or(Column::RevokedAt.lt(now - ENDED_SESSION_RETENTION));
     db::prune(database, Column::Id, Entity::find().filter(over)).await
 }

@@ -3,8 +3,25 @@ use db::{Database, Transaction};
 use kernel::{Duration, Time};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 
-/// How long a challenge is kept after its end, so that its link can still say that it has expired.
-const KEPT: Duration = Duration::days(7);
+/// Lifetime of an emailed password reset link.
+const PASSWORD_RESET_LIFETIME: Duration = Duration::hours(1);
+/// Lifetime of a link that confirms a new email address.
+const EMAIL_CONFIRMATION_LIFETIME: Duration = Duration::days(1);
+/// Lifetime of a link that undoes an email change.
+const UNDO_LINK_LIFETIME: Duration = Duration::days(7);
+/// Lifetime of an MFA or verification code sent by email or SMS.
+const CODE_LIFETIME: Duration = Duration::minutes(10);
+/// Lifetime of an MFA challenge.
+const CHALLENGE_LIFETIME: Duration = Duration::minutes(30);
+/// Lifetime of an SSO sign-in while the browser is at the identity provider.
+const PENDING_SSO_LIFETIME: Duration = Duration::minutes(15);
+/// Lifetime of the link that stops an MFA reset, which takes effect when the link expires.
+const KEEP_FACTORS_LIFETIME: Duration = Duration::days(1);
+/// Lifetime of an emailed sign-up or registration link.
+const SIGN_UP_LINK_LIFETIME: Duration = Duration::hours(48);
+
+/// Retention of an expired link or code. Until then, the link says that it has expired.
+const EXPIRED_LINK_RETENTION: Duration = Duration::days(7);
 
 /// A link or a code that was sent to one address for one purpose.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -78,14 +95,14 @@ impl Purpose {
     /// How long the link or code works.
     pub(crate) fn lifetime(self) -> Duration {
         match self {
-            Self::Password => Duration::hours(1),
-            Self::Email | Self::RecoveryEmail => Duration::days(1),
-            Self::UndoEmail => Duration::days(7),
-            Self::Code | Self::SignInCode => Duration::minutes(10),
-            Self::SecondFactor => Duration::minutes(30),
-            Self::Directory => Duration::minutes(15),
-            Self::FactorNotice | Self::KeepFactors => Duration::days(1),
-            Self::Registration | Self::SignUp => Duration::hours(48),
+            Self::Password => PASSWORD_RESET_LIFETIME,
+            Self::Email | Self::RecoveryEmail => EMAIL_CONFIRMATION_LIFETIME,
+            Self::UndoEmail => UNDO_LINK_LIFETIME,
+            Self::Code | Self::SignInCode => CODE_LIFETIME,
+            Self::SecondFactor => CHALLENGE_LIFETIME,
+            Self::Directory => PENDING_SSO_LIFETIME,
+            Self::FactorNotice | Self::KeepFactors => KEEP_FACTORS_LIFETIME,
+            Self::Registration | Self::SignUp => SIGN_UP_LINK_LIFETIME,
         }
     }
 }
@@ -250,7 +267,7 @@ pub(crate) async fn use_where(tx: &Transaction, property: Expr, now: Time) -> Re
 /// Those for a second factor or a directory go at once, because anybody can begin one.
 pub(crate) async fn prune(database: &Database, now: Time) -> Result<(), DbErr> {
     let is_old = Column::ExpiresAt
-        .lt(now - KEPT)
+        .lt(now - EXPIRED_LINK_RETENTION)
         .or(Column::Purpose.is_in([Purpose::SecondFactor, Purpose::Directory]));
     let over = Entity::find().filter(Column::ExpiresAt.lt(now)).filter(is_old);
     db::prune(database, Column::Id, over).await

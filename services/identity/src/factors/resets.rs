@@ -17,8 +17,8 @@ use crate::{
     events::publish_names,
 };
 
-/// How long the request of one administrator waits for a second one.
-const REQUEST_LIFE: Duration = Duration::days(7);
+/// Lifetime of an MFA reset request that waits for a second administrator.
+const RESET_REQUEST_LIFETIME: Duration = Duration::days(7);
 
 /// Returns the reset that waits for a second administrator, or for its time.
 pub(super) fn of(user: &user::Model, now: Time) -> Option<FactorReset> {
@@ -32,7 +32,7 @@ pub(super) fn of(user: &user::Model, now: Time) -> Option<FactorReset> {
 /// Returns the administrator whose request waits for a second one.
 pub(super) fn requester(user: &user::Model, now: Time) -> Option<Uuid> {
     user.reset_requester_id
-        .filter(|_| user.reset_requested_at.is_some_and(|at| now < at + REQUEST_LIFE))
+        .filter(|_| user.reset_requested_at.is_some_and(|at| now < at + RESET_REQUEST_LIFETIME))
 }
 
 /// Stores that a reset was requested, agreed to or stopped. Event: `identity.user.changed.v1`.

@@ -25,13 +25,13 @@ use crate::{
     entity::{client_session, session},
     error::Error,
     sessions::methods::Methods,
-    sign_in::{Policy, linking::CLOCK_TOLERANCE, step_up},
+    sign_in::{Policy, linking::MAX_CLOCK_SKEW, step_up},
 };
 
-/// How long a code is valid.
-const CODE_LIFE: Duration = Duration::minutes(1);
-/// How long a sign-in can count as new.
-const NEW_FOR: Duration = Duration::minutes(10);
+/// Lifetime of an OpenID Connect authorisation code.
+const CODE_LIFETIME: Duration = Duration::minutes(1);
+/// Time for which a new sign-in satisfies `prompt=login` or `max_age`.
+const FRESH_SIGN_IN_LIFETIME: Duration = Duration::minutes(10);
 
 /// Checks the request of an application to sign a person in, and says what happens next.
 ///
@@ -118,7 +118,7 @@ async fn find_session(
     let Some(id) = person.and_then(|person| person.session) else { return sign_in(false) };
     let open = session::open(now).filter(session::Column::Id.eq(id));
     let Some(session) = open.one(identity.database.read()).await? else { return sign_in(false) };
-    let is_new = |since: Time| session.created_at >= since.max(now - NEW_FOR);
+    let is_new = |since: Time| session.created_at >= since.max(now - FRESH_SIGN_IN_LIFETIME);
     let is_new = wanted.signed_in_since.is_some_and(is_new);
     // The sessions of programs can be older than those of browsers, but the tokens of applications cannot.
     let age =
@@ -127,7 +127,7 @@ async fn find_session(
     let has_just_signed_in = is_new
         && wanted
             .signed_in_since
-            .is_some_and(|since| session.signed_in_at() >= since - CLOCK_TOLERANCE);
+            .is_some_and(|since| session.signed_in_at() >= since - MAX_CLOCK_SKEW);
     let is_too_old = age >= wanted.max_age.unwrap_or(identity.session_life) && !has_just_signed_in;
     if is_too_old || wanted.max_age.is_some() && session.has_unknown_age() {
         return sign_in(true);
@@ -232,7 +232,7 @@ async fn admit(
         created_at: now,
         generation: 0,
         refreshed_at: None,
-        expires_at: now + CODE_LIFE,
+        expires_at: now + CODE_LIFETIME,
         revoked_at: None,
         access_lost_at: None,
         logout_confirmed_at: None,

@@ -14,10 +14,10 @@ use crate::{
     error::Error,
 };
 
-/// How long a refresh token gives the same successor again. Two tabs, or ten calls, may refresh at once.
-const REPEATED_FOR: Duration = Duration::minutes(1);
-/// How long a refresh token with the scope `offline_access` lasts.
-const OFFLINE_LIFE: Duration = Duration::days(90);
+/// Grace period in which an application's used refresh token returns the same successor. Tabs may refresh at once.
+const REFRESH_REUSE_TIMEOUT: Duration = Duration::minutes(1);
+/// Lifetime of a refresh token with the scope `offline_access`.
+const OFFLINE_TOKEN_LIFETIME: Duration = Duration::days(90);
 
 /// Exchanges a code or a refresh token for tokens (RFC 6749, 4.1.3 and 6).
 ///
@@ -107,7 +107,7 @@ async fn replace(
     let now = identity.clock.now();
     let expires_at = match session.ends_at {
         Some(end) => end,
-        None if session.has_scope(OFFLINE) => now + OFFLINE_LIFE,
+        None if session.has_scope(OFFLINE) => now + OFFLINE_TOKEN_LIFETIME,
         None => session.signed_in_at + identity.session_life,
     };
     let generation = generation + 1;
@@ -122,6 +122,7 @@ async fn replace(
     let current = Grant::find(identity, Some(Sealed { id: next.id, generation })).await?;
     let current = current.filter(|it| it.user.is_some()).map(|it| it.session);
     Ok(current.filter(|it| {
-        it.generation == generation && it.refreshed_at.is_some_and(|at| now < at + REPEATED_FOR)
+        it.generation == generation
+            && it.refreshed_at.is_some_and(|at| now < at + REFRESH_REUSE_TIMEOUT)
     }))
 }

@@ -24,12 +24,12 @@ use crate::{
     keys::encryption,
 };
 
-/// How long a key is published before it signs.
-const NOTICE: Duration = Duration::days(1);
-/// The age of a key at which the next one is created.
-const LIFE: Duration = Duration::days(90);
-/// How long an instance works with the keys that it has read. It is less than [`NOTICE`].
-const KNOWN_FOR: Duration = Duration::hours(1);
+/// Time for which a new ID token key is published before it signs.
+const MIN_KEY_NOTICE: Duration = Duration::days(1);
+/// Age at which an ID token key is rotated.
+const SIGNING_KEY_LIFETIME: Duration = Duration::days(90);
+/// How long an instance caches the keys. It is less than [`MIN_KEY_NOTICE`].
+const RELOAD_INTERVAL: Duration = Duration::hours(1);
 
 /// A key that signs ID tokens.
 pub(super) struct Key {
@@ -55,7 +55,7 @@ impl KnownKeys {
     fn signing(&self, algorithm: Algorithm, now: Time) -> Option<Arc<Key>> {
         let mut keys = self.keys.iter().filter(|key| key.algorithm == algorithm);
         let first = keys.next()?;
-        Some(keys.rfind(|key| key.created_at + NOTICE <= now).unwrap_or(first).clone())
+        Some(keys.rfind(|key| key.created_at + MIN_KEY_NOTICE <= now).unwrap_or(first).clone())
     }
 }
 
@@ -64,7 +64,7 @@ pub(super) async fn signing(identity: &Identity, algorithm: Algorithm) -> Result
     let now = identity.clock.now();
     // The other calls wait here, so that they do not all create a key.
     let mut known = identity.openid.known_keys.clone().lock_owned().await;
-    let is_fresh = known.read_at.is_some_and(|at| now < at + KNOWN_FOR);
+    let is_fresh = known.read_at.is_some_and(|at| now < at + RELOAD_INTERVAL);
     if let Some(key) = known.signing(algorithm, now).filter(|_| is_fresh) {
         return Ok(key);
     }
@@ -112,11 +112,11 @@ pub(crate) async fn rotate(identity: &Identity) -> Result<(), Error> {
     }
     for algorithm in Algorithm::iter() {
         let keys: Vec<_> = rows.iter().filter(|row| row.algorithm == algorithm).collect();
-        if keys.last().is_some_and(|newest| newest.created_at + LIFE <= now) {
+        if keys.last().is_some_and(|newest| newest.created_at + SIGNING_KEY_LIFETIME <= now) {
             create(identity, algorithm).await?;
         }
         for pair in keys.windows(2) {
-            let replaced_at = pair[1].created_at + NOTICE;
+            let replaced_at = pair[1].created_at + MIN_KEY_NOTICE;
             if replaced_at + identity.session_life < now {
                 Entity::delete_by_id(pair[0].id).exec(identity.database.write()).await?;
             }

@@ -1,13 +1,13 @@
 use api::{identity::v1::ApplicationLogoutDue, organisation::v1::GetClientRequest};
-use kernel::Uuid;
+use kernel::{Duration, Uuid};
 use serde_json::json;
 use url::Url;
 
 use super::{client, jwt, keys};
 use crate::{Identity, error::Error};
 
-/// How long a logout token is valid, in seconds. Each attempt to deliver it has a new one.
-const LIFE: i64 = 120;
+/// Lifetime of a back-channel logout token. Each delivery attempt has a new one.
+const LOGOUT_TOKEN_LIFETIME: Duration = Duration::minutes(2);
 
 /// A logout token, and the URL of the application that gets it.
 pub(crate) struct LogoutToken {
@@ -37,7 +37,7 @@ pub(crate) async fn write(
         "sub": user_id,
         "aud": application_id,
         "iat": now,
-        "exp": now + LIFE,
+        "exp": now + LOGOUT_TOKEN_LIFETIME.num_seconds(),
         "jti": identity.clock.new_id().to_string(),
         "sid": session_id,
         "events": { "http://schemas.openid.net/event/backchannel-logout": {} },

@@ -7,6 +7,9 @@ use kernel::{Duration, Strength, Time};
 use super::claims::ClaimsRequest;
 use crate::domain::client_scope::{has, select};
 
+/// Size of an OpenID Connect `nonce`.
+const MAX_NONCE_BYTES: usize = 500;
+
 /// The parameters of an authorisation request that was checked.
 pub(super) struct Parameters {
     pub redirect_url: String,
@@ -124,7 +127,7 @@ fn find_violation(
     let is_hash = code_challenge.len() == 43
         && code_challenge.bytes().all(|b| b.is_ascii_alphanumeric() || b"-_".contains(&b));
     let is_contradictory = has(&request.prompt, "none") && request.prompt.trim() != "none";
-    let is_wrong_nonce = nonce.len() > 500 || nonce.chars().any(char::is_control);
+    let is_wrong_nonce = nonce.len() > MAX_NONCE_BYTES || nonce.chars().any(char::is_control);
 
     let invalid = "invalid_request";
     let checks = [

@@ -13,7 +13,7 @@ use crate::{
         user::{self, Status},
     },
     error::Error,
-    sessions::{RECENT, own_session},
+    sessions::{RECENT_PROOF_LIFETIME, own_session},
 };
 
 /// Parses the current password of the caller.
@@ -67,7 +67,7 @@ impl Identity {
             self.find_signed_in(own_session(caller)?).await?.ok_or(Error::TokenInvalid)?;
         // Any session can begin that of a program, so those do not count.
         let is_recent = session.generation == session::BROWSER
-            && self.clock.now() < session.signed_in_at() + RECENT;
+            && self.clock.now() < session.signed_in_at() + RECENT_PROOF_LIFETIME;
         if is_recent { Ok(user) } else { Err(Error::RecentSignInRequired) }
     }
 

@@ -23,9 +23,10 @@ use crate::{
     },
 };
 
-const FAMILIAR: Duration = Duration::from_secs(30 * 24 * 3_600);
-/// The most sources that an account becomes known at within that time.
-const MAX_SOURCES: u64 = 20;
+/// Time for which a sign-in exempts an account from the lockout of its network.
+const KNOWN_NETWORK_LIFETIME: Duration = Duration::from_secs(30 * 24 * 3_600);
+/// Networks from whose lockout one account is exempt.
+const MAX_KNOWN_NETWORKS: u64 = 20;
 
 /// An attempt to sign in. It counts as failed until it succeeds, so that simultaneous guesses count too.
 pub(crate) struct Attempt<'a> {
@@ -164,9 +165,9 @@ impl<'a> Attempt<'a> {
         let Self { cache, familiar, networks, .. } = self;
         let limits = cache.counters();
         if limits.value(familiar).await == 0
-            && limits.count(networks, FAMILIAR).await <= MAX_SOURCES
+            && limits.count(networks, KNOWN_NETWORK_LIFETIME).await <= MAX_KNOWN_NETWORKS
         {
-            limits.count(familiar, FAMILIAR).await;
+            limits.count(familiar, KNOWN_NETWORK_LIFETIME).await;
         }
     }
 }

@@ -7,8 +7,10 @@ use service::rate_limits::hashed;
 
 use crate::{Identity, device::network::ClientNetwork, error::Error};
 
-const FIRST_PAUSE: Duration = Duration::from_secs(30);
-const LONGEST_PAUSE: Duration = Duration::from_secs(3_600);
+/// First lockout after a rate limit is reached; each further one is twice as long.
+const MIN_LOCKOUT: Duration = Duration::from_secs(30);
+/// Longest lockout after a rate limit is reached.
+const MAX_LOCKOUT: Duration = Duration::from_secs(3_600);
 
 /// Counts a sign-in that anybody can begin, and that stores a row.
 pub(crate) async fn count_anonymous(
@@ -35,7 +37,7 @@ pub(crate) struct Backoff {
 impl Backoff {
     /// Creates the counter of a subject, such as a mail address.
     pub(crate) fn new(limit: RateLimit, subject: &str) -> Self {
-        Self { key: limit.key(hashed(subject)), limit, max_delay: LONGEST_PAUSE }
+        Self { key: limit.key(hashed(subject)), limit, max_delay: MAX_LOCKOUT }
     }
 
     /// Shortens the longest pause.
@@ -79,7 +81,7 @@ impl Backoff {
         }
         let limits = cache.counters();
         let before = limits.value(&self.lockouts_key()).await.min(7);
-        let lockout = (FIRST_PAUSE * (1 << before)).min(self.max_delay);
+        let lockout = (MIN_LOCKOUT * (1 << before)).min(self.max_delay);
         if limits.count(&self.lockout_key(), lockout).await > 1 {
             return limits.remaining(&self.lockout_key()).await;
         }

@@ -15,8 +15,8 @@ use crate::{
     error::Error,
 };
 
-/// The longest time for which the earlier secret stays valid.
-const LONGEST_OVERLAP: Duration = Duration::days(30);
+/// Time for which a service account's earlier secret stays valid after a rotation.
+const MAX_OVERLAP: Duration = Duration::days(30);
 
 /// Gives a service account a new secret, and returns it. Only the platform owner may do this.
 ///
@@ -32,7 +32,7 @@ pub(crate) async fn rotate_secret(
     let id = fields.read("id", parse_id(&id));
     let overlap =
         Duration::seconds(overlap.map_or(0, |overlap| overlap.seconds).clamp(-1, 1 << 40));
-    let overlap = match overlap >= Duration::zero() && overlap <= LONGEST_OVERLAP {
+    let overlap = match overlap >= Duration::zero() && overlap <= MAX_OVERLAP {
         true => Ok(overlap),
         false => Err(Malformed("0 to 30 days")),
     };

@@ -17,8 +17,8 @@ use service::{ENDED_SESSIONS_KNOWN, LIFETIME_SECONDS, SessionCheck, Timer, ended
 
 use crate::{Identity, entity::session};
 
-/// How long the mark that the cache is complete lasts. The timer renews it every second.
-const KNOWN_LIFE: Duration = Duration::from_secs(5);
+/// The TTL of the mark that the cache is complete. The timer renews it every second.
+const KNOWN_TTL: Duration = Duration::from_secs(5);
 /// The transactions of the last seconds are looked at again, because they may have been committed late.
 const OVERLAP: kernel::Duration = kernel::Duration::seconds(20);
 
@@ -56,7 +56,7 @@ async fn complete(identity: &Identity, until: &Mutex<Option<Time>>) -> Result<()
     let ended: Vec<Uuid> = ended.into_tuple().all(identity.database.read()).await?;
     let marked = async {
         mark(cache, &ended).await?;
-        cache.mark(ENDED_SESSIONS_KNOWN, KNOWN_LIFE).await
+        cache.mark(ENDED_SESSIONS_KNOWN, KNOWN_TTL).await
     };
     if marked.await.is_ok() {
         *until.lock().unwrap_or_else(PoisonError::into_inner) = Some(now);

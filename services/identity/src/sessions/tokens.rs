@@ -11,8 +11,8 @@ use crate::{
     error::Error,
 };
 
-/// How long a program's session lasts without a refresh.
-pub(crate) const PROGRAM_IDLE: Duration = Duration::days(14);
+/// Idle timeout of the session of a command line or API client.
+pub(crate) const CLIENT_IDLE_TIMEOUT: Duration = Duration::days(14);
 
 /// How often the last use of a browser's session is written at most. Every page refreshes the session.
 const USE_INTERVAL: Duration = Duration::minutes(5);

@@ -12,7 +12,7 @@ use crate::{
     entity::{session, ticket::Purpose, user},
     error::Error,
     links,
-    sessions::tokens::PROGRAM_IDLE,
+    sessions::tokens::CLIENT_IDLE_TIMEOUT,
 };
 
 /// Returns true if a person who must change their password gets a link for that. It counts like one that they have
@@ -95,7 +95,7 @@ impl Identity {
         let now = self.clock.now();
         let (generation, expires_at) = match device.is_browser {
             true => (session::BROWSER, self.browser_expiry(now, now)),
-            false => (1, now + PROGRAM_IDLE),
+            false => (1, now + CLIENT_IDLE_TIMEOUT),
         };
         let mut session = session::Model {
             id: self.clock.new_id(),

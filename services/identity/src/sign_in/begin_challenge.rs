@@ -8,7 +8,7 @@ use service::Caller;
 use super::{step_up, view::describe};
 use crate::{Identity, domain::next_step::Goal, entity::factor, error::Error};
 
-/// The most passkeys and apps of one person.
+/// Passkeys and authenticator apps of one person.
 const MAX_FACTORS: usize = 20;
 
 /// Begins a challenge for the caller's session: to strengthen it, to add a factor or to change the phone number.

@@ -23,8 +23,13 @@ use crate::{
     sessions::methods::Method,
 };
 
-/// How many wrong codes an account may have before the first lockout.
-const ALLOWED: i32 = 5;
+/// First lockout after wrong MFA codes; each further one is twice as long.
+const MIN_CODE_LOCKOUT: Duration = Duration::seconds(30);
+/// Longest lockout after wrong MFA codes.
+const MAX_CODE_LOCKOUT: Duration = Duration::hours(1);
+
+/// Wrong MFA codes of one account before its first lockout.
+const MAX_WRONG_CODES: i32 = 5;
 
 /// Parses a typed code. People type spaces, hyphens and capitals.
 pub(super) fn parse(typed: &str) -> Result<String, Malformed> {
@@ -66,8 +71,7 @@ pub(super) async fn find_sent(
 /// Uses up the code of a step. Returns its method, or `None` if it is wrong. Commit in both cases.
 ///
 /// Wrong codes are counted in the locked row of the user, so the limit holds for all sources, and without the cache.
-/// The first lockout lasts 30 seconds. Each further one is twice as long, up to an hour. The first one is
-/// announced by email (`identity.account.mail.v1`).
+/// The first lockout is announced by email (`identity.account.mail.v1`).
 ///
 /// Errors: [`Error::TooManyAttempts`] during a lockout.
 pub(super) async fn use_code(
@@ -99,7 +103,7 @@ pub(super) async fn use_code(
         user.codes_paused_until = lockout_after(user.wrong_codes).map(|lockout| now + lockout);
         user::save_factors(tx, user).await?;
     }
-    if user.wrong_codes == ALLOWED && user.status == user::Status::Active {
+    if user.wrong_codes == MAX_WRONG_CODES && user.status == user::Status::Active {
         // Nobody is asked for a code without a first factor. So if this is not the owner, they must act.
         let notice = changes::ticket_to(identity, user, &user.email, Purpose::FactorNotice);
         links::send(identity, tx, notice, AccountMail::CodeLockout).await?;
@@ -108,8 +112,8 @@ pub(super) async fn use_code(
 }
 
 fn lockout_after(wrong_codes: i32) -> Option<Duration> {
-    let beyond = u32::try_from(wrong_codes - ALLOWED).ok()?;
-    Some(Duration::seconds(30 << beyond.min(7)).min(Duration::hours(1)))
+    let beyond = u32::try_from(wrong_codes - MAX_WRONG_CODES).ok()?;
+    Some((MIN_CODE_LOCKOUT * (1 << beyond.min(7))).min(MAX_CODE_LOCKOUT))
 }
 
 async fn use_sent_code(

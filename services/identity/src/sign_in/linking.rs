@@ -16,8 +16,8 @@ use crate::{
     passwords::hashing::random_hash,
 };
 
-/// The difference that is tolerated between the clock of a directory and ours.
-pub(crate) const CLOCK_TOLERANCE: Duration = Duration::minutes(1);
+/// Tolerated clock skew of an SSO identity provider.
+pub(crate) const MAX_CLOCK_SKEW: Duration = Duration::minutes(1);
 
 /// A person whom a directory has identified, on the way through the gate.
 #[derive(Clone, Serialize, Deserialize)]

@@ -3,7 +3,7 @@ use api::identity::v1::{RefreshSessionRequest, RefreshSessionResponse};
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 
 use super::step_up::require_strength;
-use crate::{Identity, entity::session, error::Error, sessions::tokens::PROGRAM_IDLE};
+use crate::{Identity, entity::session, error::Error, sessions::tokens::CLIENT_IDLE_TIMEOUT};
 
 /// Exchanges a refresh token for new tokens.
 ///
@@ -32,7 +32,8 @@ pub(crate) async fn refresh_session(
     }
 
     let now = identity.clock.now();
-    let until = signed_in.as_ref().map_or(now, |(session, _)| session.limit(now + PROGRAM_IDLE));
+    let until =
+        signed_in.as_ref().map_or(now, |(session, _)| session.limit(now + CLIENT_IDLE_TIMEOUT));
     let tx = identity.database.begin().await?;
     let rotated = session::Entity::update_many()
         .col_expr(session::Column::Generation, Expr::col(session::Column::Generation).add(1))

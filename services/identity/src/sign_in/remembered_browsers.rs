@@ -13,7 +13,7 @@ use crate::{
     sessions::methods::Method,
 };
 
-/// The most browsers that are remembered for one person. A further one replaces the oldest.
+/// Remembered browsers of one person. A further one replaces the oldest.
 const MAX_BROWSERS: usize = 20;
 
 /// Remembers the browser in which a second factor was proved, and returns its token. Empty for a password alone.

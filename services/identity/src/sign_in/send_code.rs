@@ -12,7 +12,7 @@ use crate::{
     rate_limits::{CODES_PER_NEW_NUMBER, backoff::Backoff},
 };
 
-/// The most codes that an account gets in the period. Text messages cost money.
+/// MFA codes sent to one account in an hour. SMS cost money.
 const MAX_CODES: usize = 10;
 const PERIOD: Duration = Duration::hours(1);
 

@@ -12,7 +12,7 @@ use crate::{
     entity::{session, ticket, user},
     error::Error,
     sessions::{
-        RECENT,
+        RECENT_PROOF_LIFETIME,
         methods::{Method, Methods},
         own_session,
     },
@@ -21,7 +21,7 @@ use crate::{
 /// The methods that only the sign-in proves. A session keeps them, but they are as old as it is.
 const FIRST_METHODS: [Method; 3] = [Method::Password, Method::Directory, Method::DirectoryFactor];
 
-/// The most unanswered challenges of one kind that a session keeps. A program may repeat a refused call for ever.
+/// Unanswered MFA challenges of one kind in one session. A client may retry a refused call for ever.
 const MAX_UNANSWERED: usize = 20;
 
 /// Requires that a session has proved all that its person needs now.
@@ -81,7 +81,7 @@ fn begin(
     policy: Policy,
 ) -> Challenge {
     let now = identity.clock.now();
-    let is_recent = |time: Time| now < time + RECENT;
+    let is_recent = |time: Time| now < time + RECENT_PROOF_LIFETIME;
     let proved = Methods::read(&session.methods);
     let mut progress =
         ChallengeProgress { goal, policy: policy.after(&proved), ..ChallengeProgress::default() };
@@ -114,7 +114,9 @@ pub(crate) async fn store(identity: &Identity, mut new: Challenge) -> Result<Cha
     if new.progress.goal != Goal::ChangePhone
         && !needs_set_up(&new.progress.facts(identity, &new.user))
     {
-        let recent = of_session.clone().filter(Column::CreatedAt.gt(identity.clock.now() - RECENT));
+        let recent = of_session
+            .clone()
+            .filter(Column::CreatedAt.gt(identity.clock.now() - RECENT_PROOF_LIFETIME));
         for row in recent.all(identity.database.read()).await? {
             let progress = Challenge::progress_of(&row)?;
             if progress.goal == new.progress.goal && progress.policy == new.progress.policy {

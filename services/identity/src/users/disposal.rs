@@ -30,14 +30,12 @@ use crate::{
 
 /// The most accounts that are looked at or removed in one step.
 const BATCH: usize = 500;
-/// How long after an invitation nothing happens. The organisation service creates the invitation shortly
-/// after it has asked for the account.
-const GRACE: Duration = Duration::hours(1);
-/// How long a person may wait for the mail that their invitation has expired. The mailer tries for most of a
-/// day.
-const MAIL_TIME: Duration = Duration::days(1);
-/// After this time, the account is removed even if nobody knows what became of the mail.
-const LONGEST_WAIT: Duration = Duration::days(7);
+/// Time after an invitation before its unused account can be removed. The account exists before the invitation.
+const MIN_UNUSED_AGE: Duration = Duration::hours(1);
+/// Time that an unused account stays after the email about its expired invitation. The mailer retries for most of it.
+const EXPIRY_EMAIL_TIMEOUT: Duration = Duration::days(1);
+/// Retention of an unused account whose expiry email has no known outcome.
+const UNUSED_ACCOUNT_RETENTION: Duration = Duration::days(7);
 
 /// The accounts of one run.
 #[derive(Default)]
@@ -58,7 +56,7 @@ pub(crate) async fn run(identity: &Identity, dry_run: bool) -> Result<Disposal, 
         let now = identity.clock.now();
         let batch = Entity::find()
             .filter(Column::Status.eq(Status::Invited))
-            .filter(Column::InvitedAt.lt(now - GRACE))
+            .filter(Column::InvitedAt.lt(now - MIN_UNUSED_AGE))
             .filter(Column::Id.gt(after))
             .order_by_asc(Column::Id)
             .limit(BATCH as u64)
@@ -94,9 +92,9 @@ enum Step {
 fn next_step(user: &Model, unused: &UnusedUser, now: Time) -> Step {
     let informed_at = unused.informed_at.as_ref().and_then(api::time);
     match (user.expiry_mailed_at, informed_at) {
-        (Some(mailed), _) if mailed < now - LONGEST_WAIT => Step::Remove,
+        (Some(mailed), _) if mailed < now - UNUSED_ACCOUNT_RETENTION => Step::Remove,
         (Some(_), _) => Step::Wait,
-        (None, Some(informed)) if informed < now - MAIL_TIME => Step::Remove,
+        (None, Some(informed)) if informed < now - EXPIRY_EMAIL_TIMEOUT => Step::Remove,
         (None, Some(_)) => Step::Wait,
         (None, None) => Step::Mail,
     }

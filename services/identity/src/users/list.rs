@@ -11,6 +11,9 @@ use crate::{
     permissions::require_manager,
 };
 
+/// Characters of a search for users.
+const MAX_QUERY_LENGTH: usize = 200;
+
 /// Lists users in the order of their creation: all, those of a status, or those that a search finds.
 ///
 /// A search for a text with `@` finds the account with exactly this address. Any other text finds the people
@@ -34,7 +37,7 @@ pub(crate) async fn list(
         Ok(UserStatus::Disposed) | Err(_) => Err(Malformed("invited, active or suspended")),
     };
     let status = fields.read("status", status);
-    let query = if query.chars().count() <= 200 {
+    let query = if query.chars().count() <= MAX_QUERY_LENGTH {
         Ok(query)
     } else {
         Err(Malformed("at most 200 characters"))

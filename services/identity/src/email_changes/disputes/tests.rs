@@ -92,7 +92,7 @@ async fn t32_an_earlier_address_gets_an_account_after_a_day_of_silence(test_infr
     assert_eq!(told.variables["other_address"], ADA);
     assert_locked(&fixture).await;
 
-    fixture.pass(WAIT - Duration::seconds(1));
+    fixture.pass(DISPUTE_OBJECTION_TIMEOUT - Duration::seconds(1));
     assert_eq!(get(&fixture, ada).await.email, NEW);
     assert_locked(&fixture).await;
     fixture.pass(Duration::seconds(1));
@@ -167,7 +167,7 @@ async fn an_earlier_address_with_another_account_does_not_get_this_one(test_infr
     let link = change_of(&fixture, ADA, NEW, false).await;
     undo(&fixture, &link).await.unwrap();
     create(&fixture, ADA).await;
-    fixture.pass(WAIT);
+    fixture.pass(DISPUTE_OBJECTION_TIMEOUT);
     eventually("an administrator must decide", async || {
         get(&fixture, ada).await.email_dispute.unwrap().ends_at.is_none().then_some(())
     })
