@@ -1,4 +1,4 @@
-//! Device logins: a program signs a person in, who approves it in a browser (after RFC 8628).
+//! Device logins: a command line client signs a person in, who approves it in a browser (after RFC 8628).
 
 pub(crate) mod approve;
 pub(crate) mod deny;
@@ -33,7 +33,7 @@ fn hashed(code: UserCode) -> Sealed {
 
 /// Finds the device login with a typed code, if it waits for the caller.
 ///
-/// Ten wrong codes a day are allowed for a person. After that, there is a pause before each further one.
+/// Ten wrong codes a day are allowed for a person. After that, there is a lockout before each further one.
 async fn find(
     identity: &Identity,
     caller: &Caller,
@@ -59,7 +59,7 @@ async fn find(
 
 /// Stores the decision of the caller, who must use a browser.
 ///
-/// The access token of a program lasts ten minutes. Nobody can turn a stolen one into a session of their own.
+/// The access token of a client lasts ten minutes. Nobody can turn a stolen one into a session of their own.
 async fn decide(
     identity: &Identity,
     caller: &Caller,

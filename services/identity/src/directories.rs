@@ -1,10 +1,10 @@
-//! Directories: people sign in at their employer, and inviters find them there.
+//! Directories: single sign-on (SSO) at an identity provider, and the LDAP search.
 //!
 //! | File | Content |
 //! |---|---|
 //! | `provider`, `claims` | OpenID Connect as a client, and the person in a verified token |
-//! | `visit` | a sign-in while the browser is at the directory |
-//! | `choice`, `joining` | which account a person of a directory gets, and what that changes |
+//! | `pending_authorisation` | a sign-in while the browser is at the identity provider |
+//! | `account_match` | which account an SSO user gets; [`crate::sign_in::linking`] then links it |
 //! | `ldap` | the search |
 //! | `settings`, `secrets`, `findings` | the fields of a directory, its encrypted ones, and its tests |
 
@@ -49,7 +49,7 @@ pub(crate) struct Connections {
     http: HttpClient,
     /// The endpoints and keys of each issuer, for a minute.
     metadata: moka::future::Cache<String, Arc<CoreProviderMetadata>>,
-    /// Encrypts client secrets, LDAP passwords and visits.
+    /// Encrypts client secrets, LDAP passwords and pending authorisations.
     secret_key: SealKey,
     /// Seals the `state` of sign-ins.
     state_key: SealKey,

@@ -14,7 +14,7 @@ use crate::{Identity, entity::user, error::Error, events::publish_change};
 /// row must be locked.
 ///
 /// A person who must choose a new password is getting their account back. So it is separated from its directory: the
-/// thief may have joined it.
+/// thief may have linked it.
 ///
 /// Errors: another account has one of the addresses.
 pub(crate) async fn set_addresses(
@@ -42,7 +42,7 @@ pub(crate) async fn set_addresses(
     Ok(())
 }
 
-/// Makes a mail address free for a user who has just confirmed it.
+/// Makes an email address free for a user who has just confirmed it.
 ///
 /// If it belongs to a person who was invited but has never enrolled, that account is removed, and its
 /// invitations go to the user. Any other account keeps its address.
@@ -58,7 +58,7 @@ pub(crate) async fn free_address(
     Ok(())
 }
 
-/// Returns the person who was invited at a mail address but has never enrolled, if there is one.
+/// Returns the person who was invited at an email address but has never enrolled, if there is one.
 ///
 /// Errors: another account than that of `taker` has the address and was used.
 pub(crate) async fn find_invited_holder(

@@ -1,4 +1,4 @@
-//! The tables of the service: users, sessions, challenges, directories, service accounts, and the keys of ID tokens.
+//! The tables of the service: users, sessions, tickets, directories, service accounts, and the keys of ID tokens.
 
 pub(crate) mod client_session;
 pub(crate) mod device_login;

@@ -8,7 +8,7 @@ use service::{Caller, Event};
 use crate::{Identity, entity::user};
 
 impl Identity {
-    /// Asks the mailer to send a mail about an account. The kind of mail says what its subject is.
+    /// Asks the mailer to send an email about an account. The kind of email says what its subject is.
     ///
     /// Event: `identity.account.mail.v1`.
     pub(crate) async fn publish_email(

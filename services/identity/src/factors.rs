@@ -1,4 +1,4 @@
-//! Second factors, and the challenges that ask for them. The [`crate::sign_in`] decides which step comes next.
+//! A person's MFA factors: listing, removal and reset. The MFA challenge is in [`crate::sign_in`].
 
 pub(crate) mod cancel_reset;
 pub(crate) mod list;

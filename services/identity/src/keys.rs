@@ -1,4 +1,4 @@
-//! The keys that verify access tokens.
+//! The keys that verify access tokens, and the encryption of stored secrets.
 
 pub(crate) mod encryption;
 pub(crate) mod get_set;

@@ -1,18 +1,36 @@
 //! The identity service: users and how they sign in, and service accounts.
 //!
-//! - `users/`: accounts, from the invitation to the end.
-//! - `sessions/`: sign-in, refresh, sign-out.
-//! - `gate/`: the proof that a person needs for a session.
-//! - `factors/`: second factors, and the challenges that ask for them.
-//! - `directories/`: people sign in at their employer, and inviters find them there.
-//! - `device_logins/`: a program signs a person in, who approves it in a browser.
-//! - `challenges/`: mailed links, such as for a new password.
-//! - `disputes/`: two mail addresses want the same account.
-//! - `verifications/`: codes and links for people without an account.
-//! - `openid/`: applications sign people in.
-//! - `service_accounts/`: callers that are not people.
-//! - `keys/`: the keys that verify access tokens.
-//! - `owner/`: the platform owner, created at the first start.
+//! Each module uses only those before it:
+//!
+//! - `domain`: rules without I/O, such as the next MFA step.
+//! - `error`: the table of refusals.
+//! - `entity`: the tables.
+//! - `migration`: data of earlier formats.
+//! - `keys`: the keys of access tokens, and the encryption of stored secrets.
+//! - `device`: the device and network of a call.
+//! - `rate_limits`: all rate limits, and their backoff.
+//! - `permissions`: who may manage accounts.
+//! - `events`: events about users, and requests for emails.
+//! - `email_addresses`: stores addresses, and keeps them unique.
+//! - `links`: emailed links and one-time codes.
+//! - `sessions`: tokens and sign-out.
+//! - `passwords`: hashing and the login lockout.
+//! - `authenticators`: TOTP, passkeys and recovery codes.
+//! - `sign_in`: sign-in, refresh, the MFA challenge and step-up.
+//! - `factors`: a person lists and removes their factors; MFA reset.
+//! - `users`: accounts, from the invitation to their erasure.
+//! - `email_changes`: changes of address, and disputes about them.
+//! - `password_resets`: password reset and account recovery.
+//! - `verifications`: codes and links for people without an account.
+//! - `service_accounts`: callers that are not people.
+//! - `device_logins`: `usher login`, approved in a browser.
+//! - `openid`: the OpenID Connect provider.
+//! - `sign_up`: self-registration.
+//! - `directories`: SSO and the LDAP search.
+//! - `owner`: the platform owner, created at the first start.
+//! - `consumers`: handlers of events.
+//! - `jobs`: periodic jobs and timers.
+//! - `grpc`: the RPCs.
 
 mod authenticators;
 mod consumers;
@@ -136,17 +154,17 @@ struct Identity {
     refresh_key: SealKey,
     /// Seals the tokens of the browsers in which users have signed in.
     browser_key: SealKey,
-    /// Seals the tokens of the programs with which users have signed in.
+    /// Seals the tokens of the clients with which users have signed in.
     program_key: SealKey,
-    /// Seals the codes by which programs get their tokens.
+    /// Seals the codes by which clients get their tokens.
     device_code_key: SealKey,
-    /// Derives the codes that people enter for programs, and their hashes.
+    /// Derives the codes that people enter for clients, and their hashes.
     user_code_key: SealKey,
-    /// Seals the links of challenges.
+    /// Seals emailed links.
     link_key: SealKey,
-    /// Derives the codes of challenges.
+    /// Derives the codes sent by email or SMS.
     code_key: SealKey,
-    /// Seals the tokens of the challenges for a second factor.
+    /// Seals the tokens of MFA challenges.
     challenge_key: SealKey,
     /// Seals the tokens of remembered browsers.
     remembered_key: SealKey,
@@ -169,7 +187,7 @@ struct Identity {
     session_life: Duration,
     /// The networks whose wrong passwords count only for each account.
     unlimited_networks: Arc<[IpNet]>,
-    /// True if text messages can be sent to phones.
+    /// True if SMS can be sent to phones.
     can_send_sms: bool,
 }
 

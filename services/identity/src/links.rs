@@ -1,4 +1,4 @@
-//! Challenges: links that prove that a person reads the mails to an address.
+//! Emailed links and one-time codes, which prove that a person controls an address. Each has a ticket.
 
 pub(crate) mod codes;
 pub(crate) mod inspect;
@@ -26,10 +26,10 @@ use crate::{
 /// Size of the `return_path` of a password reset or a sign-up.
 const MAX_RETURN_PATH_BYTES: usize = 8_000;
 
-/// The link to a challenge has this generation. There are no others.
+/// Every link has this generation. There are no others.
 const GENERATION: i32 = 1;
 
-/// Returns the token at the end of a challenge's link.
+/// Returns the token at the end of a ticket's link.
 pub(crate) fn link_token(identity: &Identity, ticket: Uuid) -> String {
     identity.link_key.seal(Sealed { id: ticket, generation: GENERATION })
 }
@@ -39,7 +39,7 @@ pub(crate) fn link_token(identity: &Identity, ticket: Uuid) -> String {
 pub(crate) fn parse_token(text: String) -> Result<String, Malformed> {
     match text.len() {
         1..=200 => Ok(text),
-        _ => Err(Malformed("the token at the end of the mailed link")),
+        _ => Err(Malformed("the token at the end of the emailed link")),
     }
 }
 
@@ -51,7 +51,7 @@ pub(crate) fn parse_return_path(text: String) -> Result<String, Malformed> {
     if text.is_empty() || is_path { Ok(text) } else { Err(Malformed("a path such as /invite")) }
 }
 
-/// Returns the challenge that a link belongs to. A link for another purpose is invalid.
+/// Returns the ticket that a link belongs to. A link for another purpose is invalid.
 pub(crate) async fn find_by_token(
     identity: &Identity,
     token: &str,
@@ -71,8 +71,7 @@ pub(crate) fn require_pending(ticket: &ticket::Model, now: Time) -> Result<(), E
     }
 }
 
-/// Locks the active user of a challenge, and uses the challenge up. Of several simultaneous calls, one
-/// succeeds.
+/// Locks the active user of a ticket, and uses the ticket up. Of several simultaneous calls, one succeeds.
 pub(crate) async fn use_link(
     tx: &Transaction,
     ticket: &ticket::Model,
@@ -84,7 +83,7 @@ pub(crate) async fn use_link(
     if ticket::use_one(tx, ticket.id, now).await? { Ok(user) } else { Err(Error::LinkUsed) }
 }
 
-/// Stores a challenge, and asks the mailer to send its message.
+/// Stores a ticket, and asks the mailer to send its message.
 ///
 /// Event: `identity.account.mail.v1`.
 pub(crate) async fn send(
@@ -98,7 +97,7 @@ pub(crate) async fn send(
     identity.publish_email(tx, mail, id).await
 }
 
-/// Mails a link for a new password to a user who has not asked for it.
+/// Emails a password reset link to a user who has not asked for it.
 pub(crate) async fn send_password_link(
     identity: &Identity,
     tx: &Transaction,
@@ -112,8 +111,8 @@ pub(crate) async fn send_password_link(
 
 /// Counts a message to an address. Returns how long the next one for the same purpose must wait.
 ///
-/// After three messages in a day, there is a pause before each further one. It is at most an hour, and never
-/// longer than the message works. So there is always one that works, however many somebody else asks for.
+/// After three messages in a day, there is a lockout before each further one. It is at most an hour, and never longer
+/// than the message works. So there is always one that works, however many somebody else asks for.
 ///
 /// `by` is the network that asks for a new password or an account, or else the person or the service. More than thirty
 /// requests an hour by one network or person are refused, and more than 1,000 from one of the `unlimited_networks`.

@@ -1,4 +1,4 @@
-//! Sessions: sign-in, refresh, sign-out.
+//! Sessions: their tokens, and sign-out. [`crate::sign_in`] creates and refreshes them.
 
 pub(crate) mod check;
 pub(crate) mod ended;

@@ -1,9 +1,9 @@
-//! The gate: every way to a session passes it.
+//! Sign-in and the MFA challenge. Every way to a session leads through [`authenticate`].
 //!
-//! 1. The use case asks for the person's [`Policy`], before its transaction.
+//! 1. The use case fetches the person's [`Policy`], before its transaction.
 //! 2. It describes what the person has proved so far: the [`ChallengeProgress`] of a [`Challenge`].
-//! 3. [`authenticate`] returns the [`Proof`] that [`Identity::begin_session`] needs. If a [`Step`] is missing, it stores the
-//!    challenge instead, and the person answers it ([`crate::factors`]).
+//! 3. [`authenticate`] returns the [`Proof`] that a session needs. If a step is missing ([`crate::domain::next_step`]),
+//!    it stores the challenge instead, and the person answers it ([`answer_challenge`]).
 
 pub(crate) mod admission;
 pub(crate) mod answer_challenge;

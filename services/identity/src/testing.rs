@@ -124,7 +124,7 @@ impl TestService {
         self.test_infra.clock.advance(time);
     }
 
-    /// A client for challenges, which need no token.
+    /// A client for emailed links, which need no token.
     pub(crate) fn links(&self) -> ChallengeServiceClient<Channel> {
         ChallengeServiceClient::new(self.served.channel.clone())
     }
@@ -134,7 +134,7 @@ impl TestService {
         OpenIdServiceClient::new(self.served.channel.clone())
     }
 
-    /// A client for programs that sign people in, which needs no token.
+    /// A client for device logins, which needs no token.
     pub(crate) fn device_logins(&self) -> DeviceLoginServiceClient<Channel> {
         DeviceLoginServiceClient::new(self.served.channel.clone())
     }
@@ -150,7 +150,7 @@ impl TestService {
     }
 }
 
-/// The mail address and the password of the platform owner.
+/// The email address and the password of the platform owner.
 pub(crate) const OWNER: (&str, &str) = ("owner@example.com", "an owner's long password");
 
 /// A caller with a token.

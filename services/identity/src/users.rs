@@ -23,7 +23,7 @@ use kernel::Uuid;
 
 use crate::{Identity, error::Error};
 
-/// The scope of a program that locks leavers out.
+/// The scope of a client that locks leavers out.
 const SUSPEND: &str = "users.suspend";
 
 /// Returns the identifiers of the organisations from the root down to this one. Their templates count.

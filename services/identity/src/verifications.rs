@@ -33,13 +33,13 @@ fn require_scope(caller: &Caller) -> Result<(), Error> {
     if caller.has_scope(SCOPE) { Ok(()) } else { Err(Error::ScopeMissing(SCOPE)) }
 }
 
-/// Parses the address of a verification: a mail address or a phone number.
+/// Parses the address of a verification: an email address or a phone number.
 fn read_address(fields: &mut Fields, email: &str, phone: &str) -> Option<String> {
     match (email, phone) {
         ("", "") | (_, "") => fields.read("email", EmailAddress::parse(email)).map(String::from),
         ("", _) => fields.read("phone", parse_phone(phone)),
         _ => {
-            fields.reject("phone", Malformed("either a mail address or a phone number"));
+            fields.reject("phone", Malformed("either an email address or a phone number"));
             None
         }
     }
@@ -102,7 +102,7 @@ impl Application {
         })
     }
 
-    /// Adds the application to a challenge, whose message names it.
+    /// Adds the application to a ticket, whose message names it.
     fn add_to(self, ticket: ticket::Model) -> ticket::Model {
         ticket::Model {
             application_id: Some(self.id),
@@ -114,7 +114,7 @@ impl Application {
     }
 }
 
-/// Converts a challenge for the API.
+/// Converts a ticket for the API.
 fn into_registration(row: ticket::Model) -> Registration {
     Registration {
         id: row.id.to_string(),

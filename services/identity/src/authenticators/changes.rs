@@ -33,7 +33,7 @@ pub(crate) async fn insert(tx: &Transaction, factors: &[factor::Model]) -> Resul
     factor::Entity::insert_many(rows).exec_without_returning(&**tx).await.map(drop)
 }
 
-/// Announces a change of the factors, by mail and in the history. An enrolment needs neither.
+/// Announces a change of the factors, by email and in the audit log. An enrolment needs neither.
 ///
 /// No browser stays remembered, and open challenges end.
 ///
@@ -55,7 +55,7 @@ pub(crate) async fn announce(
     notify(identity, tx, user, change).await
 }
 
-/// Mails a change to all addresses of a person.
+/// Emails a change to all addresses of a person.
 pub(crate) async fn notify(
     identity: &Identity,
     tx: &Transaction,
@@ -79,7 +79,7 @@ pub(crate) async fn notify(
     Ok(())
 }
 
-/// Returns a new challenge for the address of a user, and one for their recovery address.
+/// Returns a new ticket for the address of a user, and one for their recovery address.
 pub(crate) fn to_all_addresses(
     identity: &Identity,
     user: &user::Model,
@@ -89,7 +89,7 @@ pub(crate) fn to_all_addresses(
     addresses.map(|address| ticket_to(identity, user, address, purpose)).collect()
 }
 
-/// Returns a new challenge for one address of a user.
+/// Returns a new ticket for one address of a user.
 pub(crate) fn ticket_to(
     identity: &Identity,
     user: &user::Model,

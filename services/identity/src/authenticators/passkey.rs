@@ -18,7 +18,7 @@ use crate::{
     error::Error,
 };
 
-/// The question that a browser has got for a passkey. It lies in the challenge, and works once.
+/// A WebAuthn ceremony that a browser has begun. It is stored in the challenge, and works once.
 #[derive(Clone, Serialize, Deserialize)]
 pub(crate) enum Ceremony {
     Creation(PasskeyRegistration),
@@ -31,7 +31,7 @@ pub(crate) fn relying_party(public_url: &str) -> Option<Webauthn> {
     WebauthnBuilder::new(origin.domain()?, &origin).ok()?.build().ok()
 }
 
-/// Returns the question for a new passkey, and the options for the browser.
+/// Returns the ceremony for a new passkey, and the options for the browser.
 pub(crate) fn begin_creation(
     identity: &Identity,
     user: &user::Model,
@@ -48,7 +48,7 @@ pub(crate) fn begin_creation(
     Ok((Ceremony::Creation(state), options))
 }
 
-/// Returns the question for one of these passkeys, or for any if there are none, and the options for the browser.
+/// Returns the ceremony for one of these passkeys, or for any if there are none, and the options for the browser.
 pub(crate) fn begin_use(
     identity: &Identity,
     allowed: &[factor::Model],
@@ -78,7 +78,7 @@ pub(crate) fn finish_creation(
     Ok(factor::Model::new(&identity.clock, user, Kind::Passkey, json!(key).to_string().into()))
 }
 
-/// Returns the passkey that has signed the question, with its new counter.
+/// Returns the passkey that has signed the ceremony, with its new counter.
 pub(crate) fn finish_use(
     identity: &Identity,
     ceremony: Option<&Ceremony>,

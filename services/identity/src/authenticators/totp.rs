@@ -1,4 +1,4 @@
-//! Authenticator apps (RFC 6238): six digits, a step of 30 seconds, and one step of skew.
+//! Authenticator apps (TOTP, RFC 6238): six digits, a step of 30 seconds, and one step of skew.
 
 use kernel::{Sealed, Time, Uuid};
 use sea_orm::{ColumnTrait, EntityTrait, QueryFilter, QueryOrder, QuerySelect, sea_query::Expr};
@@ -22,7 +22,7 @@ pub(crate) fn url(identity: &Identity, email: &str, seed: Uuid) -> Result<String
     builder
         .build()
         .and_then(|totp| totp.to_url())
-        .map_err(|_| Error::Internal("no URL for an app".to_owned()))
+        .map_err(|_| Error::Internal("no URL for an authenticator app".to_owned()))
 }
 
 /// Returns the new factor, if the code shows that the app has the secret of `seed`.
@@ -66,7 +66,7 @@ pub(crate) async fn reencrypt(identity: &Identity) -> Result<(), Error> {
     Ok(())
 }
 
-/// Returns the 160 bits of a new app's secret. They are derived, so the page shows the same picture each time.
+/// Returns the 160 bits of a new app's secret. They are derived, so the page shows the same QR code each time.
 fn new_secret(identity: &Identity, seed: Uuid) -> Vec<u8> {
     identity.new_totp_key.secret(Sealed { id: seed, generation: 1 })[..20].to_vec()
 }

@@ -7,7 +7,7 @@ use tonic::Request;
 
 use crate::error::Error;
 
-/// The network that a password comes from: an IPv4 address, or the /64 network of an IPv6 address.
+/// The network that a call comes from: an IPv4 address, or the /64 network of an IPv6 address.
 ///
 /// That is the part of the address that one customer of a network has alone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -17,12 +17,12 @@ impl ClientNetwork {
     /// The platform itself.
     pub(crate) const PLATFORM: Self = Self(IpAddr::V4(Ipv4Addr::UNSPECIFIED));
 
-    /// Returns true if one of the networks contains the whole source.
+    /// Returns true if one of the networks contains this one.
     pub(crate) fn is_in(self, networks: &[IpNet]) -> bool {
         networks.iter().any(|network| network.contains(&self.0))
     }
 
-    /// The source of a call.
+    /// Returns the network of a call.
     ///
     /// It is the IP address in the request (`named`), which needs the scope `sessions.forward`. If there is
     /// none, it is the caller's own.

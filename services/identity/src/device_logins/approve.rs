@@ -4,7 +4,7 @@ use service::Caller;
 use super::decide;
 use crate::{Identity, error::Error};
 
-/// Lets a program sign in as the caller, who uses a browser. Of several decisions, the first counts.
+/// Lets a client sign in as the caller, who uses a browser. Of several decisions, the first counts.
 pub(crate) async fn approve(
     identity: &Identity,
     caller: &Caller,

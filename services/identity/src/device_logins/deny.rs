@@ -4,7 +4,7 @@ use service::Caller;
 use super::decide;
 use crate::{Identity, error::Error};
 
-/// Refuses to let a program sign in. The caller uses a browser. Of several decisions, the first counts.
+/// Refuses to let a client sign in. The caller uses a browser. Of several decisions, the first counts.
 pub(crate) async fn deny(
     identity: &Identity,
     caller: &Caller,

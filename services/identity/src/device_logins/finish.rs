@@ -39,7 +39,7 @@ pub(crate) async fn finish(
             Ok(signed_in.unwrap_or_else(|| answer(DeviceLoginState::Expired)))
         }
         Some(_) => Ok(answer(DeviceLoginState::Denied)),
-        // An answer can take longer than the one before it, so the program may seem to be a second early.
+        // An answer can take longer than the one before it, so the client may seem to be a second early.
         None if login
             .polled_at
             .is_some_and(|at| now < at + MIN_POLL_INTERVAL - Duration::seconds(1)) =>
@@ -53,8 +53,8 @@ pub(crate) async fn finish(
     }
 }
 
-/// Begins the session of the program. `None` if another call has done it before, or if the person was signed out
-/// since they approved, or needs a second factor that their browser has not proved.
+/// Begins the session of the client. `None` if another call has done it before, or if the person was signed out since
+/// they approved, or needs a second factor that their browser has not proved.
 async fn sign_in(
     identity: &Identity,
     login: device_login::Model,

@@ -20,7 +20,7 @@ const DEVICE_LOGIN_LIFETIME: kernel::Duration = kernel::Duration::minutes(10);
 const MAX_PENDING_LOGINS: u64 = 10_000;
 const MINUTE: Duration = Duration::from_secs(60);
 
-/// Begins a device login. Returns the secret of the program, and the code that the person enters.
+/// Begins a device login. Returns the secret of the client, and the code that the person enters.
 ///
 /// The code is derived from the identifier, and only its keyed hash is stored.
 ///
@@ -77,7 +77,7 @@ pub(crate) async fn start(
 
 /// Bounds the number of rows, because everybody can create them.
 async fn admit(identity: &Identity, from: ClientNetwork) -> Result<(), Error> {
-    // Many people may share one IP address, so the pauses are short.
+    // Many people may share one IP address, so the lockouts are short.
     let started = Backoff::new(DEVICE_LOGINS, &from.to_string());
     started.with_max_delay(MINUTE).require(&identity.cache).await?;
     let waiting = Entity::find().filter(Column::ExpiresAt.gt(identity.clock.now()));

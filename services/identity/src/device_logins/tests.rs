@@ -76,7 +76,7 @@ async fn a_client_signs_a_person_in_without_a_password(test_infra: TestInfra) {
     let sessions = sessions.unwrap().into_inner().sessions;
     assert_eq!((sessions.len(), &*sessions[0].device_name), (2, "usher, build-7"));
     assert_eq!(finish(&fixture, &login).await.state(), DeviceLoginState::Expired);
-    // It is the session of a program: it lasts for 14 days without use.
+    // It is the session of a client: it lasts for 14 days without use.
     fixture.pass(Duration::days(13));
     let request = RefreshSessionRequest { refresh_token: tokens.refresh_token };
     fixture.sessions().refresh_session(request).await.unwrap();

@@ -32,7 +32,7 @@ pub(super) struct AccountMatch {
     pub vouched_email: Option<EmailAddress>,
     /// True if the link of an invitation has proved the mailbox of an account that is not in use.
     pub has_link: bool,
-    /// True if a mailed code must prove the mailbox first. An old or forwarded link must not take an account in use.
+    /// True if an emailed code must prove the mailbox first. An old or forwarded link must not take an account in use.
     pub needs_code: bool,
     /// The number that the inviter has named. May be empty.
     pub invited_phone: String,

@@ -23,10 +23,10 @@ const MAX_RETURN_STATE_BYTES: usize = 32_000;
 /// The length of the secret that ties a sign-in to its browser.
 const BROWSER_TOKEN_LENGTH: usize = 43;
 
-/// Returns the URL at which a person signs in at the directory of their address's domain.
+/// Returns the URL at which a person signs in at the identity provider of their address's domain.
 ///
 /// For a typed address, the answer does not depend on accounts. A person who connects their account must have signed in
-/// a moment ago: otherwise a stolen session could join it to a stranger, and remove its password.
+/// a moment ago: otherwise a stolen session could link it to a stranger, and remove its password.
 pub(crate) async fn begin_sign_in(
     identity: &Identity,
     caller: Option<Caller>,

@@ -35,7 +35,7 @@ impl Failure {
 
     /// Writes the reason into the log, and into the directory's row for its page and for `usher doctor`.
     pub(super) async fn report(&self, identity: &Identity, directory: Uuid) {
-        tracing::warn!(%directory, reason = self.reason, "a sign-in at a directory has failed");
+        tracing::warn!(%directory, reason = self.reason, "an SSO sign-in failed");
         if let Err(error) = directory::set_failure(
             &identity.database,
             directory,

@@ -20,12 +20,12 @@ async fn sign_in(identity: &Identity, row: &directory::Model) -> Vec<DirectoryFi
             return vec![bad(
                 "provider",
                 failure.reason,
-                "start the directory, let the identity service reach it, or name its authority in authorities",
+                "start the identity provider, let the identity service reach it, or add its CA certificate to authorities",
             )];
         }
     };
     let client = match provider.try_client().await {
-        Ok(()) => good("client", "the directory does not refuse the client secret"),
+        Ok(()) => good("client", "the identity provider does not refuse the client secret"),
         Err(failure) => bad(
             "client",
             failure.reason,
@@ -50,14 +50,14 @@ fn claims(row: &directory::Model) -> DirectoryFinding {
         IssuerKind::Entra => {
             "add the optional claims email and xms_edov to the ID token of the app registration"
         }
-        _ => "let the directory send email and email_verified for the scope email",
+        _ => "let the identity provider send email and email_verified for the scope email",
     };
     match row.has_address_claim {
         Some(true) => good("claims", format!("the last token had {claim}{failure}")),
         Some(false) => bad(
             "claims",
             format!(
-                "the last token had no {claim}, so only links and passwords can join accounts{failure}"
+                "the last token had no {claim}, so only links and passwords can link accounts{failure}"
             ),
             hint,
         ),

@@ -32,12 +32,12 @@ use crate::{
 /// Lifetime of a session that began with SSO. Leavers are locked out at the identity provider, not here.
 const SSO_SESSION_LIFETIME: Duration = Duration::hours(12);
 
-/// Checks the answer of a directory, and signs the person in. [`matched`] says to which account.
+/// Checks the response of an identity provider, and signs the person in. [`account_match`] picks the account.
 ///
 /// A failure is part of the answer, so that the page can still lead on. The operator gets its exact reason. If the
 /// person needs a second factor, no account changes before its challenge is done.
 ///
-/// Events: `identity.user.changed.v1` if an account is joined, and `identity.account.mail.v1` for the mails about that
+/// Events: `identity.user.changed.v1` if an account is linked, and `identity.account.mail.v1` for the emails about that
 /// and about a new browser.
 pub(crate) async fn finish_sign_in(
     identity: &Identity,
@@ -74,7 +74,7 @@ pub(crate) async fn finish_sign_in(
     }
 }
 
-/// Returns the person whom an answer proves.
+/// Verifies the provider's response, and returns its user.
 async fn read_answer(
     identity: &Identity,
     row: &directory::Model,
@@ -104,7 +104,7 @@ async fn read_answer(
         return Err(Failure::new(
             cause,
             format!(
-                "the directory sent no code, but the error '{}'",
+                "the identity provider sent no code, but the error '{}'",
                 if is_code { &error } else { "?" }
             ),
         ));

@@ -11,7 +11,7 @@ use crate::{
     keys::encryption,
 };
 
-/// A sign-in while the browser is at the directory. It is stored as a challenge, encrypted because of its link.
+/// A sign-in while the browser is at the identity provider. It is stored as a ticket, encrypted because of its link.
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct PendingAuthorisation {
     pub id: Uuid,
@@ -31,7 +31,7 @@ pub(super) struct PendingAuthorisation {
 }
 
 impl PendingAuthorisation {
-    /// Stores the visit for the browser that has this secret.
+    /// Stores the pending authorisation for the browser that has this secret.
     pub(super) async fn store(
         &self,
         identity: &Identity,
@@ -54,7 +54,8 @@ impl PendingAuthorisation {
         Ok(())
     }
 
-    /// Returns the visit that an answer belongs to, and deletes it. Of several simultaneous calls, one succeeds.
+    /// Returns the pending authorisation that an answer belongs to, and deletes it. Of several simultaneous calls, one
+    /// succeeds.
     ///
     /// Errors: it is over, or began in another browser. Otherwise a link could sign people in to a stranger's account.
     pub(super) async fn take(

@@ -15,7 +15,7 @@ use crate::{
 
 /// Separates an account from its directory, and ends the sessions that began there. The person can ask for a password.
 ///
-/// Needs `users.manage` at the platform. Repeating the call changes nothing. Event: `identity.user.changed.v1`.
+/// Needs `users.manage` at the platform. The call is idempotent. Event: `identity.user.changed.v1`.
 pub(crate) async fn remove_identity(
     identity: &Identity,
     caller: &Caller,
@@ -34,7 +34,7 @@ pub(crate) async fn remove_identity(
     if user::separate(&tx, user::Column::Id.eq(id), now).await?.is_empty() {
         return Ok(RemoveDirectoryIdentityResponse {});
     }
-    // A sign-in that waits for its second factor would join the account again.
+    // A sign-in that waits for its second factor would link the account again.
     ticket::end_purpose(&tx, id, ticket::Purpose::SecondFactor, now).await?;
     let ended = identity.end_directory_sessions(&tx, &[id]).await?;
     publish_names(

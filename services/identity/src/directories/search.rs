@@ -48,7 +48,7 @@ pub(crate) async fn search(
             .await;
     for (row, result) in directories.iter().zip(results) {
         let found = result.map_err(|reason| {
-            tracing::warn!(directory = %row.id, reason, "a search in a directory has failed");
+            tracing::warn!(directory = %row.id, reason, "an LDAP search failed");
             Error::DirectoryUnavailable
         })?;
         answer.people.extend(found.people);

@@ -201,7 +201,7 @@ fn parse_line(text: &str) -> Result<String, Malformed> {
 
 fn parse_required(text: &str) -> Result<String, Malformed> {
     if text.is_empty() {
-        Err(Malformed("the value that the directory has given to Usher"))
+        Err(Malformed("the value that the identity provider issued for Usher"))
     } else {
         parse_line(text)
     }

@@ -16,7 +16,7 @@ use crate::{
 
 /// Changes the fields of a directory that the mask names. Only the platform owner may do this.
 ///
-/// The issuer stays, because the subjects of the joined accounts belong to it. Event: `identity.directory.changed.v1`.
+/// The issuer stays, because the subjects of the linked accounts belong to it. Event: `identity.directory.changed.v1`.
 pub(crate) async fn update(
     identity: &Identity,
     caller: &Caller,

@@ -13,13 +13,13 @@ use crate::{
     links::{find_by_token, parse_token, require_pending, send, use_link},
 };
 
-/// Gives the caller's account the address that they have confirmed with a mailed link.
+/// Gives the caller's account the address that they have confirmed with an emailed link.
 ///
 /// Only the person who has asked for the link can use it. Otherwise somebody could be led to give their
 /// address to the account of a stranger.
 ///
-/// The earlier address gets a mail with a link to undo the change ([`super::undo`]). The same
-/// happens after a new recovery address, because it would let somebody choose a new password.
+/// The earlier address gets an email with a link to undo the change ([`super::undo`]). The same happens after a new
+/// recovery address, because it would let somebody choose a new password.
 ///
 /// Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
 pub(crate) async fn confirm(
@@ -70,8 +70,8 @@ pub(crate) async fn confirm(
 
 /// Ends all undo links that are later than the one for this address. Returns true if there is one for it.
 ///
-/// The person has then returned to an earlier address. People who read the mails to the addresses in between
-/// must not be able to undo that.
+/// The person has then returned to an earlier address. People who read the emails to the addresses in between must not
+/// be able to undo that.
 async fn end_undo_links_since(
     tx: &Transaction,
     user: Uuid,

@@ -7,7 +7,7 @@ use crate::{
     Identity, entity::user, error::Error, links::send_password_link, permissions::require_manager,
 };
 
-/// Decides which of two addresses gets an account. It gets a link for a new password.
+/// Decides which of two addresses gets an account. It gets a password reset link.
 ///
 /// Nobody decides about the platform owner like this: otherwise a manager who reads an old mailbox of the owner would
 /// own the platform. The operator can do it with `usher accounts recover`.

@@ -1,4 +1,4 @@
-//! Disputes: two mail addresses want the same account.
+//! Disputed email changes: two addresses claim the same account.
 //!
 //! The address of an account was changed, and the reader of the earlier one undoes that. Perhaps a thief has
 //! changed it. Or the person has another mailbox now, and somebody else reads the old one. Nobody can tell.
@@ -9,7 +9,7 @@
 //! | undecided | when the present address objects, an administrator suspends the account, or it has a directory | when an administrator or an operator decides |
 //!
 //! Until the end, nobody can sign in or choose a new password. Then the address that gets the account also gets a
-//! link for a new password. Each address gets a mail about what happens to it.
+//! password reset link. Each address gets an email about what happens to it.
 
 use api::identity::v1::{AccountMail, UserChange};
 use db::{DbErr, Transaction};
@@ -34,7 +34,7 @@ const DISPUTE_OBJECTION_TIMEOUT: Duration = Duration::hours(24);
 
 /// Begins a dispute, or another one with an even earlier address. The user's row must be locked.
 ///
-/// All sessions end, and are returned. The present address gets a mail with a link to object. After an objection,
+/// All sessions end, and are returned. The present address gets an email with a link to object. After an objection,
 /// only an administrator can end the dispute, whatever other addresses do.
 ///
 /// Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
@@ -69,8 +69,8 @@ pub(crate) async fn begin(
     Ok(ended)
 }
 
-/// Notes that the present address wants to keep the account, so that an administrator must decide. The user's row
-/// must be locked. The earlier address gets a mail.
+/// Notes that the present address wants to keep the account, so that an administrator must decide. The user's row must
+/// be locked. The earlier address gets an email.
 ///
 /// Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
 pub(crate) async fn object(
@@ -88,7 +88,7 @@ pub(crate) async fn object(
 /// Ends a dispute: the account gets one of the two addresses. Returns the changed user, who must choose a new
 /// password. The user's row must be locked.
 ///
-/// The other address gets a mail, and its links end. If the earlier address gets the account, a thief may have added
+/// The other address gets an email, and its links end. If the earlier address gets the account, a thief may have added
 /// the recovery address. So it is removed.
 ///
 /// Errors: another account has the address by now.
@@ -129,7 +129,7 @@ pub(crate) async fn end(
     Ok(user::Model { updated_at: now, ..after })
 }
 
-/// Mails the state of a dispute to one of its addresses. The mail has no link, so its challenge is used already.
+/// Emails the state of a dispute to one of its addresses. The email has no link, so its ticket is used already.
 async fn tell(
     identity: &Identity,
     tx: &Transaction,

@@ -12,7 +12,7 @@ use crate::{
 };
 
 /// Returns the timer that gives accounts to their earlier addresses, if nobody has objected for 24 hours. The earlier
-/// address gets a link for a new password.
+/// address gets a password reset link.
 ///
 /// Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
 pub(crate) fn timer(identity: Identity) -> Timer {

@@ -23,7 +23,7 @@ const REPLACEMENT_OBJECTION_TIMEOUT: Duration = Duration::hours(24);
 
 /// Begins to give another address to a person who has lost their password and their mailbox.
 ///
-/// The reader of the new address gets the account. So only the platform owner can do this, with their own password.
+/// Whoever controls the new address gets the account. So only the platform owner can do this, with their own password.
 /// The present address can object for 24 hours. After that, [`super::replace_due`] makes the change.
 ///
 /// Events: `identity.account.mail.v1`, `identity.user.changed.v1`.
@@ -51,7 +51,7 @@ pub(crate) async fn replace(
         _ if user.is_platform_owner => return Err(Error::PlatformOwner),
         _ if user.is_disputed() => return Err(Error::EmailDisputed),
         user::Status::Invited => return Err(Error::NotEnrolled),
-        // A suspended account gets no mail, so nobody could object.
+        // A suspended account gets no email, so nobody could object.
         user::Status::Suspended => {
             return Err(
                 Fields::rejected("user_id", Malformed("an account that is not suspended")).into()

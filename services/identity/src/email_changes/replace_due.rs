@@ -18,7 +18,7 @@ use crate::{
 
 /// Returns the timer that gives accounts the address which the platform owner has named, if nobody has objected.
 ///
-/// All sessions end. The new address gets a link for a new password, and the earlier one a link to undo the change.
+/// All sessions end. The new address gets a password reset link, and the earlier one a link to undo the change.
 ///
 /// Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
 pub(crate) fn timer(identity: Identity) -> Timer {

@@ -12,10 +12,10 @@ use crate::{
     sign_in::step_up::require_recent_factor,
 };
 
-/// Mails a link to a new address of the caller. The address counts only after [`super::confirm`].
+/// Emails a link to a new address of the caller. The address counts only after [`super::confirm`].
 ///
-/// The answer does not reveal whether another account has the address: the link tells that to the person who
-/// reads the mails to it.
+/// The answer does not reveal whether another account has the address: the link tells that to the person who reads the
+/// emails to it.
 ///
 /// Event: `identity.account.mail.v1`.
 pub(crate) async fn request(

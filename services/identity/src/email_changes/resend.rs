@@ -4,8 +4,8 @@ use service::Caller;
 
 use crate::{Identity, entity::ticket, error::Error, links::admit};
 
-/// Mails the link for a new address of the caller again. The link and its end stay the same, so it needs no
-/// password. It counts like the first mail.
+/// Resends the link for a new address of the caller. The link and its expiry stay the same, so it needs no password. It
+/// counts like the first email.
 ///
 /// Event: `identity.account.mail.v1`.
 pub(crate) async fn resend(

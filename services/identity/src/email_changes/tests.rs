@@ -47,7 +47,7 @@ async fn request(who: &Caller, email: &str, is_recovery: bool) -> Result<(), Sta
     who.links().request_email_change(request).await.map(|_| ())
 }
 
-/// Returns the mail with the newest link for a purpose.
+/// Returns the email with the newest link for a purpose.
 pub(crate) async fn mail(
     fixture: &TestService,
     purpose: Purpose,

@@ -16,7 +16,7 @@ use crate::{
     links::{find_by_token, parse_token, require_pending, send_password_link, use_link},
 };
 
-/// Undoes a change of an account's addresses, with the link in the mail about it.
+/// Undoes a change of an account's addresses, with the link in the email about it.
 ///
 /// | The link went to | It |
 /// |---|---|

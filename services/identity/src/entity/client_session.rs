@@ -35,7 +35,7 @@ pub(crate) struct Model {
     pub redirect_url: String,
     /// The SHA-256 hash of the PKCE verifier, in base64url. Empty if the request had none.
     pub code_challenge: String,
-    /// The time at which the person has signed in, here or at their directory.
+    /// The time at which the person has signed in, here or at their identity provider.
     pub signed_in_at: DateTimeUtc,
     /// The [`crate::sessions::methods::Methods`] of that session, when the code was issued.
     pub methods: String,
@@ -45,7 +45,7 @@ pub(crate) struct Model {
     /// The time at which the current refresh token was issued.
     pub refreshed_at: Option<DateTimeUtc>,
     pub expires_at: DateTimeUtc,
-    /// The latest end of all tokens, if the session began at a directory.
+    /// The latest end of all tokens, if the session began with SSO.
     pub ends_at: Option<DateTimeUtc>,
     pub revoked_at: Option<DateTimeUtc>,
     /// The time at which Usher found that the person had lost their access. The application is told once.

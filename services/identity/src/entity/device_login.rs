@@ -2,7 +2,7 @@ use db::{Database, Transaction};
 use kernel::Time;
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
 
-/// A sign-in that a program has begun, and that a person approves in a browser.
+/// A sign-in that a client has begun, and that a person approves in a browser.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "device_logins")]
 pub(crate) struct Model {
@@ -10,17 +10,17 @@ pub(crate) struct Model {
     pub id: Uuid,
     /// The keyed hash of the code that the person enters.
     pub code_hash: Vec<u8>,
-    /// The name of the program; may be empty.
+    /// The name of the client; may be empty.
     pub device_name: String,
-    /// The network that the program calls from.
+    /// The network that the client calls from.
     pub ip_address: String,
     /// The session in which the person has decided. `None` until then.
     pub session_id: Option<Uuid>,
     pub is_approved: bool,
     pub created_at: DateTimeUtc,
-    /// The last time at which the program asked for its tokens before the decision.
+    /// The last time at which the client asked for its tokens before the decision.
     pub polled_at: Option<DateTimeUtc>,
-    /// The time at which the program got its tokens.
+    /// The time at which the client got its tokens.
     pub used_at: Option<DateTimeUtc>,
     pub expires_at: DateTimeUtc,
 }
@@ -49,7 +49,7 @@ pub(crate) async fn decide(
     Ok(decided.rows_affected == 1)
 }
 
-/// Notes that the program has asked for its tokens.
+/// Notes that the client has asked for its tokens.
 pub(crate) async fn set_polled(database: &Database, id: Uuid, now: Time) -> Result<(), DbErr> {
     Entity::update_many()
         .col_expr(Column::PolledAt, Expr::value(now))

@@ -54,7 +54,7 @@ pub(crate) async fn of_address(
     Entity::find().filter(Column::Id.in_subquery(owner.into_query())).one(connection).await
 }
 
-/// Returns a directory, and locks it. Until the end of the transaction, no account is joined to it.
+/// Returns a directory, and locks it. Until the end of the transaction, no account is linked to it.
 pub(crate) async fn lock(tx: &Transaction, id: Uuid) -> Result<Option<Model>, DbErr> {
     Entity::find_by_id(id).lock(LockType::Update).one(&**tx).await
 }

@@ -1,6 +1,6 @@
 use sea_orm::{QueryOrder, entity::prelude::*};
 
-/// A mail domain for whose addresses a directory is trusted.
+/// An email domain for whose addresses a directory is trusted.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "directory_domains")]
 pub(crate) struct Model {

@@ -29,7 +29,7 @@ pub(crate) fn of_user(user: Uuid, now: Time) -> Select<Entity> {
         .filter(Column::CreatedAt.gt(now - REMEMBERED_BROWSER_LIFETIME))
 }
 
-/// Forgets all browsers of a user.
+/// Deletes all browsers of a user.
 pub(crate) async fn delete_all(tx: &Transaction, user: Uuid) -> Result<(), DbErr> {
     Entity::delete_many().filter(Column::UserId.eq(user)).exec(&**tx).await.map(drop)
 }

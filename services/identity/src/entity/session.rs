@@ -39,9 +39,9 @@ pub(crate) struct Model {
     pub methods: String,
     /// The time of the last proof. `None` if another session or a remembered browser stands for it.
     pub proved_at: Option<DateTimeUtc>,
-    /// The time at which the person has signed in at their directory, if that has said it. It can be long ago.
+    /// The time at which the person has signed in at their identity provider, if that has said it. It can be long ago.
     pub authenticated_at: Option<DateTimeUtc>,
-    /// The latest end of a session that began at a directory, and of all tokens from it.
+    /// The latest end of a session that began with SSO, and of all tokens from it.
     pub ends_at: Option<DateTimeUtc>,
 }
 
@@ -51,12 +51,12 @@ pub(crate) enum Relation {}
 impl ActiveModelBehavior for ActiveModel {}
 
 impl Model {
-    /// Returns the time at which the person has signed in, here or at their directory.
+    /// Returns the time at which the person has signed in, here or at their identity provider.
     pub(crate) fn signed_in_at(&self) -> Time {
         self.authenticated_at.unwrap_or(self.created_at)
     }
 
-    /// Returns true if the session began at a directory that has not said when the person signed in there.
+    /// Returns true if the session began with SSO that has not said when the person signed in there.
     pub(crate) fn has_unknown_age(&self) -> bool {
         self.ends_at.is_some() && self.authenticated_at.is_none()
     }
@@ -145,7 +145,7 @@ pub(crate) async fn end_all(
     Ok(ended)
 }
 
-/// Ends the sessions of these users that began at a directory, as [`end_all`] does. Their rows must be locked.
+/// Ends the sessions of these users that began with SSO, as [`end_all`] does. Their rows must be locked.
 pub(crate) async fn end_of_directory(
     tx: &Transaction,
     users: &[Uuid],
@@ -194,7 +194,7 @@ pub(crate) fn ended_since(time: Time) -> Select<Entity> {
     Entity::find().filter(Column::RevokedAt.gt(time))
 }
 
-/// Forgets sessions that were ended more than a day ago, or have expired without that.
+/// Deletes sessions that were ended more than a day ago, or have expired without that.
 pub(crate) async fn prune(database: &Database, now: Time) -> Result<(), DbErr> {
     let expired = Column::RevokedAt.is_null().and(Column::ExpiresAt.lt(now));
     let over = expired.or(Column::RevokedAt.lt(now - ENDED_SESSION_RETENTION));

@@ -23,17 +23,17 @@ const SIGN_UP_LINK_LIFETIME: Duration = Duration::hours(48);
 /// Retention of an expired link or code. Until then, the link says that it has expired.
 const EXPIRED_LINK_RETENTION: Duration = Duration::days(7);
 
-/// A link or a code that was sent to one address for one purpose.
+/// A single-use ticket: an emailed link, a code, a notice, an MFA challenge or a pending SSO sign-in.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "challenges")]
 pub(crate) struct Model {
     #[sea_orm(primary_key, auto_increment = false)]
     pub id: Uuid,
-    /// `None` if there is no account. If somebody has forgotten the password of an unknown address, no mail
-    /// is sent, and `address` is empty.
+    /// `None` if there is no account. If somebody has forgotten the password of an unknown address, no email is sent,
+    /// and `address` is empty.
     pub user_id: Option<Uuid>,
     pub purpose: Purpose,
-    /// The mail address or the phone number that the message is sent to. Normalised.
+    /// The email address or the phone number that the message is sent to. Normalised.
     pub address: String,
     /// The name of the recipient; may be empty.
     pub display_name: String,
@@ -52,7 +52,8 @@ pub(crate) struct Model {
     pub wrong_codes: i32,
     /// The address that the account gets when this undo link expires unused. Empty for all other links.
     pub replacement: String,
-    /// The [`crate::sign_in::ChallengeProgress`] as JSON, an encrypted visit to a directory, or the change that a notice names.
+    /// The [`crate::sign_in::ChallengeProgress`] as JSON, an encrypted pending authorisation, or the change that a
+    /// notice names.
     pub state: String,
     /// The session that a second factor strengthens.
     pub session_id: Option<Uuid>,
@@ -61,15 +62,15 @@ pub(crate) struct Model {
     pub used_at: Option<DateTimeUtc>,
 }
 
-/// What a challenge is for. It can be used for nothing else.
+/// What a ticket is for. It can be used for nothing else.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
 #[sea_orm(rs_type = "String", db_type = "String(StringLen::N(16))", rename_all = "snake_case")]
 pub(crate) enum Purpose {
-    /// A link for a new password.
+    /// A password reset link.
     Password,
-    /// A link that confirms another mail address of an account.
+    /// A link that confirms another email address of an account.
     Email,
-    /// A link that confirms a second mail address of an account.
+    /// A link that confirms a second email address of an account.
     RecoveryEmail,
     /// A link that gives an account its earlier addresses back.
     UndoEmail,
@@ -79,20 +80,20 @@ pub(crate) enum Purpose {
     Registration,
     /// A link with which a person creates their own account.
     SignUp,
-    /// The steps before a session begins, or before its factors change.
+    /// An MFA challenge.
     SecondFactor,
-    /// A code for one of these steps.
+    /// A code for a step of an MFA challenge.
     SignInCode,
-    /// The mail to one address that the factors have changed.
+    /// The email to one address that the factors have changed.
     FactorNotice,
     /// A link that stops the removal of all factors.
     KeepFactors,
-    /// A sign-in at a directory, until the browser comes back.
+    /// An SSO sign-in, until the browser comes back.
     Directory,
 }
 
 impl Purpose {
-    /// How long the link or code works.
+    /// Returns the lifetime of the link or code.
     pub(crate) fn lifetime(self) -> Duration {
         match self {
             Self::Password => PASSWORD_RESET_LIFETIME,
@@ -113,7 +114,7 @@ pub(crate) enum Relation {}
 impl ActiveModelBehavior for ActiveModel {}
 
 impl Model {
-    /// Creates a challenge that begins now. It belongs to no account and no application.
+    /// Creates a ticket that begins now. It belongs to no account and no application.
     pub(crate) fn new(id: Uuid, purpose: Purpose, address: String, now: Time) -> Self {
         Self {
             id,
@@ -209,7 +210,7 @@ pub(crate) async fn email_changes(
     waiting.filter(is_open.or(Column::Replacement.ne(""))).all(connection).await
 }
 
-/// Ends the open challenges of a user for one purpose.
+/// Ends the open tickets of a user for one purpose.
 pub(crate) async fn end_purpose(
     tx: &Transaction,
     user: Uuid,
@@ -220,8 +221,8 @@ pub(crate) async fn end_purpose(
     use_where(tx, of_user, now).await.map(|_| ())
 }
 
-/// Ends the open challenges of a user, but for those that undo a change of the address or keep the factors. A
-/// replacement of the address that still waits ends too.
+/// Ends the open tickets of a user, but for those that undo a change of the address or keep the factors. A replacement
+/// of the address that still waits ends too.
 ///
 /// Call it when somebody else may know the password. Otherwise an address that they have asked for could
 /// still be confirmed later.
@@ -246,12 +247,12 @@ pub(crate) async fn end_elsewhere(
     use_where(tx, elsewhere, now).await.map(|_| ())
 }
 
-/// Marks one challenge as used. Returns false if another call has done it before.
+/// Marks one ticket as used. Returns false if another call has done it before.
 pub(crate) async fn use_one(tx: &Transaction, id: Uuid, now: Time) -> Result<bool, DbErr> {
     Ok(use_where(tx, Column::Id.eq(id), now).await? == 1)
 }
 
-/// Marks the open challenges with this property as used. Returns how many there were.
+/// Marks the open tickets with this property as used. Returns how many there were.
 pub(crate) async fn use_where(tx: &Transaction, property: Expr, now: Time) -> Result<u64, DbErr> {
     let used = Entity::update_many()
         .col_expr(Column::UsedAt, Expr::value(now))
@@ -262,7 +263,7 @@ pub(crate) async fn use_where(tx: &Transaction, property: Expr, now: Time) -> Re
     Ok(used.rows_affected)
 }
 
-/// Forgets challenges a week after they have expired.
+/// Deletes tickets a week after they have expired.
 ///
 /// Those for a second factor or a directory go at once, because anybody can begin one.
 pub(crate) async fn prune(database: &Database, now: Time) -> Result<(), DbErr> {

@@ -17,7 +17,7 @@ pub(crate) struct Model {
     pub id: Uuid,
     /// Normalised, unique.
     pub email: String,
-    /// A second confirmed mail address, which also gets the link for a forgotten password. May be empty.
+    /// A second confirmed email address, which also gets the password reset link. May be empty.
     pub recovery_email: String,
     pub display_name: String,
     pub status: Status,
@@ -29,7 +29,7 @@ pub(crate) struct Model {
     pub first_password_at: Option<DateTimeUtc>,
     /// True if the person can sign in only after choosing a new password.
     pub must_change_password: bool,
-    /// The language of mails about the account (BCP 47). Empty if it is not known.
+    /// The language of emails about the account (BCP 47). Empty if it is not known.
     pub locale: String,
     /// The time zone of the pages. Empty if the person has not chosen one.
     pub time_zone: String,
@@ -40,7 +40,7 @@ pub(crate) struct Model {
     pub updated_at: DateTimeUtc,
     /// The newest invitation of a user who has not enrolled.
     pub invited_at: DateTimeUtc,
-    /// The time at which Usher asked for the mail that the registration has expired.
+    /// The time at which Usher asked for the email that the registration has expired.
     pub expiry_mailed_at: Option<DateTimeUtc>,
     /// An earlier address whose reader wants the account back. Empty if there is no dispute
     /// ([`crate::email_changes::disputes`]).
@@ -54,7 +54,7 @@ pub(crate) struct Model {
     pub confirmed_phone: String,
     /// The time since which the person has had a passkey or an authenticator app.
     pub first_factor_at: Option<DateTimeUtc>,
-    /// The wrong codes since the last right one, from all sources.
+    /// The wrong codes since the last right one, from all networks.
     pub wrong_codes: i32,
     pub codes_paused_until: Option<DateTimeUtc>,
     /// The first administrator who wants to remove all factors, and the time of that request.
@@ -102,9 +102,10 @@ impl Model {
         self.first_factor_at.is_some()
     }
 
-    /// Returns true if every session of the person must begin at their directory, because leavers are locked out there.
+    /// Returns true if every session of the person must begin at their identity provider, because leavers are locked
+    /// out there.
     ///
-    /// The platform owner keeps their password, so that they can mend a directory that is away.
+    /// The platform owner keeps their password, so that they can fix an unavailable identity provider.
     pub(crate) fn needs_directory(&self) -> bool {
         self.directory_id.is_some() && !self.is_platform_owner
     }
@@ -210,12 +211,12 @@ pub(crate) async fn separate(
         .await
 }
 
-/// Selects the account that has this mail address.
+/// Selects the account that has this email address.
 pub(crate) fn of_email(email: &EmailAddress) -> Select<Entity> {
     Entity::find().filter(Column::Email.eq(email.as_str()))
 }
 
-/// Selects the accounts that have this address as their mail address or as their recovery address.
+/// Selects the accounts that have this address as their email address or as their recovery address.
 pub(crate) fn of_any_email(email: &EmailAddress) -> Select<Entity> {
     let email = email.as_str();
     Entity::find().filter(Column::Email.eq(email).or(Column::RecoveryEmail.eq(email)))

@@ -16,7 +16,8 @@ use crate::{
 
 /// Stops the removal of a person's factors.
 ///
-/// Needs the mailed link, the person's own token, or `users.manage` at the platform. Event: `identity.user.changed.v1`.
+/// Needs the emailed link, the person's own token, or `users.manage` at the platform. Event:
+/// `identity.user.changed.v1`.
 pub(crate) async fn cancel_reset(
     identity: &Identity,
     caller: Option<Caller>,

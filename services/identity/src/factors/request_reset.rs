@@ -35,7 +35,7 @@ pub(crate) async fn request_reset(
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;
     let mut user = user::lock(&tx, id).await?.ok_or(Error::UserNotFound)?;
-    // A suspended person gets no mail, so they could not stop it.
+    // A suspended person gets no email, so they could not stop it.
     let has_factors = user.has_strong_factor() || user.is_phone_confirmed();
     if !has_factors || user.status != user::Status::Active {
         return Err(Error::FactorNotFound);

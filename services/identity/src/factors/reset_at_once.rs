@@ -8,7 +8,7 @@ use crate::{Identity, NAME, entity::user};
 /// Removes all factors of a person at once, for an operator who has access to the database.
 ///
 /// It is for a platform that has no two administrators who could do that. The service need not run. The person is
-/// signed out everywhere, and gets a mail.
+/// signed out everywhere, and gets an email.
 pub async fn reset_factors_at_once(infra: &Infra, email: &str) -> anyhow::Result<()> {
     let email = EmailAddress::parse(email)?;
     let identity = Identity::open(infra, infra.database(NAME).await?)?;

@@ -29,7 +29,7 @@ async fn finish_one(identity: &Identity) -> Result<bool, Error> {
     if user.status == user::Status::Active {
         ended = resets::remove_all(identity, &tx, user).await?;
     } else {
-        // A suspended person may have got no mail, so their silence means nothing.
+        // A suspended person may have got no email, so their silence means nothing.
         user::save_factors(&tx, &resets::end(&tx, user, now).await?).await?;
     }
     tx.commit().await?;

@@ -1,4 +1,4 @@
-//! Resets: a person has lost all their factors. The user's row must be locked for every change.
+//! MFA resets: a person has lost all their factors. The user's row must be locked for every change.
 
 use api::identity::v1::{FactorReset, UserChange};
 use db::Transaction;

@@ -1,3 +1,5 @@
+//! The RPCs of emailed links, released as `ChallengeService`.
+
 use api::identity::v1::{challenge_service_server::ChallengeService, *};
 use service::Caller;
 use tonic::{Request, Response, Status};

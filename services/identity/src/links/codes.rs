@@ -4,17 +4,17 @@ use kernel::{Sealed, Uuid};
 
 use crate::Identity;
 
-/// Returns true if an address of a challenge is a phone number.
+/// Returns true if an address of a ticket is a phone number.
 pub(crate) fn is_phone(address: &str) -> bool {
     address.starts_with('+') && !address.contains('@')
 }
 
-/// Returns the code of a challenge: six digits. It is derived from the identifier, so nobody has to store it.
+/// Returns the code of a ticket: six digits. It is derived from the identifier, so nobody has to store it.
 pub(crate) fn code_of(identity: &Identity, ticket: Uuid) -> String {
     to_code(identity.code_key.secret(Sealed { id: ticket, generation: 1 }))
 }
 
-/// Returns true if this is the code of a challenge. It may be from before a change of the secret key.
+/// Returns true if this is the code of a ticket. It may be from before a change of the secret key.
 pub(crate) fn is_code_of(identity: &Identity, ticket: Uuid, code: &str) -> bool {
     let mut secrets = identity.code_key.secrets(Sealed { id: ticket, generation: 1 });
     secrets.any(|secret| to_code(secret) == code)

@@ -22,7 +22,7 @@ const WITH_LINKS: [Purpose; 7] = [
     Purpose::KeepFactors,
 ];
 
-/// Returns the challenge that a mailed link belongs to, with its state. This changes nothing.
+/// Returns the ticket that an emailed link belongs to, with its state. This changes nothing.
 pub(crate) async fn inspect(
     identity: &Identity,
     request: InspectChallengeLinkRequest,

@@ -29,7 +29,7 @@ pub(super) struct Client {
     pub has_more_access: bool,
     /// The flat claim `roles`.
     pub roles: Vec<String>,
-    /// The rules for the person's sign-in.
+    /// The policy for the person's sign-in.
     pub policy: Policy,
     is_authenticated: bool,
 }

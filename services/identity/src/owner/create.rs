@@ -14,7 +14,7 @@ use crate::{
 
 /// The platform owner, whom the start has found or created.
 pub struct Owner {
-    /// The owner's mail address.
+    /// The owner's email address.
     pub email: String,
     /// The password, if this start generated it. It is shown once and stored nowhere.
     pub generated_password: Option<SecretString>,

@@ -17,8 +17,8 @@ use crate::{
 /// Returns a link with which a person can choose a new password, for an operator who has access to the
 /// database.
 ///
-/// It is for a lone administrator who has forgotten the password, while no mail can be sent. The service need
-/// not run. The link works once, for an hour.
+/// It is for a lone administrator who has forgotten the password, while no email can be sent. The service need not run.
+/// The link works once, for an hour.
 ///
 /// If two addresses want the account, the one that is named gets it. The account is separated from its directory.
 pub async fn recover(infra: &Infra, email: &str) -> anyhow::Result<String> {
@@ -43,7 +43,7 @@ pub async fn recover(infra: &Infra, email: &str) -> anyhow::Result<String> {
             bail!("the account is suspended; an administrator can resume it")
         }
         user::Status::Invited => {
-            bail!("this person has not enrolled; send the invitation again")
+            bail!("this person has not enrolled; resend the invitation")
         }
     }
     if user.is_disputed() {

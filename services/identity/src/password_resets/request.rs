@@ -12,14 +12,14 @@ use crate::{
     links::{admit, parse_return_path, send},
 };
 
-/// Mails a link for a new password to an address, if an account that can sign in has it.
+/// Emails a password reset link to an address, if an account that can sign in has it.
 ///
-/// The answer does not reveal whether there is such an account. So the work is the same in both
-/// cases: one challenge and one event. The mailer learns from [`crate::users::get_mail`] that an unknown
-/// address gets no mail. An account of a directory gets none either.
+/// The answer does not reveal whether there is such an account. So the work is the same in both cases: one ticket and
+/// one event. The mailer learns from [`crate::users::get_mail`] that an unknown address gets no email. An account of a
+/// directory gets none either.
 ///
-/// If the address must wait for its next mail ([`admit`]), the answer is the same, too. The last link still
-/// works in that time, so nobody is locked out. The recovery address of an account gets the link as well.
+/// If the address must wait for its next email ([`admit`]), the answer is the same, too. The last link still works in
+/// that time, so nobody is locked out. The recovery address of an account gets the link as well.
 ///
 /// Event: `identity.account.mail.v1`.
 pub(crate) async fn request(

@@ -16,14 +16,15 @@ use crate::{
     sign_in::{self, Authenticated, Policy, reset_link},
 };
 
-/// Sets a new password with a mailed link, and signs the person in.
+/// Sets a new password with an emailed link, and signs the person in.
 ///
-/// The link proves that the person reads the mails to an address of their account. It works once: the
-/// challenge is used up in the same transaction. That also ends all sessions and all other links for a new
-/// password. The account must still be active and have the address that the link was sent to. No other address may
-/// want it ([`crate::email_changes::disputes`]). If the person needs a second factor, nothing changes before its challenge is done.
+/// The link proves that the person reads the emails to an address of their account. It works once: its ticket is used
+/// up in the same transaction. That also ends all sessions and all other password reset links. The account must still
+/// be active and have the address that the link was sent to. No other address may want it
+/// ([`crate::email_changes::disputes`]). If the person needs a second factor, nothing changes before its challenge is
+/// done.
 ///
-/// Events: `identity.user.changed.v1`, and `identity.account.mail.v1` for the mail about it.
+/// Events: `identity.user.changed.v1`, and `identity.account.mail.v1` for the email about it.
 pub(crate) async fn reset_password(
     identity: &Identity,
     device: Device,

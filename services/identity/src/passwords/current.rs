@@ -65,7 +65,7 @@ impl Identity {
     ) -> Result<user::Model, Error> {
         let (session, user) =
             self.find_signed_in(own_session(caller)?).await?.ok_or(Error::TokenInvalid)?;
-        // Any session can begin that of a program, so those do not count.
+        // Any session can begin that of a client, so those do not count.
         let is_recent = session.generation == session::BROWSER
             && self.clock.now() < session.signed_in_at() + RECENT_PROOF_LIFETIME;
         if is_recent { Ok(user) } else { Err(Error::RecentSignInRequired) }
@@ -74,7 +74,7 @@ impl Identity {
     /// Requires the password of the signed-in caller, before a change that could let somebody else in.
     /// Returns the time at which it was chosen.
     ///
-    /// After ten wrong passwords in one session, there is a pause before each further one, as at sign-in.
+    /// After ten wrong passwords in one session, there is a lockout before each further one, as at sign-in.
     pub(crate) async fn require_password(
         &self,
         caller: &Caller,

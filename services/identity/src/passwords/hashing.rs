@@ -7,8 +7,8 @@
 //! The threads also share the memory for hashing. With new memory each time, the allocator would keep 19 MiB for
 //! every thread that it has seen.
 //!
-//! Sources take turns. However many passwords one source sends, another source waits only for the few that
-//! are being hashed.
+//! Networks take turns. However many passwords one network sends, another network waits only for the few that are being
+//! hashed.
 
 use std::{
     collections::HashMap,
@@ -43,7 +43,7 @@ pub(crate) struct Hashing {
     memories: Arc<Mutex<Vec<Memory>>>,
     /// The places for passwords that are being hashed or wait. If all are taken, a call fails at once.
     queue: Semaphore,
-    /// The limits of each source that has passwords here.
+    /// The limits of each network that has passwords here.
     networks: Mutex<HashMap<ClientNetwork, Arc<NetworkLimits>>>,
     size: usize,
     /// The number of calls that were refused because no place was free.
@@ -62,11 +62,11 @@ const PLACES_PER_PERMIT: usize = 32;
 /// More passwords than this for each permit are a flood.
 const FLOOD_PER_PERMIT: usize = 4;
 
-/// The limits for the passwords of one source.
+/// The limits for the passwords of one network.
 struct NetworkLimits {
     /// Half of the places in the queue.
     places: Semaphore,
-    /// As many as there are permits: no more passwords of this source can be ahead of those of others.
+    /// As many as there are permits: no more passwords of this network can be ahead of those of others.
     turns: Semaphore,
 }
 
@@ -89,7 +89,7 @@ impl Hashing {
         (self.size * PLACES_PER_PERMIT).saturating_sub(self.queue.available_permits())
     }
 
-    /// The limits of a source. Forgets the sources that have no passwords here.
+    /// The limits of a network. Deletes the networks that have no passwords here.
     fn limits_of(&self, from: ClientNetwork) -> Arc<NetworkLimits> {
         let mut networks = self.networks.lock().unwrap_or_else(PoisonError::into_inner);
         networks.retain(|_, limits| Arc::strong_count(limits) > 1);

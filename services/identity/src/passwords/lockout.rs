@@ -1,11 +1,12 @@
-//! The login lockout: limits on guessing passwords.
+//! The login lockout: rate limits against brute-force password guessing.
 //!
 //! `rate_limits.rs` has the four limits.
 //! Above one, the next attempt must wait 30 s, the one after it a minute, and so on, up to an hour. A device
 //! that has signed in before has its own count: other people's wrong passwords never delay it.
 //!
-//! Many people may share a source. So its pause does not apply to accounts that have signed in from there. An account
-//! keeps up to 20 such sources, each for 30 days. Operators can also name networks that have no limit of their own.
+//! Many people may share a network. So its lockout does not apply to accounts that have signed in from there. An
+//! account keeps up to 20 such networks, each for 30 days. Operators can also name networks that have no limit of their
+//! own.
 
 use std::time::Duration;
 
@@ -31,17 +32,17 @@ const MAX_KNOWN_NETWORKS: u64 = 20;
 /// An attempt to sign in. It counts as failed until it succeeds, so that simultaneous guesses count too.
 pub(crate) struct Attempt<'a> {
     cache: &'a Cache,
-    /// Failures of the device, or of the account from this source.
+    /// Failures of the device, or of the account from this network.
     own: Backoff,
-    /// Failures of the account and of the source. `None` if the device is known.
+    /// Failures of the account and of the network. `None` if the device is known.
     others: Option<[Backoff; 2]>,
     /// The number of failures in `own`, this attempt included.
     count: u64,
-    /// The key that says that the account has signed in from this source.
+    /// The key that says that the account has signed in from this network.
     familiar: String,
-    /// The key of the number of such sources.
+    /// The key of the number of such networks.
     networks: String,
-    /// The pause of the source, if the attempt goes on in spite of it.
+    /// The lockout of the network, if the attempt goes on in spite of it.
     skipped_lockout: Duration,
 }
 
@@ -121,11 +122,11 @@ impl<'a> Attempt<'a> {
         account.admit(cache, all).await
     }
 
-    /// Records that the password was wrong, and returns the error. During a pause of the source it is the same as for
-    /// an unknown address.
+    /// Records that the password was wrong, and returns the error. During a lockout of the network it is the same as
+    /// for an unknown address.
     ///
-    /// Only the first failure of a source at an account counts against the source. Many people may share one
-    /// IP address, and each mistypes a password now and then.
+    /// Only the first failure of a network at an account counts against the network. Many people may share one IP
+    /// address, and each mistypes a password now and then.
     pub(crate) async fn fail(self) -> Error {
         if let Some([_, network]) = self.others.as_ref().filter(|_| self.count == 1) {
             let count = self.cache.counters().count(&network.key, network.limit.window).await;
@@ -137,7 +138,7 @@ impl<'a> Attempt<'a> {
         }
     }
 
-    /// Takes the attempt back: the password was not checked, so this was no guess.
+    /// Refunds the attempt: the password was not checked, so this was no guess.
     pub(crate) async fn refund(self) {
         let limits = self.cache.counters();
         limits.lower(&self.own.key).await;
@@ -148,8 +149,8 @@ impl<'a> Attempt<'a> {
 
     /// Records that the password was right.
     ///
-    /// Earlier failures of the device, or of this source for the account, no longer count. They stay in the
-    /// count of the account from all sources together.
+    /// Earlier failures of the device, or of this network for the account, no longer count. They stay in the count of
+    /// the account from all networks together.
     pub(crate) async fn succeed(self) {
         tokio::join!(self.own.clear(self.cache), self.become_familiar());
         let Some([account, network]) = &self.others else { return };
@@ -160,7 +161,7 @@ impl<'a> Attempt<'a> {
         }
     }
 
-    /// Remembers the source for the account. These are counters, because marks must keep their room in the cache.
+    /// Remembers the network for the account. These are counters, because marks must keep their room in the cache.
     async fn become_familiar(&self) {
         let Self { cache, familiar, networks, .. } = self;
         let limits = cache.counters();

@@ -24,9 +24,9 @@ pub(crate) async fn count_anonymous(
     Backoff::new(limit, &from.to_string()).require(&identity.cache).await
 }
 
-/// A counter of attempts in the cache, and the pauses that follow too many of them.
+/// A counter of attempts in the cache, and the lockouts that follow too many of them.
 ///
-/// The first pause lasts 30 seconds. Each further one is twice as long, up to an hour.
+/// The first lockout lasts 30 seconds. Each further one is twice as long, up to an hour.
 pub(crate) struct Backoff {
     /// The key in the cache.
     pub(crate) key: String,
@@ -35,12 +35,12 @@ pub(crate) struct Backoff {
 }
 
 impl Backoff {
-    /// Creates the counter of a subject, such as a mail address.
+    /// Creates the counter of a subject, such as an email address.
     pub(crate) fn new(limit: RateLimit, subject: &str) -> Self {
         Self { key: limit.key(hashed(subject)), limit, max_delay: MAX_LOCKOUT }
     }
 
-    /// Shortens the longest pause.
+    /// Shortens the longest lockout.
     pub(crate) fn with_max_delay(mut self, lockout: Duration) -> Self {
         self.max_delay = self.max_delay.min(lockout);
         self
@@ -62,7 +62,7 @@ impl Backoff {
         }
     }
 
-    /// Counts an attempt, unless there is a pause. Returns the count, and how long this attempt must wait.
+    /// Counts an attempt, unless there is a lockout. Returns the count, and how long this attempt must wait.
     pub(crate) async fn enter(&self, cache: &Cache) -> (u64, Duration) {
         let left = cache.counters().remaining(&self.lockout_key()).await;
         if !left.is_zero() {
@@ -72,7 +72,7 @@ impl Backoff {
         (count, self.admit(cache, count).await)
     }
 
-    /// Begins a pause if `count` is too high. Returns how long this attempt must wait.
+    /// Begins a lockout if `count` is too high. Returns how long this attempt must wait.
     ///
     /// Of many attempts at once, only one may go on.
     pub(crate) async fn admit(&self, cache: &Cache, count: u64) -> Duration {
@@ -89,7 +89,7 @@ impl Backoff {
         Duration::ZERO
     }
 
-    /// Forgets all attempts and pauses.
+    /// Deletes all attempts and lockouts.
     pub(crate) async fn clear(&self, cache: &Cache) {
         let (limits, lockout, lockouts) =
             (cache.counters(), self.lockout_key(), self.lockouts_key());

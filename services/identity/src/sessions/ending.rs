@@ -41,7 +41,7 @@ impl Identity {
         Ok(ended)
     }
 
-    /// Ends the sessions of these users that began at a directory, and tells the applications.
+    /// Ends the sessions of these users that began with SSO, and tells the applications.
     ///
     /// Event: `identity.session.logout.v1`, for each session and application.
     pub(crate) async fn end_directory_sessions(

@@ -7,10 +7,10 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) enum Method {
     Password,
-    /// A code or a link that was mailed to the account's address.
+    /// A code or a link that was emailed to the account's address.
     #[serde(rename = "Mail")]
     Email,
-    /// A code in a text message.
+    /// A code in an SMS.
     #[serde(rename = "Phone")]
     Sms,
     #[serde(rename = "App")]
@@ -21,11 +21,11 @@ pub(crate) enum Method {
     RememberedCode,
     /// The person has used a strong factor in this browser before.
     RememberedStrong,
-    /// The person has signed in at their directory.
+    /// The person has signed in at their identity provider.
     Directory,
     /// The directory has asked for a second factor, and the platform owner trusts that.
     DirectoryFactor,
-    /// Marks that [`Self::Email`] is a link for a new password. So the mailbox was the only factor.
+    /// Marks that [`Self::Email`] is a password reset link. So the mailbox was the only factor.
     ResetLink,
 }
 
@@ -79,7 +79,7 @@ impl Methods {
         self.rows().map(|(_, _, strength, _)| strength).max().unwrap_or_default()
     }
 
-    /// Returns the methods that count for applications. A link for a new password is no second factor there.
+    /// Returns the methods that count for applications. A password reset link is no second factor there.
     pub(crate) fn for_applications(mut self) -> Self {
         if self.0.remove(&Method::ResetLink) {
             self.remove(Method::Email);

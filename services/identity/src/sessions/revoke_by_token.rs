@@ -2,7 +2,7 @@ use api::identity::v1::{RevokeRefreshTokenRequest, RevokeRefreshTokenResponse};
 
 use crate::{Identity, error::Error};
 
-/// Ends the session of a refresh token. It asks no rules, so a session that cannot be refreshed can still end.
+/// Ends the session of a refresh token. It asks no policy, so a session that cannot be refreshed can still end.
 ///
 /// An earlier token of the session is enough, because using it would end the session, too.
 pub(crate) async fn revoke_by_token(

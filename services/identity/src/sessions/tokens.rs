@@ -57,8 +57,8 @@ impl Identity {
         })
     }
 
-    /// Returns the key that seals the tokens of browsers, or that for programs. They differ, so that the
-    /// token of a program does not make a browser known.
+    /// Returns the key that seals the tokens of browsers, or that for clients. They differ, so that the token of a
+    /// client does not make a browser known.
     pub(crate) fn device_key(&self, is_browser: bool) -> &SealKey {
         if is_browser { &self.browser_key } else { &self.program_key }
     }

@@ -60,7 +60,7 @@ pub(crate) fn known_device(
     (known.id == user.id).then_some(known.generation)
 }
 
-/// Begins the session of a person who has passed the gate, and commits.
+/// Begins the session of a person who has been authenticated, and commits.
 ///
 /// Event: `identity.account.mail.v1`, if a browser is new and the account is not.
 pub(crate) async fn admit(

@@ -27,7 +27,7 @@ use crate::{
 /// Answers the next step of a challenge.
 ///
 /// The user's row is locked meanwhile. So of many simultaneous calls with one code, one succeeds. A new number or
-/// factor stays in the challenge until that has passed the gate.
+/// factor stays in the challenge until that is completed.
 ///
 /// Event: `identity.account.mail.v1`, if a recovery code is used.
 pub(crate) async fn answer_challenge(

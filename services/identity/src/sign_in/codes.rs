@@ -1,4 +1,4 @@
-//! The codes that people type: from a mail, a text message, an app or their list of recovery codes.
+//! MFA codes (email, SMS, TOTP and recovery codes), and the lockout after wrong ones.
 
 use api::identity::v1::AccountMail;
 use db::Transaction;
@@ -70,7 +70,7 @@ pub(super) async fn find_sent(
 
 /// Uses up the code of a step. Returns its method, or `None` if it is wrong. Commit in both cases.
 ///
-/// Wrong codes are counted in the locked row of the user, so the limit holds for all sources, and without the cache.
+/// Wrong codes are counted in the locked row of the user, so the limit holds for all networks, and without the cache.
 /// The first lockout is announced by email (`identity.account.mail.v1`).
 ///
 /// Errors: [`Error::TooManyAttempts`] during a lockout.

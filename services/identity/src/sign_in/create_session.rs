@@ -22,14 +22,15 @@ use crate::{
     sessions::methods::Method,
 };
 
-/// Signs a user in with mail address and password.
+/// Signs a user in with email address and password.
 ///
 /// An unknown address and a wrong password get the same answer, after the same time. Only the right password
 /// shows that an account is suspended. [`crate::passwords::lockout`] limits how often a password may be wrong.
 ///
-/// If the hash of the password was made with earlier parameters, the password is hashed anew. A person who
-/// must change their password gets a link for that by mail. Nobody can sign in while two addresses want the account
-/// ([`crate::email_changes::disputes`]). If a second factor is wanted, the person gets a challenge instead of a session.
+/// If the hash of the password was made with earlier parameters, the password is rehashed. A person who must change
+/// their password gets a link for that by email. Nobody can sign in while two addresses want the account
+/// ([`crate::email_changes::disputes`]). If a second factor is wanted, the person gets a challenge instead of a
+/// session.
 ///
 /// Event: `identity.account.mail.v1`, if a browser is new, or if the password must be changed.
 pub(crate) async fn create_session(
@@ -71,7 +72,7 @@ pub(crate) async fn create_session(
     attempt.succeed().await;
     if let Err(error) = renew_hash(identity, &device, &user, password).await {
         // The next sign-in can do it.
-        tracing::warn!(?error, "a password is not hashed anew");
+        tracing::warn!(?error, "a password could not be rehashed");
     }
     let policy = Policy::fetch(identity, user.id, None).await?;
     let may_email = may_email_link(identity, &user, &device).await;
@@ -93,7 +94,7 @@ pub(crate) async fn create_session(
     admit(identity, authenticate(identity, tx, challenge).await?, device).await
 }
 
-/// Hashes the password anew if its hash was made with earlier parameters.
+/// Rehashes the password if its hash was made with earlier parameters.
 async fn renew_hash(
     identity: &Identity,
     device: &Device,

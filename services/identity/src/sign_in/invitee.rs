@@ -20,7 +20,7 @@ pub(crate) struct Invitee {
     pub email: String,
     /// The number that the inviter has named. May be empty.
     pub phone: String,
-    /// The rules of the invitation's organisation, and of those that the person is in.
+    /// The policy of the invitation's organisation, and of those that the person is in.
     pub policy: Policy,
     /// True if the organisation refuses password accounts.
     pub wants_directory: bool,

@@ -1,4 +1,4 @@
-//! The changes to an account when its person comes from a directory. The gate makes them, after any second factor.
+//! SSO account linking: the changes to an account after a federated login, made only after MFA.
 
 use api::identity::v1::{AccountMail, UserChange};
 use db::Transaction;
@@ -19,7 +19,7 @@ use crate::{
 /// Tolerated clock skew of an SSO identity provider.
 pub(crate) const MAX_CLOCK_SKEW: Duration = Duration::minutes(1);
 
-/// A person whom a directory has identified, on the way through the gate.
+/// A person whom an identity provider has identified, until their challenge is done.
 #[derive(Clone, Serialize, Deserialize)]
 pub(crate) struct FederatedLogin {
     pub directory: Uuid,
@@ -27,7 +27,7 @@ pub(crate) struct FederatedLogin {
     /// True if the account had this identity when it was chosen.
     #[serde(rename = "was_joined")]
     pub was_linked: bool,
-    /// True if a mailed code must prove the mailbox first.
+    /// True if an emailed code must prove the mailbox first.
     pub needs_code: bool,
     /// The address that the account had then.
     pub account_email: String,
@@ -42,7 +42,7 @@ pub(crate) struct FederatedLogin {
 }
 
 impl FederatedLogin {
-    /// Joins a locked account to the directory, or else lets its address follow that there. Returns the ended sessions.
+    /// Links a locked account to the directory, or else lets its address follow that there. Returns the ended sessions.
     ///
     /// Errors: the account or the directory has changed while the person answered a challenge.
     pub(crate) async fn apply(

@@ -16,7 +16,7 @@ use crate::{
 /// The violation for an empty number under [`Policy::requires_phone`].
 pub(crate) const PHONE_REQUIRED: Malformed = Malformed("a number: your organisation requires one");
 
-/// The demands that organisations, or an application, make on a sign-in.
+/// The sign-in policy (MFA) of organisations, or of an application.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Policy {
     #[serde(with = "StoredStrength")]
@@ -33,7 +33,7 @@ enum StoredStrength {
 }
 
 impl Policy {
-    /// Asks the organisation service for the rules of a person, who may be about to join another organisation.
+    /// Asks the organisation service for the policy of a person, who may be about to join another organisation.
     ///
     /// This is a remote call, so no transaction may be open. If it fails, nobody signs in.
     pub(crate) async fn fetch(
@@ -44,7 +44,7 @@ impl Policy {
         Self::fetch_proto(identity, user, joining).await.map(Self::from)
     }
 
-    /// Returns the rules of a person as the organisation service names them.
+    /// Returns the policy of a person as the organisation service sends it.
     pub(crate) async fn fetch_proto(
         identity: &Identity,
         user: Uuid,
@@ -56,7 +56,7 @@ impl Policy {
             .unwrap_or_default())
     }
 
-    /// Returns the rules of a person, with the names of the organisations that demand them.
+    /// Returns the policy of a person, with the names of the organisations that demand it.
     pub(crate) async fn fetch_with_origins(
         identity: &Identity,
         user: Uuid,
@@ -70,7 +70,7 @@ impl Policy {
         };
         match memberships.get_sign_in_policy(request).await {
             Ok(answer) => Ok(answer.into_inner()),
-            // During an upgrade, an earlier release may answer. It has no such rules.
+            // During an upgrade, an earlier release may answer. It has no such policy.
             Err(status) if status.code() == Code::Unimplemented => {
                 Ok(GetSignInPolicyResponse::default())
             }
@@ -78,12 +78,12 @@ impl Policy {
         }
     }
 
-    /// Returns the rules that want this strength, and nothing else.
+    /// Returns the policy that requires this strength, and nothing else.
     pub(crate) fn of(strength: Strength) -> Self {
         Self { strength, requires_phone: false }
     }
 
-    /// Returns the stricter of each rule.
+    /// Returns the stricter of each requirement.
     pub(crate) fn and(self, other: Self) -> Self {
         Self {
             strength: self.strength.max(other.strength),
@@ -91,7 +91,7 @@ impl Policy {
         }
     }
 
-    /// Returns the rules for a person who has proved these methods. A directory's factor replaces a strong one here.
+    /// Returns the policy for a person who has proved these methods. A directory's factor replaces a strong one here.
     pub(crate) fn after(self, proved: &Methods) -> Self {
         let highest =
             if proved.has(Method::DirectoryFactor) { Strength::Code } else { Strength::Strong };

@@ -25,9 +25,9 @@ pub(crate) struct ChallengeProgress {
     pub is_by_reset_link: bool,
     /// The time of the last proof. `None` if a remembered browser stands for it.
     pub proved_at: Option<Time>,
-    /// The challenges of the codes that were sent for the present step.
+    /// The tickets of the codes that were sent for the present step.
     pub codes: Vec<Uuid>,
-    /// The question that a passkey must answer.
+    /// The WebAuthn ceremony that a passkey must answer.
     pub ceremony: Option<Ceremony>,
     /// The number that the person has entered. An empty one removes the number.
     pub phone: Option<String>,
@@ -37,7 +37,7 @@ pub(crate) struct ChallengeProgress {
     pub invited_phone: String,
     /// The factor that the person has set up, and its recovery codes. They count once the challenge has passed.
     pub new_factors: Vec<factor::Model>,
-    /// The sign-in at a directory with which the challenge began. The account is joined once the challenge has passed.
+    /// The sign-in at a directory with which the challenge began. The account is linked once the challenge has passed.
     #[serde(rename = "arrival")]
     pub federated_login: Option<FederatedLogin>,
 }
@@ -61,7 +61,7 @@ impl ChallengeProgress {
         progress
     }
 
-    /// Begins the challenge of a mailed link. If a second factor is wanted, a link to the account's address is one.
+    /// Begins the challenge of an emailed link. If a second factor is wanted, a link to the account's address is one.
     pub(crate) fn of_link(policy: Policy, user: &user::Model, address: &str, now: Time) -> Self {
         let proves_mailbox = policy.strength > Strength::Password && address == user.email;
         Self::new(Goal::UseLink, policy, if proves_mailbox { &[Method::Email] } else { &[] }, now)

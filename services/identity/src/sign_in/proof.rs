@@ -14,14 +14,14 @@ use crate::{
     sessions::methods::{Method, Methods},
 };
 
-/// The evidence that a person has proved all that is wanted of them. Only this file can make one.
+/// The evidence that a person has proved all that their policy requires. Only this file can make one.
 pub(crate) struct Proof {
     methods: Methods,
     proved_at: Option<Time>,
     upstream_session: Option<UpstreamSession>,
 }
 
-/// The times of a sign-in at a directory.
+/// The times of an SSO sign-in.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 pub(crate) struct UpstreamSession {
     /// `None` if the directory does not say when the person has signed in.
@@ -45,7 +45,7 @@ impl Proof {
     }
 }
 
-/// The outcome of a challenge that has passed the gate.
+/// The outcome of a challenge that is done.
 pub(crate) struct Authenticated {
     /// The transaction, to go on with.
     pub tx: Transaction,
@@ -58,7 +58,7 @@ pub(crate) struct Authenticated {
     pub is_new: bool,
 }
 
-/// Lets a challenge pass if no step is missing. Then it is used up, and its new factor or number is stored.
+/// Authenticates a person if their challenge lacks no step. Then it is used up, and its new factor or number is stored.
 ///
 /// The user's row must be locked.
 ///
@@ -111,7 +111,7 @@ pub(crate) async fn authenticate(
     })
 }
 
-/// Lets a program pass with the proof of the session that has approved it. `None` if that session is too weak.
+/// Authenticates a device login with the proof of the session that has approved it. `None` if that session is too weak.
 pub(crate) fn authenticate_device(
     policy: Policy,
     user: &user::Model,

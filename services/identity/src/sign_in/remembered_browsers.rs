@@ -1,4 +1,4 @@
-//! Remembered browsers.
+//! Remembered browsers, which skip MFA.
 
 use db::Transaction;
 use kernel::{Sealed, Strength, Uuid};

@@ -10,7 +10,7 @@ use crate::{
     sessions::methods::Method,
 };
 
-/// Locks the user of a link for a new password, and begins the challenge that comes before it.
+/// Locks the user of a password reset link, and begins the challenge that comes before it.
 ///
 /// Errors: the link was used, the account no longer has its address, or it cannot sign in.
 pub(crate) async fn lock(

@@ -1,4 +1,4 @@
-//! Challenges for sessions that exist: a rule has become stricter, or a call needs a recent factor.
+//! Step-up authentication of an existing session: a policy has become stricter, or a call needs a recent factor.
 
 use db::Transaction;
 use kernel::{Strength, Time, Uuid};
@@ -45,7 +45,7 @@ pub(crate) async fn require_strength(
 }
 
 /// Requires that the caller has proved their second factor in the last five minutes, if they have one. Returns their
-/// rules.
+/// policy.
 ///
 /// Errors: [`Error::SecondFactorRequired`] with the challenge for that.
 pub(crate) async fn require_recent_factor(
@@ -59,7 +59,7 @@ pub(crate) async fn require_recent_factor(
     Err(Error::SecondFactorRequired(store(identity, challenge).await?.token(identity)))
 }
 
-/// Creates a challenge for the caller's session, with the person's rules and `more`.
+/// Creates a challenge for the caller's session, with the person's policy and `more`.
 pub(crate) async fn begin_own(
     identity: &Identity,
     caller: &Caller,

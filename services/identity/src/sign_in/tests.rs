@@ -28,7 +28,7 @@ mod sso;
 const ORIGIN: &str = "https://id.example.com";
 const PHONE: &str = "+442079460000";
 
-/// The service with a host name and text messages. The person of all tests is the platform owner.
+/// The service with a host name and SMS. The person of all tests is the platform owner.
 async fn fixture(mut test_infra: TestInfra) -> TestService {
     let settings = Arc::make_mut(&mut test_infra.infra.settings);
     settings.public_url = ORIGIN.to_owned();
@@ -134,13 +134,13 @@ impl TestService {
         messages
     }
 
-    /// Returns the token of the newest mailed link for one purpose.
+    /// Returns the token of the newest emailed link for one purpose.
     async fn link(&self, purpose: Purpose, kind: AccountMail) -> String {
         let mail = self.messages(purpose, kind).await.pop().unwrap();
         mail.variables["link"].rsplit('/').next().unwrap().to_owned()
     }
 
-    /// Returns the changes of the factors that were mailed, the newest last.
+    /// Returns the changes of the factors that were emailed, the newest last.
     async fn notices(&self) -> Vec<String> {
         let mails = self.messages(Purpose::FactorNotice, AccountMail::FactorsChanged).await;
         let flags =

@@ -19,11 +19,11 @@ use crate::{
     users::activation,
 };
 
-/// Creates an account with a mailed link, and signs the person in.
+/// Creates an account with an emailed link, and signs the person in.
 ///
-/// The link works once: the challenge is used up in the same transaction. A person who was only invited becomes
-/// active in the row of their invitations, which stay pending. If they need a second factor, they get its challenge
-/// instead of a session.
+/// The link works once: its ticket is used up in the same transaction. A person who was only invited becomes active in
+/// the row of their invitations, which stay pending. If they need a second factor, they get its challenge instead of a
+/// session.
 ///
 /// Errors: the application no longer lets people register; the address has got an account since.
 pub(crate) async fn complete(
@@ -69,7 +69,7 @@ pub(crate) async fn complete(
         .exec(&*tx)
         .await?;
     let user = activation::activate(identity, &tx, id, &name, hash, &locale).await?;
-    // The challenge has the address, so it must be erased with the account.
+    // The ticket has the address, so it must be erased with the account.
     ticket::Entity::update_many()
         .col_expr(ticket::Column::UserId, Expr::value(id))
         .filter(ticket::Column::Id.eq(link.id))

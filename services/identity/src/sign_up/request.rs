@@ -13,11 +13,11 @@ use crate::{
     openid::client,
 };
 
-/// Mails a link with which a person creates their own account. No user exists before the link is used.
+/// Emails a link with which a person creates their own account. No user exists before the link is used.
 ///
-/// The answer does not reveal whether the address has an account. So the work is the same in both cases: one
-/// challenge and one event. [`crate::users::get_mail`] chooses the mail. If the address must wait for its next mail
-/// ([`admit`]), the answer is the same, too.
+/// The answer does not reveal whether the address has an account. So the work is the same in both cases: one ticket and
+/// one event. [`crate::users::get_mail`] chooses the email. If the address must wait for its next email ([`admit`]),
+/// the answer is the same, too.
 ///
 /// Event: `identity.account.mail.v1`.
 pub(crate) async fn request(
@@ -43,7 +43,7 @@ pub(crate) async fn request(
     }
     let holder = user::of_email(&email).one(identity.database.read()).await?;
     let link = ticket::Model {
-        // The challenge has the address, so it must be erased with the account.
+        // The ticket has the address, so it must be erased with the account.
         user_id: holder.filter(|it| it.status != user::Status::Invited).map(|it| it.id),
         locale: locale.into(),
         return_to: return_path,

@@ -1,4 +1,4 @@
-//! The steps of a sign-in at a directory.
+//! The steps of an SSO sign-in.
 
 use api::identity::v1::{begin_directory_sign_in_request::Person, *};
 use sea_orm::{EntityTrait, IntoActiveModel};
@@ -9,7 +9,7 @@ use tonic::Status;
 use super::{Caller, OWNER, TestService};
 use crate::entity::user;
 
-/// The mail address and the password of a person at the directory's domain.
+/// The email address and the password of a person at the directory's domain.
 pub(crate) const STAFF: (&str, &str) = ("ada@staff.example", OWNER.1);
 
 /// Returns the claims with which a directory vouches for that address.

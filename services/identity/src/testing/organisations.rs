@@ -25,7 +25,7 @@ pub(crate) struct Organisations {
     pub managers: HashSet<Uuid>,
     /// The organisation whose last owner every user is; empty if there is none.
     pub last_owner_of: String,
-    /// The rules for the sign-in of every person.
+    /// The policy for the sign-in of every person.
     pub sign_in_policy: SignInPolicy,
     /// The error with which the question for these rules fails.
     pub policy_failure: Option<Code>,

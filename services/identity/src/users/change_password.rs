@@ -16,10 +16,10 @@ use crate::{
 
 /// Changes the caller's own password. A person with a second factor needs a recent proof of it.
 ///
-/// In the same transaction, all other sessions of the person end, and their links for a new password stop
-/// working. The session that makes the call goes on.
+/// In the same transaction, all other sessions of the person end, and their password reset links stop working. The
+/// session that makes the call goes on.
 ///
-/// Events: `identity.user.changed.v1`, and `identity.account.mail.v1` for the mail about it.
+/// Events: `identity.user.changed.v1`, and `identity.account.mail.v1` for the email about it.
 pub(crate) async fn change_password(
     identity: &Identity,
     caller: &Caller,

@@ -26,7 +26,7 @@ struct AccountRequest {
     random_password: bool,
 }
 
-/// Returns the account of a mail address. An address without an account gets one with status `invited`.
+/// Returns the account of an email address. An address without an account gets one with status `invited`.
 ///
 /// An existing account stays as it is. Needs the scope `users.invite`.
 ///

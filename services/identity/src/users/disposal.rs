@@ -3,8 +3,8 @@
 //! The person of such an account was invited, but has not enrolled. The organisation service says who has no
 //! membership, no access to an application and no pending invitation any more.
 //!
-//! 1. The person gets a mail that the registration has expired, unless they know that already.
-//! 2. When that mail is sent, or cannot be sent, the account is removed.
+//! 1. The person gets an email that the registration has expired, unless they know that already.
+//! 2. When that email is sent, or cannot be sent, the account is removed.
 //!
 //! A new invitation wins over both steps, because it changes `invited_at` (see [`super::create_invited`]).
 //! Several instances may run this at the same time: each step is a conditional update.
@@ -48,8 +48,8 @@ pub(crate) struct Disposal {
 #[cfg(test)]
 mod tests;
 
-/// Looks at all accounts that were never used, until there are [`BATCH`] to remove or to mail. `dry_run`
-/// changes nothing.
+/// Looks at all accounts that were never used, until there are [`BATCH`] to remove or to email. `dry_run` changes
+/// nothing.
 pub(crate) async fn run(identity: &Identity, dry_run: bool) -> Result<Disposal, Error> {
     let (mut disposal, mut after) = (Disposal::default(), Uuid::nil());
     loop {
@@ -114,8 +114,8 @@ pub(crate) async fn find_unused(
     Ok(found.into_iter().filter_map(by_id).collect())
 }
 
-/// Asks for the mail that the registration has expired. Returns false if another instance has done it, or if
-/// the person was invited again.
+/// Asks for the email that the registration has expired. Returns false if another instance has done it, or if the
+/// person was invited again.
 ///
 /// Event: `identity.account.mail.v1`.
 async fn mail(identity: &Identity, user: &Model) -> Result<bool, DbErr> {

@@ -21,14 +21,13 @@ use crate::{
     sign_in::step_up::require_recent_factor,
 };
 
-/// Removes an account for good. Only its identifier is kept, for the history.
+/// Removes an account for good. Only its identifier is kept, for the audit log.
 ///
-/// The organisation service first ends all memberships, and refuses that for the last owner of an
-/// organisation. Repeating the call changes nothing.
+/// The organisation service first ends all memberships, and refuses that for the last owner of an organisation. The
+/// call is idempotent.
 ///
-/// People can erase their own account with their password, or just after a sign-in at their directory. A person
-/// with a second factor also needs a recent proof of it. Others need `users.manage` at the platform. Event:
-/// `identity.user.changed.v1`.
+/// People can erase their own account with their password, or just after an SSO sign-in. A person with a second factor
+/// also needs a recent proof of it. Others need `users.manage` at the platform. Event: `identity.user.changed.v1`.
 pub(crate) async fn erase(
     identity: &Identity,
     caller: &Caller,

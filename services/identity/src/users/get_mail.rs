@@ -20,9 +20,9 @@ use crate::{
     },
 };
 
-/// Returns the contents of a mail about an account: recipient, template and variables.
+/// Returns the contents of an email about an account: recipient, template and variables.
 ///
-/// No mail is needed any more if its link no longer works, or if the account cannot sign in. Needs the scope
+/// No email is needed any more if its link no longer works, or if the account cannot sign in. Needs the scope
 /// `accounts.mail`, because the link is secret.
 pub(crate) async fn get_mail(
     identity: &Identity,
@@ -54,7 +54,7 @@ pub(crate) async fn get_mail(
         AccountMail::FactorReset => factor_reset(identity, subject).await?,
         AccountMail::DirectoryJoined => directory_joined(identity, subject).await?,
         AccountMail::Unspecified => {
-            return Err(Fields::rejected("mail", Malformed("a kind of mail")).into());
+            return Err(Fields::rejected("mail", Malformed("a kind of email")).into());
         }
     };
     let superseded = GetAccountMailResponse { superseded: true, ..Default::default() };
@@ -78,7 +78,7 @@ async fn email_confirmation(identity: &Identity, id: Uuid) -> Contents {
     Ok(Some(to_address(link, user, "address-confirmation", variables)))
 }
 
-/// The mail goes to the address that the account had before.
+/// The email goes to the address that the account had before.
 async fn email_changed(identity: &Identity, id: Uuid) -> Contents {
     let Some((link, user)) = of_account(identity, id).await? else { return Ok(None) };
     let is_recovery = user.email == link.address;
@@ -92,7 +92,7 @@ async fn email_changed(identity: &Identity, id: Uuid) -> Contents {
     Ok(Some(to_address(link, user, "address-changed", variables)))
 }
 
-/// The mail goes to the address that is replaced: once before the change, and once after it.
+/// The email goes to the address that is replaced: once before the change, and once after it.
 async fn email_replaced(identity: &Identity, id: Uuid) -> Contents {
     let Some((link, user)) = of_account(identity, id).await? else { return Ok(None) };
     let mut variables = link_variables(identity, &link, "undo-address");
@@ -105,7 +105,7 @@ async fn email_replaced(identity: &Identity, id: Uuid) -> Contents {
     Ok(Some(to_address(link, user, "address-replaced", variables)))
 }
 
-/// The mail goes to the present address, which can object.
+/// The email goes to the present address, which can object.
 async fn email_reclaimed(identity: &Identity, id: Uuid) -> Contents {
     let Some((link, user)) = of_account(identity, id).await? else { return Ok(None) };
     if !user.is_disputed() || user.email != link.address {
@@ -116,7 +116,7 @@ async fn email_reclaimed(identity: &Identity, id: Uuid) -> Contents {
     Ok(Some(to_address(link, user, "address-reclaimed", variables)))
 }
 
-/// The mail goes to one of the two addresses, and says how the dispute stands now.
+/// The email goes to one of the two addresses, and says how the dispute stands now.
 async fn email_disputed(identity: &Identity, id: Uuid) -> Contents {
     let found = ticket::Entity::find_by_id(id).one(identity.database.read()).await?;
     let Some(told) = found else { return Ok(None) };
@@ -124,7 +124,7 @@ async fn email_disputed(identity: &Identity, id: Uuid) -> Contents {
     let variables = match user.is_disputed() {
         true if told.address == user.email => vec![("other_address", user.former_email.clone())],
         true => vec![("other_address", user.email.clone())],
-        // It has got the account, and a link for a new password.
+        // It has got the account, and a password reset link.
         false if told.address == user.email => return Ok(None),
         false => {
             vec![("other_address", user.email.clone()), ("settled_at", stamp(told.created_at))]
@@ -187,7 +187,7 @@ async fn sign_in_code(identity: &Identity, id: Uuid) -> Contents {
     Ok(Some(contents))
 }
 
-/// A new password ends the notice like every challenge, but its mail must still go out.
+/// A new password ends the notice like every ticket, but its email must still go out.
 async fn factor_notice(identity: &Identity, id: Uuid, template: &str) -> Contents {
     let found = ticket::Entity::find_by_id(id).one(identity.database.read()).await?;
     let Some(notice) = found else { return Ok(None) };
@@ -249,7 +249,7 @@ async fn registration_expired(identity: &Identity, id: Uuid) -> Contents {
     Ok(Some(GetAccountMailResponse { organisation_path, ..contents }))
 }
 
-/// Returns a challenge that still works, with its active user.
+/// Returns a ticket that still works, with its active user.
 async fn of_account(
     identity: &Identity,
     id: Uuid,
@@ -273,7 +273,7 @@ async fn active_user(identity: &Identity, id: Option<Uuid>) -> Result<Option<use
 
 type Variables = Vec<(&'static str, String)>;
 
-/// Returns the link of a challenge to a page of the gateway, and its end.
+/// Returns the link of a ticket to a page of the gateway, and its expiry.
 fn link_variables(identity: &Identity, link: &ticket::Model, page: &str) -> Variables {
     let token = links::link_token(identity, link.id);
     vec![
@@ -282,7 +282,7 @@ fn link_variables(identity: &Identity, link: &ticket::Model, page: &str) -> Vari
     ]
 }
 
-/// Returns the link to a page of the gateway, in the language of the user's mails.
+/// Returns the link to a page of the gateway, in the language of the user's emails.
 fn page_link(identity: &Identity, page: &str, user: &user::Model) -> String {
     in_language(format!("{}/{page}", identity.public_url), &user.locale)
 }
@@ -304,7 +304,7 @@ fn to_user(user: user::Model, template: &str, variables: Variables) -> GetAccoun
     }
 }
 
-/// Like [`to_user`], but to the address and in the language of a challenge.
+/// Like [`to_user`], but to the address and in the language of a ticket.
 fn to_address(
     ticket: ticket::Model,
     user: user::Model,

@@ -15,8 +15,8 @@ use crate::{
 
 /// Suspends a user: the person is signed out everywhere at once and cannot sign in.
 ///
-/// The sessions end in the same transaction, so resuming the account revives none. The
-/// organisation service then takes away all rights. The platform owner cannot be suspended.
+/// The sessions end in the same transaction, so resuming the account revives none. The organisation service then
+/// removes all permissions. The platform owner cannot be suspended.
 ///
 /// Needs `users.manage` at the platform, or the scope `users.suspend`. Event: `identity.user.changed.v1`.
 pub(crate) async fn suspend(

@@ -253,7 +253,7 @@ async fn a_person_can_be_asked_for_a_new_password(test_infra: TestInfra) {
     assert_eq!(reason(fixture.sign_in(OWNER).await), "PASSWORD_CHANGE_REQUIRED");
     let wrong = fixture.sign_in((OWNER.0, "a wrong password")).await;
     assert_eq!(reason(wrong), "CREDENTIALS_INVALID", "only the password reveals it");
-    // The sign-in with the right password has caused a mail with a link.
+    // The sign-in with the right password has caused an email with a link.
     let link = ticket::Entity::find().one(fixture.database.read()).await.unwrap().unwrap();
     let request = GetAccountMailRequest {
         mail: AccountMail::PasswordReset.into(),

@@ -10,7 +10,7 @@ use crate::{
     links,
 };
 
-/// Mails a link to a person who registers with an application, without a password or an account.
+/// Emails a link to a person who registers with an application, without a password or an account.
 ///
 /// People can go back only to URLs that are registered for the application. Needs the scope
 /// `verifications.create`. Event: `identity.account.mail.v1`.

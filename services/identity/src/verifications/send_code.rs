@@ -10,7 +10,7 @@ use crate::{
     links::{self, codes::is_phone},
 };
 
-/// Sends a code of six digits to a mail address or a phone.
+/// Sends a code of six digits to an email address or a phone.
 ///
 /// Earlier codes for the address go on working until they expire, because messages can arrive late. Needs the
 /// scope `verifications.create`. Event: `identity.account.mail.v1`.

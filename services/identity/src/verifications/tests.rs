@@ -39,7 +39,7 @@ async fn check(who: &Caller, email: &str, code: &str) -> Result<(), Status> {
     who.verifications().check_verification_code(request).await.map(|_| ())
 }
 
-/// Returns the message for the newest challenge.
+/// Returns the message for the newest ticket.
 async fn newest(fixture: &TestService, mail: AccountMail) -> GetAccountMailResponse {
     let rows = ticket::Entity::find().order_by_desc(ticket::Column::Id);
     let subject_id = rows.one(fixture.database.read()).await.unwrap().unwrap().id.to_string();

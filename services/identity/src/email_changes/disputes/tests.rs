@@ -41,14 +41,14 @@ async fn get(fixture: &TestService, id: Uuid) -> User {
     answer.into_inner().user.unwrap()
 }
 
-/// Returns the contents of the newest mail about the dispute.
+/// Returns the contents of the newest email about the dispute.
 async fn dispute_mail(fixture: &TestService) -> GetAccountMailResponse {
     let mail = mail(fixture, Purpose::UndoEmail, AccountMail::EmailDisputed).await;
     assert_eq!(mail.template, "address-disputed");
     mail
 }
 
-/// Nobody can sign in or get a link for a new password, with whichever address.
+/// Nobody can sign in or get a password reset link, with whichever address.
 async fn assert_locked(fixture: &TestService) {
     assert_eq!(reason(fixture.sign_in((NEW, OWNER.1)).await), "EMAIL_DISPUTED");
     assert_eq!(reason(fixture.sign_in((ADA, OWNER.1)).await), "CREDENTIALS_INVALID");

@@ -22,7 +22,7 @@ testkit::on_both_databases!(
 
 const NEW: &str = "an old grey mare";
 
-/// Asks for a new password, and returns the token of the mailed link.
+/// Asks for a new password, and returns the token of the emailed link.
 async fn password_link(fixture: &TestService) -> String {
     let request = RequestPasswordResetRequest { email: OWNER.0.to_owned(), ..Default::default() };
     fixture.links().request_password_reset(request).await.unwrap();
@@ -88,7 +88,7 @@ async fn nobody_signs_in_while_the_policy_is_unknown(test_infra: TestInfra) {
     assert_eq!(reason(fixture.refresh(&tokens).await), "Unavailable");
     assert_eq!(reason(reset(&fixture, &link, "").await), "Unavailable");
 
-    // An earlier release has no rules.
+    // An earlier release has no policy.
     fixture.organisations().policy_failure = Some(Code::Unimplemented);
     assert_eq!(reason(fixture.sign_in(OWNER).await), "OK");
 }
@@ -189,7 +189,7 @@ async fn a_client_gets_no_more_than_the_browser_that_approves_it(test_infra: Tes
     fixture.enter_code(&token).await;
     fixture.complete(&token).await.unwrap();
     let program = fixture.refresh(&approved().await.unwrap()).await.unwrap();
-    // The program has proved nothing itself.
+    // The client has proved nothing itself.
     assert_eq!(
         fixture.step(&fixture.begin(&program, FactorGoal::AddFactor).await).await,
         FactorStep::Password

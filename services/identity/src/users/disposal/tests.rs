@@ -52,7 +52,7 @@ async fn mail(fixture: &TestService, id: &str) -> GetAccountMailResponse {
     mailer.get_account_mail(request).await.unwrap().into_inner()
 }
 
-/// The mail to a user was sent, or will never be.
+/// The email to a user was sent, or will never be.
 async fn settle(fixture: &TestService, id: &str) {
     let identity = Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
     crate::consumers::settle(&identity, id.parse().unwrap()).await.unwrap();
