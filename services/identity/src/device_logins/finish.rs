@@ -88,7 +88,7 @@ async fn sign_in(
     tx.commit().await?;
     Ok(Some(FinishDeviceLoginResponse {
         state: DeviceLoginState::Approved.into(),
-        tokens: Some(identity.tokens(&user, &session)?),
+        tokens: Some(identity.session_tokens(&user, &session)?),
         user: Some(user.into()),
     }))
 }

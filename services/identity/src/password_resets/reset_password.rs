@@ -69,7 +69,7 @@ pub(crate) async fn reset_password(
     tx.commit().await?;
 
     identity.mark_ended(&ended).await;
-    let tokens = identity.tokens(&user, &session)?;
+    let tokens = identity.session_tokens(&user, &session)?;
     let device_token = identity.new_device(user.id, device.is_browser);
     let user =
         user::Model { updated_at: now, must_change_password: false, has_password: true, ..user };

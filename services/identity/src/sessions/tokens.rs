@@ -32,7 +32,7 @@ impl Identity {
     }
 
     /// Issues the tokens for the current generation of a session.
-    pub(crate) fn tokens(
+    pub(crate) fn session_tokens(
         &self,
         user: &user::Model,
         session: &session::Model,

@@ -77,7 +77,7 @@ pub(crate) async fn admit(
     tx.commit().await?;
     identity.mark_ended(&ended).await;
 
-    let tokens = identity.tokens(&user, &session)?;
+    let tokens = identity.session_tokens(&user, &session)?;
     let device_token =
         if is_known { device.token } else { identity.new_device(user.id, device.is_browser) };
     Ok(CreateSessionResponse { tokens: Some(tokens), user: Some(user.into()), device_token })

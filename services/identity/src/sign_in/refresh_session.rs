@@ -27,7 +27,7 @@ pub(crate) async fn refresh_session(
     if sealed.generation == session::BROWSER {
         let (session, user) = signed_in.ok_or(Error::RefreshTokenInvalid)?;
         identity.prolong(&session).await?;
-        let tokens = Some(identity.tokens(&user, &session)?);
+        let tokens = Some(identity.session_tokens(&user, &session)?);
         return Ok(RefreshSessionResponse { tokens, user: Some(user.into()) });
     }
 
@@ -60,6 +60,6 @@ pub(crate) async fn refresh_session(
     let (session, user) = signed_in.ok_or(Error::RefreshTokenInvalid)?;
     let session = session::Model { generation: sealed.generation + 1, ..session };
     tx.commit().await?;
-    let tokens = Some(identity.tokens(&user, &session)?);
+    let tokens = Some(identity.session_tokens(&user, &session)?);
     Ok(RefreshSessionResponse { tokens, user: Some(user.into()) })
 }

@@ -84,7 +84,7 @@ pub(crate) async fn complete(
         sign_in::authenticate(identity, tx, Challenge::new(identity, user, progress)).await?;
     let session = identity.begin_session(&tx, id, &device, &proof).await?;
     tx.commit().await?;
-    let tokens = identity.tokens(&user, &session)?;
+    let tokens = identity.session_tokens(&user, &session)?;
     let device_token = identity.new_device(id, device.is_browser);
     Ok(CompleteSignUpResponse { user: Some(user.into()), tokens: Some(tokens), device_token })
 }

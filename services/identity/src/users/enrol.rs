@@ -64,7 +64,7 @@ pub(crate) async fn enrol(
     let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
     tx.commit().await?;
 
-    let tokens = identity.tokens(&user, &session)?;
+    let tokens = identity.session_tokens(&user, &session)?;
     let device_token = identity.new_device(user.id, device.is_browser);
     Ok(EnrolUserResponse { user: Some(user.into()), tokens: Some(tokens), device_token })
 }
