@@ -37,8 +37,7 @@ use super::{
 
 /// Time to connect to one IP address of the mail server.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(30);
-
-// The minimums that RFC 5321, section 4.5.3.2, asks of a client. It has none for EHLO, STARTTLS and AUTH.
+// The next four follow RFC 5321, section 4.5.3.2. It has no figures for EHLO, STARTTLS and AUTH.
 /// Time for the mail server to accept a connection, send its greeting and answer EHLO.
 const GREETING_TIMEOUT: Duration = Duration::from_secs(6 * 60);
 /// Time for the mail server to answer STARTTLS, AUTH or DATA.
@@ -47,10 +46,8 @@ const COMMAND_TIMEOUT: Duration = Duration::from_secs(2 * 60);
 const ENVELOPE_TIMEOUT: Duration = Duration::from_secs(5 * 60);
 /// Time for the mail server to receive and confirm an email. The RFC asks for 3 and 10 minutes.
 const MESSAGE_TIMEOUT: Duration = Duration::from_secs(13 * 60);
-
 /// Idle time after which a connection to the mail server is closed.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(60);
-/// The time limit for QUIT.
 const QUIT_WAIT: Duration = Duration::from_secs(5);
 
 /// The connections to a mail server. Clones share them.
@@ -132,8 +129,7 @@ impl Smtp {
         Ok(())
     }
 
-    /// Sends an email over an unused connection or a new one. `Ok` means that the server is now responsible for
-    /// the email.
+    /// Sends an email over an idle or a new connection. `Ok` means that the server is now responsible for it.
     ///
     /// A permanent error (5xx) to MAIL, RCPT, DATA or the email itself refuses this email. An error in the
     /// greeting, to STARTTLS or to AUTH, code 530 and an answer about the account only delay the email.
@@ -204,8 +200,7 @@ impl Smtp {
         with_tag.unwrap_or_else(|| mail.envelope().clone())
     }
 
-    /// Returns the email as it is sent, with a signature if there is a key. The author is the sender in the
-    /// envelope.
+    /// Returns the email as it is sent, DKIM-signed if there is a key. The author is the envelope's sender.
     fn signed(&self, mail: &Message) -> Vec<u8> {
         let Server { dkim, clock, .. } = &*self.server;
         let raw = mail.formatted();

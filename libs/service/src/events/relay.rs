@@ -62,8 +62,7 @@ const CONCURRENT_BATCHES_IN_PROCESS: usize = 128;
 /// broker may take four times 10 s for it, from the wait for the connection to the last confirmation.
 const TURN_WAIT: Duration = Duration::from_secs(20);
 const _: () = assert!(TURN_WAIT.as_secs() + 40 <= LEASE.num_seconds().unsigned_abs());
-/// The backoff for retries of a failed write of an event's outcome. It applies only on the in-process bus, where the
-/// lease is long.
+/// The backoff when writing an event's outcome fails. It applies only on the in-process bus, where the lease is long.
 const WRITE_BACKOFF: [Duration; 3] =
     [Duration::from_secs(1), Duration::from_secs(5), Duration::from_secs(25)];
 /// The interval between two measurements of the backlog.
@@ -90,8 +89,7 @@ impl Relay {
         let turns = Arc::new(Semaphore::new(turns));
         let mut batches = JoinSet::new();
         let mut next = Next::Claim;
-        // After `stop`, a relay that waits for a permit claims nothing more, because the consumers stop as
-        // well.
+        // After `stop`, a relay that waits for a permit claims nothing more: the consumers stop as well.
         while let Some(Ok(permit)) = stop.run_until_cancelled(permits.clone().acquire_owned()).await
         {
             while let Some(done) = batches.try_join_next() {
