@@ -1,4 +1,4 @@
-//! One attempt to send one mail: claim the delivery, fill the template, send, record.
+//! One attempt to send one email: claim the delivery, fill the template, send, record.
 
 use std::{collections::HashMap, time::Duration};
 
@@ -20,14 +20,14 @@ use crate::{
     transmit::{Failure, transmit},
 };
 
-/// A mail that an event asks for.
+/// An email that an event asks for.
 pub(crate) struct MailRequest<'a> {
-    /// The event that asks for the mail. It holds no secrets.
+    /// The event that asks for the email. It holds no secrets.
     pub cause: &'a Message,
     pub organisation_id: String,
     /// From the root down to the organisation.
     pub organisation_path: Vec<String>,
-    /// The application that the mail is about; may be empty.
+    /// The application that the email is about; may be empty.
     pub application_id: String,
     pub about: MailTopic,
     pub recipient: EmailAddress,
@@ -38,13 +38,13 @@ pub(crate) struct MailRequest<'a> {
     pub locale: String,
     /// The variables of the template. Empty ones are left out.
     pub variables: Vec<(&'a str, String)>,
-    /// The end of the link or code in the mail, if it has an end.
+    /// The expiry of the link or code in the email, if it has one.
     pub link_end: Option<Time>,
-    /// Only invitation mails go in groups.
+    /// Only invitation emails go in groups.
     pub group: Option<Member>,
 }
 
-/// The entity that a mail is about, by its id.
+/// The entity that an email is about, by its id.
 pub(crate) enum MailTopic {
     /// An invitation, and the number of one of its issues.
     Invitation(String, i32),
@@ -53,11 +53,11 @@ pub(crate) enum MailTopic {
     User(String),
 }
 
-/// A claimed delivery, and the contents of its mail.
+/// A claimed delivery, and the contents of its email.
 struct Attempt {
     delivery: Delivery,
     claim_id: String,
-    /// Empty unless the mail is a reminder.
+    /// Empty unless the email is a reminder.
     unsubscribe_url: String,
     recipient: EmailAddress,
     name: String,
@@ -73,25 +73,25 @@ struct Attempt {
 /// RFC 5321 asks a client to wait for each answer, up to half an hour in all. The broker also waits half an
 /// hour for an acknowledgement. So a message may be held for 25 minutes:
 ///
-/// - 6 for the calls before the mail,
-/// - 17 for the mail, 13 of them for the answer to its last byte,
+/// - 6 for the calls before the email,
+/// - 17 for the email, 13 of them for the answer to its last byte,
 /// - 2 for recording the attempt.
 const SEND_TIMEOUT: Duration = Duration::from_secs(17 * 60);
 
-/// How often the claim is extended while the mail is being sent. A claim holds for a minute. So two calls may
+/// How often the claim is extended while the email is being sent. A claim holds for a minute. So two calls may
 /// fail, and it still lapses soon after a crash.
 const EXTEND_INTERVAL: Duration = Duration::from_secs(20);
 
-/// The first and the longest pause before the next try to record an attempt.
+/// The first and the longest backoff before the next try to record an attempt.
 ///
-/// A mail that was sent but not recorded could be sent twice. So recording, which is idempotent, is tried for
-/// as long as the message may be held. Nobody else gets the message meanwhile, so nobody takes over a claim
-/// that has lapsed.
+/// An email that was sent but not recorded could be sent twice. So recording, which is idempotent, is tried for
+/// as long as the message may be held. Nobody else gets the message meanwhile, so nobody takes over a claim that
+/// has lapsed.
 const RECORD_BACKOFF: [Duration; 2] = [Duration::from_millis(100), Duration::from_secs(3)];
 /// Time for one RPC of the mailer that records an attempt, extends a claim or renews a token.
 const CALL_TIMEOUT: Duration = Duration::from_secs(5);
 
-/// Sends a mail, unless it was sent already or given up.
+/// Sends an email, unless it was sent already or abandoned.
 ///
 /// If another worker has the delivery, the message comes again later, because that worker may have crashed.
 pub(crate) async fn deliver(
@@ -162,26 +162,25 @@ pub(crate) async fn deliver(
     attempt(mailer, auth, cause, claimed).await
 }
 
-/// Returns a refusal if the delivery was given up after too many attempts or crashes.
+/// Returns an error if the delivery was abandoned after too many attempts or crashes.
 ///
-/// The event is then set aside as a dead letter. An operator can see it there and replay it.
+/// The event is then dead-lettered. An operator can inspect and replay it.
 fn dead_letter(delivery: &Delivery) -> Option<HandlerError> {
     let by_us = delivery.state() == DeliveryState::Failed
         && ["exhausted", "crash_loop"].contains(&delivery.reason.as_str());
-    by_us.then(|| HandlerError::Reject(format!("the delivery was given up: {}", delivery.reason)))
+    by_us.then(|| HandlerError::Reject(format!("the delivery was abandoned: {}", delivery.reason)))
 }
 
 /// Makes one attempt and records its outcome.
 ///
-/// If the mail server refuses the mail for good, the event is done: the refusal is visible as a failed
-/// delivery.
+/// If the mail server refuses the email for good, the event is done: the refusal is visible as a failed delivery.
 async fn attempt(
     mailer: &Mailer,
     auth: Auth,
     cause: &Message,
     mut attempt: Attempt,
 ) -> Result<(), HandlerError> {
-    // A shutdown waits until a mail that was sent is recorded.
+    // A shutdown waits until an email that was sent is recorded.
     let in_flight = mailer.drain.work.token();
     let failure = send(mailer, auth.clone(), &mut attempt).await.err();
     let _in_flight = failure.is_none().then_some(in_flight);
@@ -206,16 +205,16 @@ async fn attempt(
 
     let (delivery_id, attempts) = (delivery.id, delivery.attempts);
     let Some(Failure { is_permanent, kind, .. }) = failure else {
-        tracing::info!(delivery_id, attempts, "the mail was sent");
+        tracing::info!(delivery_id, attempts, "the email was sent");
         return Ok(());
     };
     if is_permanent {
-        tracing::warn!(delivery_id, kind, "the mail was refused for good");
+        tracing::warn!(delivery_id, kind, "the email was refused permanently");
         return Ok(());
     }
     match recorded {
-        // The mail has bounced although sending it seemed to fail: the mail server had taken it, and then
-        // broke the connection.
+        // The email has bounced although sending it seemed to fail: the mail server had taken it, and then broke
+        // the connection.
         Some(delivery) if delivery.state() == DeliveryState::Bounced => Ok(()),
         // The event is a copy for an early retry. The first one still waits for the planned attempts.
         _ if !cause.must_arrive => Ok(()),
@@ -224,7 +223,8 @@ async fn attempt(
     }
 }
 
-/// Asks for the next attempt. The bus would give up after its last step, but only the notification service may do that.
+/// Asks for the next attempt. The bus would dead-letter the event after its last step, but only the notification service
+/// may end the retries.
 fn retry(mailer: &Mailer, cause: &Message, why: &str) -> HandlerError {
     match mailer.retry_steps.after(cause.attempt) {
         Some(_) => HandlerError::Retry(why.to_owned()),
@@ -234,7 +234,7 @@ fn retry(mailer: &Mailer, cause: &Message, why: &str) -> HandlerError {
     }
 }
 
-/// The first enhanced status code (RFC 3463) in the words of a mail server. Empty if they contain no code.
+/// The first enhanced status code (RFC 3463) in a mail server's reply. Empty if it has none.
 fn enhanced_status(reply: &str) -> String {
     let is_status = |word: &&str| {
         let mut parts = word.split('.');
@@ -297,12 +297,12 @@ async fn send(mailer: &Mailer, auth: Auth, attempt: &mut Attempt) -> Result<(), 
         logo: &logo,
     };
     let message = compose(envelope, &subject, &text, &html).map_err(|error| {
-        Failure::without_reply(true, "composing", "the mail cannot be composed", error.to_string())
+        Failure::without_reply(true, "composing", "the email cannot be composed", error.to_string())
     })?;
     let sent = tokio::select! {
         sent = timeout(SEND_TIMEOUT, transmit(mailer, recipient, message)) => sent,
         () = hold_claim(mailer, auth, delivery, claim_id) => {
-            let kind = "the claim was lost while the mail was on its way";
+            let kind = "the claim was lost while the email was being sent";
             return Err(Failure::without_reply(false, "other", kind, kind.to_owned()));
         }
     };
@@ -312,8 +312,8 @@ async fn send(mailer: &Mailer, auth: Auth, attempt: &mut Attempt) -> Result<(), 
     })
 }
 
-/// Extends the claim while the mail is being sent. Returns only when the claim is lost, for example because
-/// another worker has the delivery. Then this mail must be stopped.
+/// Extends the claim while the email is being sent. Returns only when the claim is lost, for example because
+/// another worker has the delivery. Then this email must be stopped.
 async fn hold_claim(mailer: &Mailer, mut auth: Auth, delivery: &Delivery, claim_id: &str) {
     let request =
         ExtendClaimRequest { delivery_id: delivery.id.clone(), claim_id: claim_id.to_owned() };
@@ -362,10 +362,10 @@ async fn record(
     }
 }
 
-/// Gets a new token if the old one was refused, because a token can expire while a mail is being sent.
+/// Gets a new token if the old one was refused, because a token can expire while an email is being sent.
 ///
-/// A token that still works is kept. So the outcome of a mail is recorded even if the identity service is
-/// down or hangs.
+/// A token that still works is kept. So the outcome of an email is recorded even if the identity service is down
+/// or hangs.
 async fn renew_token(mailer: &Mailer, auth: &mut Auth, refused: &Status) {
     if refused.code() == Code::Unauthenticated
         && let Some(Ok(own)) = deadline::within(CALL_TIMEOUT, mailer.peers.own()).await

@@ -1,4 +1,4 @@
-//! The five calls that a mail needs. Calls of one kind that wait together become one batch RPC.
+//! The five calls that an email needs. Calls of one kind that wait together become one batch RPC.
 //!
 //! A request without a response in its batch goes alone, and so gets its own error. All requests do if the batch
 //! RPC fails, for example because a service of an earlier version does not have it.
@@ -33,7 +33,7 @@ pub(crate) struct Waiting {
     attempts: Batches<Call<RecordAttemptRequest>>,
 }
 
-/// The way to the other services.
+/// The clients of the other services.
 #[derive(Clone)]
 pub(crate) struct Services {
     peers: Peers,
@@ -101,7 +101,7 @@ impl<R: Request> Batched for Call<R> {
             "the batch is too large"
         );
         let answer = with_half_deadline(R::send_all(requests, &services.peers, auth)).await?;
-        // The words of another service could hold personal data.
+        // Another service's message could hold personal data.
         let mut responses = answer.map_err(|status| anyhow!("{:?}", status.code()))?;
         Ok((0..).take(count).map(|index| responses.remove(&index).map(Ok)).collect())
     }

@@ -1,6 +1,6 @@
-//! Stops sending while the mail server refuses the account, for example because of its daily limit.
+//! A circuit breaker: pauses sending while the mail server refuses the account, for example because of its daily limit.
 //!
-//! Otherwise every mail would use up its attempts, and the provider might block the account.
+//! Otherwise every email would use up its attempts, and the provider might block the account.
 
 use std::collections::VecDeque;
 
@@ -9,11 +9,11 @@ use service::{HandlerError, Message};
 
 /// Consecutive refusals of Usher's SMTP account, for different recipients, after which sending pauses.
 const MAX_CONSECUTIVE_REFUSALS: usize = 3;
-/// The time between two trial mails.
+/// The time between two trial emails.
 const TRIAL_INTERVAL: Duration = Duration::minutes(1);
 const REMEMBERED_ADDRESSES: usize = 100;
 
-/// Decides whether mails may go out.
+/// Decides whether emails may go out.
 #[derive(Default)]
 pub(crate) struct CircuitBreaker {
     /// The recipients of the latest refusals in a row.
@@ -27,7 +27,7 @@ impl CircuitBreaker {
         self.next_trial.is_some()
     }
 
-    /// Returns true if the mail may go out: there is no pause, or it is the next trial.
+    /// Returns true if the email may go out: there is no pause, or it is the next trial.
     ///
     /// A refusal may be about its address after all. So such an address gets a trial only if no other one takes it.
     pub(crate) fn admit(&mut self, address: &EmailAddress, now: Time) -> bool {
@@ -61,16 +61,16 @@ impl CircuitBreaker {
         }
     }
 
-    /// Notes that the mail server has accepted a mail.
+    /// Notes that the mail server has accepted an email.
     pub(crate) fn end(&mut self) {
         self.addresses.clear();
         if self.next_trial.take().is_some() {
-            tracing::warn!("sending goes on, because the mail server has accepted a mail");
+            tracing::warn!("sending resumes, because the mail server has accepted an email");
         }
     }
 }
 
-/// Returns the refusal for an event whose mail must wait for the end of a pause.
+/// Returns the error for an event whose email must wait for the end of a pause.
 ///
 /// Only the first one counts as an attempt. Without any, the event would hold up the later events of its subject on the
 /// in-process bus, such as a logout.
@@ -91,7 +91,7 @@ mod tests {
 
     const LIMIT: Reply = Reply::Line("550 5.4.5 Daily SMTP relay limit exceeded for user.");
 
-    /// Asks for one mail to each letter. Returns the letters whose mails have reached the mail server.
+    /// Asks for one email to each letter. Returns the letters whose emails have reached the mail server.
     async fn offer(fixture: &TestService, letters: &str) -> String {
         let before = fixture.sink.offered().len();
         for letter in letters.chars() {
@@ -117,7 +117,7 @@ mod tests {
                 trial
             );
         }
-        // No other mail has come.
+        // No other email has come.
         fixture.pass(TRIAL_INTERVAL);
         assert_eq!(offer(&fixture, "abcd").await, "abcd");
     }

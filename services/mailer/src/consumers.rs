@@ -1,4 +1,4 @@
-//! The events that the mailer consumes, with one file for each kind of mail.
+//! The events that the mailer consumes, with one file for each kind of email.
 
 mod access_request_mail;
 mod account_mail;
@@ -13,9 +13,9 @@ use service::{Auth, Consumer, HandlerError, MAIL_QUEUES, Message};
 
 use crate::{Mailer, peers::token_error};
 
-/// Builds the consumers. Each kind of mail has its own queue, so that none waits behind another.
+/// Builds the consumers. Each kind of email has its own queue, so that none waits behind another.
 ///
-/// `mails_at_once` is the number of invitation mails that are sent at once. For each other kind of mail it is
+/// `mails_at_once` is the number of invitation emails that are sent at once. For each other kind of email it is
 /// an eighth.
 pub(crate) fn all(mailer: &Arc<Mailer>, mails_at_once: u16) -> Vec<Consumer> {
     let (invitations, others) = (mails_at_once, mails_at_once.div_ceil(8));
@@ -45,7 +45,7 @@ async fn handle(mailer: &Mailer, event: Message) -> Result<(), HandlerError> {
     send(mailer, auth, &event, None).await
 }
 
-/// Sends the mail that an event asks for. If `only_to` is given, the mail is sent only if that is the
+/// Sends the email that an event asks for. If `only_to` is given, the email is sent only if that is the
 /// recipient's address.
 async fn send(
     mailer: &Mailer,

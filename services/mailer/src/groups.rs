@@ -1,4 +1,4 @@
-//! Invitation mails are prepared in groups: the next group gathers while the last one makes its calls.
+//! Invitation emails are prepared in groups: the next group gathers while the last one makes its calls.
 //!
 //! The broker delivers messages one by one. Without groups, each few of them would make their own five calls.
 
@@ -18,7 +18,7 @@ struct Group {
     members: watch::Sender<()>,
 }
 
-/// The membership of a mail in its group. Drop it before the mail server is called, which may be slow.
+/// The membership of an email in its group. Drop it before the mail server is called, which may be slow.
 pub(crate) type Member = watch::Receiver<()>;
 
 impl Group {

@@ -1,15 +1,15 @@
-//! The mailer: it sends the mails about invitations, access requests and new members, each exactly once.
+//! The mailer: it sends the emails about invitations, access requests and new members, each exactly once.
 //!
-//! - [`consumers`]: the events that ask for mails, with one file for each kind of mail.
-//! - [`attempt`]: one attempt to send a mail: claim the delivery, fill the template, send, record.
-//! - [`calls`]: the calls for a mail, which mails that go out together share.
-//! - [`groups`]: lets invitation mails make those calls together.
-//! - [`message`]: the mail as the mail server gets it.
-//! - [`outage`]: notices that the mail server is back, and retries the delayed mails.
+//! - [`consumers`]: the events that ask for emails, with one file for each kind of email.
+//! - [`attempt`]: one attempt to send an email: claim the delivery, fill the template, send, record.
+//! - [`calls`]: the calls for an email, which emails that go out together share.
+//! - [`groups`]: lets invitation emails make those calls together.
+//! - [`message`]: the email as the mail server gets it.
+//! - [`outage`]: notices that the mail server is back, and retries the delayed emails.
 //! - [`circuit_breaker`]: stops sending while the mail server refuses the account.
 //!
-//! It has no tables. The notification service keeps the deliveries, so an event that arrives twice still
-//! leads to one mail.
+//! It has no tables. The notification service keeps the deliveries, so an event that arrives twice still leads to
+//! one email.
 
 mod attempt;
 mod calls;
@@ -54,7 +54,7 @@ struct Mailer {
     connected: Gauge,
     /// True if the mail server did not answer the last time.
     is_cut_off: AtomicBool,
-    /// The mails that the mail server may have received, until they are recorded.
+    /// The emails that the mail server may have received, until they are recorded.
     drain: Drain,
 }
 

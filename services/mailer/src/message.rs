@@ -1,4 +1,4 @@
-//! The mail as the mail server gets it.
+//! The email as the mail server gets it.
 
 use std::time::SystemTime;
 
@@ -19,7 +19,7 @@ const DEFAULT_NAME: &str = "Usher";
 /// Characters of a subject or name in an email header. The rest is cut off.
 const MAX_HEADER_CHARS: usize = 900;
 
-/// The sender of a mail.
+/// The sender of an email.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Author {
     name: String,
@@ -43,7 +43,7 @@ impl Author {
     }
 }
 
-/// All of a mail but its words.
+/// All of an email but its subject and body.
 pub(crate) struct Envelope<'a> {
     pub from: &'a Author,
     pub to: &'a EmailAddress,
@@ -52,14 +52,14 @@ pub(crate) struct Envelope<'a> {
     /// The `Message-ID` (RFC 5322), with its angle brackets.
     pub message_id: &'a str,
     pub date: Time,
-    /// The page that stops reminders; empty if the mail is no reminder.
+    /// The page that stops reminders; empty if the email is no reminder.
     pub unsubscribe_url: &'a str,
     /// A PNG file that the HTML shows as `cid:logo@usher`; may be empty.
     pub logo: &'a [u8],
 }
 
-/// Writes a mail (RFC 5322) with a text part and an HTML part (RFC 2046, section 5.1.4). Its headers tell
-/// programs not to answer it (RFC 3834).
+/// Writes an email (RFC 5322) with a text part and an HTML part (RFC 2046, section 5.1.4). Its headers tell
+/// auto-responders to ignore it (RFC 3834).
 ///
 /// No text can break out of its place. In headers, control characters become spaces. Both bodies are
 /// quoted-printable, with CRLF at line ends.
@@ -82,7 +82,7 @@ pub(crate) fn compose(
     let text = MultiPart::alternative().singlepart(part(ContentType::TEXT_PLAIN, body_text(text)));
     let html = part(ContentType::TEXT_HTML, body_text(html));
     let alternatives = match ContentType::parse("image/png") {
-        // The logo is a part of the mail (RFC 2387), so that opening the mail loads nothing.
+        // The logo is a part of the email (RFC 2387), so that opening the email loads nothing.
         Ok(png) if !logo.is_empty() => {
             let logo = Attachment::new_inline("logo@usher".to_owned()).body(logo.to_vec(), png);
             text.multipart(MultiPart::related().singlepart(html).singlepart(logo))
@@ -135,9 +135,9 @@ fn body_text(text: &str) -> String {
     text.replace('\n', "\r\n")
 }
 
-/// The subject of a mail.
+/// The subject of an email.
 ///
-/// lettre writes ASCII text as it is, even if it looks like an encoded word (RFC 2047). A mail program would
+/// lettre writes ASCII text as it is, even if it looks like an encoded word (RFC 2047). An email client would
 /// decode such a text, perhaps to characters that no name may have. So it is encoded here.
 #[derive(Clone)]
 struct Subject(String);
@@ -209,7 +209,7 @@ impl Header for ListUnsubscribe {
     }
 }
 
-/// `List-Unsubscribe-Post: List-Unsubscribe=One-Click` (RFC 8058, section 3.1). With it, a mail provider can
+/// `List-Unsubscribe-Post: List-Unsubscribe=One-Click` (RFC 8058, section 3.1). With it, an email provider can
 /// stop reminders without showing its reader a page.
 #[derive(Clone)]
 struct ListUnsubscribePost;

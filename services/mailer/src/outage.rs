@@ -1,4 +1,4 @@
-//! Notices that the mail server is back after an outage, and retries the mails that it has delayed.
+//! Notices that the mail server is back after an outage, and retries the emails that it has delayed.
 
 use std::{
     sync::{Arc, atomic::Ordering},
@@ -15,7 +15,7 @@ use tonic::Status;
 
 use crate::Mailer;
 
-/// The token of the next page of mails to retry. `None` if nothing is left to retry.
+/// The token of the next page of emails to retry. `None` if nothing is left to retry.
 type NextPage = Option<String>;
 
 /// A mailer retries nothing before it has run for this time, so that a crash loop causes no retries.
@@ -34,16 +34,16 @@ pub(crate) fn watch(mailer: Arc<Mailer>) -> PeriodicJob {
                 && started_at.elapsed() >= WARM_UP
                 && let Err(status) = retry_delayed(&mailer, &mut next_page).await
             {
-                tracing::debug!(code = ?status.code(), "the delayed mails are retried later");
+                tracing::debug!(code = ?status.code(), "the delayed emails are retried later");
             }
             Ok(())
         })
     })
 }
 
-/// Logs in at a mail server that did not answer. Otherwise only the next mail would show that it is back.
+/// Logs in at a mail server that did not answer. Otherwise only the next email would show that it is back.
 ///
-/// Only a failed login counts as an outage. A single mail can break its connection, too.
+/// Only a failed login counts as an outage. A single email can break its connection, too.
 async fn is_mail_server_usable(mailer: &Mailer, next_page: &mut NextPage) -> bool {
     // During a pause, only its trials reach the server.
     if mailer.breaker().is_open() {
@@ -67,7 +67,7 @@ async fn retry_delayed(mailer: &Mailer, next_page: &mut NextPage) -> Result<(), 
         let page =
             client.retry_deliveries(RetryDeliveriesRequest { page_token }).await?.into_inner();
         if page.retried_count > 0 {
-            tracing::info!(count = page.retried_count, "delayed mails are retried now");
+            tracing::info!(count = page.retried_count, "delayed emails are retried now");
         }
         *next_page = Some(page.next_page_token).filter(|token| !token.is_empty());
     }

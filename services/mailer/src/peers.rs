@@ -22,7 +22,7 @@ pub(crate) fn is_temporary(status: &Status) -> bool {
 
 /// Refuses a message because a call failed.
 ///
-/// The reason names only the call and its code: the words of another service could hold personal data.
+/// The reason names only the call and its code: another service's message could hold personal data.
 ///
 /// `ABORTED` means that another worker has the delivery, and may have crashed. The message comes again when
 /// that worker's claim may have ended. This wait does not count as an attempt.
@@ -47,7 +47,7 @@ pub(crate) fn incomplete(call: &'static str) -> HandlerError {
     HandlerError::Retry(format!("{call}: the answer is incomplete"))
 }
 
-/// Returns the recipient of a mail: the address, and the account that it belongs to.
+/// Returns the recipient of an email: the address, and the account that it belongs to.
 ///
 /// Withdraws the delivery and returns `None` if the account is closed, or if `only_to` is another address.
 pub(crate) async fn recipient(
@@ -59,7 +59,7 @@ pub(crate) async fn recipient(
     only_to: Option<&str>,
 ) -> Result<Option<(EmailAddress, User)>, HandlerError> {
     let address = EmailAddress::parse(address).map_err(|_| {
-        HandlerError::Reject("the recipient's mail address is not valid".to_owned())
+        HandlerError::Reject("the recipient's email address is not valid".to_owned())
     })?;
     if only_to.is_some_and(|only| only != address.as_str()) {
         withdraw(mailer, auth, cause, WithdrawalReason::RecipientChanged).await?;
@@ -72,10 +72,10 @@ pub(crate) async fn recipient(
     Ok(Some((address, user)))
 }
 
-/// Returns the account if it is active or invited. Other accounts get no mail.
+/// Returns the account if it is active or invited. Other accounts get no email.
 ///
-/// But a suspended account gets mails about invitations. Otherwise the state of the mail would tell the inviter that
-/// the account is suspended.
+/// But a suspended account gets emails about invitations. Otherwise the state of the email would tell the inviter
+/// that the account is suspended.
 async fn find_open_account(
     mailer: &Mailer,
     auth: Auth,
@@ -93,7 +93,7 @@ async fn find_open_account(
         status @ (UserStatus::Suspended | UserStatus::Disposed) => {
             tracing::info!(
                 account = status.as_str_name(),
-                "the account is closed, so no mail is sent"
+                "the account is closed, so no email is sent"
             );
             Ok(None)
         }
@@ -108,7 +108,7 @@ pub(crate) fn rfc3339(at: Option<Timestamp>) -> Option<String> {
     Some(time.to_rfc3339_opts(SecondsFormat::Secs, true))
 }
 
-/// Lists the names of roles for templates, in the language of the mail.
+/// Lists the names of roles for templates, in the language of the email.
 ///
 /// A template takes 2000 characters, and the name of an application can stand beside the list, so a very long
 /// list is cut.
@@ -117,14 +117,14 @@ pub(crate) fn role_names(display_names: &[String], locale: &str) -> String {
     names.collect::<Vec<_>>().join(", ").chars().take(1_700).collect()
 }
 
-/// Withdraws the delivery of an event that needs no mail any more, so that nobody waits for it.
+/// Withdraws the delivery of an event that needs no email any more, so that nobody waits for it.
 pub(crate) async fn withdraw(
     mailer: &Mailer,
     auth: Auth,
     cause: &Message,
     reason: WithdrawalReason,
 ) -> Result<(), HandlerError> {
-    tracing::info!(reason = reason.as_str_name(), "no mail is needed any more");
+    tracing::info!(reason = reason.as_str_name(), "no email is needed any more");
     let request = WithdrawDeliveryRequest { event_id: cause.id.to_string(), reason: reason.into() };
     let mut client = DeliveryServiceClient::new(mailer.peers.notification(auth));
     let answer = client.withdraw_delivery(request).await;

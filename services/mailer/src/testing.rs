@@ -1,7 +1,6 @@
 //! The setup of the tests: the mailer as production starts it, between other services and a mail server.
 //!
-//! The other services are fakes that answer what the test wants. The mail server keeps every mail that it
-//! gets.
+//! The other services are fakes that answer what the test wants. The mail server keeps every email that it gets.
 
 mod attacks;
 mod peers;
@@ -50,7 +49,7 @@ pub(crate) struct World {
     pub failures: HashMap<&'static str, VecDeque<Code>>,
     /// The outcome of each recorded attempt, and the mail server's words.
     pub recorded: Vec<(AttemptOutcome, String)>,
-    /// The mails about access requests whose contents were requested.
+    /// The emails about access requests whose contents were requested.
     pub asked: Vec<AccessRequestMail>,
     /// The requests to fill a template.
     pub filled: Vec<RenderMailRequest>,
@@ -283,14 +282,14 @@ impl TestService {
         self.message("organisation.invitation.expired.v1", &payload)
     }
 
-    /// An event that asks for a mail about an account.
+    /// An event that asks for an email about an account.
     pub(crate) fn account(&self, mail: AccountMail) -> Message {
         let subject_id = Uuid::from_u128(5).to_string();
         let payload = AccountMailDue { mail: mail.into(), subject_id };
         self.message("identity.account.mail.v1", &payload)
     }
 
-    /// An event that asks for a mail about an access request.
+    /// An event that asks for an email about an access request.
     pub(crate) fn request(&self, mail: AccessRequestMail) -> Message {
         let payload = AccessRequestMailDue {
             access_request_id: Uuid::from_u128(4).to_string(),
@@ -301,7 +300,7 @@ impl TestService {
         self.message("organisation.access_request.mail.v1", &payload)
     }
 
-    /// An event that asks for the mail to a new member.
+    /// An event that asks for the email to a new member.
     pub(crate) fn added(&self) -> Message {
         let payload = MembershipMailDue {
             invitation_id: String::new(),
@@ -312,7 +311,7 @@ impl TestService {
         self.message("organisation.membership.mail.v1", &payload)
     }
 
-    /// An event that asks to send a mail once more, because of the event `cause`.
+    /// An event that asks to send an email once more, because of the event `cause`.
     pub(crate) fn resend(&self, cause: &Message) -> Message {
         self.world().cause = GetDeliveryCauseResponse {
             event_id: cause.id.to_string(),

@@ -1,4 +1,4 @@
-//! Hands a mail to the mail server, and notes what its answer says about the server.
+//! Hands an email to the mail server, and notes what its answer says about the server.
 
 use kernel::EmailAddress;
 use mail::{MailError, MailReply};
@@ -6,7 +6,7 @@ use tracing::Instrument as _;
 
 use crate::Mailer;
 
-/// The reason why a mail was not sent. The reply may hold an address, so it is stored in the delivery and
+/// The reason why an email was not sent. The reply may hold an address, so it is stored in the delivery and
 /// nowhere else.
 pub(crate) struct Failure {
     pub is_permanent: bool,
@@ -50,7 +50,7 @@ pub(crate) async fn transmit(
         Err(MailError::Stopped) => return Err(send_failure(MailError::Stopped)),
         Err(_) => mailer.breaker().note_other_failure(),
     }
-    // An answer about this mail is an answer, too. Code 421 ends the connection, and 5xx refuses the login.
+    // An answer about this email is an answer, too. Code 421 ends the connection, and 5xx refuses the login.
     let answers = match &sent {
         Ok(()) | Err(MailError::Refused(_)) => true,
         Err(MailError::Delayed(reply)) => reply.code.is_some_and(|it| it != 421 && it < 500),
@@ -70,7 +70,7 @@ fn send_failure(error: MailError) -> Failure {
         MailError::Refused(reply) => Failure {
             is_permanent: true,
             reason: "refused",
-            kind: "the mail server refuses the mail",
+            kind: "the mail server refuses the email",
             reply,
         },
         MailError::Late(_) => Failure::without_reply(
@@ -85,7 +85,7 @@ fn send_failure(error: MailError) -> Failure {
         MailError::Delayed(reply) => Failure {
             is_permanent: false,
             reason: if reply.code.is_some() { "delayed" } else { "unreachable" },
-            kind: "the mail server is away or asks to try again",
+            kind: "the mail server is unavailable or asks for a retry",
             reply,
         },
     }

@@ -5,7 +5,7 @@ use testkit::{Reply, eventually};
 use super::*;
 use crate::testing::{TestService, World};
 
-/// Waits until the mail server holds the mail.
+/// Waits until the mail server holds the email.
 async fn wait_until_held(fixture: &TestService) {
     eventually("it is held", async || (fixture.sink.offered().len() == 1).then_some(())).await;
 }
@@ -28,11 +28,11 @@ async fn the_event_of_an_abandoned_delivery_is_dead_lettered() {
         [(2, "RecordAttempt", "exhausted"), (3, "ClaimDelivery", "crash_loop")]
     {
         fixture.world().gives_up = Some((call, why));
-        let set_aside = HandlerError::Reject(format!("the delivery was given up: {why}"));
+        let set_aside = HandlerError::Reject(format!("the delivery was abandoned: {why}"));
         let event = Message { attempt, ..event.clone() };
         assert_eq!(fixture.consume(event).await, Err(set_aside));
     }
-    // A mail that the mail server refused needs no further action.
+    // An email that the mail server refused needs no further action.
     fixture.world().gives_up = Some(("ClaimDelivery", "refused"));
     assert_eq!(fixture.consume(fixture.event()).await, Ok(()));
     assert_eq!(fixture.sink.mails().len(), 0);
@@ -194,7 +194,7 @@ async fn a_mail_is_stopped_if_another_worker_takes_over_its_delivery() {
         pass(20).await;
     };
     let (result, ()) = tokio::join!(fixture.consume(fixture.event()), passing);
-    let lost = "the claim was lost while the mail was on its way".to_owned();
+    let lost = "the claim was lost while the email was being sent".to_owned();
     assert_eq!(result, Err(HandlerError::Retry(lost)));
     assert_eq!(fixture.world().recorded, []);
 }

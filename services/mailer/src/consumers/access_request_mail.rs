@@ -1,4 +1,4 @@
-//! Sends the mails about access requests. Event: `organisation.access_request.mail.v1`.
+//! Sends the emails about access requests. Event: `organisation.access_request.mail.v1`.
 
 use api::{
     notification::v1::WithdrawalReason,
@@ -18,15 +18,15 @@ use crate::{
     peers::{self, call_error, incomplete, rfc3339, role_names, withdraw},
 };
 
-/// The routing keys of the events that ask for these mails.
+/// The routing keys of the events that ask for these emails.
 pub(super) const KEYS: &[&str] = &["organisation.access_request.mail.v1"];
 
-/// The call that returns the contents of a mail.
+/// The call that returns the contents of an email.
 const CALL: &str = "GetAccessRequestMail";
 
-/// Sends one mail to one person for each event, whatever crashes.
+/// Sends one email to one person for each event, whatever crashes.
 ///
-/// No mail is sent if the request has moved on, or if the account is closed. The mail is in the recipient's
+/// No email is sent if the request has moved on, or if the account is closed. The email is in the recipient's
 /// language if the organisation service knows it, else in the platform's default language.
 ///
 /// Event: `organisation.access_request.mail.v1`.
@@ -365,7 +365,7 @@ mod tests {
         assert!(fixture.sink.commands().is_empty());
     }
 
-    /// Tries every text that a person can type, with everything that could end a line or a mail.
+    /// Tries every text that a person can type, with everything that could end a line or an email.
     #[tokio::test(flavor = "multi_thread")]
     async fn t09_no_text_can_add_headers_or_smtp_commands() {
         for attack in ATTACKS {

@@ -1,4 +1,4 @@
-//! Sends mails about accounts, such as a link for a new password. Event: `identity.account.mail.v1`.
+//! Sends emails about accounts, such as a password reset link. Event: `identity.account.mail.v1`.
 
 use api::{
     identity::v1::{
@@ -20,16 +20,16 @@ use crate::{
     peers::{call_error, withdraw},
 };
 
-/// The routing keys of the events that ask for these mails.
+/// The routing keys of the events that ask for these emails.
 pub(super) const KEYS: &[&str] = &["identity.account.mail.v1"];
 
-/// The call that returns the contents of the mail.
+/// The call that returns the contents of the email.
 const CALL: &str = "GetAccountMail";
 
-/// Sends one mail for each event, whatever crashes.
+/// Sends one email for each event, whatever crashes.
 ///
-/// The identity service chooses the template and its variables. So a new kind of mail changes nothing here.
-/// No mail is sent if its link no longer works, or if the account cannot sign in.
+/// The identity service chooses the template and its variables. So a new kind of email changes nothing here. No
+/// email is sent if its link no longer works, or if the account cannot sign in.
 ///
 /// Event: `identity.account.mail.v1`.
 pub(super) async fn account_mail(
@@ -52,7 +52,7 @@ pub(super) async fn account_mail(
         return send_sms(mailer, auth, message, mail).await;
     }
     let recipient = EmailAddress::parse(&mail.recipient_email).map_err(|_| {
-        HandlerError::Reject("the recipient's mail address is not valid".to_owned())
+        HandlerError::Reject("the recipient's email address is not valid".to_owned())
     })?;
     let mut variables: Vec<_> =
         mail.variables.iter().map(|(name, text)| (&**name, text.clone())).collect();
@@ -79,7 +79,7 @@ fn platform() -> String {
     Uuid::nil().to_string()
 }
 
-/// Sends a code to a phone: the code, and the subject that the mail would have.
+/// Sends an SMS: the code, and the subject that the email would have.
 ///
 /// There is no delivery that could tell whether it was sent. So after a crash, the same code can arrive
 /// twice.
@@ -90,7 +90,7 @@ async fn send_sms(
     mail: GetAccountMailResponse,
 ) -> Result<(), HandlerError> {
     let Some(sms) = &mailer.sms else {
-        return Err(HandlerError::Reject("there is no gateway for text messages".to_owned()));
+        return Err(HandlerError::Reject("no SMS gateway is configured".to_owned()));
     };
     let code = mail.variables.get("code").cloned().unwrap_or_default();
     let request = RenderMailRequest {
@@ -121,9 +121,9 @@ fn decode(message: &Message) -> Result<GetAccountMailRequest, HandlerError> {
         .map_err(|_| HandlerError::unreadable())?;
     match event.mail() {
         // The kind may come from a later version of the identity service.
-        AccountMail::Unspecified => {
-            Err(HandlerError::Retry("this version of the mailer does not know the mail".to_owned()))
-        }
+        AccountMail::Unspecified => Err(HandlerError::Retry(
+            "this version of the mailer does not know the email".to_owned(),
+        )),
         _ => {
             let AccountMailDue { mail, subject_id } = event;
             Ok(GetAccountMailRequest { mail, subject_id })

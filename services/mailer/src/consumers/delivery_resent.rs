@@ -1,4 +1,4 @@
-//! Sends a mail once more. Event: `notification.delivery.queued.v1`.
+//! Resends an email. Event: `notification.delivery.queued.v1`.
 
 use api::notification::v1::{
     DeliveryChanged, GetDeliveryCauseRequest, GetDeliveryCauseResponse,
@@ -17,15 +17,15 @@ use crate::{
 /// The routing keys of these events.
 pub(super) const KEYS: &[&str] = &["notification.delivery.queued.v1"];
 
-/// The call that returns the event that first asked for the mail.
+/// The call that returns the event that first asked for the email.
 const CALL: &str = "GetDeliveryCause";
 
-/// Sends a mail again, in the same way as for the event that first asked for it.
+/// Resends an email, in the same way as for the event that first asked for it.
 ///
-/// The mail has the current contents. Each event sends one mail, whatever crashes. No mail is sent if it was
+/// The email has the current contents. Each event sends one email, whatever crashes. No email is sent if it was
 /// sent already or is outdated. The same holds if the account is closed, or has another address by now.
 ///
-/// An early retry has one attempt: the mail's first event still waits for the planned ones.
+/// An early retry has one attempt: the email's first event still waits for the planned ones.
 ///
 /// Event: `notification.delivery.queued.v1`.
 pub(super) async fn delivery_resent(
@@ -47,7 +47,7 @@ pub(super) async fn delivery_resent(
     send(mailer, auth, &cause, Some(&recipient)).await
 }
 
-/// Rebuilds the event that first asked for the mail.
+/// Rebuilds the event that first asked for the email.
 fn event_of(cause: GetDeliveryCauseResponse, message: &Message) -> Result<Message, HandlerError> {
     let GetDeliveryCauseResponse { event_id, event_time, routing_key, payload, recipient: _ } =
         cause;

@@ -1,4 +1,4 @@
-//! Sends the mails about invitations: a new link, a reminder, or that the invitation has expired.
+//! Sends the emails about invitations: a new link, a reminder, or that the invitation has expired.
 //!
 //! Events: `organisation.invitation.created.v1`, `….reissued.v1`, `….reminded.v1` and `….expired.v1`.
 
@@ -25,12 +25,12 @@ const REISSUED: &str = "organisation.invitation.reissued.v1";
 const REMINDED: &str = "organisation.invitation.reminded.v1";
 const EXPIRED: &str = "organisation.invitation.expired.v1";
 
-/// The routing keys of the events that ask for these mails.
+/// The routing keys of the events that ask for these emails.
 pub(crate) const KEYS: &[&str] = &[CREATED, REISSUED, REMINDED, EXPIRED];
 
-/// Sends one mail to the invitee for each event, whatever crashes.
+/// Sends one email to the invitee for each event, whatever crashes.
 ///
-/// With a new link, existing users get another template than new ones. No mail is sent if there is a later
+/// With a new link, existing users get another template than new ones. No email is sent if there is a later
 /// issue, if the invitation has ended otherwise, or if the account was erased.
 ///
 /// Events: `organisation.invitation.created.v1`, `….reissued.v1`, `….reminded.v1`, `….expired.v1`.
@@ -118,7 +118,7 @@ struct InvitationEvent {
     kind: MailKind,
 }
 
-/// The purpose of a mail.
+/// The purpose of an email.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum MailKind {
     Link,
@@ -269,7 +269,7 @@ mod tests {
         }
         let mails = fixture.sink.mails();
         let heads = mails.iter().map(|mail| String::from_utf8(mail.raw.clone()).unwrap());
-        // Each header must be in one piece in the raw mail.
+        // Each header must be in one piece in the raw email.
         let heads: Vec<_> = heads.map(|raw| format!("\r\n{raw}")).collect();
         let token = "t".repeat(70);
         let link = format!("\r\nList-Unsubscribe: <https://usher.example/unsubscribe/{token}>\r\n");
@@ -371,7 +371,7 @@ mod tests {
         assert!(fixture.sink.commands().is_empty());
     }
 
-    /// The inviter sees if the mail was sent.
+    /// The inviter sees if the email was sent.
     #[tokio::test(flavor = "multi_thread")]
     async fn t18_an_inviter_does_not_learn_that_an_account_is_locked() {
         let fixture = TestService::set(World::default()).await;
@@ -430,7 +430,7 @@ mod tests {
         }
     }
 
-    /// Tries every text that a person can type, with everything that could end a line or a mail.
+    /// Tries every text that a person can type, with everything that could end a line or an email.
     #[tokio::test(flavor = "multi_thread")]
     async fn no_text_can_add_headers_or_smtp_commands() {
         for attack in ATTACKS {

@@ -1,5 +1,5 @@
-//! Sends a mail to each new member who was added without being asked, or whose accepted invitation was sent
-//! again. Event: `organisation.membership.mail.v1`.
+//! Sends an email to each new member who was added without being asked, or whose accepted invitation was resent.
+//! Event: `organisation.membership.mail.v1`.
 
 use api::{
     notification::v1::WithdrawalReason,
@@ -18,15 +18,15 @@ use crate::{
     peers::{self, call_error, incomplete, rfc3339, role_names, withdraw},
 };
 
-/// The routing keys of the events that ask for these mails.
+/// The routing keys of the events that ask for these emails.
 pub(super) const KEYS: &[&str] = &["organisation.membership.mail.v1"];
 
-/// The call that returns the contents of the mail.
+/// The call that returns the contents of the email.
 const CALL: &str = "GetMembershipMail";
 
-/// Sends one mail to the new member for each event, whatever crashes.
+/// Sends one email to the new member for each event, whatever crashes.
 ///
-/// No mail is sent if the membership has ended or the account is closed.
+/// No email is sent if the membership has ended or the account is closed.
 ///
 /// Event: `organisation.membership.mail.v1`.
 pub(super) async fn member_added(

@@ -2,7 +2,7 @@ use mail_parser::MessageParser;
 
 use super::TestService;
 
-/// Texts that could end a line, a header or a mail.
+/// Texts that could end a line, a header or an email.
 pub(crate) const ATTACKS: [&str; 8] = [
     "\rRCPT TO:<eve@evil.example>\r",
     "\nRCPT TO:<eve@evil.example>\n",
@@ -14,7 +14,7 @@ pub(crate) const ATTACKS: [&str; 8] = [
     "ok\0\u{b}\u{c}\u{85}\u{2028}.",
 ];
 
-/// Checks that exactly one mail to one recipient has arrived, whatever the attack was.
+/// Checks that exactly one email to one recipient has arrived, whatever the attack was.
 pub(crate) fn assert_is_one_clean_mail(fixture: &TestService, attack: &str) {
     let commands = fixture.sink.commands();
     let verbs: Vec<_> = commands.iter().map(|line| line.get(..4).unwrap()).collect();
