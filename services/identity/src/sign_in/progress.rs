@@ -102,3 +102,41 @@ impl ChallengeProgress {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::ChallengeProgress;
+
+    #[test]
+    fn a_stored_challenge_keeps_its_released_spelling() {
+        let stored = json!({
+            "goal": "UseLink",
+            "rules": { "strength": "Code", "requires_phone": true },
+            "methods": ["Password", "Mail", "Phone", "App"],
+            "is_by_reset_link": true,
+            "proved_at": null,
+            "codes": [],
+            "ceremony": null,
+            "phone": null,
+            "is_phone_confirmed": false,
+            "invited_phone": "",
+            "new_factors": [],
+            "arrival": {
+                "directory": kernel::Uuid::nil(),
+                "subject": "ada",
+                "was_joined": true,
+                "needs_code": false,
+                "account_email": "ada@example.com",
+                "vouched_email": null,
+                "name": null,
+                "locale": "en",
+                "signed_up_with": null,
+                "term": { "authenticated_at": null, "ends_at": "2026-01-01T00:00:00Z" },
+            },
+        });
+        let progress: ChallengeProgress = serde_json::from_value(stored.clone()).unwrap();
+        assert_eq!(json!(progress), stored);
+    }
+}
