@@ -1,4 +1,4 @@
-//! The colours and logos of organisations, for their mails. The organisation service has them.
+//! The branding (colour and logo) of organisations, for their emails. The organisation service has them.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use tonic::Status;
 
 use crate::rights::PLATFORM;
 
-/// The colour and the logo of an organisation. The default is Usher's own look.
+/// The colour and the logo of an organisation. The default is Usher's own branding.
 #[derive(Clone, Default)]
 pub(crate) struct Branding {
     pub colour: Option<Colour>,
@@ -19,7 +19,7 @@ pub(crate) struct Branding {
     pub logo: Option<Vec<u8>>,
 }
 
-/// The brands of the organisations that have just sent mails. Many mails at once then need only one call.
+/// The branding of the organisations that have just sent emails. Many emails at once then need only one call.
 pub(crate) struct BrandingCache(moka::future::Cache<Uuid, Branding>);
 
 const CACHE_TTL: Duration = Duration::from_secs(5);
@@ -37,13 +37,13 @@ impl BrandingCache {
         )
     }
 
-    /// Returns the brand of an organisation, as it was at most five seconds ago.
+    /// Returns the branding of an organisation, as it was at most five seconds ago.
     pub(crate) async fn recent(&self, peers: &Peers, organisation: Uuid) -> Branding {
         self.0.get_with(organisation, read(peers, organisation)).await
     }
 }
 
-/// Returns the brand of an organisation. Without an answer it is Usher's own: that is better than no mail.
+/// Returns the branding of an organisation. Without an answer it is Usher's own: that is better than no email.
 pub(crate) async fn read(peers: &Peers, organisation: Uuid) -> Branding {
     if organisation == PLATFORM {
         return Branding::default();

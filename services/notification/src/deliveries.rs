@@ -31,14 +31,14 @@ use crate::{
     rights::{self, has_permission, is_operator},
 };
 
-/// The scope for sending mails and recording their outcome.
+/// The scope for sending emails and recording their outcome.
 const WRITE: &str = "deliveries.write";
 /// The scope, and the permission at the organisation, for reading deliveries.
 const READ: &str = "deliveries.read";
-/// The scope, and the permission at the organisation, for sending deliveries again.
+/// The scope, and the permission at the organisation, for resending deliveries.
 const RESEND: &str = "deliveries.resend";
 
-/// Finds a delivery for a caller who may send it again. No transaction may be open.
+/// Finds a delivery for a caller who may resend it. No transaction may be open.
 pub(crate) async fn find_to_resend(
     notification: &Notification,
     caller: &Caller,
@@ -66,20 +66,20 @@ async fn may_read(
 
 /// Returns true if the caller may see all fields of a delivery. No transaction may be open.
 ///
-/// Workers may, because they write the delivery, and so may people who run the platform. An organisation's
-/// administrator does not see the `Message-ID`: with it they could forge a report and suppress an address for
-/// all organisations. They do not see either which of the two invitation mails was sent. It would tell them
-/// whether the invitee has an account.
+/// Workers may, because they write the delivery, and so may platform operators. An organisation's administrator
+/// does not see the `Message-ID`: with it they could forge a report and suppress an address for all
+/// organisations. They do not see either which of the two invitation emails was sent. It would tell them whether
+/// the invitee has an account.
 async fn may_see_all(notification: &Notification, caller: &Caller) -> Result<bool, Error> {
     Ok(caller.has_scope(WRITE) || is_operator(notification, caller).await?)
 }
 
-/// Refuses callers who may not send mails.
+/// Refuses callers who may not send emails.
 pub(crate) fn require_worker(caller: &Caller) -> Result<(), Error> {
     if caller.has_scope(WRITE) { Ok(()) } else { Err(Error::ScopeMissing(WRITE)) }
 }
 
-/// Returns the `Message-ID` for a new mail.
+/// Returns the `Message-ID` for a new email.
 fn new_message_id(notification: &Notification, delivery: Uuid) -> Result<String, Error> {
     let secret = kernel::random_secret().ok_or(Error::NoRandomness)?;
     Ok(message_id(delivery, &secret, &notification.mail_domain))
@@ -87,8 +87,8 @@ fn new_message_id(notification: &Notification, delivery: Uuid) -> Result<String,
 
 /// Publishes the new state of a delivery, if other services need to know it.
 ///
-/// The state `sending` is not published. Publish the state `queued` only after a resend or a recovery,
-/// because the event makes the mailer send the mail.
+/// The state `sending` is not published. Publish the state `queued` only after a resend or a recovery, because
+/// the event makes the mailer send the email.
 pub(crate) async fn publish(
     tx: &Transaction,
     notification: &Notification,

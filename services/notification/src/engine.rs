@@ -1,12 +1,12 @@
 //! The template engine.
 //!
-//! A template is one text: `Subject: …`, an empty line, and a body in Markdown (CommonMark). Organisations
-//! can override templates, so a sandbox fills them: no template can read other data, loop for ever or write
-//! without end. The filled Markdown is then drawn twice, as HTML and as text.
+//! A template is one text: `Subject: …`, an empty line, and a body in Markdown (CommonMark). Organisations can
+//! override templates, so a sandbox fills them: no template can read other data, loop for ever or write without
+//! end. The filled Markdown is then rendered twice, as HTML and as text.
 //!
 //! - [`source`]: the parts of a template. [`sandbox`]: fills them. [`escape`]: keeps values from becoming
 //!   markup.
-//! - [`html`] and [`text`]: draw the mail.
+//! - [`html`] and [`text`]: render the email.
 //! - [`check`]: checks a template before it is saved, with [`piece`], [`markup`] and [`sample`].
 
 mod check;
@@ -167,8 +167,8 @@ fn require_alone(subject: &str, events: &[Event<'_>], variables: &Variables) -> 
     Ok(())
 }
 
-/// Appends to a part of a mail, which may have [`MAX_BODY_BYTES`] bytes. Fuel limits the steps of a template, but
-/// not the length of its output.
+/// Appends to a part of an email, which may have [`MAX_BODY_BYTES`] bytes. Fuel limits the steps of a template,
+/// but not the length of its output.
 fn write(page: &mut String, more: &str) -> Result<(), Error> {
     if page.len() + more.len() > MAX_BODY_BYTES {
         return Err(Error::TooLarge);

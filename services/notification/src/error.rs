@@ -32,36 +32,34 @@ pub(crate) enum Error {
     /// The caller's claim has ended, or another worker has taken the delivery over.
     #[error("this claim has ended: claim the delivery again")]
     ClaimLost,
-    /// A delivery in this state cannot be sent again.
+    /// A delivery in this state cannot be resent.
     #[error(
-        "this delivery is {0}: only a finished one can be sent again, and one that was sent needs `force`"
+        "this delivery is {0}: only a finished one can be resent, and one that was sent needs `force`"
     )]
     DeliveryNotResendable(&'static str),
-    /// The invitation no longer needs this mail.
+    /// The invitation no longer needs this email.
     #[error(
-        "the invitation no longer needs this mail: it was answered or revoked, has expired, or was sent again \
+        "the invitation no longer needs this email: it was answered or revoked, has expired, or was resent \
          with a new link"
     )]
     DeliverySuperseded,
     /// The delivery was started this many times, which is the limit.
     #[error("this delivery was started {0} times, which is the limit")]
     DeliveryResentTooOften(i32),
-    /// The address has reached its daily limit of mails. It may get the next mail after this time.
-    #[error("this address has reached its daily limit of mails: try again later")]
+    /// The address has reached its daily limit of emails. It may get the next email after this time.
+    #[error("this address has reached its daily rate limit of emails: try again later")]
     TooManyMails(Duration),
     /// The address is on the suppression list.
-    #[error(
-        "the address is on the suppression list: ask the people who run the platform to take it off"
-    )]
+    #[error("the address is on the suppression list: ask a platform operator to remove it")]
     AddressSuppressed,
     /// The address is not on the suppression list.
     #[error("the address is not on the suppression list")]
     SuppressionNotFound,
-    /// Only the person or an operator can allow mails to the address.
-    #[error("only the person, or the people who run the platform, can allow mails to this address")]
+    /// Only the person or an operator can allow emails to the address.
+    #[error("only the recipient or a platform operator can allow emails to this address")]
     SuppressionKept,
-    /// Mails to the address were allowed again within the last day.
-    #[error("mails to this address were allowed again within the last day")]
+    /// Emails to the address were allowed again within the last day.
+    #[error("emails to this address were allowed again within the last day")]
     AllowedTooOften(Duration),
     /// The token of an unsubscribe link is not valid.
     #[error("the link is not valid")]
@@ -97,7 +95,7 @@ pub(crate) enum Error {
     #[error("the machine has no random bytes")]
     NoRandomness,
     /// Another service failed with this code, or did not answer.
-    #[error("a service that this call needs does not answer: try again in a moment")]
+    #[error("a service that this call needs is unavailable: try again in a moment")]
     PeerUnavailable(Code),
     /// The database failed or is unavailable.
     #[error(transparent)]
@@ -117,7 +115,7 @@ impl From<Error> for Status {
             Error::Template(cause) => return service::internal(cause),
             Error::NoRandomness => return service::internal(&error),
             Error::PeerUnavailable(code) => {
-                tracing::warn!(?code, "the organisation service does not answer");
+                tracing::warn!(?code, "the organisation service is unavailable");
                 (Code::Unavailable, "PEER_UNAVAILABLE", vec![], Some(Duration::from_secs(1)))
             }
             Error::ScopeMissing(scope) => (Code::PermissionDenied, "SCOPE_MISSING", vec![("required", (*scope).to_owned())], None),

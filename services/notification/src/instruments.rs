@@ -21,7 +21,7 @@ pub(crate) struct Instruments {
 
 impl Instruments {
     pub(crate) fn new() -> Self {
-        let deliveries = Counter::new("usher_deliveries", "Mails by their new state");
+        let deliveries = Counter::new("usher_deliveries", "Emails by their new state");
         for state in ["queued", "sent"] {
             deliveries.begin_at_zero(&[("state", state), ("reason", "")]);
         }
@@ -34,7 +34,7 @@ impl Instruments {
         let failures = failures_in_a_row.clone();
         Gauge::read(
             "usher_deliveries_failed_in_a_row",
-            "Mails that have failed since the last one was sent",
+            "Emails that have failed since the last one was sent",
             move || failures.load(Ordering::Relaxed).into(),
         );
         Self {
@@ -42,13 +42,13 @@ impl Instruments {
             failures_in_a_row,
             last_sent: Gauge::new(
                 "usher_delivery_sent_timestamp_seconds",
-                "When the mail server last accepted a mail, in seconds since 1970",
+                "When the mail server last accepted an email, in seconds since 1970",
             ),
             to_smtp: Seconds::new(
                 "usher_invitation_to_smtp",
-                "Time from an invitation until the mail server has its mail",
+                "Time from an invitation until the mail server accepts its email",
             ),
-            reports: Counter::new("usher_bounce_reports", "Reports about returned mails"),
+            reports: Counter::new("usher_bounce_reports", "Bounce and complaint reports"),
         }
     }
 
@@ -66,7 +66,7 @@ impl Instruments {
         }
     }
 
-    /// Records the time from an invitation's event until the mail server accepted its mail, in
+    /// Records the time from an invitation's event until the mail server accepted its email, in
     /// `usher_invitation_to_smtp_seconds`.
     pub(crate) fn invitation_sent_after(&self, time: Duration) {
         self.to_smtp.record(time);

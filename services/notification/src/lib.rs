@@ -1,7 +1,7 @@
-//! The notification service: mails to people, and what became of each mail.
+//! The notification service: emails to people, and what became of each email.
 //!
-//! A delivery is one mail to one recipient. A suppression is an address that gets no mail. A template is the
-//! text of a mail. A dead letter is a message that a consumer of any service gave up.
+//! A delivery is one email to one recipient. A suppression is an address that gets no email. A template is the
+//! text of an email. A dead letter is a message that a consumer of any service dead-lettered.
 //!
 //! - [`grpc`]: the RPCs. Each one calls a use case in `deliveries/`, `suppressions/`, `templates/`,
 //!   `senders/` or `dead_letters/`.
@@ -63,7 +63,7 @@ pub const TABLES: Tables = Tables {
 /// The RPC that needs no access token: the token in the unsubscribe link is the credential.
 const PUBLIC: &[&str] = &["/usher.notification.v1.SuppressionService/Unsubscribe"];
 
-/// The sender name of mails, unless an organisation has set another.
+/// The sender name of emails, unless an organisation has set another.
 const DEFAULT_SENDER_NAME: &str = "Usher";
 
 /// The parts that every use case works with.
@@ -83,9 +83,9 @@ struct Notification {
     unsubscribe_key: SealKey,
     /// The public address of the gateway.
     public_url: String,
-    /// The domain in the `Message-ID` of every mail.
+    /// The domain in the `Message-ID` of every email.
     mail_domain: String,
-    /// The daily limit of mails to one address. It counts the mails that people ask for.
+    /// The daily rate limit of emails to one address. It counts the emails that people ask for.
     emails_per_recipient: cache::RateLimit,
 }
 
@@ -108,7 +108,7 @@ impl Notification {
         })
     }
 
-    /// Returns the sender of a mail. If the domain of its address is no longer configured, the platform's
+    /// Returns the sender of an email. If the domain of its address is no longer configured, the platform's
     /// address is used.
     fn sender(&self, settings: Option<SenderSettings>) -> Sender {
         let SenderSettings { display_name, reply_to, from_address } = settings.unwrap_or_default();
@@ -161,7 +161,7 @@ pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
 fn measure_dead_letters(database: Database) -> PeriodicJob {
     let waiting = Gauge::new(
         "usher_dead_letters_waiting",
-        "Messages that were given up, and that nobody has replayed or discarded",
+        "Dead-lettered messages that nobody has replayed or discarded",
     );
     Arc::new(move || {
         let database = database.clone();

@@ -1,4 +1,4 @@
-//! The permissions of callers, and the position of an organisation in the tree.
+//! Authorisation: the permissions of callers, and the position of an organisation in the tree.
 //!
 //! The organisation service knows both. Every function here may call it, so no transaction may be open.
 
@@ -19,10 +19,10 @@ pub(crate) const READ_TEMPLATES: &str = "templates.read";
 /// The permission for changing templates and senders.
 pub(crate) const UPDATE_TEMPLATES: &str = "templates.update";
 
-/// The scope, and the permission at the platform, of the people who run it.
+/// The scope, and the permission at the platform, of its operators.
 const OPERATE: &str = "operations.manage";
 
-/// Fails unless the caller runs the platform. No transaction may be open.
+/// Fails unless the caller is a platform operator. No transaction may be open.
 pub(crate) async fn require_operator(
     notification: &Notification,
     caller: &Caller,
@@ -31,7 +31,7 @@ pub(crate) async fn require_operator(
     if has_permission { Ok(()) } else { Err(Error::PermissionMissing(OPERATE)) }
 }
 
-/// Returns true if the caller runs the platform. No transaction may be open.
+/// Returns true if the caller is a platform operator. No transaction may be open.
 pub(crate) async fn is_operator(
     notification: &Notification,
     caller: &Caller,

@@ -77,7 +77,7 @@ fn built_in(
 }
 
 /// Fills the template that applies. If an override fails, the built-in template is used, because it is better
-/// than no mail.
+/// than no email.
 ///
 /// An override was tried before it was saved, but it can still fail. Values are longer than samples. A
 /// condition can hide text that the samples showed. A later version of Usher may have other variables. An

@@ -84,7 +84,7 @@ impl TestService {
         self.peers.place(path);
     }
 
-    /// Ends an invitation, so that its mails are no longer needed.
+    /// Ends an invitation, so that its emails are no longer needed.
     pub(crate) fn settle(&self, invitation: &str) {
         self.peers.settle(invitation);
     }
@@ -260,7 +260,7 @@ fn listen(test_infra: &TestInfra) -> Arc<Mutex<Vec<Message>>> {
     published
 }
 
-/// Returns a report about a mail that came back, as mail servers write it.
+/// Returns a report about an email that bounced, as mail servers write it.
 pub(crate) fn dsn(message_id: &str, recipient: &str, action: &str, status: &str) -> String {
     format!(
         "From: Mail Delivery System <mailer-daemon@mx.example.com>\r\n\
@@ -300,7 +300,7 @@ pub(crate) fn dsn(message_id: &str, recipient: &str, action: &str, status: &str)
     )
 }
 
-/// Returns a recipient's complaint about a mail, as their provider passes it on.
+/// Returns a recipient's complaint about an email, as their provider passes it on.
 pub(crate) fn complaint(message_id: &str, recipient: &str) -> String {
     format!(
         "From: abuse@mx.example.com\r\n\

@@ -22,20 +22,20 @@ use crate::{
 /// Retention of a dead letter after it was replayed or discarded.
 const DEAD_LETTER_RETENTION: Duration = Duration::days(30);
 
-/// The prefix of the mailer's queues, whose messages become mails.
+/// The prefix of the mailer's queues, whose messages become emails.
 const MAILER: &str = "mailer.";
-/// The event of a mail that is to be sent again.
+/// The event of an email that is to be resent.
 const QUEUED: &str = "notification.delivery.queued.v1";
-/// The prefix of the events that become mails about invitations.
+/// The prefix of the events that become emails about invitations.
 const INVITATION: &str = "organisation.invitation.";
 
-/// Stores a message that a consumer of any service gave up, until an operator decides about it.
+/// Stores a message that a consumer of any service dead-lettered, until an operator decides about it.
 ///
-/// An event that a queue gave up is stored once, even if it is reported several times. If it is given up
-/// again after a replay, it waits again.
+/// An event that a queue dead-lettered is stored once, even if it is reported several times. If it is
+/// dead-lettered again after a replay, it waits again.
 ///
-/// If the message was to become a mail, its delivery fails with reason `set_aside`, unless a worker has
-/// claimed it. If it was about an invitation and has no delivery yet, the failure is published all the same.
+/// If the message was to become an email, its delivery fails with reason `set_aside`, unless a worker has claimed
+/// it. If it was about an invitation and has no delivery yet, the failure is published all the same.
 ///
 /// Events: `notification.dead_letter.kept.v1` and `notification.delivery.failed.v1`.
 pub(crate) async fn keep(notification: &Notification, dead: DeadLetter) -> Result<(), String> {
@@ -158,7 +158,7 @@ async fn fail_deliveries(
     Ok(ended)
 }
 
-/// Publishes that the mail of an invitation has failed before it had a delivery.
+/// Publishes that the email of an invitation has failed before it had a delivery.
 ///
 /// The subject of the message names the invitation. If the payload cannot be read, the issue is not known.
 async fn publish_invitation_failure(

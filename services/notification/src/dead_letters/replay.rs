@@ -10,10 +10,10 @@ use crate::{
     rights,
 };
 
-/// Sends a dead letter again, only to the queue that gave it up.
+/// Replays a dead letter, only to the queue that dead-lettered it.
 ///
 /// The dead letter must still wait for a decision, and it must be a message of Usher. Two queues may have
-/// given up the same event. They get it one after the other, because the outbox can hold an event only once.
+/// dead-lettered the same event. They get it one after the other, because the outbox can hold an event only once.
 ///
 /// Needs `operations.manage` at the platform, or the scope of that name. Event: the message itself, under its
 /// own identifier. So a consumer that has handled it in the meantime recognises it.

@@ -104,7 +104,7 @@ async fn a_dead_letter_is_stored_with_all_its_details(test_infra: TestInfra) {
     let _consumer = TestConsumer::listen(&fixture).await;
     let operator = fixture.account("operations.manage");
     let message = message(&fixture);
-    // The message is given up twice, but stored once.
+    // The message is dead-lettered twice, but stored once.
     dead_letter(&fixture, message.clone()).await;
     dead_letter(&fixture, message.clone()).await;
     let listed = list(&operator, DeadLetterState::Unspecified).await;
@@ -291,7 +291,7 @@ async fn an_unreadable_dead_letter_can_only_be_discarded(test_infra: TestInfra) 
     assert_eq!(reason(again), "DEAD_LETTER_DECIDED");
 }
 
-/// Stores a message that a queue gave up.
+/// Stores a message that a queue dead-lettered.
 async fn dead_lettered(fixture: &TestService, queue: &str, message: Message) {
     let dead = bus::DeadLetter {
         queue: queue.to_owned(),
@@ -320,7 +320,7 @@ fn failed() -> (String, String) {
 
 async fn a_dead_letter_fails_the_delivery_that_waits_for_it(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
-    // One delivery waits for its next attempt, one has lost its worker, and one waits to be sent again.
+    // One delivery waits for its next attempt, one has lost its worker, and one waits to be resent.
     let delayed = fixture.new_mail();
     let waits = fixture.attempt(&delayed, AttemptOutcome::Delayed, "delayed").await;
     dead_lettered(&fixture, "mailer.invitations", cause(&fixture, &delayed.event_id)).await;
@@ -344,7 +344,7 @@ async fn a_dead_letter_fails_the_delivery_that_waits_for_it(test_infra: TestInfr
     dead_lettered(&fixture, "mailer.resends", queued).await;
     assert_eq!(fixture.delivery_changes(&resent.id).await.last(), Some(&failed()));
 
-    // The mail is sent only after a replay.
+    // The email is sent only after a replay.
     assert_eq!(fixture.claim(&delayed).await.claim_id, "");
     let replayed = ClaimDeliveryRequest { replayed: true, ..delayed };
     let sent = fixture.attempt(&replayed, AttemptOutcome::Sent, "").await;
@@ -409,7 +409,7 @@ async fn a_dead_letter_does_not_change_claimed_finished_or_unrelated_deliveries(
         Message { subject: waits.id.parse().unwrap(), ..cause(&fixture, &other.event_id) };
     dead_lettered(&fixture, "organisation.deliveries", foreign).await;
     assert_eq!(fixture.delivery_changes(&waits.id).await, []);
-    // No service stores the state of mails about access requests.
+    // No service stores the state of emails about access requests.
     let request = Message {
         routing_key: "organisation.access_request.mail.v1".to_owned(),
         ..cause(&fixture, &fixture.id().to_string())

@@ -1,10 +1,10 @@
-//! Parses mails that contain a report about another mail.
+//! Parses emails that contain a report about another email.
 //!
-//! Such a mail is a `multipart/report` (RFC 6522). It has a `message/delivery-status` (RFC 3464) or a
-//! `message/feedback-report` (RFC 5965), and the returned mail or its headers.
+//! Such an email is a `multipart/report` (RFC 6522). It has a `message/delivery-status` (RFC 3464) or a
+//! `message/feedback-report` (RFC 5965), and the returned email or its headers.
 //!
-//! Anybody can send such a mail. The parts are found by their boundary alone, one level deep and in one pass.
-//! A parser for whole mails would follow any depth of nesting.
+//! Anybody can send such an email. The parts are found by their boundary alone, one level deep and in one pass. A
+//! parser for whole emails would follow any depth of nesting.
 
 use mail::ReturnTag;
 use mail_parser::{ContentType, Message, MessageParser, MimeHeaders as _};
@@ -18,7 +18,7 @@ const MAX_REPORT_PARTS: usize = 10;
 /// Size of a header field in a bounce report. Parsing its parameters takes quadratic time.
 const MAX_FIELD_BYTES: usize = 4_096;
 
-/// Parses a report. Returns `None` if the mail is not a report, or has neither a `Message-ID` nor a [`ReturnTag`].
+/// Parses a report. Returns `None` if the email is not a report, or has neither a `Message-ID` nor a [`ReturnTag`].
 pub(super) fn parse(raw: &[u8]) -> Option<Report> {
     let (head, body) = split(raw);
     let boundary = boundary(head)?;
@@ -46,7 +46,7 @@ pub(super) fn parse(raw: &[u8]) -> Option<Report> {
     Some(Report { message_id, kind: kind? })
 }
 
-/// Splits a mail or part into its head, with the blank line, and its body.
+/// Splits an email or part into its head, with the blank line, and its body.
 fn split(raw: &[u8]) -> (&[u8], &[u8]) {
     let mut from = 0;
     for line in raw.split_inclusive(|byte| *byte == b'\n') {
@@ -196,7 +196,7 @@ mod tests {
         for end in 0..whole.len() {
             let _ = parse(&whole.as_bytes()[..end]);
         }
-        // Deeply nested mails, and a very large number of parts.
+        // Deeply nested emails, and a very large number of parts.
         let nested = "Content-Type: message/rfc822\r\n\r\n".repeat(MAX_REPORT_BYTES / 32);
         let many = "--b\r\n".repeat(MAX_REPORT_BYTES / 5);
         for rest in [nested, many] {

@@ -25,14 +25,14 @@ use crate::{
 
 /// Finds or creates the delivery of an event and a recipient, and claims it for sending.
 ///
-/// Only one call at a time holds the claim for an event and a recipient. The claim lasts one minute after it
-/// was taken or extended. A mail that has crashed 20 workers in a row fails.
+/// Only one call at a time holds the claim for an event and a recipient. The claim lasts one minute after it was
+/// taken or extended. An email that has crashed 20 workers in a row fails.
 ///
-/// A delivery in a final state is answered without a claim, so an event that arrives again sends nothing.
-/// There are two exceptions. A delivery that was given up starts again when an operator has replayed its
-/// event. A delivery that failed as lost continues when its message turns up.
+/// A delivery in a final state is answered without a claim, so an event that arrives again sends nothing. There
+/// are two exceptions. An abandoned delivery starts again when an operator has replayed its event. A delivery
+/// that failed as lost continues when its message turns up.
 ///
-/// An address on the suppression list gets no mail. If it has only unsubscribed, it gets no reminders. Every
+/// An address on the suppression list gets no email. If it has only unsubscribed, it gets no reminders. Every
 /// reminder that is sent has a link to unsubscribe.
 ///
 /// Needs the scope `deliveries.write`. Events: `notification.delivery.suppressed.v1` or `….failed.v1`, if the
@@ -60,7 +60,7 @@ pub(crate) async fn claim_deliveries(
     Ok(BatchClaimDeliveriesResponse { responses: batch::responses(indices, outcomes) })
 }
 
-/// Returns an outcome for each mail. New deliveries need three statements, however many there are.
+/// Returns an outcome for each email. New deliveries need three statements, however many there are.
 async fn claim_all(
     notification: &Notification,
     mails: &[ClaimRequest],

@@ -1,4 +1,4 @@
-//! The mail that a claim is about.
+//! The email that a claim is about.
 
 use api::notification::v1::ClaimDeliveryRequest;
 use kernel::{EmailAddress, Fields, Malformed, Time, Uuid, parse_id};
@@ -15,7 +15,7 @@ use crate::{
     error::Error,
 };
 
-/// A mail that a worker wants to send.
+/// An email that a worker wants to send.
 pub(super) struct ClaimRequest {
     pub event_id: Uuid,
     organisation_id: Uuid,
@@ -57,7 +57,7 @@ impl ClaimRequest {
         let locale = fields.read("locale", Locale::parse(&locale));
         let issue = if issue >= 0 { Ok(issue) } else { Err(Malformed("an issue, or 0 for none")) };
         let issue = fields.read("issue", issue);
-        let event_at = event_time.as_ref().and_then(api::time).ok_or(Malformed("a moment"));
+        let event_at = event_time.as_ref().and_then(api::time).ok_or(Malformed("a timestamp"));
         let event_at = fields.read("event_time", event_at);
         let cause = Cause::parse(&mut fields, cause_routing_key, cause_payload);
         let ids = event_id.zip(organisation_id).zip(topic);
@@ -86,7 +86,7 @@ impl ClaimRequest {
         })
     }
 
-    /// Returns a new delivery for the mail, in the state `queued`.
+    /// Returns a new delivery for the email, in the state `queued`.
     pub(super) fn row(&self, notification: &Notification, now: Time) -> Result<Model, Error> {
         let MailTopic { invitation_id, access_request_id, user_id } = self.topic;
         let Cause { routing_key, payload } = self.cause.clone();

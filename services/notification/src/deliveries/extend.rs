@@ -5,7 +5,7 @@ use service::Caller;
 use super::WRITE;
 use crate::{Notification, entity::delivery, error::Error};
 
-/// Extends a claim to one minute from now, while its mail is on its way.
+/// Extends a claim to one minute from now, while its email is on its way.
 ///
 /// Only the last claim of a delivery can be extended. This works even after the claim has ended, unless
 /// another worker has taken the delivery over. After the attempt is recorded, the claim is lost. A claim that

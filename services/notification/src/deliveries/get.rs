@@ -12,8 +12,7 @@ use crate::{
 /// Returns one delivery with its last attempts.
 ///
 /// Needs `deliveries.read` at its organisation, or the scope of that name. A delivery that the caller may not
-/// read answers exactly like one that does not exist. Only workers and people who run the platform see its
-/// `Message-ID`.
+/// read answers exactly like one that does not exist. Only workers and platform operators see its `Message-ID`.
 pub(crate) async fn get_delivery(
     notification: &Notification,
     caller: &Caller,

@@ -5,8 +5,8 @@ use service::Caller;
 use super::WRITE;
 use crate::{Notification, entity::delivery, error::Error};
 
-/// Returns the event that asked for a delivery, so that the mail can be sent again in the same way. Needs the
-/// scope `deliveries.write`.
+/// Returns the event that asked for a delivery, so that the email can be resent in the same way. Needs the scope
+/// `deliveries.write`.
 pub(crate) async fn get_delivery_cause(
     notification: &Notification,
     caller: &Caller,

@@ -13,8 +13,8 @@ use crate::{
 
 /// Returns the deliveries of an organisation or of the whole platform. Filters: invitation, state, recipient.
 ///
-/// An organisation whose deliveries the caller may not read answers exactly like one that does not exist,
-/// whether or not it has any. Only workers and people who run the platform see `Message-ID`s.
+/// An organisation whose deliveries the caller may not read answers exactly like one that does not exist, whether
+/// or not it has any. Only workers and platform operators see `Message-ID`s.
 ///
 /// Needs `deliveries.read` at the organisation, or `operations.manage` at the platform for the whole
 /// platform. The scope of the same name is enough, too.

@@ -16,7 +16,7 @@ const DELIVERY_RETENTION: Duration = Duration::days(180);
 /// The number of deliveries that are deleted in one transaction.
 const BATCH_SIZE: u64 = 1_000;
 
-/// Deletes the deliveries whose mail was asked for more than 180 days ago, unless it is still to be sent.
+/// Deletes the deliveries whose email was asked for more than 180 days ago, unless it is still to be sent.
 pub(crate) async fn prune(notification: &Notification) -> Result<(), DbErr> {
     let oldest_kept = first_id_at(notification.clock.now() - DELIVERY_RETENTION);
     loop {

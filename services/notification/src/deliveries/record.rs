@@ -23,7 +23,7 @@ use crate::{
 /// Only the current claim of the delivery can end its attempt. Recording the same outcome again with the same
 /// claim changes nothing. After another worker has taken the delivery over, the record is refused.
 ///
-/// A delayed mail fails if there is no next attempt. A delivery that has bounced in the meantime stays bounced.
+/// A delayed email fails if there is no next attempt. A delivery that has bounced in the meantime stays bounced.
 ///
 /// Needs the scope `deliveries.write`. Events: `notification.delivery.sent.v1` or `….failed.v1`.
 pub(crate) async fn record_attempt(
@@ -89,7 +89,7 @@ fn parse(request: RecordAttemptRequest) -> Result<AttemptReport, Error> {
     Ok(AttemptReport { delivery_id, claim_id, outcome, reason, reply, link_end })
 }
 
-/// Returns an outcome for each report. The number of statements does not depend on the number of sent mails.
+/// Returns an outcome for each report. The number of statements does not depend on the number of sent emails.
 async fn record_all(
     notification: &Notification,
     reports: Vec<AttemptReport>,
@@ -118,7 +118,7 @@ async fn record_all(
             attempt.end(outcome.into(), reason, &reply, now);
             ended.push(attempt.clone());
         }
-        // Otherwise the outcome was recorded before, or the mail bounced before the worker could record it.
+        // Otherwise the outcome was recorded before, or the email bounced before the worker could record it.
         if earlier.is_none() && row.state == State::Sending {
             apply_outcome(&tx, notification, row, outcome, reason, link_end, now).await?;
             row.last_error = reply.words;
@@ -163,7 +163,7 @@ async fn apply_outcome(
     Ok(())
 }
 
-/// Removes the `Message-ID` and its short form from the answer of a mail server. Both would let readers forge a report.
+/// Removes the `Message-ID` and its short form from the reply of a mail server. Both would let readers forge a report.
 fn without_secrets(message_id: &str, mut reply: Reply) -> Reply {
     if let Some(tag) = ReturnTag::of(message_id) {
         reply.words = reply.words.replace(&tag.to_string(), "…");
@@ -171,9 +171,9 @@ fn without_secrets(message_id: &str, mut reply: Reply) -> Reply {
     Reply { words: redact_message_id(message_id, &reply.words), ..reply }
 }
 
-/// Counts the delivery, and measures the time from an invitation's event to its mail.
+/// Counts the delivery, and measures the time from an invitation's event to its email.
 ///
-/// Only the first mail of a delivery is measured: a resend may begin long after the event.
+/// Only the first email of a delivery is measured: a resend may begin long after the event.
 fn record_metrics(notification: &Notification, row: &Model, now: Time) {
     notification.instruments.delivery(row);
     if row.state == State::Sent && row.generation == 1 && row.invitation_id.is_some() {

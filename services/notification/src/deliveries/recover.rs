@@ -18,19 +18,19 @@ use crate::{
 /// How late an attempt may be while the queues of the mailer are empty.
 const EMPTY_QUEUE_GRACE: Duration = Duration::minutes(2);
 
-/// Returns the timer that recovers deliveries whose message was lost. This happens when a queue was emptied
-/// or a broker was set up anew.
+/// Returns the timer that recovers deliveries whose message was lost. This happens when a queue was emptied or a
+/// broker was rebuilt.
 ///
 /// A message counts as lost if the worker's claim ended longer ago than a broker waits, or if the next
 /// attempt is an hour late. With empty queues, two minutes are enough.
 ///
-/// The mailer then gets a new event that asks for the mail, once. If no worker
-/// claims the delivery within a day, it fails with reason `lost`. An operator may then send it again.
+/// The mailer then gets a new event that asks for the email, once. If no worker claims the delivery within a day,
+/// it fails with reason `lost`. An operator may then resend it.
 ///
-/// If the message turns up after all, there is still only one mail: the first worker that claims the delivery
+/// If the message turns up after all, there is still only one email: the first worker that claims the delivery
 /// sends it.
 ///
-/// Events: `notification.delivery.queued.v1`, for which the mailer sends the mail, or `….failed.v1`.
+/// Events: `notification.delivery.queued.v1`, for which the mailer sends the email, or `….failed.v1`.
 pub(crate) fn timer(notification: Arc<Notification>, bus: Bus) -> Timer {
     Timer::new("notification.lost-deliveries", move || {
         let (notification, bus) = (notification.clone(), bus.clone());

@@ -24,16 +24,16 @@ use crate::{
 /// The scope of the mail server's service account.
 const REPORT: &str = "bounces.report";
 
-/// Processes a report about a mail that came back, or that its recipient complained about.
+/// Processes a report about an email that bounced, or that its recipient complained about.
 ///
-/// Reports can be forged. So a report must name the whole `Message-ID` or the [`ReturnTag`] of a mail, which only
-/// the recipient has seen. A report that a mail came back must also name the recipient. A complaint may leave
-/// the recipient out.
+/// Reports can be forged. So a report must name the whole `Message-ID` or the [`ReturnTag`] of an email, which
+/// only the recipient has seen. A report that an email bounced must also name the recipient. A complaint may
+/// leave the recipient out.
 ///
-/// A report about an earlier mail of the delivery changes nothing. Processing a report again changes nothing
+/// A report about an earlier email of the delivery changes nothing. Processing a report again changes nothing
 /// either. Every report is counted.
 ///
-/// Needs the scope `bounces.report`. Event: `notification.delivery.bounced.v1`, if the mail came back.
+/// Needs the scope `bounces.report`. Event: `notification.delivery.bounced.v1`, if the email bounced.
 pub(crate) async fn report_bounce(
     notification: &Notification,
     caller: &Caller,
@@ -261,7 +261,7 @@ mod tests {
         let mail = fixture.new_mail();
         let claim = fixture.claim(&mail).await;
         let known = claim.delivery.clone().unwrap().message_id;
-        // The mail server repeats the Message-ID in an answer, before it accepts the mail.
+        // The mail server repeats the Message-ID in an answer, before it accepts the email.
         let mut mailer = fixture.account("deliveries.write").deliveries();
         let delayed = RecordAttemptRequest {
             error: format!("451 4.7.1 {known} is to come again"),
@@ -367,7 +367,7 @@ mod tests {
         let changes = [("bounced".to_owned(), "mailbox_full".to_owned())];
         assert_eq!(fixture.delivery_changes(&delivery.id).await, changes);
 
-        // The mail is sent again before the first record arrives, so the record comes too late.
+        // The email is resent before the first record arrives, so the record comes too late.
         let request = ResendDeliveryRequest { id: delivery.id.clone(), force: false };
         let mut operator = fixture.account("deliveries.resend").deliveries();
         operator.resend_delivery(request).await.unwrap();
@@ -403,7 +403,7 @@ mod tests {
             let (resent, reported) =
                 tokio::join!(operator.resend_delivery(request), report(&fixture, raw));
             assert_eq!(reason(resent), "OK");
-            // The report comes before the resend, or too late. The new mail has not bounced.
+            // The report comes before the resend, or too late. The new email has not bounced.
             let expected = [BounceOutcome::Bounced, BounceOutcome::Overtaken];
             assert!(expected.contains(&reported), "{reported:?}");
             let found = fixture.look_at(&delivery.id).await.delivery.unwrap();

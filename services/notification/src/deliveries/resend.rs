@@ -23,19 +23,18 @@ use crate::{
     error::Error,
 };
 
-/// Sends a delivery again, as a new mail with new attempts.
+/// Resends a delivery, as a new email with new attempts.
 ///
-/// A delivery that failed, bounced or was suppressed can be sent again. One that was sent needs `force`,
-/// because the recipient gets a second mail. One that is still on its way is refused, so two resends at once
-/// send one mail.
+/// A delivery that failed, bounced or was suppressed can be resent. One that was sent needs `force`, because the
+/// recipient gets a second email. One that is still on its way is refused, so two resends at once send one email.
 ///
 /// An address on the suppression list gets no resend. If it has only unsubscribed, it gets no resend of a
-/// reminder. A mail that its invitation no longer needs is refused. A delivery can be resent 19 times. Each
-/// resend counts among the mails that an address may get within a day.
+/// reminder. An email that its invitation no longer needs is refused. A delivery can be resent 19 times. Each
+/// resend counts among the emails that an address may get within a day.
 ///
-/// Needs `deliveries.resend` at its organisation, or the scope of that name. A delivery that the caller may
-/// not read answers exactly like one that does not exist. Event: `notification.delivery.queued.v1`. The
-/// mailer receives it and sends the mail.
+/// Needs `deliveries.resend` at its organisation, or the scope of that name. A delivery that the caller may not
+/// read answers exactly like one that does not exist. Event: `notification.delivery.queued.v1`. The mailer
+/// receives it and sends the email.
 pub(crate) async fn resend_delivery(
     notification: &Notification,
     caller: &Caller,
@@ -55,8 +54,8 @@ pub(crate) async fn resend_delivery(
     let tx = notification.database.begin().await?;
     let mut row = delivery::lock(&tx, id).await?.ok_or(Error::DeliveryNotFound)?;
     require_resendable(&tx, &row, force).await?;
-    // A worker may still be sending a mail that has bounced in the meantime. Its record is refused, because
-    // the claim is lost.
+    // A worker may still be sending an email that has bounced in the meantime. Its record is refused, because the
+    // claim is lost.
     attempt::mark_lost(&tx, &row, now).await?;
     row.claim_id = None;
     row.start_again(new_message_id(notification, row.id)?);
@@ -69,10 +68,10 @@ pub(crate) async fn resend_delivery(
     Ok(ResendDeliveryResponse { delivery: Some(to_api(row, sees_all)) })
 }
 
-/// Counts the mail towards the daily limit of its address.
+/// Counts the email towards the daily rate limit of its address.
 ///
-/// The limit counts invitations, added members and resends, because people ask for them. It does not count
-/// mails that Usher sends by itself, such as reminders, or further attempts.
+/// The limit counts invitations, added members and resends, because people ask for them. It does not count emails
+/// that Usher sends by itself, such as reminders, or further attempts.
 async fn count_mail(notification: &Notification, recipient: &str) -> Result<(), Error> {
     let limit = [(notification.emails_per_recipient, hashed(recipient))];
     match RateLimit::first_exceeded(&notification.cache, limit).await {
@@ -103,7 +102,7 @@ async fn require_resendable(
     Ok(())
 }
 
-/// Fails if the mail is about an invitation that does not need it any more. No transaction may be open.
+/// Fails if the email is about an invitation that does not need it any more. No transaction may be open.
 ///
 /// The mailer finds this out, too, and sends nothing. So if the organisation service gives no answer, let the
 /// resend through.
@@ -203,7 +202,7 @@ mod tests {
         assert_eq!(queued.generation, 2);
         assert_ne!(queued.message_id, failed.message_id);
 
-        // The original event, or any copy of it, sends the new mail once.
+        // The original event, or any copy of it, sends the new email once.
         let sent = fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
         assert_eq!((sent.state(), sent.message_id), (DeliveryState::Sent, queued.message_id));
         assert_eq!(fixture.claim(&mail).await.claim_id, "");
@@ -281,7 +280,7 @@ mod tests {
         resend(&fixture, &suppressed.id, false).await.unwrap();
         assert_ne!(fixture.claim(&mail).await.claim_id, "");
 
-        // A withdrawn mail can be resent. The worker then finds out whether it is still to be sent.
+        // A withdrawn email can be resent. The worker then finds out whether it is still to be sent.
         let mail = fixture.new_mail();
         let waiting = fixture.attempt(&mail, AttemptOutcome::Delayed, "timeout").await;
         let withdraw = WithdrawDeliveryRequest {

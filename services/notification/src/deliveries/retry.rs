@@ -1,4 +1,4 @@
-//! Decides when a delayed mail is sent again, and when it is given up.
+//! Decides when a delayed email is retried, with backoff, and when it is abandoned.
 
 use db::{DbErr, Transaction};
 use kernel::{Duration, Time};
@@ -13,9 +13,9 @@ const MAX_RETRY_TIME_WITH_LINK: Duration = Duration::days(5);
 /// Time for which a delayed email without an expiring link or code is retried. It outlasts a provider's daily limit.
 const MAX_RETRY_TIME_WITHOUT_LINK: Duration = Duration::hours(30);
 
-/// Returns the time of the next attempt for a delayed mail, or `None` if it is given up.
+/// Returns the time of the next attempt for a delayed email, or `None` if it is abandoned.
 ///
-/// Each delay has its waiting time (the setting `retry_steps`). The last one repeats while the mail is of use.
+/// Each delay has its waiting time (the setting `retry_steps`). The last one repeats while the email is of use.
 pub(super) async fn next_attempt(
     tx: &Transaction,
     notification: &Notification,

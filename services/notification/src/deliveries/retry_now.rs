@@ -16,10 +16,10 @@ const PAGE_SIZE: i32 = 100;
 /// A mailer asks for no extra attempt if the planned one is as near as this. If it is later than this, its message may be lost.
 const SOON: Duration = Duration::minutes(1);
 
-/// Gives the delayed mails on one page of waiting mails an extra attempt now.
+/// Gives the delayed emails on one page of waiting emails an extra attempt now.
 ///
-/// The message for a mail's planned attempt stays in its delay queue. If the extra attempt sends the mail, that
-/// message finds nothing left to send.
+/// The message for an email's planned attempt stays in its delay queue. If the extra attempt sends the email,
+/// that message finds nothing left to send.
 ///
 /// Needs the scope `deliveries.write`, or `operations.manage` at the platform or as a scope. Event:
 /// `notification.delivery.queued.v1` with the reason `retried`.
@@ -70,7 +70,7 @@ pub(crate) async fn retry_deliveries(
     Ok(answer)
 }
 
-/// Returns true if a mail was delayed, and no new message for it is on its way.
+/// Returns true if an email was delayed, and no new message for it is on its way.
 fn is_delayed(row: &Model, now: Time) -> bool {
     row.state == State::Queued
         && match row.reason == Reason::Retried.as_str() {

@@ -13,8 +13,8 @@ use crate::{
     error::Error,
 };
 
-/// Withdraws the mails of an event that are not sent yet. Their deliveries become `suppressed`, so that
-/// nobody waits for them.
+/// Withdraws the emails of an event that are not sent yet. Their deliveries become `suppressed`, so that nobody
+/// waits for them.
 ///
 /// A delivery in a final state stays as it is, and an event without a delivery is no error. If a worker has
 /// claimed a delivery at this moment, the caller has to try again later.

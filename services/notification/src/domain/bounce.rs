@@ -1,4 +1,4 @@
-//! Reports about mails that came back (RFC 3464), or that a recipient complained about (RFC 5965).
+//! Bounce reports (DSN, RFC 3464) and spam complaints (ARF, RFC 5965).
 
 use std::collections::HashMap;
 
@@ -9,10 +9,10 @@ use super::{
     status::EnhancedStatus,
 };
 
-/// A report about one mail.
+/// A report about one email.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Report {
-    /// The `Message-ID` of the mail, from its returned headers. May be empty.
+    /// The `Message-ID` of the email, from its returned headers. May be empty.
     pub message_id: String,
     pub kind: Kind,
 }
@@ -21,14 +21,14 @@ pub(crate) struct Report {
 pub(crate) enum Kind {
     /// The result for each recipient.
     Status(Vec<Recipient>),
-    /// A recipient calls the mail unwanted. The report may leave out the address of the recipient (RFC 6590).
+    /// A recipient calls the email unwanted. The report may leave out the address of the recipient (RFC 6590).
     Complaint(Option<EmailAddress>),
 }
 
 /// The part of a report about one recipient.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Recipient {
-    /// The address that the mail was sent to, and the address that it was forwarded to.
+    /// The address that the email was sent to, and the address that it was forwarded to.
     addresses: Vec<EmailAddress>,
     has_failed: bool,
     status: Option<EnhancedStatus>,
@@ -38,13 +38,13 @@ pub(crate) struct Recipient {
 /// The meaning of a report for one recipient.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Verdict {
-    /// The mail did not arrive and never will. `words` is the answer of the mail server.
+    /// The email did not arrive and never will. `words` is the reply of the mail server.
     Bounced {
         reason: Reason,
         suppresses: bool,
         words: String,
     },
-    /// The mail is delayed, or arrived after all.
+    /// The email is delayed, or arrived after all.
     Noted,
     Complained,
 }

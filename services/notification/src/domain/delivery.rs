@@ -8,8 +8,8 @@ use super::status::EnhancedStatus;
 /// email waits until the claim expires.
 pub(crate) const CLAIM_LIFETIME: Duration = Duration::minutes(1);
 
-/// The time after the end of a claim in which the worker may still have the message. A broker takes a message
-/// back after half an hour.
+/// The time after the end of a claim in which the worker may still have the message. A broker requeues a message
+/// after half an hour.
 pub(crate) const CLAIM_GRACE: Duration = Duration::minutes(30);
 
 /// The time that a message may wait in queues after it is due. Then it counts as lost.
@@ -28,7 +28,7 @@ pub(crate) const MAX_GENERATIONS: i32 = 20;
 /// Stored characters of a mail server's reply or of a dead letter's error.
 const MAX_REPLY_CHARS: usize = 500;
 
-/// The topic of a mail: an invitation, an access request or a user. Exactly one field is set.
+/// The topic of an email: an invitation, an access request or a user. Exactly one field is set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct MailTopic {
     pub(crate) invitation_id: Option<Uuid>,
@@ -99,7 +99,7 @@ pub(crate) enum Reason {
 }
 
 impl Reason {
-    /// Returns the reason why a mail with this status came back.
+    /// Returns the reason why an email with this status bounced.
     pub(crate) fn of_status(status: EnhancedStatus) -> Self {
         match (status.subject, status.detail) {
             _ if status.is_bad_address() => Self::Address,
@@ -140,8 +140,8 @@ impl Reason {
         }
     }
 
-    /// Parses the reason that a worker gives for an attempt that did not succeed. An unknown word, such as
-    /// one of a later version, becomes `Other`: the outcome of a mail is recorded in any case.
+    /// Parses the reason that a worker gives for an attempt that did not succeed. An unknown word, such as one of
+    /// a later version, becomes `Other`: the outcome of an email is recorded in any case.
     pub(crate) fn of_attempt(word: &str) -> Self {
         use Reason::{Composing, Delayed, Other, Refused, Template, Timeout, Unreachable};
         let known = [Refused, Delayed, Unreachable, Timeout, Template, Composing];
@@ -149,14 +149,14 @@ impl Reason {
     }
 }
 
-/// The answer of a mail server to an attempt.
+/// The reply of a mail server to an attempt.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Reply {
     /// The reply code (RFC 5321, section 4.2). 0 if the server did not answer.
     pub code: i32,
     /// The enhanced status code (RFC 3463). `None` if the server gave none.
     pub status: Option<EnhancedStatus>,
-    /// The text of the answer. [`redact_message_id`] cleans and shortens it before it is stored.
+    /// The text of the reply. [`redact_message_id`] cleans and shortens it before it is stored.
     pub words: String,
 }
 
@@ -174,20 +174,20 @@ impl Reply {
 /// The outcome of one attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Outcome {
-    /// The mail server accepted the mail.
+    /// The mail server accepted the email.
     Sent,
-    /// The mail is to be tried again later.
+    /// The email is to be tried again later.
     Delayed,
-    /// The mail was refused for good.
+    /// The email was refused for good.
     Failed,
 }
 
 /// Returns the `Message-ID` (RFC 5322, section 3.6.4) for one generation of a delivery.
 ///
-/// Every attempt of a generation uses the same one, so a server can recognise a mail that it got twice. A
-/// resend uses a new one, because otherwise the server would drop it as known. The first part of the
-/// `Message-ID` leads a report to its delivery. The second part is a secret: only a person who has seen the
-/// mail can write a report that counts.
+/// Every attempt of a generation uses the same one, so a server can recognise an email that it got twice. A
+/// resend uses a new one, because otherwise the server would drop it as known. The first part of the `Message-ID`
+/// leads a report to its delivery. The second part is a secret: only a person who has seen the email can write a
+/// report that counts.
 pub(crate) fn message_id(delivery: Uuid, secret: &str, domain: &str) -> String {
     format!("<{delivery}.{secret}@{domain}>")
 }
@@ -200,10 +200,10 @@ pub(crate) fn delivery_id_of(message_id: &str) -> Option<Uuid> {
     parse_id(id).ok()
 }
 
-/// Cleans the answer of a mail server, and removes the `Message-ID` from it.
+/// Cleans the reply of a mail server, and removes the `Message-ID` from it.
 ///
-/// More people may read the answer than may know the `Message-ID`. It is removed before the answer is
-/// shortened, because otherwise a part of it could stay.
+/// More people may read the reply than may know the `Message-ID`. It is removed before the reply is shortened,
+/// because otherwise a part of it could stay.
 pub(crate) fn redact_message_id(message_id: &str, words: &str) -> String {
     let local = without_brackets(message_id).split('@').next().unwrap_or_default();
     sanitise_reply(&words.replace(local, "…"))
@@ -214,7 +214,7 @@ pub(crate) fn without_brackets(message_id: &str) -> &str {
     message_id.trim_matches(['<', '>', ' '])
 }
 
-/// The event that asked for a delivery. It is stored so that the mail can be sent again in the same way.
+/// The event that asked for a delivery. It is stored so that the email can be resent in the same way.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Cause {
     pub routing_key: String,
@@ -228,7 +228,7 @@ impl Cause {
         routing_key: String,
         payload: Vec<u8>,
     ) -> Option<Self> {
-        // AMQP allows 255 bytes for a routing key. The events that ask for mails are much smaller than 8 KiB.
+        // AMQP allows 255 bytes for a routing key. The events that ask for emails are much smaller than 8 KiB.
         let has_key = (1..=255).contains(&routing_key.len());
         if !has_key {
             fields.reject("cause_routing_key", "expected 1 to 255 bytes");
@@ -241,8 +241,8 @@ impl Cause {
     }
 }
 
-/// Returns the beginning of a mail server's answer or of a consumer's error, without control
-/// characters. A database or a terminal could fail on those.
+/// Returns the beginning of a mail server's reply or of a consumer's error, without control characters. A
+/// database or a terminal could fail on those.
 pub(crate) fn sanitise_reply(words: &str) -> String {
     words.chars().map(|c| if c.is_control() { ' ' } else { c }).take(MAX_REPLY_CHARS).collect()
 }

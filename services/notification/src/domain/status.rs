@@ -30,7 +30,7 @@ impl EnhancedStatus {
         }
     }
 
-    /// Returns true if no mail will ever reach this address.
+    /// Returns true if no email will ever reach this address.
     ///
     /// A full mailbox (`5.2.2`), a policy (`5.7.x`) and a problem with the sender (`5.1.7`, `5.1.8`) do not
     /// count.

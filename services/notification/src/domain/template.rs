@@ -1,8 +1,8 @@
-//! The templates of mails, and the languages that they are written in.
+//! The templates of emails, and the languages that they are written in.
 
 use kernel::{Malformed, Time};
 
-/// The kinds of mail that Usher sends. Their variables are in `template_variables.rs`.
+/// The kinds of email that Usher sends. Their variables are in `template_variables.rs`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Template {
     /// An invitation to a person without a usable account.
@@ -17,23 +17,23 @@ pub(crate) enum Template {
     MemberAdded,
     /// To a person who did not finish their registration: it was removed.
     RegistrationExpired,
-    /// A code that proves that the reader can read mails to the address.
+    /// A code that proves that the reader can read emails to the address.
     VerificationCode,
-    /// A link to choose a new password.
+    /// A password reset link.
     PasswordReset,
     /// The password of an account was changed.
     PasswordChanged,
     /// A person has signed in with a new browser.
     NewDevice,
-    /// A code that is a second factor, or that confirms a phone number.
+    /// An MFA code, or a code that confirms a phone number.
     SignInCode,
-    /// The second factors of an account were changed.
+    /// The MFA factors of an account were changed.
     FactorsChanged,
-    /// Administrators remove all second factors of an account. With a link to stop that.
+    /// Administrators remove all MFA factors of an account. With a link to stop that.
     FactorReset,
-    /// An account that was in use was joined to a directory.
+    /// An account that was in use was linked to an SSO identity provider.
     DirectoryJoined,
-    /// Wrong codes have locked the second factor of an account.
+    /// Wrong codes have caused an MFA lockout.
     CodeLockout,
     /// A link that confirms another address of an account.
     AddressConfirmation,
@@ -43,7 +43,7 @@ pub(crate) enum Template {
     AddressReplaced,
     /// To the present address: an earlier one wants the account back. With a link to object.
     AddressReclaimed,
-    /// To one of two addresses that want the same account: how that stands.
+    /// To one of two addresses that want the same account: the state of the dispute.
     AddressDisputed,
     /// To a person who needs no password: a link that completes the registration.
     AnonymousRegistration,
@@ -136,7 +136,7 @@ impl Template {
 
     /// Returns true if the template of this name is a reminder of something that its reader knows.
     ///
-    /// People can unsubscribe only from reminders. Every other mail tells its reader something new.
+    /// People can unsubscribe only from reminders. Every other email tells its reader something new.
     pub(crate) fn is_reminder(key: &str) -> bool {
         [Self::InvitationReminder, Self::AccessRequestReminded].iter().any(|it| it.key() == key)
     }
@@ -163,7 +163,7 @@ impl TemplateKey {
     }
 }
 
-/// The language of a mail ([`kernel::Locale`]); the empty text means `en`.
+/// The language of an email ([`kernel::Locale`]); the empty text means `en`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Locale(String);
 
@@ -224,13 +224,13 @@ impl Language {
         self.0.split('-').next().unwrap_or_default()
     }
 
-    /// Formats a moment in the style of this language. It is in UTC and says so, because the time zone of the
+    /// Formats a time in the style of this language. It is in UTC and says so, because the time zone of the
     /// reader is not known.
     pub(crate) fn format_time(&self, time: Time) -> String {
         kernel::write_date_and_time(&time, kernel::TimeZone::default(), self.tag())
     }
 
-    /// Returns the sentence above a link that can be copied, for mail readers that do not show the button.
+    /// Returns the sentence above a link that can be copied, for email clients that do not show the button.
     /// `None` if Usher does not know the language.
     pub(crate) fn copy_hint(&self) -> Option<&'static str> {
         match self.base() {

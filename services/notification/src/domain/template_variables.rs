@@ -24,7 +24,7 @@ const INVITATION: &[Variable] = &[
     optional("personal_message", Kind::Quotation),
 ];
 
-/// A member who has accepted already gets this mail, too. Its link then leads to the application, and has no end.
+/// A member who has accepted already gets this email, too. Its link then leads to the application, and does not expire.
 const EXISTING: &[Variable] = &[
     required("organisation_name", Kind::Line),
     required("roles", Kind::Line),

@@ -11,16 +11,16 @@ use super::template::Template;
 pub(crate) enum Kind {
     /// One line of text.
     Line,
-    /// A text of one or more lines that a person wrote. A mail shows it as a quotation, so that it does not
-    /// look like the mail's own text.
+    /// A text of one or more lines that a person wrote. An email shows it as a quotation, so that it does not
+    /// look like the email's own text.
     Quotation,
     /// An `https` or `http` address.
     Link,
-    /// A moment (RFC 3339). A mail shows it in the style of its language.
+    /// A timestamp (RFC 3339). An email shows it in the style of its language.
     Timestamp,
     /// The outcome of an access request: `approved`, `rejected`, `expired` or `withdrawn`.
     Outcome,
-    /// `yes`, or nothing. A mail does not show it, but chooses its words by it.
+    /// `yes`, or nothing. An email does not show it, but chooses its wording by it.
     Flag,
     /// A code for the reader to type: 4 to 12 letters and digits.
     Code,
@@ -49,7 +49,7 @@ pub(crate) enum Value {
 
 /// The values of every variable of a template, by name.
 ///
-/// There are at most 32 values, each with at most 2,000 characters of plain text. Every needed variable is
+/// There are at most 32 values, each with at most 2,000 characters of plain text. Every required variable is
 /// there. Unknown variables are refused, because otherwise nobody would notice a misspelt optional variable.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Variables(pub(crate) BTreeMap<&'static str, Value>);
@@ -65,7 +65,7 @@ impl Variables {
         Self::samples_with(template, "rejected", true)
     }
 
-    /// Returns a sample of every variable, or only of the needed ones, with one of the [`OUTCOMES`].
+    /// Returns a sample of every variable, or only of the required ones, with one of the [`OUTCOMES`].
     pub(crate) fn samples_with(template: Template, outcome: &str, with_optional: bool) -> Self {
         let value = |variable: &Variable| {
             let text = match variable.kind {
@@ -79,7 +79,7 @@ impl Variables {
         Self(template.variables().iter().map(value).collect())
     }
 
-    /// Returns the links and codes, by name. Only the reader of the mail may know them.
+    /// Returns the links and codes, by name. Only the reader of the email may know them.
     pub(crate) fn secrets(&self) -> impl Iterator<Item = (&'static str, &str)> {
         self.0.iter().filter_map(|(name, value)| match value {
             Value::Line(text) if SECRETS.contains(name) && !text.is_empty() => {
@@ -89,7 +89,7 @@ impl Variables {
         })
     }
 
-    /// Returns the variables that a mail of the template must show, but whose values are not in this text.
+    /// Returns the variables that an email of the template must show, but whose values are not in this text.
     pub(crate) fn not_shown_in(
         &self,
         template: Template,
@@ -177,7 +177,7 @@ impl Variable {
         SAMPLES.iter().find(|(name, _)| *name == self.name).map_or("", |(_, value)| value)
     }
 
-    /// Returns true if a mail without this variable would be useless to its reader.
+    /// Returns true if an email without this variable would be useless to its reader.
     pub(crate) fn must_be_shown(&self) -> bool {
         self.is_required && matches!(self.kind, Kind::Link | Kind::Code)
     }
@@ -198,7 +198,7 @@ impl Variable {
             Kind::Timestamp => text
                 .parse()
                 .map(Value::Timestamp)
-                .map_err(|_| "expected a moment such as 2026-01-31T12:00:00Z"),
+                .map_err(|_| "expected a timestamp such as 2026-01-31T12:00:00Z"),
             Kind::Outcome if OUTCOMES.contains(&text) => Ok(Value::Line(text.to_owned())),
             Kind::Outcome => Err("expected approved, rejected, expired or withdrawn"),
             Kind::Flag if text == "yes" => Ok(Value::Line(text.to_owned())),
@@ -209,7 +209,7 @@ impl Variable {
     }
 }
 
-/// Returns true if the character would end a line or a header in some mail reader.
+/// Returns true if the character would end a line or a header in some email client.
 pub(crate) fn ends_a_line(c: char) -> bool {
     c.is_control() || matches!(c, '\u{2028}' | '\u{2029}')
 }

@@ -10,7 +10,7 @@ use crate::{
 pub(crate) const MAX_TEMPLATE_BYTES: usize = 64 * 1024;
 /// Returns the violations of a template.
 ///
-/// The form, the variables and the markup must be right. Then sample mails are made, with and without the
+/// The form, the variables and the markup must be right. Then sample emails are made, with and without the
 /// optional variables. Each must show the links and codes that the reader needs.
 pub(super) fn check(
     engine: &Engine,

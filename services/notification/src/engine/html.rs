@@ -1,4 +1,4 @@
-//! Draws a mail as HTML. Mail readers ignore style sheets, so each element carries its own style.
+//! Renders an email as HTML. Email clients ignore style sheets, so each element carries its own style.
 
 use kernel::Colour;
 use minijinja::HtmlEscape;
@@ -10,7 +10,7 @@ use super::{
     write,
 };
 
-/// Draws a mail. `hint` is the sentence above each link that can be copied.
+/// Renders an email. `hint` is the sentence above each link that can be copied.
 pub(super) fn render(events: &[Event<'_>], hint: Option<&str>) -> Result<String, Error> {
     let mut page =
         Page { out: String::new(), closes: Vec::new(), address: None, is_small: false, hint };
@@ -47,7 +47,7 @@ const COLOUR: &str = "#1d4ed8";
 const LINK_STYLE: &str = "style=\"color:";
 const BUTTON_STYLE: &str = "style=\"background-color:";
 
-/// Gives a finished mail the colour of an organisation, and the logo with this URL.
+/// Gives a finished email the colour of an organisation, and the logo with this URL.
 pub(crate) fn brand(mut html: String, colour: Option<Colour>, logo_url: Option<&str>) -> String {
     if let Some(colour) = colour {
         for style in [LINK_STYLE, BUTTON_STYLE] {
@@ -135,7 +135,7 @@ impl Page<'_> {
                 self.address = Some((address, self.out.len() + open.len()));
                 (open, "</a>")
             }
-            // Only the content of these is drawn: pictures, code, and links to unsafe addresses.
+            // Only the content of these is rendered: pictures, code, and links to unsafe addresses.
             _ => (String::new(), ""),
         };
         if self.closes.len() > MAX_MARKUP_DEPTH {
@@ -161,8 +161,7 @@ impl Page<'_> {
         write(&mut self.out, &HtmlEscape(text).to_string())
     }
 
-    /// Draws a link that stands alone: as a button that every mail reader can show, and as an address to
-    /// copy.
+    /// Renders a link that stands alone: as a button that every email client can show, and as an address to copy.
     fn button(&mut self, button: &Button<'_>) -> Result<(), Error> {
         let address = HtmlEscape(button.address).to_string();
         let label = HtmlEscape(&button.label).to_string();

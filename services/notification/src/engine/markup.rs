@@ -1,4 +1,4 @@
-//! The Markdown elements that a mail may have.
+//! The Markdown elements that an email may have.
 
 use std::ops::Range;
 
@@ -50,7 +50,7 @@ pub(super) fn is_safe(address: &str) -> bool {
         && !address.chars().any(|c| c.is_whitespace() || c.is_control())
 }
 
-/// A paragraph that is one link and nothing else. It is drawn as a button.
+/// A paragraph that is one link and nothing else. It is rendered as a button.
 pub(super) struct Button<'a> {
     pub label: String,
     pub address: &'a str,
@@ -82,7 +82,7 @@ impl<'a> Button<'a> {
     }
 }
 
-/// Returns true if a secret (a link or a code) stands alone wherever the mail has it.
+/// Returns true if a secret (a link or a code) stands alone wherever the email has it.
 ///
 /// It must be the whole text of a line, or the destination of a link that has no other text in its line. Next
 /// to other text it could become part of another address, and be sent there.
@@ -148,12 +148,12 @@ fn is_inline(tag: TagEnd) -> bool {
 /// The placeholder for a link while the markup is checked.
 const LINK: &str = "https://link.invalid/";
 const VALUE: &str = "usherVALUEusher";
-/// The violation of a mail that is nested too deeply.
+/// The violation of an email that is nested too deeply.
 pub(super) const TOO_DEEP: &str = "expected less nesting";
 
 /// Returns the violations in the markup of a body. `first` is the number of its first line.
 ///
-/// The body is checked with every branch of every condition. Whatever the values are, the drawn mail has no
+/// The body is checked with every branch of every condition. Whatever the values are, the rendered email has no
 /// other markup. The search stops after [`MAX_VIOLATIONS`].
 pub(super) fn check(pieces: &[Piece<'_>], template: Template, first: usize) -> Vec<Violation> {
     let mut masked = String::new();

@@ -1,4 +1,4 @@
-//! The sample mails that try a template before it is saved.
+//! The sample emails that try a template before it is saved.
 
 use super::{
     Engine, Error, html, markup,
@@ -16,8 +16,8 @@ use crate::domain::{
 /// Characters in the subject of an email template, filled with sample values.
 const MAX_SUBJECT_CHARS: usize = 200;
 
-/// Returns the violations in sample mails, with and without the optional variables, and with each outcome of
-/// a request.
+/// Returns the violations in sample emails, with and without the optional variables, and with each outcome of a
+/// request.
 pub(super) fn check(
     engine: &Engine,
     template: Template,
@@ -88,7 +88,7 @@ fn check_sample(
         Ok(text) => {
             for variable in variables.not_shown_in(template, &text) {
                 let line = line_of(variable.name, parts);
-                reject(line, &format!("the mail does not show `{}`", variable.name));
+                reject(line, &format!("the email does not show `{}`", variable.name));
             }
         }
         Err(error) => {
@@ -106,7 +106,7 @@ fn error_violation(error: &Error, first: usize) -> Violation {
         Error::Form(violation) => violation.clone(),
         Error::TooDeep => Violation { line: first, message: markup::TOO_DEEP.to_owned() },
         Error::NotShown(name) => {
-            Violation { line: first, message: format!("the mail does not show `{name}`") }
+            Violation { line: first, message: format!("the email does not show `{name}`") }
         }
         Error::NotAlone(name) => Violation {
             line: first,
@@ -115,7 +115,9 @@ fn error_violation(error: &Error, first: usize) -> Violation {
                  next to other text it could become part of another address"
             ),
         },
-        Error::TooLarge => Violation { line: first, message: "expected a smaller mail".to_owned() },
+        Error::TooLarge => {
+            Violation { line: first, message: "expected a smaller email".to_owned() }
+        }
     }
 }
 

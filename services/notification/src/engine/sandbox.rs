@@ -16,7 +16,7 @@ use crate::domain::{
 /// Steps of the template engine for the subject or body of an email. Built-in templates take fewer than a hundred.
 const MAX_TEMPLATE_STEPS: u64 = 10_000;
 
-/// The page around the HTML of every mail.
+/// The layout around the HTML of every email.
 const LAYOUT: &str = include_str!("../../templates/layout.html");
 
 const IN_SUBJECT: &str = "subject";
@@ -32,17 +32,17 @@ pub(crate) enum Error {
     /// A variable or a condition fails.
     #[error(transparent)]
     Fill(#[from] minijinja::Error),
-    /// The mail is nested too deeply.
-    #[error("the mail is nested too deeply")]
+    /// The email is nested too deeply.
+    #[error("the email is nested too deeply")]
     TooDeep,
-    /// The mail does not show a link or code that its reader needs.
-    #[error("the mail does not show {0}")]
+    /// The email does not show a link or code that its reader needs.
+    #[error("the email does not show {0}")]
     NotShown(&'static str),
-    /// The mail has text next to a link or a code.
-    #[error("the mail does not let {0} stand alone")]
+    /// The email has text next to a link or a code.
+    #[error("the email does not let {0} stand alone")]
     NotAlone(&'static str),
-    /// The mail is too large.
-    #[error("the mail is too large")]
+    /// The email is too large.
+    #[error("the email is too large")]
     TooLarge,
 }
 
@@ -134,7 +134,7 @@ impl Sandbox {
         )
     }
 
-    /// Puts the page around the HTML of a mail.
+    /// Puts the layout around the HTML of an email.
     pub(super) fn layout(
         &self,
         language: &Language,
@@ -192,7 +192,7 @@ struct Page(Vec<u8>);
 impl io::Write for Page {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         if self.0.len() + bytes.len() > 2 * MAX_BODY_BYTES {
-            return Err(io::Error::new(io::ErrorKind::FileTooLarge, "the mail is too large"));
+            return Err(io::Error::new(io::ErrorKind::FileTooLarge, "the email is too large"));
         }
         self.0.extend_from_slice(bytes);
         Ok(bytes.len())

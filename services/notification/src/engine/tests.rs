@@ -1,4 +1,4 @@
-//! Tests of the checks of a template, and of the mails that are drawn.
+//! Tests of the checks of a template, and of the emails that are rendered.
 
 mod alone;
 mod direction;
@@ -122,10 +122,10 @@ fn every_violation_is_reported_with_its_line() {
         ),
         ("x [y](https://a.example\n\n[Go]({{ link }})", "line 3: a link is not complete"),
         ("x **y\n\n[Go]({{ link }})", "line 3: `**` or `__` is not closed"),
-        ("x", "line 3: the mail does not show `link`"),
+        ("x", "line 3: the email does not show `link`"),
         (
             "x\n\n{% if recipient_name %}[Go]({{ link }}){% endif %}",
-            "line 5: the mail does not show `link` without the optional",
+            "line 5: the email does not show `link` without the optional",
         ),
         (&format!("{link}\n\n{}", "> ".repeat(20)), "line 5: expected less nesting"),
         (
@@ -134,7 +134,7 @@ fn every_violation_is_reported_with_its_line() {
         ),
         (
             &format!("{link}\n\n{}", "{{personal_message}}".repeat(3_000)),
-            "line 3: expected a smaller mail",
+            "line 3: expected a smaller email",
         ),
         (&format!("{link}\n{}", "x".repeat(65_536)), "line 1: expected at most 65536 bytes"),
         (&format!("{link}\n\nx\u{0}y"), "line 5: expected no control characters"),
@@ -201,7 +201,7 @@ fn a_mail_must_show_its_code_but_not_an_optional_link() {
         Template::VerificationCode,
         "Subject: Hello\n\nIt works until {{ expires_at }}.\n",
     );
-    assert_eq!(violations, ["line 3: the mail does not show `code`"]);
+    assert_eq!(violations, ["line 3: the email does not show `code`"]);
     let code = "Subject: Hello\n\nYour code:\n\n**{{ code }}**\n";
     assert_eq!(check_as(Template::VerificationCode, code), [""; 0]);
     assert_eq!(check_as(Template::PasswordChanged, "Subject: Hello\n\nIt was.\n"), [""; 0]);
@@ -209,7 +209,7 @@ fn a_mail_must_show_its_code_but_not_an_optional_link() {
     let ends =
         "Subject: Hello\n\n{% if outcome == 'withdrawn' %}{% else %}{{ link }}{% endif %}\n\nx\n";
     let violations = check_as(Template::AccessRequestDecided, ends);
-    assert_eq!(violations, ["line 3: the mail does not show `link` when `outcome` is withdrawn"]);
+    assert_eq!(violations, ["line 3: the email does not show `link` when `outcome` is withdrawn"]);
 }
 
 #[test]
@@ -267,7 +267,7 @@ fn t30_no_text_stands_next_to_a_link_or_a_code() {
     let code = "Subject: Hello\n\nhttps://evil.example/?c={{ code }}\n";
     assert!(check_as(Template::VerificationCode, code)[0].contains("expected `code` alone"));
 
-    // The check also runs when a mail is filled, because a condition can hide the text from the samples.
+    // The check also runs when an email is filled, because a condition can hide the text from the samples.
     let sly = "{% if recipient_name == 'Eve' %}https://evil.example/?t={% endif %}{{ link }}";
     assert_eq!(check_body(sly), [""; 0]);
     let source = format!("Subject: Hello\n\n{sly}\n");
@@ -280,7 +280,7 @@ fn t30_no_text_stands_next_to_a_link_or_a_code() {
     }
 }
 
-/// Some mail readers join lines that look like one long address.
+/// Some email clients join lines that look like one long address.
 #[test]
 fn t30_no_address_stands_right_above_a_link() {
     for body in [

@@ -1,8 +1,8 @@
-//! Draws a mail as plain text.
+//! Renders an email as plain text.
 //!
-//! There is an empty line between paragraphs. Quotations begin with `> `, as mail readers mark them (RFC
-//! 3676, section 4.5). Every link is shown in full, on a line of its own. Links and codes that only the reader may
-//! know also have an empty line above and below.
+//! There is an empty line between paragraphs. Quotations begin with `> `, as email clients mark them (RFC 3676,
+//! section 4.5). Every link is shown in full, on a line of its own. Links and codes that only the reader may know
+//! also have an empty line above and below.
 
 use std::iter;
 
@@ -15,7 +15,7 @@ use super::{
 };
 use crate::domain::variable::Variables;
 
-/// Draws a mail.
+/// Renders an email.
 pub(super) fn render(events: &[Event<'_>], variables: &Variables) -> Result<String, Error> {
     let mut page = Page { open: vec![Block::new(Kind::Mail)], address: None };
     let mut rest = events;
@@ -38,8 +38,8 @@ pub(super) fn render(events: &[Event<'_>], variables: &Variables) -> Result<Stri
 
 /// Puts an empty line above and below each link or code.
 ///
-/// Some mail readers join lines that look like one long address. A click would then send the reader's link to the
-/// server of the address above it.
+/// Some email clients join lines that look like one long address. A click would then send the reader's link to
+/// the server of the address above it.
 fn set_apart(text: &str, variables: &Variables) -> String {
     let is_secret = |line: &str| variables.secrets().any(|(_, secret)| line.contains(secret));
     let is_empty = |line: &str| line.trim_matches(['>', ' ']).is_empty();
@@ -54,7 +54,7 @@ fn set_apart(text: &str, variables: &Variables) -> String {
     apart
 }
 
-/// The blocks that are open, the mail itself first.
+/// The blocks that are open, the email itself first.
 struct Page {
     open: Vec<Block>,
     /// The address of the open link, and the position in its line where it began.

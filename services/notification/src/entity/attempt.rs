@@ -12,7 +12,7 @@ use sea_orm::{
 use super::delivery;
 use crate::domain::delivery::{Outcome as RecordedOutcome, Reason, Reply};
 
-/// One attempt to send a mail.
+/// One attempt to send an email.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "delivery_attempts")]
 pub(crate) struct Model {

@@ -9,7 +9,7 @@ use sea_orm::{
     sea_query::{Expr, OnConflict},
 };
 
-/// A message that a consumer of any service gave up.
+/// A message that a consumer of any service dead-lettered.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "dead_letters")]
 pub(crate) struct Model {
@@ -34,7 +34,7 @@ pub(crate) struct Model {
 }
 
 /// The state of a dead letter: `waiting → replayed | discarded`, and `replayed → waiting` if the message is
-/// given up again.
+/// dead-lettered again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
 #[sea_orm(rs_type = "String", db_type = "String(StringLen::N(16))", rename_all = "snake_case")]
 pub(crate) enum State {

@@ -10,18 +10,18 @@ use sea_orm::{
 
 use crate::domain::delivery::{CLAIM_GRACE, CLAIM_LIFETIME, QUEUE_GRACE, Reason};
 
-/// One mail to one recipient for one event.
+/// One email to one recipient for one event.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "deliveries")]
 pub(crate) struct Model {
     #[sea_orm(primary_key, auto_increment = false)]
     pub id: Uuid,
-    /// Unique together with `recipient`: one event sends one mail to one person.
+    /// Unique together with `recipient`: one event sends one email to one person.
     pub event_id: Uuid,
     /// Normalised.
     pub recipient: String,
     pub organisation_id: Uuid,
-    /// The topic of the mail is this, `access_request_id` or `user_id`.
+    /// The topic of the email is this, `access_request_id` or `user_id`.
     pub invitation_id: Option<Uuid>,
     pub access_request_id: Option<Uuid>,
     /// A new member, or the owner of an account.
@@ -38,8 +38,8 @@ pub(crate) struct Model {
     pub claim_id: Option<Uuid>,
     /// Set while the delivery is claimed.
     pub claim_expires_at: Option<DateTimeUtc>,
-    /// The `Message-ID` of this generation's mail, with its angle brackets. Whoever knows it can write a
-    /// report that counts, so not every reader of the delivery sees it.
+    /// The `Message-ID` of this generation's email, with its angle brackets. Whoever knows it can write a report
+    /// that counts, so not every reader of the delivery sees it.
     pub message_id: String,
     pub created_at: DateTimeUtc,
     pub updated_at: DateTimeUtc,
@@ -47,9 +47,9 @@ pub(crate) struct Model {
     pub reason: String,
     /// The number of times that the delivery was started. A resend starts it again.
     pub generation: i32,
-    /// The issue of the invitation that the mail belongs to. 0 if it is not known.
+    /// The issue of the invitation that the email belongs to. 0 if it is not known.
     pub issue: i32,
-    /// The time of the event that asked for the mail.
+    /// The time of the event that asked for the email.
     pub event_at: DateTimeUtc,
     /// The routing key of that event.
     pub cause_key: String,
@@ -64,7 +64,7 @@ pub(crate) struct Model {
     pub overdue_at: Option<DateTimeUtc>,
 }
 
-/// Returns the end of a claim that is taken or extended now.
+/// Returns the expiry of a claim that is taken or extended now.
 pub(crate) fn claim_end(now: Time) -> Time {
     now + CLAIM_LIFETIME / i32::from(fault::haste())
 }
@@ -75,8 +75,8 @@ pub(crate) const BATCH_SIZE: usize = 50;
 /// The state of a delivery: `queued → sending | failed | suppressed`, `sending → sent | queued | failed |
 /// bounced | suppressed` and `sent → bounced`.
 ///
-/// A resend leads back to `queued`. A delivery that was given up can become `sending` again when its event is
-/// replayed, or when its lost message turns up.
+/// A resend leads back to `queued`. An abandoned delivery can become `sending` again when its event is replayed,
+/// or when its lost message turns up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
 #[sea_orm(rs_type = "String", db_type = "String(StringLen::N(16))", rename_all = "snake_case")]
 pub(crate) enum State {
@@ -89,7 +89,7 @@ pub(crate) enum State {
 }
 
 impl State {
-    /// Returns true if no mail is to be sent any more.
+    /// Returns true if no email is to be sent any more.
     pub(crate) fn is_final(self) -> bool {
         match self {
             Self::Queued | Self::Sending => false,
@@ -122,7 +122,7 @@ impl Model {
         (until > now).then(|| until - now)
     }
 
-    /// Returns true if Usher gave the delivery up: after too many delays or crashes, because its message was
+    /// Returns true if Usher abandoned the delivery: after too many delays or crashes, because its message was
     /// lost, or because its message became a dead letter.
     pub(crate) fn is_abandoned(&self) -> bool {
         let words = [Reason::Exhausted, Reason::CrashLoop, Reason::Lost, Reason::SetAside]
@@ -152,7 +152,7 @@ impl Model {
         }
     }
 
-    /// Starts the delivery again with a new mail. Earlier delays and crashes no longer count.
+    /// Starts the delivery again with a new email. Earlier delays and crashes no longer count.
     pub(crate) fn start_again(&mut self, message_id: String) {
         self.generation += 1;
         self.message_id = message_id;
@@ -176,7 +176,7 @@ pub(crate) async fn lock_all(tx: &Transaction, ids: Vec<Uuid>) -> Result<Vec<Mod
     lock_by(tx, Column::Id, ids).await
 }
 
-/// Returns the deliveries of events, and locks them as [`lock_all`] does. An event has one or two mails.
+/// Returns the deliveries of events, and locks them as [`lock_all`] does. An event has one or two emails.
 pub(crate) async fn lock_by_events(
     tx: &Transaction,
     events: Vec<Uuid>,
@@ -204,7 +204,7 @@ pub(crate) async fn insert_if_absent(tx: &Transaction, rows: &[Model]) -> Result
 
 /// Extends a claim until a moment. Returns false if it is not the current claim of the delivery.
 ///
-/// Nothing else changes, because other services need not know that a mail is still on its way.
+/// Nothing else changes, because other services need not know that an email is still on its way.
 pub(crate) async fn extend_claim(
     connection: &db::Connection,
     id: Uuid,
@@ -221,8 +221,8 @@ pub(crate) async fn extend_claim(
     Ok(extended.rows_affected == 1)
 }
 
-/// Returns the unfinished deliveries of an event, and locks them until the end of the transaction. An event
-/// has one or two mails.
+/// Returns the unfinished deliveries of an event, and locks them until the end of the transaction. An event has
+/// one or two emails.
 pub(crate) async fn lock_unfinished(tx: &Transaction, event_id: Uuid) -> Result<Vec<Model>, DbErr> {
     Entity::find()
         .filter(Column::EventId.eq(event_id))

@@ -6,7 +6,7 @@ use sea_orm::{ActiveValue::Set, QueryOrder as _, QuerySelect as _, Select, entit
 use super::rank;
 use crate::domain::place::Place;
 
-/// The sender of the mails of an organisation and of all organisations below it.
+/// The sender of the emails of an organisation and of all organisations below it.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "senders")]
 pub(crate) struct Model {

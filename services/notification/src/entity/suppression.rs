@@ -11,7 +11,7 @@ use sea_orm::{
 
 use crate::domain::{delivery::Reason as DeliveryReason, template::Template};
 
-/// An address that gets no mail, or only no reminders.
+/// An address that gets no email, or only no reminders.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "suppressions")]
 pub(crate) struct Model {
@@ -21,7 +21,7 @@ pub(crate) struct Model {
     /// A UUIDv7, so that pages are in order of creation.
     pub id: Uuid,
     pub reason: Reason,
-    /// The strongest other reason, beside a bounce or a complaint. It stays when mails are allowed again.
+    /// The strongest other reason, beside a bounce or a complaint. It stays when emails are allowed again.
     pub further_reason: Option<Reason>,
     pub note: String,
     /// The delivery that led to the suppression.
@@ -35,7 +35,7 @@ pub(crate) enum Reason {
     Bounced,
     Complained,
     Manual,
-    /// The address gets no reminders, but every other mail.
+    /// The address gets no reminders, but every other email.
     Unsubscribed,
 }
 
@@ -49,7 +49,7 @@ pub(crate) async fn find(connection: &db::Connection, email: &str) -> Result<Opt
     Entity::find_by_id(email.to_owned()).one(connection).await
 }
 
-/// Returns the reason why a normalised address gets no mail of a template. `None` if it gets the mail.
+/// Returns the reason why a normalised address gets no email of a template. `None` if it gets the email.
 pub(crate) async fn blocking_reason(
     connection: &db::Connection,
     email: &str,
@@ -152,7 +152,7 @@ pub(crate) async fn delete(
 }
 
 impl Reason {
-    /// Returns true if an address with this reason gets no mail of a template.
+    /// Returns true if an address with this reason gets no email of a template.
     pub(crate) fn blocks(self, template: &str) -> bool {
         self != Self::Unsubscribed || Template::is_reminder(template)
     }

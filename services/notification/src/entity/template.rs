@@ -108,7 +108,7 @@ fn in_force(place: &Place) -> Select<Entity> {
         .filter(Column::IsDeletion.eq(false))
 }
 
-/// Returns the override and the sender that apply to a mail. One query reads both, because every mail needs
+/// Returns the override and the sender that apply to an email. One query reads both, because every email needs
 /// them.
 pub(crate) async fn find_applying_with_sender(
     connection: &db::Connection,

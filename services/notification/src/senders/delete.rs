@@ -8,7 +8,7 @@ use crate::{Notification, entity::sender, error::Error, rights};
 /// Deletes the sender of an organisation. The inherited sender applies again.
 ///
 /// Needs `templates.update` at the organisation, or the scope of that name. Event:
-/// `notification.sender.deleted.v1`. The organisation service writes it into the history.
+/// `notification.sender.deleted.v1`. The organisation service writes it to the audit log.
 pub(crate) async fn delete_sender(
     notification: &Notification,
     caller: &Caller,

@@ -10,7 +10,7 @@ use crate::{
     rights::{self, READ_TEMPLATES},
 };
 
-/// Returns the sender of an organisation's mails, and the organisation that has set it.
+/// Returns the sender of an organisation's emails, and the organisation that has set it.
 ///
 /// The sender of the nearest organisation applies, with all its fields. The caller learns which organisation
 /// that is only if they may read the templates there, too. With `inherited`, the organisation's own sender is

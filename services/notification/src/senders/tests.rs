@@ -1,4 +1,4 @@
-//! Tests of the senders of mails.
+//! Tests of the senders of emails.
 
 use api::notification::v1::*;
 use kernel::Uuid;
@@ -43,7 +43,7 @@ async fn get(who: &Caller, organisation: Uuid) -> GetSenderResponse {
     who.senders().get_sender(request).await.unwrap().into_inner()
 }
 
-/// Returns the sender of a rendered mail.
+/// Returns the sender of a rendered email.
 async fn rendered_sender(who: &Caller, path: &[Uuid]) -> Sender {
     let template = TemplateName::PasswordChanged;
     let variables = template.variables().iter();

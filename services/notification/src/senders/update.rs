@@ -11,16 +11,14 @@ use crate::{
     rights::{self, UPDATE_TEMPLATES},
 };
 
-/// Sets the sender of the mails of an organisation and of all organisations below it. All fields are
-/// replaced.
+/// Sets the sender of the emails of an organisation and of all organisations below it. All fields are replaced.
 ///
-/// The domain of the address must be configured, because Usher may not send mail for other domains. Only
-/// people who run the platform know who owns which address. So only they can give an organisation a new
-/// address. The organisation itself can keep or remove it.
+/// The domain of the address must be configured, because Usher may not send email for other domains. Only
+/// platform operators know who owns which address. So only they can give an organisation a new address. The
+/// organisation itself can keep or remove it.
 ///
 /// Needs `templates.update` at the organisation, or the scope of that name. A new address needs it at the
-/// platform, too. Event: `notification.sender.updated.v1`. The organisation service writes it into the
-/// history.
+/// platform, too. Event: `notification.sender.updated.v1`. The organisation service writes it to the audit log.
 pub(crate) async fn update_sender(
     notification: &Notification,
     caller: &Caller,

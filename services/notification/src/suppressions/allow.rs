@@ -12,7 +12,7 @@ use crate::{
     rate_limits::LIFTED_SUPPRESSIONS,
 };
 
-/// Lets mails go to an address again.
+/// Lets emails go to an address again.
 ///
 /// | Reason of the suppression | It can be lifted by |
 /// |---|---|
@@ -20,7 +20,7 @@ use crate::{
 /// | a complaint, unsubscribing | the person |
 /// | an operator's decision | nobody here |
 ///
-/// Mails to a dead mailbox harm the platform's reputation. So this works once a day for each address, whichever
+/// Emails to a dead mailbox harm the platform's reputation. So this works once a day for each address, whichever
 /// organisation asks.
 pub(crate) async fn allow_mails(
     notification: &Notification,
@@ -64,7 +64,7 @@ pub(crate) async fn allow_mails(
     Ok(AllowMailsResponse {})
 }
 
-/// Returns the reason that stays after mails are allowed. Fails if the caller cannot lift the suppression.
+/// Returns the reason that stays after emails are allowed. Fails if the caller cannot lift the suppression.
 fn remaining_reason(found: &Model, is_own: bool) -> Result<Option<Reason>, Error> {
     match (found.reason, found.further_reason) {
         (Reason::Manual, _) | (_, Some(Reason::Manual)) => Err(Error::SuppressionKept),

@@ -12,7 +12,7 @@ use crate::{
 /// Characters in the note of a suppression list entry.
 const MAX_NOTE_CHARS: usize = 200;
 
-/// Puts an address on the suppression list, so that it gets no more mails.
+/// Puts an address on the suppression list, so that it gets no more emails.
 ///
 /// An address that is there already keeps its first reason, and its entry is returned. If it has only
 /// unsubscribed from reminders, the new entry replaces the old one.

@@ -6,7 +6,7 @@ use crate::{Notification, entity::suppression, error::Error, rights};
 
 /// Takes an address off the suppression list.
 ///
-/// Mails that were suppressed before stay suppressed until a person sends them again.
+/// Emails that were suppressed before stay suppressed until a person resends them.
 ///
 /// Needs `operations.manage` at the platform, or the scope of that name.
 pub(crate) async fn delete_suppression(

@@ -11,12 +11,12 @@ use crate::{
 
 /// Stops all reminders to the recipient of a reminder.
 ///
-/// The token is the credential (RFC 8058), so no permission is needed. A person who has it can read the mails
-/// of the address. The token can only stop reminders. It never expires and stays valid after a resend,
-/// because people may read a mail years later.
+/// The token is the credential (RFC 8058), so no permission is needed. A person who has it can read the emails of
+/// the address. The token can only stop reminders. It never expires and stays valid after a resend, because
+/// people may read an email years later.
 ///
-/// The address still gets every other mail. Unsubscribing again changes nothing. If the address is on the
-/// list for a stronger reason, that reason stays. With `validate_only` nothing changes.
+/// The address still gets every other email. Unsubscribing again changes nothing. If the address is on the list
+/// for a stronger reason, that reason stays. With `validate_only` nothing changes.
 pub(crate) async fn unsubscribe(
     notification: &Notification,
     request: UnsubscribeRequest,
@@ -60,7 +60,7 @@ mod tests {
         an_unsubscribed_address_gets_resends_except_reminders,
     );
 
-    /// Returns a claim for a mail of a template to an address.
+    /// Returns a claim for an email of a template to an address.
     fn mail(fixture: &TestService, template: &str, recipient: &str) -> ClaimDeliveryRequest {
         let (template, recipient) = (template.to_owned(), recipient.to_owned());
         ClaimDeliveryRequest { template, recipient, ..fixture.new_mail() }

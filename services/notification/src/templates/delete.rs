@@ -15,7 +15,7 @@ use crate::{
 /// The earlier versions are kept, and the deletion is a version, too.
 ///
 /// Needs `templates.update` at the organisation, or the scope of that name. Event:
-/// `notification.template.deleted.v1`. The organisation service writes it into the history.
+/// `notification.template.deleted.v1`. The organisation service writes it to the audit log.
 pub(crate) async fn delete_template(
     notification: &Notification,
     caller: &Caller,

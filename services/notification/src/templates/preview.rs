@@ -14,7 +14,7 @@ use crate::{
     rights,
 };
 
-/// Returns a preview of a mail, with a sample for each variable.
+/// Returns a preview of an email, with a sample for each variable.
 ///
 /// A text that is not saved yet must pass the same checks as when it is saved. Nothing is saved.
 ///

@@ -23,10 +23,10 @@ use crate::{
 /// Emails in one `BatchRenderMails` call. Each can have half a megabyte, and a gRPC client takes four.
 const MAX_MAILS: usize = 6;
 
-/// Fills the template that applies, and returns the mail with its sender.
+/// Fills the template that applies, and returns the email with its sender.
 ///
-/// Each variable is plain text, and is escaped for the place where it is shown. Only optional variables may
-/// be missing, and unknown ones are refused. Every mail needs this call, so it makes only one query.
+/// Each variable is plain text, and is escaped for the place where it is shown. Only optional variables may be
+/// missing, and unknown ones are refused. Every email needs this call, so it makes only one query.
 ///
 /// Needs the scope `deliveries.write`.
 pub(crate) async fn render_mail(
@@ -38,7 +38,7 @@ pub(crate) async fn render_mail(
     batch::only(render_all(notification, &[mail]).await?)
 }
 
-/// Makes up to six mails, each as [`render_mail`] does.
+/// Renders up to six emails, each as [`render_mail`] does.
 pub(crate) async fn render_mails(
     notification: &Notification,
     caller: &Caller,
@@ -52,7 +52,7 @@ pub(crate) async fn render_mails(
     Ok(BatchRenderMailsResponse { responses: batch::responses(indices, outcomes) })
 }
 
-/// The values that decide which template and which sender apply to a mail.
+/// The values that decide which template and which sender apply to an email.
 #[derive(PartialEq)]
 struct TemplateSelector {
     place: Place,
@@ -60,7 +60,7 @@ struct TemplateSelector {
     languages: Vec<Language>,
 }
 
-/// Returns an outcome for each mail. Mails with the same choice share their query.
+/// Returns an outcome for each email. Emails with the same selector share their query.
 async fn render_all(
     notification: &Notification,
     mails: &[(TemplateSelector, Variables)],
@@ -103,7 +103,7 @@ fn parse(
     let key = fields.read("template", TemplateKey::parse(&template));
     let locale = fields.read("locale", Locale::parse(&locale));
     let place = Place::parse(&mut fields, &organisation_id, &organisation_path, &application_id);
-    // The template decides which variables are needed. If it is unknown, they are not checked.
+    // The template decides which variables are required. If it is unknown, they are not checked.
     let template = key.as_ref().and_then(Template::find);
     let variables = template.and_then(|it| Variables::parse(&mut fields, it, variables));
     let (Some(locale), Some(place), true) = (locale, place, fields.violations().is_empty()) else {
@@ -282,7 +282,7 @@ mod tests {
                     ("undecidable", _) => "Noch kann niemand",
                     ("added", "en") => "was added",
                     ("added", _) => "hinzugefügt",
-                    // The mail names one change, the first one.
+                    // The email names one change, the first one.
                     (
                         "removed" | "phone_changed" | "codes_renewed" | "code_used" | "all_removed",
                         _,
@@ -418,7 +418,7 @@ mod tests {
         }
     }
 
-    /// No text that a person writes can add a header, or look like the mail's own text.
+    /// No text that a person writes can add a header, or look like the email's own text.
     async fn t09_a_value_stays_on_its_line(test_infra: TestInfra) {
         const ENDS: [&str; 7] = ["\r\n", "\n", "\r", "\0", "\u{85}", "\u{2028}", "\u{2029}"];
         let fixture = TestService::set(test_infra).await;

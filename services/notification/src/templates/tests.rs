@@ -105,7 +105,7 @@ impl Tree {
         self.operator.templates().delete_template(at.delete()).await.unwrap();
     }
 
-    /// Returns the subject of a mail about the last organisation of the tree and an application.
+    /// Returns the subject of an email about the last organisation of the tree and an application.
     async fn subject(&self, locale: &str, application: Option<Uuid>) -> String {
         self.mail(locale, application).await.subject
     }

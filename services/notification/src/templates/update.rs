@@ -20,7 +20,7 @@ pub(super) const MAX_OVERRIDES: u64 = 300;
 /// save at once, the second one is refused. The latest 50 versions are kept.
 ///
 /// Needs `templates.update` at the organisation, or the scope of that name. Event:
-/// `notification.template.updated.v1`. The organisation service writes it into the history.
+/// `notification.template.updated.v1`. The organisation service writes it to the audit log.
 pub(crate) async fn update_template(
     notification: &Notification,
     caller: &Caller,

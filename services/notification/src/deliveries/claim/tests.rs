@@ -173,7 +173,7 @@ async fn a_failed_delivery_starts_again_only_after_a_replay(test_infra: TestInfr
     assert_eq!(sent.message_id, again.message_id);
     assert_eq!(fixture.claim(&replayed).await.claim_id, "");
 
-    // A replay does not help if a mail server has refused the mail.
+    // A replay does not help if a mail server has refused the email.
     let refused = ClaimDeliveryRequest { replayed: true, ..fixture.new_mail() };
     fixture.attempt(&refused, AttemptOutcome::Failed, "refused").await;
     assert_eq!(fixture.claim(&refused).await.claim_id, "");
@@ -385,8 +385,7 @@ async fn a_mail_has_exactly_one_topic(test_infra: TestInfra) {
     assert_eq!(topic(&deliveries[1]), ["", id, ""]);
     assert_eq!(topic(&deliveries[2]), [id, "", ""]);
 
-    // A reader sees the same, except the Message-ID. The filter by invitation finds only the mails about
-    // it.
+    // A reader sees the same, except the Message-ID. The filter by invitation finds only the emails about it.
     let mut ada = fixture.person().deliveries();
     let request = GetDeliveryRequest { id: deliveries[0].id.clone() };
     let answer = ada.get_delivery(request).await.unwrap().into_inner();

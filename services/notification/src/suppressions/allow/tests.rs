@@ -15,7 +15,7 @@ testkit::on_both_databases!(
 
 const ADA: &str = "ada@example.com";
 
-/// Sends a mail to Ada that comes back. Returns its delivery.
+/// Sends an email to Ada that comes back. Returns its delivery.
 async fn bounce(fixture: &TestService) -> String {
     let delivery = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Sent, "").await;
     let raw = dsn(&delivery.message_id, ADA, "failed", "5.1.1").into_bytes();

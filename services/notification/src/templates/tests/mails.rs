@@ -1,4 +1,4 @@
-//! Tests of overrides, for the people who get the mails.
+//! Tests of overrides, for the people who get the emails.
 
 use super::*;
 
