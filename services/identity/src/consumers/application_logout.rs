@@ -7,11 +7,7 @@ use kernel::{Uuid, parse_id};
 use prost::Message as _;
 use service::{Consumer, HandlerError, HttpClient, HttpError, Message, RootSlots, WebhookResponse};
 
-use crate::{
-    Identity,
-    entity::client_session,
-    openid::logout_token::{self, LogoutToken},
-};
+use crate::{Identity, entity::client_session, openid::logout_token};
 
 pub(crate) const QUEUE: Queue =
     Queue { name: "identity.logouts", bindings: &["identity.session.logout.v1"], concurrency: 64 };
@@ -48,13 +44,14 @@ pub(crate) async fn handle(
     if db::inbox::is_handled(&identity.database, QUEUE.name, message.id).await.map_err(retry)? {
         return Ok(());
     }
-    let written = logout_token::write(identity, event).await;
-    let written =
-        written.map_err(|error| HandlerError::Retry(format!("no logout token: {error:?}")))?;
-    let Some(LogoutToken { url, token, root }) = written else { return Ok(()) };
-    let _slot = slots.take(root)?;
+    let no_token = |error| HandlerError::Retry(format!("no logout token: {error:?}"));
+    let target = logout_token::find_target(identity, application).await.map_err(no_token)?;
+    let Some(target) = target else { return Ok(()) };
+    // The slot comes first, so that a deferred message costs no signature.
+    let _slot = slots.take(target.root)?;
+    let token = logout_token::write(identity, &target, event).await.map_err(no_token)?;
     // A JWT has only characters that a form need not encode.
-    match webhooks.post_form(&url, format!("logout_token={token}")).await {
+    match webhooks.post_form(&target.url, format!("logout_token={token}")).await {
         Ok(answer) if answer.status.is_success() => {
             confirm(identity, message.id, session, application).await.map_err(retry)
         }

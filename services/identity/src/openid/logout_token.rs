@@ -4,33 +4,38 @@ use serde_json::json;
 use url::Url;
 
 use super::{client, jwt, keys};
-use crate::{Identity, error::Error};
+use crate::{Identity, entity::id_token_key::Algorithm, error::Error};
 
 /// Lifetime of a back-channel logout token. Each delivery attempt has a new one.
 const LOGOUT_TOKEN_LIFETIME: Duration = Duration::minutes(2);
 
-/// A logout token, and the URL of the application that gets it.
-pub(crate) struct LogoutToken {
+/// The application that gets a logout token.
+pub(crate) struct LogoutTarget {
     pub url: Url,
-    pub token: String,
     /// The root of the application's organisation.
     pub root: Uuid,
+    algorithm: Algorithm,
 }
 
-/// Writes the logout token that tells an application to sign a person out (OpenID Connect Back-Channel
-/// Logout, section 2.4).
-///
-/// `None` if the application was removed, or has no URL for logout tokens.
+/// Finds the target of a logout. `None` if the application was removed, or has no URL for logout tokens.
+pub(crate) async fn find_target(
+    identity: &Identity,
+    application: Uuid,
+) -> Result<Option<LogoutTarget>, Error> {
+    let request = GetClientRequest { client_id: application.to_string(), ..Default::default() };
+    let Some(client) = client::find(identity, request).await? else { return Ok(None) };
+    let url = Url::parse(&client.application.backchannel_logout_url).ok();
+    Ok(url.map(|url| LogoutTarget { url, root: client.root, algorithm: client.algorithm() }))
+}
+
+/// Writes and signs a logout token (OpenID Connect Back-Channel Logout, section 2.4).
 pub(crate) async fn write(
     identity: &Identity,
+    target: &LogoutTarget,
     logout: ApplicationLogoutDue,
-) -> Result<Option<LogoutToken>, Error> {
+) -> Result<String, Error> {
     let ApplicationLogoutDue { session_id, user_id, application_id } = logout;
-    let client_request =
-        GetClientRequest { client_id: application_id.clone(), ..Default::default() };
-    let Some(client) = client::find(identity, client_request).await? else { return Ok(None) };
-    let Ok(url) = Url::parse(&client.application.backchannel_logout_url) else { return Ok(None) };
-    let key = keys::signing(identity, client.algorithm()).await?;
+    let key = keys::signing(identity, target.algorithm).await?;
     let now = identity.clock.now().timestamp();
     let claims = json!({
         "iss": identity.public_url,
@@ -42,5 +47,5 @@ pub(crate) async fn write(
         "sid": session_id,
         "events": { "http://schemas.openid.net/event/backchannel-logout": {} },
     });
-    Ok(Some(LogoutToken { url, root: client.root, token: jwt::sign(&key, "logout+jwt", claims)? }))
+    jwt::sign(&key, "logout+jwt", claims)
 }

@@ -16,7 +16,7 @@ use crate::{
         application_logout::{QUEUE, handle},
         lost_access,
     },
-    entity::{client_session, user},
+    entity::{client_session, id_token_key, user},
     testing::violations,
 };
 
@@ -220,6 +220,7 @@ async fn a_successor_that_has_just_ended_takes_over_no_application() {
 /// After a crash between the answer and the removal from the outbox, the event comes again.
 async fn a_repeated_event_causes_one_logout_token(test_infra: TestInfra) {
     let (scene, portal) = set(test_infra, &[]).await;
+    scene.change(|it| it.application.id_token_algorithm = "ES256".to_owned());
     let event = ApplicationLogoutDue {
         session_id: scene.fixture.new_id().to_string(),
         user_id: scene.fixture.new_id().to_string(),
@@ -231,10 +232,17 @@ async fn a_repeated_event_causes_one_logout_token(test_infra: TestInfra) {
     let taken = Vec::from_iter(std::iter::from_fn(|| slots.take(PORTAL.parse().unwrap()).ok()));
     let deferred = handle(&scene.identity, &webhooks, &slots, message.clone()).await;
     assert!(matches!(deferred, Err(service::HandlerError::Defer(..))), "its root has no free slot");
+    // The first signature creates the ES256 key.
+    let has_signed = async || {
+        let keys = id_token_key::Entity::find().all(scene.fixture.database.read()).await.unwrap();
+        keys.iter().any(|key| key.algorithm == Algorithm::Es256)
+    };
+    assert!(!has_signed().await, "a deferred message is not signed");
     drop(taken);
     for _ in 0..2 {
         handle(&scene.identity, &webhooks, &slots, message.clone()).await.unwrap();
     }
+    assert!(has_signed().await);
     assert_eq!(portal.got().len(), 1);
 }
 
