@@ -47,7 +47,7 @@ async fn create(mut call: Call) -> Reply {
 }
 
 fn about_create() -> Operation {
-    Operation::new("Ask for a role or for an application", 201)
+    Operation::new("createAccessRequest", "Ask for a role or for an application", 201)
         .idempotent()
         .query(Field::some::<CreateAccessRequestRequest>(&["organisation_id"]))
         .body(Field::all::<CreateAccessRequestRequest>(&[]))
@@ -76,7 +76,7 @@ async fn list(mut call: Call) -> Reply {
 }
 
 fn about_list() -> Operation {
-    Operation::new("List access requests", 200)
+    Operation::new("listAccessRequests", "List access requests", 200)
         .query(Field::all::<ListAccessRequestsRequest>(&[]))
         .answers::<ListAccessRequestsResponse>()
         .refuses(403, &["PERMISSION_MISSING"])
@@ -92,7 +92,7 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("Read an access request", 200)
+    Operation::new("getAccessRequest", "Read an access request", 200)
         .answers::<AccessRequest>()
         .refuses(404, &["ACCESS_REQUEST_NOT_FOUND"])
 }
@@ -124,7 +124,7 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("Approve, reject or withdraw an access request", 200)
+    Operation::new("updateAccessRequest", "Approve, reject or withdraw an access request", 200)
         .idempotent()
         .body([
             Field::one_of("status", &DECISIONS, "The new status."),
@@ -152,7 +152,7 @@ async fn list_own(mut call: Call) -> Reply {
 }
 
 fn about_list_own() -> Operation {
-    Operation::new("List the caller's own access requests", 200)
+    Operation::new("listOwnAccessRequests", "List the caller's own access requests", 200)
         .query(Field::all::<ListOwnAccessRequestsRequest>(&[]))
         .answers::<ListAccessRequestsResponse>()
 }

@@ -66,7 +66,7 @@ async fn create(mut call: Call) -> Reply {
 }
 
 fn about_create() -> Operation {
-    Operation::new("Create an application", 201)
+    Operation::new("createApplication", "Create an application", 201)
         .idempotent()
         .body(Field::all::<CreateApplicationRequest>(&["organisation_id"]))
         .required(&["display_name"])
@@ -87,7 +87,7 @@ async fn list(mut call: Call) -> Reply {
 }
 
 fn about_list() -> Operation {
-    Operation::new("List the applications that an organisation can use", 200)
+    Operation::new("listApplications", "List the applications that an organisation can use", 200)
         .query(Field::all::<ListApplicationsRequest>(&["organisation_id"]))
         .answers::<ListApplicationsResponse>()
         .refuses(404, &["ORGANISATION_NOT_FOUND"])
@@ -100,9 +100,13 @@ async fn list_own(mut call: Call) -> Reply {
 }
 
 fn about_list_own() -> Operation {
-    Operation::new("List the applications to which the caller has access", 200)
-        .query(Field::all::<ListOwnApplicationsRequest>(&[]))
-        .answers::<ListOwnApplicationsResponse>()
+    Operation::new(
+        "listOwnApplications",
+        "List the applications to which the caller has access",
+        200,
+    )
+    .query(Field::all::<ListOwnApplicationsRequest>(&[]))
+    .answers::<ListOwnApplicationsResponse>()
 }
 
 /// `GET /api/applications/{id}`: returns one application.
@@ -112,7 +116,7 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("Read an application", 200)
+    Operation::new("getApplication", "Read an application", 200)
         .answers::<Application>()
         .with_etag()
         .refuses(404, &["APPLICATION_NOT_FOUND"])
@@ -125,7 +129,7 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("Change an application", 200)
+    Operation::new("updateApplication", "Change an application", 200)
         .idempotent()
         .conditional()
         .body(Field::all::<CreateApplicationRequest>(&["organisation_id", "public"]))
@@ -144,7 +148,7 @@ async fn remove(mut call: Call) -> Reply {
 }
 
 fn about_remove() -> Operation {
-    Operation::new("Remove an application, and all access to it", 204)
+    Operation::new("removeApplication", "Remove an application, and all access to it", 204)
         .idempotent()
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["APPLICATION_NOT_FOUND"])
@@ -160,12 +164,16 @@ async fn rotate_callback_secret(mut call: Call) -> Reply {
 }
 
 fn about_rotate_callback_secret() -> Operation {
-    Operation::new("Replace the secret that signs an application's callbacks", 200)
-        .idempotent()
-        .answers::<RotateCallbackSecretResponse>()
-        .refuses(403, &["PERMISSION_MISSING"])
-        .refuses(404, &["APPLICATION_NOT_FOUND"])
-        .refuses(409, &["ORGANISATION_ARCHIVED"])
+    Operation::new(
+        "rotateCallbackSecret",
+        "Replace the secret that signs an application's callbacks",
+        200,
+    )
+    .idempotent()
+    .answers::<RotateCallbackSecretResponse>()
+    .refuses(403, &["PERMISSION_MISSING"])
+    .refuses(404, &["APPLICATION_NOT_FOUND"])
+    .refuses(409, &["ORGANISATION_ARCHIVED"])
 }
 
 /// `POST /api/applications/{id}/client-secret`: replaces the secret with which an application signs people in.
@@ -175,14 +183,18 @@ async fn rotate_client_secret(mut call: Call) -> Reply {
 }
 
 fn about_rotate_client_secret() -> Operation {
-    Operation::new("Replace the secret with which an application signs people in", 200)
-        .idempotent()
-        .body(Field::all::<RotateClientSecretRequest>(&["id"]))
-        .answers::<RotateClientSecretResponse>()
-        .with_etag()
-        .refuses(403, &["PERMISSION_MISSING"])
-        .refuses(404, &["APPLICATION_NOT_FOUND"])
-        .refuses(409, &["APPLICATION_PUBLIC", "ORGANISATION_ARCHIVED"])
+    Operation::new(
+        "rotateClientSecret",
+        "Replace the secret with which an application signs people in",
+        200,
+    )
+    .idempotent()
+    .body(Field::all::<RotateClientSecretRequest>(&["id"]))
+    .answers::<RotateClientSecretResponse>()
+    .with_etag()
+    .refuses(403, &["PERMISSION_MISSING"])
+    .refuses(404, &["APPLICATION_NOT_FOUND"])
+    .refuses(409, &["APPLICATION_PUBLIC", "ORGANISATION_ARCHIVED"])
 }
 
 /// `GET /api/organisations/{id}/applications/{application_id}/access`: lists the members of this organisation who
@@ -193,7 +205,7 @@ async fn list_access(mut call: Call) -> Reply {
 }
 
 fn about_list_access() -> Operation {
-    Operation::new("List who has access to an application", 200)
+    Operation::new("listApplicationAccess", "List who has access to an application", 200)
         .query(Field::all::<ListApplicationAccessRequest>(&["application_id", "organisation_id"]))
         .answers::<ListApplicationAccessResponse>()
         .refuses(403, &["PERMISSION_MISSING"])
@@ -207,7 +219,7 @@ async fn get_person_access(mut call: Call) -> Reply {
 }
 
 fn about_get_person_access() -> Operation {
-    Operation::new("Get the access of a person at all their organisations", 200)
+    Operation::new("getPersonAccess", "Get the access of a person at all their organisations", 200)
         .query(Field::all::<GetPersonAccessRequest>(&["application_id", "user_id"]))
         .answers::<GetPersonAccessResponse>()
         .refuses(403, &["PERMISSION_MISSING"])
@@ -222,7 +234,7 @@ async fn grant_access(mut call: Call) -> Reply {
 }
 
 fn about_grant_access() -> Operation {
-    Operation::new("Give a member access to an application", 200)
+    Operation::new("giveApplicationAccess", "Give a member access to an application", 200)
         .idempotent()
         .body(Field::all::<GrantApplicationAccessRequest>(&[
             "application_id",
@@ -247,7 +259,7 @@ async fn withdraw_access(mut call: Call) -> Reply {
 }
 
 fn about_withdraw_access() -> Operation {
-    Operation::new("Take away a member's access to an application", 204)
+    Operation::new("removeApplicationAccess", "Take away a member's access to an application", 204)
         .idempotent()
         .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
         .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])

@@ -29,16 +29,20 @@ async fn list(mut call: Call) -> Reply {
 }
 
 fn about_list() -> Operation {
-    Operation::new("List the history of an organisation and of those below it", 200)
-        .query(Field::all::<AuditFilter>(&["organisation_id"]))
-        .query(Field::all::<ListAuditRecordsRequest>(&["filter"]))
-        .answers::<ListAuditRecordsResponse>()
-        .refuses(403, &["PERMISSION_MISSING"])
-        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+    Operation::new(
+        "listOrganisationAuditRecords",
+        "List the history of an organisation and of those below it",
+        200,
+    )
+    .query(Field::all::<AuditFilter>(&["organisation_id"]))
+    .query(Field::all::<ListAuditRecordsRequest>(&["filter"]))
+    .answers::<ListAuditRecordsResponse>()
+    .refuses(403, &["PERMISSION_MISSING"])
+    .refuses(404, &["ORGANISATION_NOT_FOUND"])
 }
 
 fn about_list_all() -> Operation {
-    Operation::new("List the history of the whole platform", 200)
+    Operation::new("listAuditRecords", "List the history of the whole platform", 200)
         .query(Field::all::<AuditFilter>(&["organisation_id"]))
         .query(Field::all::<ListAuditRecordsRequest>(&["filter"]))
         .answers::<ListAuditRecordsResponse>()

@@ -30,7 +30,7 @@ async fn list(mut call: Call) -> Reply {
 }
 
 fn about_list() -> Operation {
-    Operation::new("List directories", 200)
+    Operation::new("listDirectories", "List directories", 200)
         .answers::<ListDirectoriesResponse>()
         .refuses(403, &["SCOPE_MISSING"])
 }
@@ -42,7 +42,7 @@ async fn create(mut call: Call) -> Reply {
 }
 
 fn about_create() -> Operation {
-    Operation::new("Create a directory", 201)
+    Operation::new("createDirectory", "Create a directory", 201)
         .body(Field::some::<Directory>(&["issuer"]))
         .body(changeable())
         .required(&["display_name", "issuer", "client_id", "client_secret", "domains"])
@@ -60,7 +60,7 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("Read a directory", 200)
+    Operation::new("getDirectory", "Read a directory", 200)
         .answers::<Directory>()
         .with_etag()
         .refuses(403, &["SCOPE_MISSING"])
@@ -74,7 +74,7 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("Change a directory", 200)
+    Operation::new("updateDirectory", "Change a directory", 200)
         .conditional()
         .body(changeable())
         .body([Field::etag()])
@@ -93,7 +93,7 @@ async fn delete(mut call: Call) -> Reply {
 }
 
 fn about_delete() -> Operation {
-    Operation::new("Delete a directory", 204).refuses(403, &["SCOPE_MISSING"])
+    Operation::new("deleteDirectory", "Delete a directory", 204).refuses(403, &["SCOPE_MISSING"])
 }
 
 /// `GET /api/directories/{id}/findings`: tests a directory.
@@ -103,7 +103,7 @@ async fn check(mut call: Call) -> Reply {
 }
 
 fn about_check() -> Operation {
-    Operation::new("Test a directory", 200)
+    Operation::new("checkDirectory", "Test a directory", 200)
         .answers::<CheckDirectoryResponse>()
         .refuses(403, &["SCOPE_MISSING"])
         .refuses(404, &["DIRECTORY_NOT_FOUND"])
@@ -116,7 +116,7 @@ async fn remove_identity(mut call: Call) -> Reply {
 }
 
 fn about_remove_identity() -> Operation {
-    Operation::new("Separate an account from its directory", 204)
+    Operation::new("removeDirectoryIdentity", "Separate an account from its directory", 204)
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["USER_NOT_FOUND"])
         .refuses(409, &["PLATFORM_OWNER"])
@@ -129,7 +129,7 @@ async fn search(mut call: Call) -> Reply {
 }
 
 fn about_search() -> Operation {
-    Operation::new("Find people in the directories", 200)
+    Operation::new("searchDirectories", "Find people in the directories", 200)
         .query(Field::all::<SearchDirectoriesRequest>(&["organisation_id"]))
         .answers::<SearchDirectoriesResponse>()
         .refuses(403, &["DIRECTORY_SEARCH_OFF"])

@@ -43,6 +43,7 @@ async fn begin(mut call: Call) -> Reply {
 
 fn about_begin() -> Operation {
     Operation::new(
+        "beginFactorChallenge",
         "Begin a challenge: to strengthen the session, add a factor or change the phone number",
         200,
     )
@@ -60,7 +61,7 @@ async fn read(mut call: Call) -> Reply {
 }
 
 fn about_read() -> Operation {
-    Operation::new("Read the next step of a challenge", 200)
+    Operation::new("getFactorChallenge", "Read the next step of a challenge", 200)
         .for_everybody()
         .body(Field::all::<GetFactorChallengeRequest>(&[]))
         .required(&["challenge_token"])
@@ -75,7 +76,7 @@ async fn send_code(mut call: Call) -> Reply {
 }
 
 fn about_send_code() -> Operation {
-    Operation::new("Send the code of the next step", 200)
+    Operation::new("sendFactorCode", "Send the code of the next step", 200)
         .for_everybody()
         .body(Field::all::<SendFactorCodeRequest>(&[]))
         .required(&["challenge_token"])
@@ -100,23 +101,27 @@ async fn answer(mut call: Call) -> Reply {
 }
 
 fn about_answer() -> Operation {
-    Operation::new("Answer the next step with a code, a password or a phone number", 200)
-        .for_everybody()
-        .body(Field::some::<AnswerFactorChallengeRequest>(&["challenge_token", "display_name"]))
-        .body([
-            Field::text("code", "Six digits, or a recovery code."),
-            Field::text("password", "The password, for the step `password`."),
-            Field::text("phone", "The number with its country code, for the step `phone`."),
-        ])
-        .body_example(
-            json!({"challenge_token": "the token of SECOND_FACTOR_REQUIRED", "code": "123456"}),
-        )
-        .required(&["challenge_token"])
-        .answers::<FactorChallenge>()
-        .refuses(400, &["CODE_WRONG"])
-        .refuses(401, &["CREDENTIALS_INVALID"])
-        .refuses(409, &["CHALLENGE_INVALID", "CHALLENGE_STEP_WRONG"])
-        .refuses(429, &["TOO_MANY_ATTEMPTS"])
+    Operation::new(
+        "answerFactorChallenge",
+        "Answer the next step with a code, a password or a phone number",
+        200,
+    )
+    .for_everybody()
+    .body(Field::some::<AnswerFactorChallengeRequest>(&["challenge_token", "display_name"]))
+    .body([
+        Field::text("code", "Six digits, or a recovery code."),
+        Field::text("password", "The password, for the step `password`."),
+        Field::text("phone", "The number with its country code, for the step `phone`."),
+    ])
+    .body_example(
+        json!({"challenge_token": "the token of SECOND_FACTOR_REQUIRED", "code": "123456"}),
+    )
+    .required(&["challenge_token"])
+    .answers::<FactorChallenge>()
+    .refuses(400, &["CODE_WRONG"])
+    .refuses(401, &["CREDENTIALS_INVALID"])
+    .refuses(409, &["CHALLENGE_INVALID", "CHALLENGE_STEP_WRONG"])
+    .refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 
 /// `POST /api/factor-challenges/complete`: begins or strengthens the session.
@@ -128,20 +133,24 @@ async fn complete(mut call: Call) -> Reply {
 }
 
 fn about_complete() -> Operation {
-    Operation::new("Complete a challenge that is done; a sign-in gets its tokens", 200)
-        .for_everybody()
-        .body(Field::some::<CompleteFactorChallengeRequest>(&["challenge_token"]))
-        .required(&["challenge_token"])
-        .answers_as::<CompletedFactorChallenge>(JSON)
-        .refuses(
-            409,
-            &[
-                "CHALLENGE_INVALID",
-                "CHALLENGE_STEP_WRONG",
-                "PASSWORD_CHANGE_REQUIRED",
-                "EMAIL_DISPUTED",
-            ],
-        )
+    Operation::new(
+        "completeFactorChallenge",
+        "Complete a challenge that is done; a sign-in gets its tokens",
+        200,
+    )
+    .for_everybody()
+    .body(Field::some::<CompleteFactorChallengeRequest>(&["challenge_token"]))
+    .required(&["challenge_token"])
+    .answers_as::<CompletedFactorChallenge>(JSON)
+    .refuses(
+        409,
+        &[
+            "CHALLENGE_INVALID",
+            "CHALLENGE_STEP_WRONG",
+            "PASSWORD_CHANGE_REQUIRED",
+            "EMAIL_DISPUTED",
+        ],
+    )
 }
 
 /// `GET /api/me/factors`: lists the caller's factors.
@@ -151,7 +160,8 @@ async fn list_own(mut call: Call) -> Reply {
 }
 
 fn about_list_own() -> Operation {
-    Operation::new("List the own second factors", 200).answers::<ListFactorsResponse>()
+    Operation::new("listOwnFactors", "List the own second factors", 200)
+        .answers::<ListFactorsResponse>()
 }
 
 /// `DELETE /api/me/factors/{id}`: removes one of the caller's factors.
@@ -161,7 +171,7 @@ async fn remove(mut call: Call) -> Reply {
 }
 
 fn about_remove() -> Operation {
-    Operation::new("Remove a passkey or an authenticator app", 204)
+    Operation::new("removeOwnFactor", "Remove a passkey or an authenticator app", 204)
         .refuses(404, &["FACTOR_NOT_FOUND"])
         .refuses(409, &["SECOND_FACTOR_REQUIRED", "LAST_FACTOR"])
 }
@@ -173,7 +183,7 @@ async fn renew_codes(mut call: Call) -> Reply {
 }
 
 fn about_renew_codes() -> Operation {
-    Operation::new("Replace the own recovery codes", 200)
+    Operation::new("renewOwnRecoveryCodes", "Replace the own recovery codes", 200)
         .answers::<RenewRecoveryCodesResponse>()
         .refuses(404, &["FACTOR_NOT_FOUND"])
         .refuses(409, &["SECOND_FACTOR_REQUIRED"])
@@ -186,7 +196,7 @@ async fn list(mut call: Call) -> Reply {
 }
 
 fn about_list() -> Operation {
-    Operation::new("List the second factors of a person", 200)
+    Operation::new("listUserFactors", "List the second factors of a person", 200)
         .answers::<ListFactorsResponse>()
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["USER_NOT_FOUND"])
@@ -200,6 +210,7 @@ async fn request_reset(mut call: Call) -> Reply {
 
 fn about_request_reset() -> Operation {
     Operation::new(
+        "requestFactorReset",
         "Ask to remove all second factors; it takes two administrators and 24 hours",
         200,
     )
@@ -215,7 +226,7 @@ async fn cancel_reset(mut call: Call) -> Reply {
 }
 
 fn about_cancel_reset() -> Operation {
-    Operation::new("Stop the removal of all second factors", 204)
+    Operation::new("cancelFactorReset", "Stop the removal of all second factors", 204)
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["USER_NOT_FOUND"])
 }

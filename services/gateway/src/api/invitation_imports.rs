@@ -41,7 +41,7 @@ async fn create(mut call: Call) -> Reply {
 }
 
 fn about_create() -> Operation {
-    Operation::new("Upload a CSV file with people to invite", 201)
+    Operation::new("createInvitationImport", "Upload a CSV file with people to invite", 201)
         .idempotent()
         // JSON is always Unicode, so there is no `encoding`.
         .body(Field::all::<CreateInvitationImportRequest>(&[
@@ -66,7 +66,7 @@ async fn list(mut call: Call) -> Reply {
 }
 
 fn about_list() -> Operation {
-    Operation::new("List the imports of an organisation", 200)
+    Operation::new("listInvitationImports", "List the imports of an organisation", 200)
         .query(Field::all::<ListInvitationImportsRequest>(&["organisation_id"]))
         .answers::<ListInvitationImportsResponse>()
         .refuses(403, &["PERMISSION_MISSING"])
@@ -80,7 +80,7 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("Read an import", 200)
+    Operation::new("getInvitationImport", "Read an import", 200)
         .answers::<InvitationImport>()
         .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
 }
@@ -92,7 +92,7 @@ async fn delete(mut call: Call) -> Reply {
 }
 
 fn about_delete() -> Operation {
-    Operation::new("Delete an import. Its invitations stay", 204)
+    Operation::new("deleteInvitationImport", "Delete an import. Its invitations stay", 204)
         .idempotent()
         .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
 }
@@ -104,10 +104,14 @@ async fn list_rows(mut call: Call) -> Reply {
 }
 
 fn about_list_rows() -> Operation {
-    Operation::new("List the rows of an import with their outcomes", 200)
-        .query(Field::all::<ListInvitationImportRowsRequest>(&["id"]))
-        .answers::<ListInvitationImportRowsResponse>()
-        .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
+    Operation::new(
+        "listInvitationImportRows",
+        "List the rows of an import with their outcomes",
+        200,
+    )
+    .query(Field::all::<ListInvitationImportRowsRequest>(&["id"]))
+    .answers::<ListInvitationImportRowsResponse>()
+    .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])
 }
 
 /// `POST /api/invitation-imports/{id}/start`: invites the people in the background, in the name of the caller.
@@ -117,7 +121,7 @@ async fn start(mut call: Call) -> Reply {
 }
 
 fn about_start() -> Operation {
-    Operation::new("Invite the people of an import", 200)
+    Operation::new("startInvitationImport", "Invite the people of an import", 200)
         .idempotent()
         .query(Field::all::<StartInvitationImportRequest>(&["id"]))
         .answers::<InvitationImport>()
@@ -132,7 +136,7 @@ async fn stop(mut call: Call) -> Reply {
 }
 
 fn about_stop() -> Operation {
-    Operation::new("Stop an import", 200)
+    Operation::new("stopInvitationImport", "Stop an import", 200)
         .idempotent()
         .answers::<InvitationImport>()
         .refuses(404, &["INVITATION_IMPORT_NOT_FOUND"])

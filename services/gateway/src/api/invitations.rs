@@ -62,7 +62,7 @@ async fn create(mut call: Call) -> Reply {
 }
 
 fn about_create() -> Operation {
-    Operation::new("Invite an address into an organisation", 201)
+    Operation::new("createInvitation", "Invite an address into an organisation", 201)
         .idempotent()
         .query(Field::some::<Invitation>(&["organisation_id"]))
         .query([View::field()])
@@ -99,7 +99,7 @@ async fn list(mut call: Call) -> Reply {
 }
 
 fn about_list() -> Operation {
-    Operation::new("List the invitations of an organisation", 200)
+    Operation::new("listInvitations", "List the invitations of an organisation", 200)
         .query(Field::all::<ListInvitationsRequest>(&[]))
         .query([View::field()])
         .required(&["organisation_id"])
@@ -118,7 +118,7 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("Read an invitation", 200)
+    Operation::new("getInvitation", "Read an invitation", 200)
         .query([View::field()])
         .answers_as::<InvitationView>(JSON)
         .with_etag()
@@ -155,7 +155,7 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("Accept, decline, revoke or change an invitation", 200)
+    Operation::new("updateInvitation", "Accept, decline, revoke or change an invitation", 200)
         .idempotent()
         .conditional()
         .query([View::field()])
@@ -187,7 +187,7 @@ async fn reissue(mut call: Call) -> Reply {
 }
 
 fn about_reissue() -> Operation {
-    Operation::new("Issue a new link and send a new mail", 200)
+    Operation::new("reissueInvitation", "Issue a new link and send a new mail", 200)
         .idempotent()
         .query([View::field()])
         .answers_as::<InvitationView>(JSON)
@@ -211,14 +211,18 @@ async fn take_over(mut call: Call) -> Reply {
 }
 
 fn about_take_over() -> Operation {
-    Operation::new("Take over the invitations of those who may no longer invite", 200)
-        .idempotent()
-        .query(Field::all::<TakeOverInvitationsRequest>(&[]))
-        .required(&["organisation_id"])
-        .answers::<TakeOverInvitationsResponse>()
-        .refuses(403, &["PERMISSION_MISSING"])
-        .refuses(404, &["ORGANISATION_NOT_FOUND"])
-        .refuses(409, &["ORGANISATION_ARCHIVED"])
+    Operation::new(
+        "takeOverInvitations",
+        "Take over the invitations of those who may no longer invite",
+        200,
+    )
+    .idempotent()
+    .query(Field::all::<TakeOverInvitationsRequest>(&[]))
+    .required(&["organisation_id"])
+    .answers::<TakeOverInvitationsResponse>()
+    .refuses(403, &["PERMISSION_MISSING"])
+    .refuses(404, &["ORGANISATION_NOT_FOUND"])
+    .refuses(409, &["ORGANISATION_ARCHIVED"])
 }
 
 /// `GET /api/me/invitations`: lists the invitations to the caller.
@@ -228,7 +232,7 @@ async fn list_own(mut call: Call) -> Reply {
 }
 
 fn about_list_own() -> Operation {
-    Operation::new("List the invitations to the caller", 200)
+    Operation::new("listOwnInvitations", "List the invitations to the caller", 200)
         .query(Field::all::<ListOwnInvitationsRequest>(&[]))
         .answers::<ListOwnInvitationsResponse>()
 }

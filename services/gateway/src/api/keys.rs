@@ -15,7 +15,7 @@ use super::openapi::{Operation, Routes};
 use crate::http::{clients::Gateway, problem::Problem};
 
 pub(crate) fn routes() -> Routes<Gateway> {
-    let about = Operation::new("Read the keys that verify access tokens", 200)
+    let about = Operation::new("getKeySet", "Read the keys that verify access tokens", 200)
         .for_everybody()
         .answers_as::<KeySet>("application/jwk-set+json");
     Routes::new().get("/.well-known/jwks.json", keys, about).tagged("sessions")

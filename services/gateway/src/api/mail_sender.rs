@@ -27,7 +27,7 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("Get the sender of an organisation's mails", 200)
+    Operation::new("getMailSender", "Get the sender of an organisation's mails", 200)
         .query(Field::all::<GetSenderRequest>(&["organisation_id"]))
         .answers::<GetSenderResponse>()
         .with_etag()
@@ -43,7 +43,7 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("Set the sender of an organisation's mails", 200)
+    Operation::new("updateMailSender", "Set the sender of an organisation's mails", 200)
         .conditional()
         .body(Field::all::<Sender>(&[]))
         .body([Field::text(
@@ -65,7 +65,7 @@ async fn delete(mut call: Call) -> Reply {
 }
 
 fn about_delete() -> Operation {
-    Operation::new("Go back to the inherited sender", 204)
+    Operation::new("deleteMailSender", "Go back to the inherited sender", 204)
         .conditional()
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["ORGANISATION_NOT_FOUND", "SENDER_NOT_FOUND"])

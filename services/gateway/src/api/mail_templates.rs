@@ -36,7 +36,7 @@ async fn list(mut call: Call) -> Reply {
 }
 
 fn about_list() -> Operation {
-    Operation::new("List the texts of mails", 200)
+    Operation::new("listMailTemplates", "List the texts of mails", 200)
         .query(Field::all::<ListTemplatesRequest>(&["organisation_id"]))
         .answers::<ListTemplatesResponse>()
         .refuses(404, &["ORGANISATION_NOT_FOUND"])
@@ -50,7 +50,7 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("Get the text of a mail", 200)
+    Operation::new("getMailTemplate", "Get the text of a mail", 200)
         .query(Field::all::<GetTemplateRequest>(&["organisation_id", "template"]))
         .answers::<Template>()
         .with_etag()
@@ -64,7 +64,7 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("Override the text of a mail", 200)
+    Operation::new("updateMailTemplate", "Override the text of a mail", 200)
         .conditional()
         .query(Field::some::<UpdateTemplateRequest>(&["language", "application_id"]))
         .body(Field::some::<UpdateTemplateRequest>(&["source"]))
@@ -88,7 +88,7 @@ async fn delete(mut call: Call) -> Reply {
 }
 
 fn about_delete() -> Operation {
-    Operation::new("Go back to the inherited text of a mail", 204)
+    Operation::new("deleteMailTemplate", "Go back to the inherited text of a mail", 204)
         .conditional()
         .query(Field::all::<DeleteTemplateRequest>(&["organisation_id", "template", "etag"]))
         .refuses(403, &["PERMISSION_MISSING"])
@@ -102,7 +102,7 @@ async fn preview(mut call: Call) -> Reply {
 }
 
 fn about_preview() -> Operation {
-    Operation::new("Preview a mail", 200)
+    Operation::new("previewMailTemplate", "Preview a mail", 200)
         .query(Field::all::<PreviewTemplateRequest>(&["organisation_id", "template", "source"]))
         .body(Field::some::<PreviewTemplateRequest>(&["source"]))
         .answers::<PreviewTemplateResponse>()
@@ -117,7 +117,7 @@ async fn list_versions(mut call: Call) -> Reply {
 }
 
 fn about_list_versions() -> Operation {
-    Operation::new("List the saved versions of a text", 200)
+    Operation::new("listMailTemplateVersions", "List the saved versions of a text", 200)
         .query(Field::all::<ListTemplateVersionsRequest>(&["organisation_id", "template"]))
         .answers::<ListTemplateVersionsResponse>()
         .refuses(404, &["ORGANISATION_NOT_FOUND"])

@@ -33,7 +33,7 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("Read who is signed in", 200).answers::<User>()
+    Operation::new("getOwnUser", "Read who is signed in", 200).answers::<User>()
 }
 
 /// `PATCH /api/me`: changes the own account.
@@ -43,7 +43,7 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("Change the own account", 200)
+    Operation::new("updateOwnUser", "Change the own account", 200)
         .body(super::users::changeable())
         .body_example(json!({"display_name": "Ada Lovelace", "locale": "en-GB"}))
         .answers::<User>()
@@ -60,7 +60,7 @@ async fn change_password(mut call: Call) -> Reply {
 }
 
 fn about_change_password() -> Operation {
-    Operation::new("Change the own password, and end all other sessions", 204)
+    Operation::new("changeOwnPassword", "Change the own password, and end all other sessions", 204)
         .body(Field::all::<ChangePasswordRequest>(&[]))
         .required(&["current_password", "new_password"])
         .refuses(401, &["CREDENTIALS_INVALID"])
@@ -76,12 +76,16 @@ async fn change_email(mut call: Call) -> Reply {
 }
 
 fn about_change_email() -> Operation {
-    Operation::new("Change the own mail address: a link is mailed to the new one", 204)
-        .body(Field::all::<RequestEmailChangeRequest>(&[]))
-        .required(&["email", "password"])
-        .refuses(401, &["CREDENTIALS_INVALID"])
-        .refuses(409, &["SECOND_FACTOR_REQUIRED"])
-        .refuses(429, &["TOO_MANY_ATTEMPTS"])
+    Operation::new(
+        "changeOwnEmail",
+        "Change the own mail address: a link is mailed to the new one",
+        204,
+    )
+    .body(Field::all::<RequestEmailChangeRequest>(&[]))
+    .required(&["email", "password"])
+    .refuses(401, &["CREDENTIALS_INVALID"])
+    .refuses(409, &["SECOND_FACTOR_REQUIRED"])
+    .refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 
 /// `POST /api/me/erase`: removes the own account for good.
@@ -91,7 +95,7 @@ async fn erase(mut call: Call) -> Reply {
 }
 
 fn about_erase() -> Operation {
-    Operation::new("Remove the own account for good", 204)
+    Operation::new("eraseOwnUser", "Remove the own account for good", 204)
         .body(Field::all::<EraseUserRequest>(&["id"]))
         .required(&["password"])
         .refuses(401, &["CREDENTIALS_INVALID"])
@@ -107,7 +111,7 @@ async fn list_sessions(mut call: Call) -> Reply {
 }
 
 fn about_list_sessions() -> Operation {
-    Operation::new("List the own sessions", 200)
+    Operation::new("listOwnSessions", "List the own sessions", 200)
         .query(Field::all::<ListSessionsRequest>(&[]))
         .answers::<ListSessionsResponse>()
 }
@@ -120,7 +124,7 @@ async fn end_other_sessions(mut call: Call) -> Reply {
 }
 
 fn about_end_other_sessions() -> Operation {
-    Operation::new("End all other own sessions", 204)
+    Operation::new("endOtherOwnSessions", "End all other own sessions", 204)
 }
 
 /// `DELETE /api/me/sessions/{id}`: ends one of the own sessions at once.
@@ -131,7 +135,8 @@ async fn end_session(mut call: Call) -> Reply {
 }
 
 fn about_end_session() -> Operation {
-    Operation::new("End one of the own sessions", 204).refuses(404, &["SESSION_NOT_FOUND"])
+    Operation::new("endOwnSession", "End one of the own sessions", 204)
+        .refuses(404, &["SESSION_NOT_FOUND"])
 }
 
 fn service(call: &Call) -> UserServiceClient<Peer> {

@@ -36,7 +36,7 @@ async fn create(mut call: Call) -> Reply {
 }
 
 fn about_create() -> Operation {
-    Operation::new("Add a member who has an account", 201)
+    Operation::new("addMember", "Add a member who has an account", 201)
         .idempotent()
         .body(Field::all::<CreateMembershipRequest>(&["organisation_id"]))
         .required(&["user_id"])
@@ -59,11 +59,15 @@ async fn list(mut call: Call) -> Reply {
 }
 
 fn about_list() -> Operation {
-    Operation::new("List the members of an organisation and the people invited to it", 200)
-        .query(Field::all::<ListMembershipsRequest>(&["organisation_id"]))
-        .answers::<ListMembershipsResponse>()
-        .refuses(403, &["PERMISSION_MISSING"])
-        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+    Operation::new(
+        "listMembers",
+        "List the members of an organisation and the people invited to it",
+        200,
+    )
+    .query(Field::all::<ListMembershipsRequest>(&["organisation_id"]))
+    .answers::<ListMembershipsResponse>()
+    .refuses(403, &["PERMISSION_MISSING"])
+    .refuses(404, &["ORGANISATION_NOT_FOUND"])
 }
 
 /// `GET /api/organisations/{id}/members/{user_id}`: returns one member. `me` as `user_id` means the caller.
@@ -74,7 +78,7 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("Read a member; `me` as `user_id` means the caller", 200)
+    Operation::new("getMember", "Read a member; `me` as `user_id` means the caller", 200)
         .answers::<Membership>()
         .with_etag()
         .refuses(403, &["PERMISSION_MISSING"])
@@ -108,28 +112,32 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("Change a member's roles or time, suspend them, or resume them", 200)
-        .idempotent()
-        .conditional()
-        .body(Field::all::<CreateMembershipRequest>(&[
-            "organisation_id",
-            "user_id",
-            "is_service_account",
-        ]))
-        .body([
-            Field::etag(),
-            Field::one_of(
-                "status",
-                &STATUSES,
-                "Suspends or resumes the membership; send no other field with it.",
-            ),
-        ])
-        .body_example(json!({"roles": ["approver", "user"], "expires_at": null}))
-        .answers::<Membership>()
-        .with_etag()
-        .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
-        .refuses(404, &["ORGANISATION_NOT_FOUND", "MEMBERSHIP_NOT_FOUND"])
-        .refuses(409, &["LAST_OWNER", "ORGANISATION_ARCHIVED", "APPROVAL_REQUIRED"])
+    Operation::new(
+        "updateMember",
+        "Change a member's roles or time, suspend them, or resume them",
+        200,
+    )
+    .idempotent()
+    .conditional()
+    .body(Field::all::<CreateMembershipRequest>(&[
+        "organisation_id",
+        "user_id",
+        "is_service_account",
+    ]))
+    .body([
+        Field::etag(),
+        Field::one_of(
+            "status",
+            &STATUSES,
+            "Suspends or resumes the membership; send no other field with it.",
+        ),
+    ])
+    .body_example(json!({"roles": ["approver", "user"], "expires_at": null}))
+    .answers::<Membership>()
+    .with_etag()
+    .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
+    .refuses(404, &["ORGANISATION_NOT_FOUND", "MEMBERSHIP_NOT_FOUND"])
+    .refuses(409, &["LAST_OWNER", "ORGANISATION_ARCHIVED", "APPROVAL_REQUIRED"])
 }
 
 /// `DELETE /api/organisations/{id}/members/{user_id}`: ends a membership and all rights that come from it.
@@ -142,7 +150,7 @@ async fn remove(mut call: Call) -> Reply {
 }
 
 fn about_remove() -> Operation {
-    Operation::new("Remove a member; with `me` as `user_id` the caller leaves", 204)
+    Operation::new("removeMember", "Remove a member; with `me` as `user_id` the caller leaves", 204)
         .idempotent()
         .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED"])
         .refuses(404, &["ORGANISATION_NOT_FOUND", "MEMBERSHIP_NOT_FOUND"])
@@ -162,7 +170,7 @@ async fn list_own(mut call: Call) -> Reply {
 }
 
 fn about_list_own() -> Operation {
-    Operation::new("List the caller's own memberships", 200)
+    Operation::new("listOwnMemberships", "List the caller's own memberships", 200)
         .query(Field::all::<ListSubjectMembershipsRequest>(&["user_id"]))
         .answers::<ListMembershipsResponse>()
 }

@@ -7,7 +7,6 @@ mod document;
 mod example;
 mod field;
 mod operation;
-mod operation_id;
 
 use std::sync::{Arc, LazyLock};
 
@@ -130,7 +129,9 @@ impl<S: Clone + Send + Sync + 'static> Routes<S> {
 /// Builds the router, and adds the OpenAPI document of all its routes at `/api/openapi.json`.
 pub(crate) fn serve(routes: Routes) -> Router {
     let Routes { router, mut operations } = routes;
-    let mut operation = Operation::new("Read this document", 200).for_everybody().answers_object();
+    let mut operation = Operation::new("getOpenApiDocument", "Read this document", 200)
+        .for_everybody()
+        .answers_object();
     operation.path = "/api/openapi.json";
     operations.push(Endpoint { method: HttpMethod::Get, tag: "about", operation });
     // Most processes are never asked for it.

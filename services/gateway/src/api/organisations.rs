@@ -32,7 +32,7 @@ async fn create(mut call: Call) -> Reply {
 }
 
 fn about_create() -> Operation {
-    Operation::new("Create a root organisation, or one below another", 201)
+    Operation::new("createOrganisation", "Create a root organisation, or one below another", 201)
         .idempotent()
         .body(Field::all::<CreateOrganisationRequest>(&[]))
         .required(&["display_name"])
@@ -54,7 +54,7 @@ async fn list(mut call: Call) -> Reply {
 }
 
 fn about_list() -> Operation {
-    Operation::new("List organisations", 200)
+    Operation::new("listOrganisations", "List organisations", 200)
         .query(Field::all::<ListOrganisationsRequest>(&[]))
         .answers::<ListOrganisationsResponse>()
         .refuses(403, &["PERMISSION_MISSING"])
@@ -70,7 +70,7 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("Read an organisation", 200)
+    Operation::new("getOrganisation", "Read an organisation", 200)
         .answers::<Organisation>()
         .with_etag()
         .refuses(404, &["ORGANISATION_NOT_FOUND"])
@@ -106,7 +106,7 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("Change an organisation, archive it, or restore it", 200)
+    Operation::new("updateOrganisation", "Change an organisation, archive it, or restore it", 200)
         .idempotent()
         .conditional()
         .body(Field::all::<CreateOrganisationRequest>(&["parent_id"]))
@@ -135,13 +135,17 @@ async fn preview_move(mut call: Call) -> Reply {
 }
 
 fn about_preview_move() -> Operation {
-    Operation::new("Preview who would gain and who would lose access if an organisation moved", 200)
-        .query(Field::all::<PreviewOrganisationMoveRequest>(&["id"]))
-        .answers::<PreviewOrganisationMoveResponse>()
-        .refuses(403, &["PERMISSION_MISSING"])
-        .refuses(404, &["ORGANISATION_NOT_FOUND"])
-        .refuses(409, &["MOVE_POINTLESS", "DEPTH_EXCEEDED", "ROLE_LEFT_BEHIND", "LAST_OWNER"])
-        .refuses(409, &["EXTERNAL_ID_EXISTS", "ORGANISATION_ARCHIVED"])
+    Operation::new(
+        "previewOrganisationMove",
+        "Preview who would gain and who would lose access if an organisation moved",
+        200,
+    )
+    .query(Field::all::<PreviewOrganisationMoveRequest>(&["id"]))
+    .answers::<PreviewOrganisationMoveResponse>()
+    .refuses(403, &["PERMISSION_MISSING"])
+    .refuses(404, &["ORGANISATION_NOT_FOUND"])
+    .refuses(409, &["MOVE_POINTLESS", "DEPTH_EXCEEDED", "ROLE_LEFT_BEHIND", "LAST_OWNER"])
+    .refuses(409, &["EXTERNAL_ID_EXISTS", "ORGANISATION_ARCHIVED"])
 }
 
 /// `POST /api/organisations/{id}/move`: moves an organisation with everything below it.
@@ -154,7 +158,7 @@ async fn move_to(mut call: Call) -> Reply {
 }
 
 fn about_move_to() -> Operation {
-    Operation::new("Move an organisation with everything below it", 200)
+    Operation::new("moveOrganisation", "Move an organisation with everything below it", 200)
         .idempotent()
         .body(Field::all::<MoveOrganisationRequest>(&["id"]))
         .required(&["etag"])

@@ -31,7 +31,7 @@ async fn check(mut call: Call) -> Reply {
 }
 
 fn about_check() -> Operation {
-    Operation::new("Check permissions of a user or service account", 200)
+    Operation::new("checkPermissions", "Check permissions of a user or service account", 200)
         .changes_nothing()
         .body(Field::all::<BatchCheckPermissionsRequest>(&[]))
         .required(&["checks", "organisation_id", "permission"])
@@ -46,12 +46,16 @@ async fn explain(mut call: Call) -> Reply {
 }
 
 fn about_explain() -> Operation {
-    Operation::new("Explain why a user or service account has or does not have a permission", 200)
-        .query(Field::all::<ExplainPermissionRequest>(&[]))
-        .required(&["organisation_id", "permission"])
-        .answers::<ExplainPermissionResponse>()
-        .refuses(403, &["PERMISSION_MISSING"])
-        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+    Operation::new(
+        "explainPermission",
+        "Explain why a user or service account has or does not have a permission",
+        200,
+    )
+    .query(Field::all::<ExplainPermissionRequest>(&[]))
+    .required(&["organisation_id", "permission"])
+    .answers::<ExplainPermissionResponse>()
+    .refuses(403, &["PERMISSION_MISSING"])
+    .refuses(404, &["ORGANISATION_NOT_FOUND"])
 }
 
 /// `GET /api/permitted-organisations`: lists the organisations at which a user or service account has a permission.
@@ -62,6 +66,7 @@ async fn list_permitted(mut call: Call) -> Reply {
 
 fn about_list_permitted() -> Operation {
     Operation::new(
+        "listPermittedOrganisations",
         "List the organisations at which a user or service account has a permission",
         200,
     )
@@ -77,12 +82,16 @@ async fn list_of_subject(mut call: Call) -> Reply {
 }
 
 fn about_list_of_subject() -> Operation {
-    Operation::new("List all permissions of a user or service account at an organisation", 200)
-        .query(Field::all::<ListSubjectPermissionsRequest>(&[]))
-        .required(&["organisation_id"])
-        .answers::<ListSubjectPermissionsResponse>()
-        .refuses(403, &["PERMISSION_MISSING"])
-        .refuses(404, &["ORGANISATION_NOT_FOUND"])
+    Operation::new(
+        "listSubjectPermissions",
+        "List all permissions of a user or service account at an organisation",
+        200,
+    )
+    .query(Field::all::<ListSubjectPermissionsRequest>(&[]))
+    .required(&["organisation_id"])
+    .answers::<ListSubjectPermissionsResponse>()
+    .refuses(403, &["PERMISSION_MISSING"])
+    .refuses(404, &["ORGANISATION_NOT_FOUND"])
 }
 
 fn service(call: &Call) -> PermissionServiceClient<Peer> {

@@ -15,9 +15,9 @@ use crate::http::clients::Gateway;
 pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
         .get("/api/permissions", list_permissions, about_list_permissions())
-        .post("/api/organisations/{id}/roles", create, about_create())
+        .post("/api/organisations/{id}/roles", create, about_create("createOrganisationRole"))
         .get("/api/organisations/{id}/roles", list, about_list())
-        .post("/api/applications/{id}/roles", create, about_create())
+        .post("/api/applications/{id}/roles", create, about_create("createApplicationRole"))
         .get("/api/applications/{id}/roles", list, about_list_of_application())
         .get("/api/roles/{id}", get, about_get())
         .patch("/api/roles/{id}", update, about_update())
@@ -32,7 +32,8 @@ async fn list_permissions(mut call: Call) -> Reply {
 }
 
 fn about_list_permissions() -> Operation {
-    Operation::new("List the catalogue of permissions", 200).answers::<ListPermissionsResponse>()
+    Operation::new("listPermissions", "List the catalogue of permissions", 200)
+        .answers::<ListPermissionsResponse>()
 }
 
 /// `POST /api/organisations/{id}/roles` and `POST /api/applications/{id}/roles`: creates a custom role of a root
@@ -42,8 +43,8 @@ async fn create(mut call: Call) -> Reply {
     call.answer(response)
 }
 
-fn about_create() -> Operation {
-    Operation::new("Create a role", 201)
+fn about_create(id: &'static str) -> Operation {
+    Operation::new(id, "Create a role", 201)
         .idempotent()
         .body(Field::all::<CreateRoleRequest>(&["organisation_id", "application_id"]))
         .required(&["key"])
@@ -63,7 +64,7 @@ async fn list(mut call: Call) -> Reply {
 }
 
 fn about_list() -> Operation {
-    Operation::new("List roles", 200)
+    Operation::new("listOrganisationRoles", "List roles", 200)
         .query(Field::all::<ListRolesRequest>(&["organisation_id", "application_id"]))
         .answers::<ListRolesResponse>()
         .refuses(403, &["PERMISSION_MISSING"])
@@ -71,7 +72,7 @@ fn about_list() -> Operation {
 }
 
 fn about_list_of_application() -> Operation {
-    Operation::new("List roles", 200)
+    Operation::new("listApplicationRoles", "List roles", 200)
         .query(Field::some::<ListRolesRequest>(&["page_size", "page_token"]))
         .answers::<ListRolesResponse>()
         .refuses(403, &["PERMISSION_MISSING"])
@@ -85,7 +86,7 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("Read a role", 200)
+    Operation::new("getRole", "Read a role", 200)
         .answers::<Role>()
         .with_etag()
         .refuses(404, &["ROLE_NOT_FOUND"])
@@ -100,7 +101,7 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("Change a role", 200)
+    Operation::new("updateRole", "Change a role", 200)
         .idempotent()
         .conditional()
         .body(Field::all::<CreateRoleRequest>(&["organisation_id", "application_id", "key"]))
@@ -119,7 +120,7 @@ async fn delete(mut call: Call) -> Reply {
 }
 
 fn about_delete() -> Operation {
-    Operation::new("Delete a role", 204)
+    Operation::new("deleteRole", "Delete a role", 204)
         .idempotent()
         .query(Field::all::<DeleteRoleRequest>(&["id"]))
         .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])

@@ -37,7 +37,7 @@ async fn list(mut call: Call) -> Reply {
 }
 
 fn about_list() -> Operation {
-    Operation::new("List service accounts", 200)
+    Operation::new("listServiceAccounts", "List service accounts", 200)
         .query(Field::all::<ListServiceAccountsRequest>(&[]))
         .answers::<ListServiceAccountsResponse>()
 }
@@ -49,12 +49,16 @@ async fn create(mut call: Call) -> Reply {
 }
 
 fn about_create() -> Operation {
-    Operation::new("Create a service account, and show its secret once", 201)
-        .body(Field::all::<CreateServiceAccountRequest>(&["organisation_id"]))
-        .body(organisation_id())
-        .required(&["name"])
-        .answers::<CreateServiceAccountResponse>()
-        .refuses(409, &["SERVICE_ACCOUNT_EXISTS"])
+    Operation::new(
+        "createServiceAccount",
+        "Create a service account, and show its secret once",
+        201,
+    )
+    .body(Field::all::<CreateServiceAccountRequest>(&["organisation_id"]))
+    .body(organisation_id())
+    .required(&["name"])
+    .answers::<CreateServiceAccountResponse>()
+    .refuses(409, &["SERVICE_ACCOUNT_EXISTS"])
 }
 
 /// `GET /api/service-accounts/{id}`: returns a service account, without its secret.
@@ -64,7 +68,7 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("Read a service account", 200)
+    Operation::new("getServiceAccount", "Read a service account", 200)
         .answers::<ServiceAccount>()
         .refuses(404, &["SERVICE_ACCOUNT_NOT_FOUND"])
 }
@@ -79,7 +83,7 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("Disable or enable a service account", 200)
+    Operation::new("updateServiceAccount", "Disable or enable a service account", 200)
         .body(Field::all::<UpdateServiceAccountRequest>(&["id"]))
         .required(&["disabled"])
         .answers::<ServiceAccount>()
@@ -94,7 +98,8 @@ async fn delete(mut call: Call) -> Reply {
 }
 
 fn about_delete() -> Operation {
-    Operation::new("Delete a service account", 204).refuses(409, &["SERVICE_ACCOUNT_BUILT_IN"])
+    Operation::new("deleteServiceAccount", "Delete a service account", 204)
+        .refuses(409, &["SERVICE_ACCOUNT_BUILT_IN"])
 }
 
 /// `POST /api/service-accounts/{id}/secret`: gives a service account a new secret, and returns it.
@@ -104,11 +109,15 @@ async fn rotate_secret(mut call: Call) -> Reply {
 }
 
 fn about_rotate_secret() -> Operation {
-    Operation::new("Give a service account a new secret, and show it once", 200)
-        .body(Field::all::<RotateServiceAccountSecretRequest>(&["id"]))
-        .answers::<RotateServiceAccountSecretResponse>()
-        .refuses(404, &["SERVICE_ACCOUNT_NOT_FOUND"])
-        .refuses(409, &["SERVICE_ACCOUNT_BUILT_IN"])
+    Operation::new(
+        "rotateServiceAccountSecret",
+        "Give a service account a new secret, and show it once",
+        200,
+    )
+    .body(Field::all::<RotateServiceAccountSecretRequest>(&["id"]))
+    .answers::<RotateServiceAccountSecretResponse>()
+    .refuses(404, &["SERVICE_ACCOUNT_NOT_FOUND"])
+    .refuses(409, &["SERVICE_ACCOUNT_BUILT_IN"])
 }
 
 /// `POST /api/service-accounts/token`: returns an access token for a service account.
@@ -120,7 +129,7 @@ async fn issue_token(mut call: Call) -> Reply {
 }
 
 fn about_issue_token() -> Operation {
-    Operation::new("Get an access token for a service account", 200)
+    Operation::new("issueServiceToken", "Get an access token for a service account", 200)
         .for_everybody()
         .body(Field::all::<IssueServiceTokenRequest>(&[]))
         .required(&["name", "secret"])

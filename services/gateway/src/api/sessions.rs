@@ -45,7 +45,7 @@ async fn create(State(gateway): State<Gateway>, visitor: Visitor, mut body: Obje
 }
 
 fn about_create() -> Operation {
-    Operation::new("Sign in", 201)
+    Operation::new("createSession", "Sign in", 201)
         .for_everybody()
         .body(Field::all::<CreateSessionRequest>(&["device"]))
         .body([Field::text(
@@ -67,7 +67,7 @@ async fn refresh(mut call: Call) -> Reply {
 }
 
 fn about_refresh() -> Operation {
-    Operation::new("Exchange a refresh token for new tokens", 200)
+    Operation::new("refreshSession", "Exchange a refresh token for new tokens", 200)
         .for_everybody()
         .body(Field::all::<RefreshSessionRequest>(&[]))
         .required(&["refresh_token"])
@@ -89,11 +89,15 @@ async fn forgotten_password(
 }
 
 fn about_forgotten_password() -> Operation {
-    Operation::new("Mail a link for a new password; the answer is the same for every address", 204)
-        .for_everybody()
-        .body(Field::some::<RequestPasswordResetRequest>(&["email"]))
-        .required(&["email"])
-        .refuses(429, &["TOO_MANY_ATTEMPTS"])
+    Operation::new(
+        "requestPasswordReset",
+        "Mail a link for a new password; the answer is the same for every address",
+        204,
+    )
+    .for_everybody()
+    .body(Field::some::<RequestPasswordResetRequest>(&["email"]))
+    .required(&["email"])
+    .refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 
 /// `DELETE /api/sessions/current`: ends the session of the caller's token at once.
@@ -103,7 +107,7 @@ async fn sign_out(mut call: Call) -> Reply {
 }
 
 fn about_sign_out() -> Operation {
-    Operation::new("Sign out", 204)
+    Operation::new("endCurrentSession", "Sign out", 204)
 }
 
 fn service(call: &Call) -> SessionServiceClient<Peer> {

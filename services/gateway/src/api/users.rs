@@ -36,7 +36,7 @@ async fn list(mut call: Call) -> Reply {
 }
 
 fn about_list() -> Operation {
-    Operation::new("List accounts", 200)
+    Operation::new("listUsers", "List accounts", 200)
         .query(Field::all::<ListUsersRequest>(&[]))
         .answers::<ListUsersResponse>()
         .refuses(403, &["PERMISSION_MISSING"])
@@ -49,7 +49,7 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("Read an account", 200)
+    Operation::new("getUser", "Read an account", 200)
         .answers::<User>()
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["USER_NOT_FOUND"])
@@ -84,7 +84,7 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("Change, suspend or resume an account", 200).refuses(409, &["PHONE_CONFIRMED", "SECOND_FACTOR_REQUIRED", "DIRECTORY_REQUIRED"]).body(changeable()).body([Field::one_of("status", &STATUSES, "Suspends or resumes the account; send no other field with it."), Field::text("email", "The address that gets the account, if two want it (`email_dispute`); send no other field with it.")]).body_example(json!({"display_name": "Ada Lovelace", "locale": "en-GB"})).answers::<User>().refuses(401, &["CREDENTIALS_INVALID"]).refuses(403, &["PERMISSION_MISSING"]).refuses(404, &["USER_NOT_FOUND"]).refuses(409, &["PLATFORM_OWNER", "USER_NOT_ENROLLED", "EMAIL_TAKEN"]).refuses(429, &["TOO_MANY_ATTEMPTS"])
+    Operation::new("updateUser", "Change, suspend or resume an account", 200).refuses(409, &["PHONE_CONFIRMED", "SECOND_FACTOR_REQUIRED", "DIRECTORY_REQUIRED"]).body(changeable()).body([Field::one_of("status", &STATUSES, "Suspends or resumes the account; send no other field with it."), Field::text("email", "The address that gets the account, if two want it (`email_dispute`); send no other field with it.")]).body_example(json!({"display_name": "Ada Lovelace", "locale": "en-GB"})).answers::<User>().refuses(401, &["CREDENTIALS_INVALID"]).refuses(403, &["PERMISSION_MISSING"]).refuses(404, &["USER_NOT_FOUND"]).refuses(409, &["PLATFORM_OWNER", "USER_NOT_ENROLLED", "EMAIL_TAKEN"]).refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 
 /// `DELETE /api/users/{id}`: removes the account of another person for good.
@@ -94,7 +94,7 @@ async fn erase(mut call: Call) -> Reply {
 }
 
 fn about_erase() -> Operation {
-    Operation::new("Remove an account for good", 204)
+    Operation::new("eraseUser", "Remove an account for good", 204)
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["USER_NOT_FOUND"])
         .refuses(409, &["LAST_OWNER", "PLATFORM_OWNER"])
@@ -108,7 +108,7 @@ async fn sign_out(mut call: Call) -> Reply {
 }
 
 fn about_sign_out() -> Operation {
-    Operation::new("Sign a person out everywhere", 204)
+    Operation::new("endUserSessions", "Sign a person out everywhere", 204)
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["USER_NOT_FOUND"])
 }
@@ -120,7 +120,7 @@ async fn dispose_unused(mut call: Call) -> Reply {
 }
 
 fn about_dispose_unused() -> Operation {
-    Operation::new("Remove the accounts that were never used", 200)
+    Operation::new("disposeUnusedUsers", "Remove the accounts that were never used", 200)
         .body(Field::all::<DisposeUnusedUsersRequest>(&[]))
         .answers::<DisposeUnusedUsersResponse>()
         .refuses(403, &["PERMISSION_MISSING"])

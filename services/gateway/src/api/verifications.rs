@@ -30,7 +30,7 @@ async fn send_code(mut call: Call) -> Reply {
 }
 
 fn about_send_code() -> Operation {
-    Operation::new("Send a code to a mail address or a phone", 200)
+    Operation::new("sendVerificationCode", "Send a code to a mail address or a phone", 200)
         .body(Field::all::<SendVerificationCodeRequest>(&[]))
         .body_example(json!({"email": "ada@example.com"}))
         .answers::<SendVerificationCodeResponse>()
@@ -47,7 +47,7 @@ async fn check_code(mut call: Call) -> Reply {
 }
 
 fn about_check_code() -> Operation {
-    Operation::new("Check a code; a right one works once", 204)
+    Operation::new("checkVerificationCode", "Check a code; a right one works once", 204)
         .body(Field::all::<CheckVerificationCodeRequest>(&[]))
         .body_example(json!({"email": "ada@example.com", "code": "123456"}))
         .required(&["code"])
@@ -63,7 +63,7 @@ async fn create_registration(mut call: Call) -> Reply {
 }
 
 fn about_create_registration() -> Operation {
-    Operation::new("Mail a link that confirms the registration with an application", 201)
+    Operation::new("createRegistration", "Mail a link that confirms the registration with an application", 201)
         .body(Field::all::<CreateRegistrationRequest>(&[]))
         .body_example(json!({"email": "ada@example.com", "application_id": "2e8ccd2b-f83f-4fe8-b845-c54ab7808715"}))
         .required(&["email", "application_id"])
@@ -82,7 +82,7 @@ async fn get_registration(mut call: Call) -> Reply {
 }
 
 fn about_get_registration() -> Operation {
-    Operation::new("Read a registration", 200)
+    Operation::new("getRegistration", "Read a registration", 200)
         .answers::<Registration>()
         .refuses(403, &["SCOPE_MISSING"])
         .refuses(404, &["REGISTRATION_NOT_FOUND"])

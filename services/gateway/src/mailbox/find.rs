@@ -44,9 +44,13 @@ impl From<MailboxEntry> for Mail {
 }
 
 pub(super) fn about() -> Operation {
-    Operation::new("Read the mails that stay on this machine (only in embedded mode)", 200)
-        .for_everybody()
-        .query([Field::text("to", "Only those to this address.")])
-        .answers_list::<Mail>()
-        .refuses(421, &["HOST_UNKNOWN"])
+    Operation::new(
+        "listMails",
+        "Read the mails that stay on this machine (only in embedded mode)",
+        200,
+    )
+    .for_everybody()
+    .query([Field::text("to", "Only those to this address.")])
+    .answers_list::<Mail>()
+    .refuses(421, &["HOST_UNKNOWN"])
 }

@@ -99,7 +99,7 @@ async fn every_operation_has_an_identifier_of_its_own() {
     let mut ids = BTreeSet::new();
     for (method, path, operation) in operations(&document) {
         let id = operation["operationId"].as_str().unwrap_or_default();
-        assert!(!id.is_empty(), "add {method} {path} to api/openapi/operation_id.rs");
+        assert!(!id.is_empty(), "{method} {path} has no operationId");
         assert!(id.starts_with(|it: char| it.is_ascii_lowercase()), "{id}");
         assert!(id.chars().all(|it| it.is_ascii_alphabetic()), "{id}");
         assert!(ids.insert(id.to_lowercase()), "{id} names two operations");

@@ -8,7 +8,7 @@ use utoipa::{
     },
 };
 
-use super::{Endpoint, example, operation_id};
+use super::{Endpoint, example};
 use crate::http::problem::Document;
 
 /// Builds the OpenAPI 3.1 document as JSON.
@@ -25,9 +25,7 @@ pub(super) fn to_json(operations: Vec<Endpoint>) -> Bytes {
     Document::schemas(&mut schemas);
     for Endpoint { method, tag, operation } in operations {
         let path = operation.path;
-        let mut operation = operation.into_openapi(tag, &mut schemas);
-        operation.operation_id = operation_id::of(&method, path).map(str::to_owned);
-        paths.add_path_operation(path, vec![method], operation);
+        paths.add_path_operation(path, vec![method], operation.into_openapi(tag, &mut schemas));
     }
     let components =
         ComponentsBuilder::new().security_scheme("access_token", token).schemas_from_iter(schemas);

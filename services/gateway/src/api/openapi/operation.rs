@@ -31,6 +31,7 @@ pub(crate) const JSON: &str = "application/json";
 /// The description of one operation. It says what a call reads and answers, and is part of the OpenAPI document.
 #[derive(Clone, Default)]
 pub(crate) struct Operation {
+    id: &'static str,
     summary: &'static str,
     pub path: &'static str,
     pub status: StatusCode,
@@ -43,7 +44,7 @@ pub(crate) struct Operation {
     refusals: BTreeMap<u16, Vec<&'static str>>,
     pub needs_token: bool,
     changes_nothing: bool,
-    is_repeatable: bool,
+    is_idempotent: bool,
     pub is_conditional: bool,
     pub has_etag: bool,
 }
@@ -58,9 +59,11 @@ enum ResponseBody {
 
 impl Operation {
     /// Creates an operation that needs an access token and returns this status if it succeeds.
-    pub fn new(summary: &'static str, status: u16) -> Self {
+    ///
+    /// `id` is the `operationId`. Generated clients name their methods after it, so a released one never changes.
+    pub fn new(id: &'static str, summary: &'static str, status: u16) -> Self {
         let status = StatusCode::from_u16(status).unwrap_or_default();
-        Self { summary, status, needs_token: true, ..Self::default() }
+        Self { id, summary, status, needs_token: true, ..Self::default() }
     }
 
     /// Marks the operation as usable without an access token.
@@ -96,7 +99,7 @@ impl Operation {
     /// Returns true if `Idempotency-Key` and `If-Match` are checked. A change never ignores a version silently.
     pub fn reads_change_headers(&self) -> bool {
         let is_change = self.needs_token && !self.body.is_empty() && !self.changes_nothing;
-        is_change || self.is_repeatable || self.is_conditional
+        is_change || self.is_idempotent || self.is_conditional
     }
 
     /// Sets an example body. It is needed where some fields cannot be combined.
@@ -107,7 +110,7 @@ impl Operation {
 
     /// Declares that the operation supports the header `Idempotency-Key`.
     pub fn idempotent(mut self) -> Self {
-        self.is_repeatable = true;
+        self.is_idempotent = true;
         self
     }
 
@@ -177,13 +180,14 @@ impl Operation {
     /// Converts the description into the OpenAPI format, and adds the schemas that its response needs.
     pub fn into_openapi(mut self, tag: &str, components: &mut Components) -> path::Operation {
         self.add_common_refusals();
-        let mut builder = OperationBuilder::new().summary(Some(self.summary)).tag(tag).security(
-            if self.needs_token {
-                SecurityRequirement::new("access_token", [""; 0])
-            } else {
-                SecurityRequirement::default()
-            },
-        );
+        let mut builder = OperationBuilder::new()
+            .operation_id(Some(self.id))
+            .summary(Some(self.summary))
+            .tag(tag)
+            .security(match self.needs_token {
+                true => SecurityRequirement::new("access_token", [""; 0]),
+                false => SecurityRequirement::default(),
+            });
         for parameter in path_parameters(self.path) {
             builder = builder.parameter(parameter);
         }
@@ -192,7 +196,7 @@ impl Operation {
         for field in self.query.iter().filter(|field| !is_in_body(field)) {
             builder = builder.parameter(field.parameter());
         }
-        if self.is_repeatable {
+        if self.is_idempotent {
             let about =
                 "A UUID. A request that is repeated within 24 hours gets the first response again.";
             let id = ObjectBuilder::new().schema_type(Type::String).format(Some(field::uuid()));
@@ -235,7 +239,7 @@ impl Operation {
             // Tokens of applications may lack the scope `api`, and cannot do everything.
             self.refusals.entry(403).or_default().extend(["SCOPE_MISSING", "APPLICATION_REFUSED"]);
         }
-        if self.is_repeatable {
+        if self.is_idempotent {
             self.refusals.entry(409).or_default().push("REQUEST_ID_REUSED");
         }
     }
