@@ -80,11 +80,17 @@ impl Call {
         !self.body.present(&[name]).is_empty()
     }
 
+    /// Records a violation unless this field has a value, and no other field of the operation comes with it.
+    pub fn require_alone(&mut self, name: &str) {
+        let declared: Vec<_> = self.operation.body.iter().map(|it| it.name.as_str()).collect();
+        self.body.require_alone(name, &declared);
+    }
+
     /// Reads a word that chooses the RPC. No other field may come with it.
     ///
     /// Errors: 400 with all wrong fields, if it is none of these words.
     pub fn choice<T: Copy>(&mut self, name: &str, words: &Words<T>) -> Result<T, Problem> {
-        self.body.require_alone(name);
+        self.require_alone(name);
         let words: Vec<_> = words.iter().map(|(word, value)| (*word, Some(*value))).collect();
         self.body.one_of(name, &words).ok_or_else(|| {
             self.headers.reject_if_match();

@@ -86,7 +86,7 @@ fn about_get() -> Operation {
 async fn update(mut call: Call) -> Reply {
     let mut service = service(&call);
     let archived = call.has("archived").then(|| {
-        call.body.require_alone("archived");
+        call.require_alone("archived");
         call.body.flag("archived")
     });
     match archived {

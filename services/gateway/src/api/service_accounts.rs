@@ -75,7 +75,7 @@ fn about_get() -> Operation {
 
 /// `PATCH /api/service-accounts/{id}`: disables or enables a service account.
 async fn update(mut call: Call) -> Reply {
-    call.body.require_alone("disabled");
+    call.require_alone("disabled");
     let mut request = call.request::<UpdateServiceAccountRequest>()?;
     request.get_mut().update_mask = Some(FieldMask { paths: vec!["disabled".to_owned()] });
     let response = service(&call).update_service_account(request).await;

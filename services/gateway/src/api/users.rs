@@ -62,7 +62,7 @@ fn about_get() -> Operation {
 async fn update(mut call: Call) -> Reply {
     let mut service = service(&call);
     if call.has("email") {
-        call.body.require_alone("email");
+        call.require_alone("email");
         let email = call.body.text("email");
         let request = call.request()?.map(|it| DecideEmailDisputeRequest { email, ..it });
         return call.answer(service.decide_email_dispute(request).await);

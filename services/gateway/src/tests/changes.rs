@@ -131,6 +131,29 @@ async fn a_status_change_with_other_fields_and_an_empty_change_are_refused() {
 }
 
 #[tokio::test]
+async fn a_misspelled_field_of_a_status_change_is_named() {
+    let double = Double::start().await;
+    for (path, body, field, meant) in [
+        ("/api/access-requests/q1", r#"{"state":"approved"}"#, "state", "status"),
+        ("/api/access-requests/q1", r#"{"status":"rejected","reasn":"No."}"#, "reasn", "reason"),
+        ("/api/service-accounts/s1", r#"{"disable":true}"#, "disable", "disabled"),
+        ("/api/organisations/o1", r#"{"archive":true}"#, "archive", "archived"),
+        ("/api/organisations/o1/members/u1", r#"{"state":"active"}"#, "state", "status"),
+        ("/api/organisation-invitations/i1", r#"{"state":"revoked"}"#, "state", "status"),
+        ("/api/users/u1", r#"{"state":"active"}"#, "state", "status"),
+    ] {
+        let answer = call(&double.gateway, "PATCH", path, body).await;
+        answer.is_problem(StatusCode::BAD_REQUEST, "INVALID_ARGUMENT");
+        let errors = answer.json()["errors"].clone();
+        let error = errors.as_array().unwrap().iter().find(|it| it["field"] == field);
+        let hint = format!("did you mean {meant}?");
+        assert!(error.is_some_and(|it| it.to_string().contains(&hint)), "{path}: {errors}");
+        assert!(!answer.text.contains("without other fields"), "{path}: {errors}");
+    }
+    assert!(double.calls().is_empty(), "no service was called");
+}
+
+#[tokio::test]
 async fn a_member_is_added_changed_suspended_and_removed() {
     let double = Double::start().await;
     let (all, one) = ("/api/organisations/o1/members", "/api/organisations/o1/members/u1");

@@ -165,6 +165,7 @@ impl Object {
 
     /// Returns the fields that a PATCH changes, and records a violation if there are none.
     pub fn changes(&mut self, names: &[&str]) -> Vec<String> {
+        self.known.extend(names.iter().map(|name| (*name).to_owned()));
         let given = self.present(names);
         if given.is_empty() {
             let what = names.join(", ");
@@ -173,18 +174,18 @@ impl Object {
         given
     }
 
-    /// Records a violation if this field is missing, null or empty, or if the body has other fields that were not
-    /// read yet.
+    /// Records a violation if this field has no value, or comes with an unread one of the `declared` fields.
     ///
-    /// It is for fields whose change is an operation of its own, such as `status`.
-    pub fn require_alone(&mut self, name: &str) {
+    /// It is for fields whose change is an operation of its own, such as `status`. [`Self::finish`] names unknown ones.
+    pub fn require_alone(&mut self, name: &str, declared: &[&str]) {
         if self.members.get(name).is_none_or(|value| value.is_null() || value == "") {
             self.fields.reject(name, "expected a value");
         }
-        if self.members.keys().any(|given| given != name) {
+        let others =
+            declared.iter().filter(|it| **it != name && self.members.remove(**it).is_some());
+        if others.count() > 0 {
             self.fields
                 .reject(name, "expected without other fields: send them in a request of their own");
-            self.members.retain(|given, _| given == name);
         }
     }
 
@@ -319,7 +320,7 @@ mod tests {
             (r#"{"etag":"3"}"#, 2),
         ] {
             let mut object = Object::parse(body.as_bytes()).unwrap();
-            object.require_alone("status");
+            object.require_alone("status", &["status", "etag"]);
             object.text("status");
             let found = object.finish();
             assert_eq!(found.violations().len(), violations, "{body}: {found}");
