@@ -38,8 +38,8 @@ pub(crate) fn routes(mailbox: Mailbox, public_url: &str, operators: Option<Gatew
     })
 }
 
-/// The largest number of mails in a list.
-const LIMIT: usize = 100;
+/// Emails that the development mailbox lists.
+const MAX_LISTED_EMAILS: usize = 100;
 
 /// Normalises the recipient in a query as mail addresses are stored; `None` means all recipients.
 fn recipient(to: String) -> Option<String> {

@@ -18,7 +18,7 @@ pub(super) fn routes() -> Routes<Gateway> {
     Routes::new()
         .post(
             "/api/organisations/{id}/invitation-imports",
-            create.layer(DefaultBodyLimit::max(MAX_BODY_BYTES)),
+            create.layer(DefaultBodyLimit::max(MAX_IMPORT_BODY_BYTES)),
             about_create(),
         )
         .get("/api/organisations/{id}/invitation-imports", list, about_list())
@@ -30,8 +30,8 @@ pub(super) fn routes() -> Routes<Gateway> {
         .tagged("invitations")
 }
 
-/// The largest body: a file of 3 MiB, with the characters that JSON escapes.
-const MAX_BODY_BYTES: usize = 4 * 1_024 * 1_024;
+/// Size of the REST request that uploads an import. It fits the largest file with JSON escapes.
+const MAX_IMPORT_BODY_BYTES: usize = 4 * 1_024 * 1_024;
 
 /// `POST /api/organisations/{id}/invitation-imports`: stores a CSV file with people, and begins to check its rows.
 /// Nobody is invited yet.

@@ -22,8 +22,8 @@ use super::{clients::Gateway, problem::Problem};
 /// section 2.1); 403 `SCOPE_MISSING` for the token of an application without the scope `api`.
 pub(crate) struct Bearer(Arc<str>);
 
-/// The length limit in bytes. Usher's tokens have about 700 bytes.
-const MAX_LENGTH: usize = 4_096;
+/// Size of a bearer token. Usher's tokens have about 700 bytes.
+const MAX_TOKEN_BYTES: usize = 4_096;
 
 /// Returns the token in the header `Authorization`, if it has the form of one.
 pub(crate) fn read(headers: &HeaderMap) -> Option<&str> {
@@ -32,7 +32,7 @@ pub(crate) fn read(headers: &HeaderMap) -> Option<&str> {
     let (scheme, token) = value.to_str().ok()?.split_once(' ')?;
     let token = token.trim_start_matches(' ');
     let is_token = scheme.eq_ignore_ascii_case("bearer")
-        && (1..=MAX_LENGTH).contains(&token.len())
+        && (1..=MAX_TOKEN_BYTES).contains(&token.len())
         && token.bytes().all(|b| b.is_ascii_alphanumeric() || b"-._~+/=".contains(&b));
     is_token.then_some(token)
 }
@@ -75,7 +75,7 @@ mod tests {
     fn only_one_well_formed_bearer_token_is_passed_on() {
         assert!(is_read(&["Bearer abc.DEF-1_2~+/="]));
         assert!(is_read(&["bearer abc"]), "a scheme is case-insensitive (RFC 9110, section 11.1)");
-        let long = format!("Bearer {}", "a".repeat(MAX_LENGTH + 1));
+        let long = format!("Bearer {}", "a".repeat(MAX_TOKEN_BYTES + 1));
         for bad in ["", "Bearer", "Bearer ", "Basic YTpi", "abc", "Bearer a b", "Bearer a,b", &long]
         {
             assert!(!is_read(&[bad]), "{bad:?}");

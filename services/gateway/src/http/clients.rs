@@ -33,8 +33,8 @@ use kernel::{Clock, Uuid};
 use service::{Auth, Peer, Peers, deadline};
 use tonic::Status;
 
-/// The longest time that a page waits for a part that it can do without, such as its look or its menu.
-pub(crate) const OPTIONAL_CALL_TIME: Duration = Duration::from_millis(500);
+/// Time that a page waits for an optional part, such as its branding or navbar.
+pub(crate) const OPTIONAL_CALL_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// The state that most handlers share: clients for the other services, and a few settings.
 #[derive(Clone)]
@@ -82,7 +82,7 @@ impl Gateway {
     pub async fn find_directory(&self, email: &str) -> FindDirectoryResponse {
         let request = FindDirectoryRequest { email: email.to_owned() };
         let found = deadline::within(
-            OPTIONAL_CALL_TIME,
+            OPTIONAL_CALL_TIMEOUT,
             self.directories(Auth::Anonymous).find_directory(request),
         )
         .await;

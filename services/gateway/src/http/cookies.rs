@@ -7,8 +7,22 @@ use axum::{
     },
     response::Response,
 };
+use kernel::Duration;
 
 use super::clients::Gateway;
+
+/// Lifetime of the session cookie.
+pub(crate) const SESSION_COOKIE_LIFETIME: Duration = Duration::days(90);
+/// Lifetime of the cookie that marks a known device.
+pub(crate) const DEVICE_COOKIE_LIFETIME: Duration = Duration::days(180);
+/// Lifetime of the cookie of an MFA challenge.
+pub(crate) const CHALLENGE_COOKIE_LIFETIME: Duration = Duration::minutes(30);
+/// Lifetime of the cookie of a browser that is remembered for MFA.
+pub(crate) const REMEMBERED_COOKIE_LIFETIME: Duration = Duration::days(30);
+/// Lifetime of the cookie that ties an SSO sign-in to its browser.
+pub(crate) const SSO_COOKIE_LIFETIME: Duration = Duration::minutes(15);
+/// Lifetime of the cookie that ties a password reset or sign-up link to its browser.
+pub(crate) const LINK_COOKIE_LIFETIME: Duration = Duration::hours(1);
 
 /// Returns the name of the session cookie. Browsers accept the prefix `__Host-` only over https, and then no
 /// other host can set the cookie.
@@ -37,9 +51,15 @@ pub(crate) fn directory_name(gateway: &Gateway) -> &'static str {
     if gateway.is_https { "__Host-usher_directory" } else { "usher_directory" }
 }
 
-/// Sets a cookie for this many seconds. Zero deletes it.
-pub(crate) fn set(gateway: &Gateway, answer: &mut Response, name: &str, value: &str, seconds: u32) {
-    add(answer, &format!("{name}={value}; Max-Age={seconds}{}", attributes(gateway)));
+/// Sets a cookie with a lifetime. Zero deletes it.
+pub(crate) fn set(
+    gateway: &Gateway,
+    answer: &mut Response,
+    name: &str,
+    value: &str,
+    age: Duration,
+) {
+    add(answer, &format!("{name}={value}; Max-Age={}{}", age.num_seconds(), attributes(gateway)));
 }
 
 /// Returns the value of a cookie, if it has only characters that our cookies can have.

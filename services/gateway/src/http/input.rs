@@ -19,8 +19,8 @@ use super::problem::Problem;
 /// The names of the values of an enumeration, as the API spells them.
 pub(crate) type Words<T, W = &'static str> = [(W, T)];
 
-/// The maximum of violations in a problem. Without it, a small body of unknown fields would get a very large
-/// answer.
+/// Field errors in one REST error response.
+/// Without it, a small body of unknown fields would get a very large answer.
 const MAX_VIOLATIONS: usize = 20;
 
 /// Returns a problem that names the violations, if there are any.

@@ -3,7 +3,7 @@ use std::io;
 use mail::{Mailbox, MailboxEntry};
 use tokio::task::{JoinError, spawn_blocking};
 
-use super::LIMIT;
+use super::MAX_LISTED_EMAILS;
 use crate::http::problem::Problem;
 
 /// Reads the newest mails, at most 100, to one recipient or to all. The newest comes first.
@@ -13,7 +13,7 @@ pub(super) async fn mails(
     mailbox: Mailbox,
     to: Option<String>,
 ) -> Result<Vec<MailboxEntry>, Problem> {
-    let listed = spawn_blocking(move || mailbox.list(to.as_deref(), LIMIT)).await;
+    let listed = spawn_blocking(move || mailbox.list(to.as_deref(), MAX_LISTED_EMAILS)).await;
     listed.map_err(ended)?.map_err(unreadable)
 }
 

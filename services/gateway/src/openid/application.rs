@@ -8,7 +8,7 @@ use super::{
     parameters::Parameters,
 };
 use crate::{
-    http::clients::{Gateway, OPTIONAL_CALL_TIME},
+    http::clients::{Gateway, OPTIONAL_CALL_TIMEOUT},
     web::request_context::{set_appearance, set_help},
 };
 
@@ -28,9 +28,10 @@ pub(crate) struct Application {
 pub(crate) async fn application_of(gateway: &Gateway, next: &str) -> Option<Application> {
     let parameters = Parameters::of_path(next, PATH)?;
     let mut service = gateway.open_id(Auth::Anonymous);
-    let answer = deadline::within(OPTIONAL_CALL_TIME, service.authorise(to_request(&parameters)))
-        .await?
-        .ok()?;
+    let answer =
+        deadline::within(OPTIONAL_CALL_TIMEOUT, service.authorise(to_request(&parameters)))
+            .await?
+            .ok()?;
     let id = parameters.text("client_id").to_owned();
     let url = follow_appearance(gateway, &id).await;
     let answer = answer.into_inner();
@@ -49,7 +50,7 @@ pub(crate) async fn follow_appearance(gateway: &Gateway, application: &str) -> O
     let request =
         GetAppearanceRequest { application_id: application.to_owned(), ..Default::default() };
     let mut organisations = gateway.organisations(Auth::Anonymous);
-    let answer = deadline::within(OPTIONAL_CALL_TIME, organisations.get_appearance(request))
+    let answer = deadline::within(OPTIONAL_CALL_TIMEOUT, organisations.get_appearance(request))
         .await?
         .ok()?
         .into_inner();

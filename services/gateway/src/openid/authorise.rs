@@ -23,7 +23,7 @@ use crate::{
         layout::page,
         request_context::user,
         second_factor,
-        session::{LONGEST_PATH, redirect_to_sign_in, sign_in_path},
+        session::{MAX_RETURN_PATH_BYTES, redirect_to_sign_in, sign_in_path},
     },
 };
 
@@ -216,7 +216,7 @@ fn sign_in(parameters: &Parameters, again: bool, now: i64, reply: &Reply<'_>) ->
         true => resumed.with(SINCE, &now.to_string()).to_path(PATH),
         false => resumed.to_path(PATH),
     };
-    if next.len() > LONGEST_PATH {
+    if next.len() > MAX_RETURN_PATH_BYTES {
         return reply.refuse("invalid_request", "The request is too long. Shorten state or nonce.");
     }
     redirect_to_sign_in(&next)

@@ -21,7 +21,7 @@ use super::{
 };
 use crate::{
     http::{
-        clients::{Gateway, OPTIONAL_CALL_TIME},
+        clients::{Gateway, OPTIONAL_CALL_TIMEOUT},
         input::{Query, ensure_valid},
         problem::Problem,
     },
@@ -76,7 +76,7 @@ impl Page {
         };
         let mut organisations = gateway.organisations(Auth::Anonymous);
         if let Some(Ok(answer)) =
-            deadline::within(OPTIONAL_CALL_TIME, organisations.get_appearance(appearance)).await
+            deadline::within(OPTIONAL_CALL_TIMEOUT, organisations.get_appearance(appearance)).await
         {
             set_appearance(answer.into_inner().appearance);
         }

@@ -12,10 +12,10 @@ use crate::{
     },
 };
 
-/// The most rows that a page lists.
-const MAX_TICKED: usize = 100;
-/// The most calls that one form makes at the same time.
-const MAX_CALLS: usize = 8;
+/// Rows that one bulk action on a page changes.
+const MAX_SELECTED_ROWS: usize = 100;
+/// The calls that one form makes at the same time.
+pub(super) const CONCURRENT_CALLS: usize = 8;
 
 /// The outcome of an action for one person.
 pub(super) struct Answer {
@@ -51,7 +51,7 @@ pub(super) async fn for_each_ticked<F: Future<Output = Answer>>(
 ) -> Result<Vec<Answer>, FormRejection> {
     let field = if form.text("all").is_empty() { "ticked" } else { "shown" };
     let mut keys = Vec::new();
-    for key in form.texts(field).take(MAX_TICKED).map(str::to_owned) {
+    for key in form.texts(field).take(MAX_SELECTED_ROWS).map(str::to_owned) {
         if kernel::parse_id(&key).is_ok() && !keys.contains(&key) {
             keys.push(key);
         }
@@ -59,5 +59,5 @@ pub(super) async fn for_each_ticked<F: Future<Output = Answer>>(
     if keys.is_empty() {
         return Err(FormErrors::one("people", translate("tick-none")).into());
     }
-    Ok(stream::iter(keys).map(act).buffered(MAX_CALLS).collect().await)
+    Ok(stream::iter(keys).map(act).buffered(CONCURRENT_CALLS).collect().await)
 }

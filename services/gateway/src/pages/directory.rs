@@ -34,8 +34,8 @@ use crate::{
     },
 };
 
-/// The size limit of the text that the identity service keeps during a sign-in.
-const MAX_RETURN_STATE: usize = 32_000;
+/// Size of the form input that is preserved during an SSO sign-in.
+const MAX_RETURN_STATE_BYTES: usize = 32_000;
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new().route("/directories/{id}/return", get(come_back))
@@ -88,7 +88,7 @@ pub(super) async fn lead(
         &mut answer,
         cookies::directory_name(gateway),
         &begun.browser_token,
-        15 * 60,
+        cookies::SSO_COOKIE_LIFETIME,
     );
     Ok(answer)
 }
@@ -202,7 +202,7 @@ fn write(return_to: &ReturnTo) -> String {
             .finish()
     };
     Some(with(&return_to.kept))
-        .filter(|it| it.len() <= MAX_RETURN_STATE)
+        .filter(|it| it.len() <= MAX_RETURN_STATE_BYTES)
         .unwrap_or_else(|| with(&[]))
 }
 

@@ -57,8 +57,7 @@ const LINK_COOKIE: &str = "usher_reset";
 
 /// Notes that this browser has asked for a link, after which the person goes to the page `next`.
 pub(super) fn mark_browser(gateway: &Gateway, answer: &mut Response, next: &str) {
-    let attributes = cookies::attributes(gateway);
-    cookies::add(answer, &format!("{LINK_COOKIE}={}; Max-Age=3600{attributes}", mark(next)));
+    cookies::set(gateway, answer, LINK_COOKIE, &mark(next), cookies::LINK_COOKIE_LIFETIME);
 }
 
 /// Returns true if this browser has asked for the link that leads to the page `next`.

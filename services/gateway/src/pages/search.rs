@@ -26,8 +26,8 @@ pub(super) fn routes() -> Router<Gateway> {
     Router::new().route("/search", get(search))
 }
 
-/// The most people and the most organisations on the page.
-const MAX_FOUND: i32 = 20;
+/// People, and organisations, that the search page lists.
+const MAX_SEARCH_RESULTS: i32 = 20;
 
 #[derive(Default, Template)]
 #[template(path = "search.html")]
@@ -57,13 +57,13 @@ async fn search(
     let of_people = ListMembershipsRequest {
         query: query.clone(),
         order_by: "display_name".to_owned(),
-        page_size: MAX_FOUND,
+        page_size: MAX_SEARCH_RESULTS,
         ..Default::default()
     };
     let of_organisations = ListOrganisationsRequest {
         query: query.clone(),
         order_by: "display_name".to_owned(),
-        page_size: MAX_FOUND,
+        page_size: MAX_SEARCH_RESULTS,
         recursive: true,
         show_archived: true,
         ..Default::default()

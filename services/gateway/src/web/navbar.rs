@@ -12,7 +12,7 @@ use tokio::task::JoinHandle;
 use tracing::Instrument as _;
 
 use super::request_context;
-use crate::http::clients::{Gateway, OPTIONAL_CALL_TIME};
+use crate::http::clients::{Gateway, OPTIONAL_CALL_TIMEOUT};
 
 tokio::task_local! {
     /// The calls for the navbar of the current request. `None` without a session.
@@ -148,9 +148,9 @@ async fn menu(gateway: Gateway, person: Auth, parent_id: String) -> Menu {
     };
     let mut organisations = gateway.organisations(person.clone());
     let (listed, may_create) = tokio::join!(
-        deadline::within(OPTIONAL_CALL_TIME, organisations.list_organisations(request)),
+        deadline::within(OPTIONAL_CALL_TIMEOUT, organisations.list_organisations(request)),
         deadline::within(
-            OPTIONAL_CALL_TIME,
+            OPTIONAL_CALL_TIMEOUT,
             gateway.allows_at_platform(person, "organisations.create")
         ),
     );
@@ -171,6 +171,7 @@ async fn waiting(gateway: Gateway, person: Auth) -> i32 {
         ..Default::default()
     };
     let mut requests = gateway.access_requests(person);
-    let answer = deadline::within(OPTIONAL_CALL_TIME, requests.list_access_requests(request)).await;
+    let answer =
+        deadline::within(OPTIONAL_CALL_TIMEOUT, requests.list_access_requests(request)).await;
     answer.and_then(Result::ok).map(|it| it.into_inner().total_size).unwrap_or_default()
 }

@@ -41,12 +41,24 @@ pub(crate) fn redirect(gateway: &Gateway, token: &str, next: &str) -> Response {
 
 /// Sets the cookie of a challenge. Its token must not be in a URL, because it may stand for a password.
 pub(crate) fn keep(gateway: &Gateway, token: &str, mut answer: Response) -> Response {
-    cookies::set(gateway, &mut answer, cookies::challenge_name(gateway), token, 30 * 60);
+    cookies::set(
+        gateway,
+        &mut answer,
+        cookies::challenge_name(gateway),
+        token,
+        cookies::CHALLENGE_COOKIE_LIFETIME,
+    );
     answer
 }
 
 /// Deletes the cookie of a challenge.
 pub(crate) fn forget(gateway: &Gateway, mut answer: Response) -> Response {
-    cookies::set(gateway, &mut answer, cookies::challenge_name(gateway), "", 0);
+    cookies::set(
+        gateway,
+        &mut answer,
+        cookies::challenge_name(gateway),
+        "",
+        kernel::Duration::zero(),
+    );
     answer
 }

@@ -43,7 +43,7 @@ impl NewSession {
         Ok(Self { auth: Auth::Bearer(access_token.into()), refresh_token, device_token })
     }
 
-    /// Sets the cookies of the session and of the device. The browser keeps the latter for half a year.
+    /// Sets the cookies of the session and of the device.
     ///
     /// The earlier session of the browser ends, because nobody could sign out of it any more. If it was of the
     /// same person, the applications that they use stay signed in.
@@ -58,11 +58,11 @@ impl NewSession {
             revoke(gateway, earlier, RevokeCurrentSessionRequest { successor_refresh_token }).await;
         }
         navbar::set(navbar::Calls::prepare(gateway, &self.auth));
-        for (name, token, days) in [
-            (cookies::session_name(gateway), &self.refresh_token, 90),
-            (cookies::device_name(gateway), &self.device_token, 180),
+        for (name, token, lifetime) in [
+            (cookies::session_name(gateway), &self.refresh_token, cookies::SESSION_COOKIE_LIFETIME),
+            (cookies::device_name(gateway), &self.device_token, cookies::DEVICE_COOKIE_LIFETIME),
         ] {
-            cookies::set(gateway, &mut answer, name, token, days * 86_400);
+            cookies::set(gateway, &mut answer, name, token, lifetime);
         }
         answer
     }
@@ -160,17 +160,18 @@ pub(crate) fn path_with_next(path: &str, next: &str) -> String {
 const QUERY_VALUE: &AsciiSet =
     &NON_ALPHANUMERIC.remove(b'/').remove(b'-').remove(b'_').remove(b'.').remove(b'~');
 
-/// The length limit of paths to which the sign-in page leads on. The requests of applications are long,
-/// because they can contain an ID token.
-pub(crate) const LONGEST_PATH: usize = 8_000;
+/// Size of the path and query to return to after sign-in, such as an OpenID Connect authorisation request.
+/// Such a request can contain an ID token.
+pub(crate) const MAX_RETURN_PATH_BYTES: usize = 8_000;
 
-/// Returns `next` if it is a path on this site, perhaps with a query, of at most [`LONGEST_PATH`] characters.
+/// Returns `next` if it is a path on this site, perhaps with a query, of at most [`MAX_RETURN_PATH_BYTES`] characters.
 /// Otherwise, returns the start page.
 ///
 /// The value comes from a browser. So a link to our sign-in page cannot lead people to another site.
 pub(crate) fn local_path(next: &str) -> &str {
     let is_plain = |b: u8| b.is_ascii_alphanumeric() || b"/-_?=&%+.~".contains(&b);
-    let is_local = next.starts_with('/') && !next.starts_with("//") && next.len() <= LONGEST_PATH;
+    let is_local =
+        next.starts_with('/') && !next.starts_with("//") && next.len() <= MAX_RETURN_PATH_BYTES;
     let is_local = is_local && next.bytes().all(is_plain);
     if is_local { next } else { "/" }
 }
@@ -197,7 +198,13 @@ async fn revoke(gateway: &Gateway, session: Auth, request: RevokeCurrentSessionR
 
 /// Deletes the session cookie.
 pub(crate) fn forget_session(gateway: &Gateway, mut answer: Response) -> Response {
-    cookies::set(gateway, &mut answer, cookies::session_name(gateway), "", 0);
+    cookies::set(
+        gateway,
+        &mut answer,
+        cookies::session_name(gateway),
+        "",
+        kernel::Duration::zero(),
+    );
     answer
 }
 
@@ -210,7 +217,7 @@ mod tests {
         for ours in ["/", "/invite?query=a%20b", "/access-requests/0197-ab_c"] {
             assert_eq!(local_path(ours), ours);
         }
-        let longest = format!("/{}", "a".repeat(LONGEST_PATH - 1));
+        let longest = format!("/{}", "a".repeat(MAX_RETURN_PATH_BYTES - 1));
         assert_eq!(local_path(&longest), longest);
         let long = longest + "a";
         for other in [

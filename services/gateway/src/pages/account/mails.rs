@@ -5,7 +5,7 @@ use service::{Auth, deadline};
 use super::{done, show_with};
 use crate::{
     http::{
-        clients::{Gateway, OPTIONAL_CALL_TIME},
+        clients::{Gateway, OPTIONAL_CALL_TIMEOUT},
         problem::Problem,
     },
     pages::form_messages,
@@ -16,7 +16,7 @@ use crate::{
 pub(super) async fn suppression(gateway: &Gateway, person: &Auth, email: &str) -> Option<String> {
     let request = ListSuppressionsRequest { email: email.to_owned(), ..Default::default() };
     let mut suppressions = gateway.suppressions(person.clone());
-    let listed = deadline::within(OPTIONAL_CALL_TIME, suppressions.list_suppressions(request))
+    let listed = deadline::within(OPTIONAL_CALL_TIMEOUT, suppressions.list_suppressions(request))
         .await?
         .ok()?;
     match listed.into_inner().suppressions.first()?.reason() {

@@ -18,7 +18,7 @@ use service::Auth;
 use tonic::Status;
 
 use self::groups::{GROUPS, Group};
-use super::invite::MAX_PEOPLE;
+use super::invite::recipients::MAX_PEOPLE;
 use crate::{
     http::{
         clients::Gateway,

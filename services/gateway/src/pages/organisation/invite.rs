@@ -4,7 +4,7 @@ mod earlier;
 mod member;
 mod name;
 pub(super) mod offers;
-mod recipients;
+pub(super) mod recipients;
 pub(super) mod results;
 mod search;
 
@@ -21,7 +21,7 @@ use service::Auth;
 use self::{
     earlier::read_earlier,
     offers::{Offers, is_default},
-    recipients::{Recipient, read_recipients},
+    recipients::{MAX_PEOPLE, Recipient, read_recipients},
     results::{Results, invite},
     search::Search,
 };
@@ -48,9 +48,6 @@ use crate::{
         session::SignedIn,
     },
 };
-
-/// The maximum of people whom one form invites.
-pub(super) const MAX_PEOPLE: usize = 100;
 
 #[derive(Template)]
 #[template(path = "organisation/invite.html")]

@@ -30,7 +30,7 @@ use super::{
 };
 use crate::{
     http::{
-        clients::{Gateway, OPTIONAL_CALL_TIME},
+        clients::{Gateway, OPTIONAL_CALL_TIMEOUT},
         input::{Query, ensure_valid},
         problem::Problem,
         timestamp::moment,
@@ -214,7 +214,7 @@ async fn bounced_mail(
     };
     let mut deliveries = gateway.deliveries(person.clone());
     let listed =
-        deadline::within(OPTIONAL_CALL_TIME, deliveries.list_deliveries(request)).await?.ok()?;
+        deadline::within(OPTIONAL_CALL_TIMEOUT, deliveries.list_deliveries(request)).await?.ok()?;
     let newest = listed.into_inner().deliveries.pop()?;
     super::has_bounced(&newest.reason).then_some(newest.id)
 }

@@ -160,7 +160,13 @@ async fn finish(
     let mut response = second_factor::forget(gateway, go_on(&return_to));
     if !completed.remembered_token.is_empty() {
         let name = cookies::remembered_name(gateway);
-        cookies::set(gateway, &mut response, name, &completed.remembered_token, 30 * 86_400);
+        cookies::set(
+            gateway,
+            &mut response,
+            name,
+            &completed.remembered_token,
+            cookies::REMEMBERED_COOKIE_LIFETIME,
+        );
     }
     if completed.tokens.is_none() {
         return Ok(response);

@@ -17,12 +17,12 @@ use crate::{
     web::session::{Session, redirect_to_sign_in},
 };
 
-/// The largest file that the organisation service accepts.
+/// Size of a file that is uploaded on a page.
 const MAX_FILE_BYTES: usize = 3 * 1_024 * 1_024;
 /// The largest form: a file in Base64, and the other fields.
-const MAX_BYTES: usize = MAX_FILE_BYTES / 3 * 4 + 64 * 1_024;
-/// The part of a larger form that is read anyway, and thrown away.
-const MAX_IGNORED_BYTES: usize = 64 * 1_024 * 1_024;
+const FORM_BYTES: usize = MAX_FILE_BYTES / 3 * 4 + 64 * 1_024;
+/// The part of a larger form that is read anyway, and discarded.
+const DRAINED_BYTES: usize = 64 * 1_024 * 1_024;
 
 /// The form of a signed-in person, with a file.
 ///
@@ -49,7 +49,7 @@ impl FromRequest<Gateway> for Upload {
         let sender = find_sender(&mut parts, at).await;
         // Browsers show an error of their own if the answer comes before they have sent everything. But only
         // the bytes of a signed-in person are kept, because many files at once would fill the memory.
-        let most = if sender.is_ok() { MAX_BYTES } else { 0 };
+        let most = if sender.is_ok() { FORM_BYTES } else { 0 };
         let body = read(body, most).await.map_err(Problem::into_response)?;
         let person = sender?;
         let form = Form::new(Vec::new());
@@ -92,7 +92,7 @@ async fn read(body: Body, most: usize) -> Result<Option<Bytes>, Problem> {
         count += chunk.len();
         if count <= most {
             bytes.extend_from_slice(&chunk);
-        } else if count > MAX_IGNORED_BYTES {
+        } else if count > DRAINED_BYTES {
             break;
         } else {
             bytes = Vec::new();

@@ -29,7 +29,7 @@ use crate::{
 };
 
 /// The most roles that a row shows as buttons. With more, people use the page of the person.
-const MAX_SWITCHES: usize = 12;
+const INLINE_ROLES: usize = 12;
 
 #[derive(Template)]
 #[template(path = "organisation/application/people.html")]
@@ -180,7 +180,7 @@ impl People {
             |role: &&Role| self.grantable.contains(&role.key) || one.roles.contains(&role.key);
         let roles: Vec<_> = self.roles.iter().filter(is_offered).collect();
         let has_choice =
-            (2..=MAX_SWITCHES).contains(&roles.len()) || roles.len() == 1 && one.roles.is_empty();
+            (2..=INLINE_ROLES).contains(&roles.len()) || roles.len() == 1 && one.roles.is_empty();
         if is_changeable && has_choice && tabs.may("applications.grant") {
             roles
         } else {

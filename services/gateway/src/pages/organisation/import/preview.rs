@@ -7,7 +7,7 @@ use tokio::sync::Semaphore;
 
 use crate::http::problem::Problem;
 
-/// The maximum of columns on the page, besides those that are recognised.
+/// Unrecognised columns that the import page offers for mapping.
 const MAX_COLUMNS: usize = 200;
 /// Limits the files that are read at once, because a workbook can unpack to 64 MB.
 static READERS: Semaphore = Semaphore::const_new(2);

@@ -15,8 +15,8 @@ use crate::{
     web::{language, time},
 };
 
-/// The maximum of mails that the page of an invitation shows.
-const MAX_MAILS: i32 = 10;
+/// Emails that the page of an invitation lists.
+const MAX_EMAILS: i32 = 10;
 
 /// A mail about an invitation.
 pub(super) struct Mail {
@@ -34,7 +34,7 @@ pub(super) async fn read_mails(
     let request = ListDeliveriesRequest {
         organisation_id: invitation.organisation_id.clone(),
         invitation_id: invitation.id.clone(),
-        page_size: MAX_MAILS,
+        page_size: MAX_EMAILS,
         order_by: "created_at desc".to_owned(),
         ..Default::default()
     };

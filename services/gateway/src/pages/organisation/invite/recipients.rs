@@ -4,6 +4,9 @@ use kernel::{EmailAddress, is_blank, visible};
 
 use super::name::Name;
 
+/// People invited with one form.
+pub(in crate::pages) const MAX_PEOPLE: usize = 100;
+
 /// A person whom a form invites.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Recipient {

@@ -14,9 +14,6 @@ use crate::{
     web::{form::request_id_for, form_errors::FormErrors, form_rejection::sentences},
 };
 
-/// The maximum of calls that one form makes at the same time.
-const MAX_CALLS: usize = 8;
-
 /// The result for each person whom a form invites.
 #[derive(Default)]
 pub(super) struct Results {
@@ -57,7 +54,8 @@ pub(super) async fn invite(
         let outcome = create(gateway, person, organisation, typed, &recipient).await;
         (recipient, outcome)
     });
-    let outcomes: Vec<_> = stream::iter(calls).buffered(MAX_CALLS).collect().await;
+    let outcomes: Vec<_> =
+        stream::iter(calls).buffered(crate::pages::answers::CONCURRENT_CALLS).collect().await;
     let is_one = outcomes.len() == 1;
     let mut results = Results::default();
     let mut refused = BTreeMap::<_, Vec<_>>::new();

@@ -10,7 +10,7 @@ use super::{
     recipients::{Recipient, read_recipients},
 };
 use crate::{
-    http::clients::{Gateway, OPTIONAL_CALL_TIME},
+    http::clients::{Gateway, OPTIONAL_CALL_TIMEOUT},
     web::{form::Form, form_rejection::FormRejection},
 };
 
@@ -37,7 +37,7 @@ pub(super) struct Candidate {
 impl Search {
     /// Asks whether the person can search here. Without an answer in time, the field takes whole addresses.
     pub(super) async fn offer(gateway: &Gateway, person: &Auth, organisation: &str) -> Self {
-        deadline::within(OPTIONAL_CALL_TIME, Self::ask(gateway, person, organisation, ""))
+        deadline::within(OPTIONAL_CALL_TIMEOUT, Self::ask(gateway, person, organisation, ""))
             .await
             .and_then(Result::ok)
             .unwrap_or_default()

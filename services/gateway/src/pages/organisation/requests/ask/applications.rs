@@ -11,8 +11,8 @@ use crate::{
     http::clients::Gateway, pages::rights::list_roles, translate, web::request_context::user,
 };
 
-/// The most applications whose roles the page offers.
-const MOST_APPLICATIONS: i32 = 20;
+/// Applications whose roles the access request page offers.
+const MAX_APPLICATIONS: i32 = 20;
 
 /// Returns the applications and the roles in them that a member can ask for.
 pub(super) async fn applications(
@@ -24,7 +24,7 @@ pub(super) async fn applications(
     let organisation_id = organisation.to_owned();
     let list = ListApplicationsRequest {
         organisation_id: organisation_id.clone(),
-        page_size: MOST_APPLICATIONS,
+        page_size: MAX_APPLICATIONS,
         ..Default::default()
     };
     let access = ListApplicationAccessRequest {
