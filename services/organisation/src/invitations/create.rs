@@ -1,18 +1,13 @@
-use std::{collections::HashMap, sync::Arc};
+mod batch;
 
-use anyhow::anyhow;
-use api::{
-    identity::v1::User,
-    organisation::v1::{CreateInvitationRequest, CreateInvitationResponse, Invitation},
-};
-use futures::future::join_all;
-use prost::Message as _;
-use service::batch::{Batched, with_half_deadline};
+use std::sync::Arc;
+
+use api::organisation::v1::{CreateInvitationRequest, CreateInvitationResponse, Invitation};
 use tokio::sync::OnceCell;
 
 use super::{
     draft::{Destinations, Draft},
-    store::{create_all, create_one},
+    store::create_one,
 };
 use crate::{Organisations, call::Call, error::Error, offers::limits::ExceededLimit};
 
@@ -25,7 +20,7 @@ use crate::{Organisations, call::Call, error::Error, offers::limits::ExceededLim
 /// invitation in an organisation. Nobody is invited to something that they already have. Event:
 /// `organisation.invitation.created.v1`. The mailer receives it and sends the mail.
 ///
-/// Invitations that arrive together share their queries and one transaction.
+/// [`run_one`] has the steps. Concurrent calls take the same steps as a [`batch`], in one transaction.
 pub(crate) async fn create(
     service: &Organisations,
     call: &Arc<Call>,
@@ -34,15 +29,28 @@ pub(crate) async fn create(
     service.creations.run(Creation::new(call.clone(), request), service).await
 }
 
+/// Creates one invitation in its own transaction.
+async fn run_one(service: &Organisations, request: &Creation) -> Outcome {
+    let call = &request.call;
+    let draft = request.read(service, &mut Destinations::default()).await?;
+    service.require_within_limits(call, request.count(service, &draft).await).await?;
+    let account = draft.create_account(service).await?;
+
+    let change = service.begin(call).await?;
+    let created = create_one(service, &change, call, draft, account).await?;
+    let invitation = created.into_proto(change.now);
+    change.commit(CreateInvitationResponse { invitation: Some(invitation) }).await
+}
+
 type Outcome = Result<CreateInvitationResponse, Error>;
 
-/// A call that wants to invite a person.
+/// One call of `CreateInvitation`.
 #[derive(Clone)]
 pub(crate) struct Creation {
     call: Arc<Call>,
     invitation: Arc<Invitation>,
     life: Option<prost_types::Duration>,
-    /// The result of counting it against the limits. It does not count again if it runs alone after its batch.
+    /// The result of the rate limits. A call that runs alone after its batch is not counted again.
     exceeded: Arc<OnceCell<Option<ExceededLimit>>>,
 }
 
@@ -53,6 +61,7 @@ impl Creation {
         Self { call, invitation, life, exceeded: Arc::default() }
     }
 
+    /// Parses and authorises the invitation.
     async fn read(
         &self,
         service: &Organisations,
@@ -62,137 +71,12 @@ impl Creation {
             .await
     }
 
+    /// Counts the invitation against the rate limits, once.
     async fn count(&self, service: &Organisations, draft: &Draft) -> Option<ExceededLimit> {
-        let count = || {
-            service.count_against_limits(
-                self.call.subject,
-                draft.organisation,
-                draft.email.as_str(),
-            )
-        };
+        let inviter = self.call.subject;
+        let count =
+            || service.count_against_limits(inviter, draft.organisation, draft.email.as_str());
         *self.exceeded.get_or_init(count).await
-    }
-
-    /// Returns true if the invitation can be stored with others.
-    ///
-    /// The hash of a random password would keep them waiting. So would a call above a limit, which must look for its
-    /// first answer. A malformed `request_id` gets its error alone.
-    async fn can_share(&self, service: &Organisations, draft: &Draft) -> bool {
-        !draft.refuses_accounts
-            && self.call.request_key().is_ok()
-            && self.count(service, draft).await.is_none()
-    }
-}
-
-impl Batched for Creation {
-    type Context = Organisations;
-    type Answer = Outcome;
-
-    async fn run_one(self, service: &Organisations) -> Outcome {
-        let draft = self.read(service, &mut Destinations::default()).await?;
-        service.require_within_limits(&self.call, self.count(service, &draft).await).await?;
-        let account = draft.create_account(service).await?;
-
-        let change = service.begin(&self.call).await?;
-        let created = create_one(service, &change, &self.call, draft, account).await?;
-        let invitation = created.into_proto(change.now);
-        change.commit(CreateInvitationResponse { invitation: Some(invitation) }).await
-    }
-
-    async fn run_batch(
-        creations: Vec<Self>,
-        service: &Organisations,
-    ) -> anyhow::Result<Vec<Option<Outcome>>> {
-        let mut outcomes: Vec<_> = creations.iter().map(|_| None).collect();
-        let mut drafts = Vec::new();
-        for (index, draft) in with_half_deadline(read_all(service, &creations)).await? {
-            match draft {
-                Ok(draft) => drafts.push((index, draft)),
-                Err(error) => outcomes[index] = Some(Err(error)),
-            }
-        }
-        let can_share =
-            drafts.iter().map(|(index, draft)| creations[*index].can_share(service, draft));
-        let mut can_share = join_all(can_share).await.into_iter();
-        drafts.retain(|_| can_share.next() == Some(true));
-        // A single invitation may wait long for a lock, so it must not keep the other answers back.
-        if drafts.len() < 2 {
-            return Ok(outcomes);
-        }
-        let (indices, drafts): (Vec<_>, Vec<_>) = drafts.into_iter().unzip();
-        let calls: Vec<_> = indices.iter().map(|index| &*creations[*index].call).collect();
-        let accounts = with_half_deadline(Draft::create_accounts(service, drafts.iter())).await?;
-        let stored = store_all(service, &calls, drafts, accounts.map_err(for_log)?).await;
-        for (index, outcome) in indices.into_iter().zip(stored.map_err(for_log)?) {
-            outcomes[index] = outcome;
-        }
-        Ok(outcomes)
-    }
-}
-
-/// Checks invitations. Returns each draft with the index of its call, in the order of the calls.
-///
-/// The calls of one caller for one organisation share their queries.
-async fn read_all(
-    service: &Organisations,
-    creations: &[Creation],
-) -> Vec<(usize, Result<Draft, Error>)> {
-    let mut groups = HashMap::<_, Vec<_>>::new();
-    for (index, Creation { call, invitation, .. }) in creations.iter().enumerate() {
-        let group = (call.subject, call.acts_only_in, &invitation.organisation_id);
-        groups.entry(group).or_default().push(index);
-    }
-    let read = |indices: Vec<usize>| async move {
-        let mut destinations = Destinations::default();
-        let mut drafts = Vec::new();
-        for index in indices {
-            drafts.push((index, creations[index].read(service, &mut destinations).await));
-        }
-        drafts
-    };
-    let groups = join_all(groups.into_values().map(read)).await;
-    let mut drafts: Vec<_> = groups.into_iter().flatten().collect();
-    drafts.sort_by_key(|(index, _)| *index);
-    drafts
-}
-
-/// Stores invitations in one transaction. Returns an outcome for each, or `None` if it must run alone.
-///
-/// The keys of the requests are written last, with their answers. So a repetition is either refused here, and
-/// then gets its first answer alone, or its key makes the transaction fail.
-async fn store_all(
-    service: &Organisations,
-    calls: &[&Call],
-    drafts: Vec<Draft>,
-    accounts: Vec<User>,
-) -> Result<Vec<Option<Outcome>>, Error> {
-    let invitations = calls.iter().zip(drafts).zip(accounts);
-    let invitations = invitations.map(|((call, draft), account)| (*call, draft, account));
-    let change = service.begin_shared("invitations.create", calls.len()).await?;
-    let rows = create_all(service, &change, invitations.collect()).await?;
-    let mut answers = Vec::new();
-    let mut outcomes = Vec::with_capacity(calls.len());
-    for (call, row) in calls.iter().zip(rows) {
-        let key = call.request_key()?;
-        let invitation = row.map(|row| Some(row.into_proto(change.now)));
-        let outcome = invitation.map(|invitation| CreateInvitationResponse { invitation });
-        answers.extend(key.zip(outcome.as_ref().ok()).map(|(key, it)| (key, it.encode_to_vec())));
-        outcomes.push((outcome.is_ok() || key.is_none()).then_some(outcome));
-    }
-    db::idempotency::insert_answered(&change, answers, change.now).await?;
-    // A commit without an answer may have succeeded, so its calls do not run again.
-    if let Err(error) = change.commit_as_usher().await {
-        return Ok(outcomes.iter().map(|_| Some(Err(error.clone().into()))).collect());
-    }
-    Ok(outcomes)
-}
-
-/// Describes the error of a batch without personal data.
-fn for_log(error: Error) -> anyhow::Error {
-    match error {
-        Error::Database(error) => error.into(),
-        Error::Peer(status) => anyhow!("the identity service answers {:?}", status.code()),
-        _ => anyhow!("an answer of the identity service is incomplete"),
     }
 }
 

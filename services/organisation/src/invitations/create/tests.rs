@@ -1,4 +1,4 @@
-mod together;
+mod batch;
 
 use api::{
     identity::v1::UserStatus,

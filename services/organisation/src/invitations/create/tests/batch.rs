@@ -1,8 +1,9 @@
 //! Invitations that arrive together.
 
 use kernel::{EmailAddress, Uuid};
+use prost::Message as _;
 use sea_orm::{ColumnTrait as _, ConnectionTrait as _, EntityTrait as _, QueryFilter as _};
-use service::{Caller, CallerKind, rate_limits::hashed};
+use service::{Caller, CallerKind, batch::Batched as _, rate_limits::hashed};
 use testkit::TestInfra;
 use tonic::{Request, Status};
 

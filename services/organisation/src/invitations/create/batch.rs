@@ -1,0 +1,137 @@
+//! Batching: concurrent calls of `CreateInvitation` share their queries and one transaction.
+
+use std::collections::HashMap;
+
+use anyhow::anyhow;
+use api::{identity::v1::User, organisation::v1::CreateInvitationResponse};
+use futures::future::join_all;
+use prost::Message as _;
+use service::batch::{Batched, with_half_deadline};
+
+use super::{Creation, Outcome};
+use crate::{
+    Organisations,
+    call::Call,
+    error::Error,
+    invitations::{
+        draft::{Destinations, Draft},
+        store::create_all,
+    },
+};
+
+impl Batched for Creation {
+    type Context = Organisations;
+    type Answer = Outcome;
+
+    async fn run_one(self, service: &Organisations) -> Outcome {
+        super::run_one(service, &self).await
+    }
+
+    async fn run_batch(
+        creations: Vec<Self>,
+        service: &Organisations,
+    ) -> anyhow::Result<Vec<Option<Outcome>>> {
+        let mut outcomes: Vec<_> = creations.iter().map(|_| None).collect();
+        let mut drafts = Vec::new();
+        for (index, draft) in with_half_deadline(read_all(service, &creations)).await? {
+            match draft {
+                Ok(draft) => drafts.push((index, draft)),
+                Err(error) => outcomes[index] = Some(Err(error)),
+            }
+        }
+        let can_share =
+            drafts.iter().map(|(index, draft)| creations[*index].can_share(service, draft));
+        let mut can_share = join_all(can_share).await.into_iter();
+        drafts.retain(|_| can_share.next() == Some(true));
+        // A single invitation may wait long for a lock, so it must not keep the other answers back.
+        if drafts.len() < 2 {
+            return Ok(outcomes);
+        }
+        let (indices, drafts): (Vec<_>, Vec<_>) = drafts.into_iter().unzip();
+        let calls: Vec<_> = indices.iter().map(|index| &*creations[*index].call).collect();
+        let accounts = with_half_deadline(Draft::create_accounts(service, drafts.iter())).await?;
+        let stored = store_all(service, &calls, drafts, accounts.map_err(for_log)?).await;
+        for (index, outcome) in indices.into_iter().zip(stored.map_err(for_log)?) {
+            outcomes[index] = outcome;
+        }
+        Ok(outcomes)
+    }
+}
+
+impl Creation {
+    /// Returns true if the invitation can be stored with others.
+    ///
+    /// The hash of a random password would keep them waiting. So would a call above a limit, which must look for its
+    /// first answer. A malformed `request_id` gets its error alone.
+    async fn can_share(&self, service: &Organisations, draft: &Draft) -> bool {
+        !draft.refuses_accounts
+            && self.call.request_key().is_ok()
+            && self.count(service, draft).await.is_none()
+    }
+}
+
+/// Checks invitations. Returns each draft with the index of its call, in the order of the calls.
+///
+/// The calls of one caller for one organisation share their queries.
+async fn read_all(
+    service: &Organisations,
+    creations: &[Creation],
+) -> Vec<(usize, Result<Draft, Error>)> {
+    let mut groups = HashMap::<_, Vec<_>>::new();
+    for (index, Creation { call, invitation, .. }) in creations.iter().enumerate() {
+        let group = (call.subject, call.acts_only_in, &invitation.organisation_id);
+        groups.entry(group).or_default().push(index);
+    }
+    let read = |indices: Vec<usize>| async move {
+        let mut destinations = Destinations::default();
+        let mut drafts = Vec::new();
+        for index in indices {
+            drafts.push((index, creations[index].read(service, &mut destinations).await));
+        }
+        drafts
+    };
+    let groups = join_all(groups.into_values().map(read)).await;
+    let mut drafts: Vec<_> = groups.into_iter().flatten().collect();
+    drafts.sort_by_key(|(index, _)| *index);
+    drafts
+}
+
+/// Stores invitations in one transaction. Returns an outcome for each, or `None` if it must run alone.
+///
+/// The keys of the requests are written last, with their answers. So a repetition is either refused here, and
+/// then gets its first answer alone, or its key makes the transaction fail.
+async fn store_all(
+    service: &Organisations,
+    calls: &[&Call],
+    drafts: Vec<Draft>,
+    accounts: Vec<User>,
+) -> Result<Vec<Option<Outcome>>, Error> {
+    let invitations = calls.iter().zip(drafts).zip(accounts);
+    let invitations = invitations.map(|((call, draft), account)| (*call, draft, account));
+    let change = service.begin_shared("invitations.create", calls.len()).await?;
+    let rows = create_all(service, &change, invitations.collect()).await?;
+    let mut answers = Vec::new();
+    let mut outcomes = Vec::with_capacity(calls.len());
+    for (call, row) in calls.iter().zip(rows) {
+        let key = call.request_key()?;
+        let invitation = row.map(|row| Some(row.into_proto(change.now)));
+        let outcome = invitation.map(|invitation| CreateInvitationResponse { invitation });
+        answers.extend(key.zip(outcome.as_ref().ok()).map(|(key, it)| (key, it.encode_to_vec())));
+        outcomes.push((outcome.is_ok() || key.is_none()).then_some(outcome));
+    }
+    db::idempotency::insert_answered(&change, answers, change.now).await?;
+    // A commit without an answer may have succeeded, so its calls do not run again.
+    if let Err(error) = change.commit_as_usher().await {
+        return Ok(outcomes.iter().map(|_| Some(Err(error.clone().into()))).collect());
+    }
+    Ok(outcomes)
+}
+
+/// Describes the error of a batch without personal data.
+fn for_log(error: Error) -> anyhow::Error {
+    match error {
+        Error::Database(error) => error.into(),
+        Error::Peer(status) => anyhow!("the identity service answers {:?}", status.code()),
+        _ => anyhow!("an answer of the identity service is incomplete"),
+    }
+}
