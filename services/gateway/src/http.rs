@@ -1,4 +1,4 @@
-//! What every route shares, whether it is for programs or for people.
+//! What every route shares, whether it is for API clients or for people.
 
 pub(crate) mod bearer;
 pub(crate) mod bounds;

@@ -3,15 +3,15 @@
 //! It owns no data. It calls the service that owns the data, usually with the token of the caller, and that
 //! service decides what the caller may do. Only for the mailbox, the gateway checks the permission itself.
 //!
-//! It has six rooms. Each uses only those above it in this table.
+//! It has six layers. Each uses only those above it in this table.
 //!
-//! | Room | Content |
+//! | Layer | Content |
 //! |---|---|
 //! | `http` | what every route shares: limits, headers, errors, cookies, readers for requests, clients |
 //! | `web` | what all pages share: language, layout, session, forms |
 //! | `api` | the REST endpoints, and their OpenAPI document |
 //! | `openid` | the endpoints of OpenID Connect, by which applications sign people in |
-//! | `mailbox` | the mails of the embedded mode, which stay on this machine |
+//! | `mailbox` | the emails of the embedded mode, which stay on this machine |
 //! | `pages` | the pages for people, such as the one behind an invitation's link |
 
 mod api;

@@ -1,4 +1,4 @@
-//! The mailbox of the embedded mode: mails stay in a folder on this machine, where people and tests can read
+//! The mailbox of the embedded mode: emails stay in a folder on this machine, where people and tests can read
 //! them.
 //!
 //! Outside production, everybody who can reach the port can read it. In production only operators of the
@@ -41,7 +41,7 @@ pub(crate) fn routes(mailbox: Mailbox, public_url: &str, operators: Option<Gatew
 /// Emails that the development mailbox lists.
 const MAX_LISTED_EMAILS: usize = 100;
 
-/// Normalises the recipient in a query as mail addresses are stored; `None` means all recipients.
+/// Normalises the recipient in a query as email addresses are stored; `None` means all recipients.
 fn recipient(to: String) -> Option<String> {
     match EmailAddress::parse(&to) {
         Ok(address) => Some(address.into()),

@@ -42,13 +42,10 @@ use crate::{
 };
 
 pub(crate) fn routes() -> Routes<Gateway> {
-    let about = Operation::new(
-        "getOpenIdConfiguration",
-        "Read how applications sign people in (OpenID Connect)",
-        200,
-    )
-    .for_everybody()
-    .answers_object();
+    let about =
+        Operation::new("getOpenIdConfiguration", "Read the OpenID Connect discovery document", 200)
+            .for_everybody()
+            .answers_object();
     Routes::new()
         .get("/.well-known/openid-configuration", discovery::show, about)
         .tagged("openid")

@@ -102,7 +102,7 @@ impl Answer {
         assert_eq!(self.header("x-content-type-options"), "nosniff");
         assert_eq!(self.header("x-frame-options"), "DENY");
         assert!(self.text.contains("<html lang=\""));
-        // Only the editor for mails has a script, which it works without.
+        // Only the editor for emails has a script, which it works without.
         let others = self
             .text
             .replace(include_str!("../assets/insert.js"), "")

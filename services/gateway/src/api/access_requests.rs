@@ -47,7 +47,7 @@ async fn create(mut call: Call) -> Reply {
 }
 
 fn about_create() -> Operation {
-    Operation::new("createAccessRequest", "Ask for a role or for an application", 201)
+    Operation::new("createAccessRequest", "Request a role or access to an application", 201)
         .idempotent()
         .query(Field::some::<CreateAccessRequestRequest>(&["organisation_id"]))
         .body(Field::all::<CreateAccessRequestRequest>(&[]))

@@ -155,7 +155,7 @@ fn about_remove() -> Operation {
         .refuses(409, &["ORGANISATION_ARCHIVED"])
 }
 
-/// `POST /api/applications/{id}/callback-secret`: replaces the secret that signs callbacks.
+/// `POST /api/applications/{id}/callback-secret`: replaces the secret that signs webhooks.
 ///
 /// The old secret signs nothing from then on.
 async fn rotate_callback_secret(mut call: Call) -> Reply {
@@ -166,7 +166,7 @@ async fn rotate_callback_secret(mut call: Call) -> Reply {
 fn about_rotate_callback_secret() -> Operation {
     Operation::new(
         "rotateCallbackSecret",
-        "Replace the secret that signs an application's callbacks",
+        "Rotate the secret that signs an application's webhooks",
         200,
     )
     .idempotent()
@@ -185,7 +185,7 @@ async fn rotate_client_secret(mut call: Call) -> Reply {
 fn about_rotate_client_secret() -> Operation {
     Operation::new(
         "rotateClientSecret",
-        "Replace the secret with which an application signs people in",
+        "Rotate an application's OpenID Connect client secret",
         200,
     )
     .idempotent()
@@ -226,7 +226,7 @@ fn about_get_person_access() -> Operation {
         .refuses(404, &["APPLICATION_NOT_FOUND", "ACCESS_NOT_FOUND"])
 }
 
-/// `PUT /api/organisations/{id}/applications/{application_id}/access/{user_id}`: gives a member access to an
+/// `PUT /api/organisations/{id}/applications/{application_id}/access/{user_id}`: grants a member access to an
 /// application, or replaces the roles that they have in it.
 async fn grant_access(mut call: Call) -> Reply {
     let response = service(&call).grant_application_access(call.request()?).await;
@@ -234,7 +234,7 @@ async fn grant_access(mut call: Call) -> Reply {
 }
 
 fn about_grant_access() -> Operation {
-    Operation::new("giveApplicationAccess", "Give a member access to an application", 200)
+    Operation::new("giveApplicationAccess", "Grant a member access to an application", 200)
         .idempotent()
         .body(Field::all::<GrantApplicationAccessRequest>(&[
             "application_id",
@@ -249,7 +249,7 @@ fn about_grant_access() -> Operation {
         .refuses(409, &["APPLICATION_WITHOUT_REDIRECT"])
 }
 
-/// `DELETE /api/organisations/{id}/applications/{application_id}/access/{user_id}`: takes away a member's access to
+/// `DELETE /api/organisations/{id}/applications/{application_id}/access/{user_id}`: removes a member's access to
 /// an application.
 ///
 /// Repeating the request changes nothing.
@@ -259,7 +259,7 @@ async fn withdraw_access(mut call: Call) -> Reply {
 }
 
 fn about_withdraw_access() -> Operation {
-    Operation::new("removeApplicationAccess", "Take away a member's access to an application", 204)
+    Operation::new("removeApplicationAccess", "Remove a member's access to an application", 204)
         .idempotent()
         .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
         .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])

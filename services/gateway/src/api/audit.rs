@@ -1,4 +1,4 @@
-//! The history of an organisation or of the platform: its audit records.
+//! The audit log of an organisation or of the platform: its audit records.
 
 use api::organisation::v1::{
     AuditFilter, ListAuditRecordsRequest, ListAuditRecordsResponse,
@@ -19,7 +19,7 @@ pub(super) fn routes() -> Routes<Gateway> {
         .tagged("history")
 }
 
-/// `GET /api/organisations/{id}/audit-records`: lists the history of an organisation and of those below it, newest
+/// `GET /api/organisations/{id}/audit-records`: lists the audit log of an organisation and of those below it, newest
 /// first.
 ///
 /// `GET /api/audit-records` lists that of the whole platform.
@@ -31,7 +31,7 @@ async fn list(mut call: Call) -> Reply {
 fn about_list() -> Operation {
     Operation::new(
         "listOrganisationAuditRecords",
-        "List the history of an organisation and of those below it",
+        "List the audit log of an organisation and its sub-organisations",
         200,
     )
     .query(Field::all::<AuditFilter>(&["organisation_id"]))
@@ -42,7 +42,7 @@ fn about_list() -> Operation {
 }
 
 fn about_list_all() -> Operation {
-    Operation::new("listAuditRecords", "List the history of the whole platform", 200)
+    Operation::new("listAuditRecords", "List the audit log of the whole platform", 200)
         .query(Field::all::<AuditFilter>(&["organisation_id"]))
         .query(Field::all::<ListAuditRecordsRequest>(&["filter"]))
         .answers::<ListAuditRecordsResponse>()

@@ -1,4 +1,4 @@
-//! Directories: people sign in there, and inviters find them there. Only the platform owner manages them.
+//! Directories: SSO identity providers and LDAP servers. Only the platform owner manages them.
 
 use api::identity::v1::{directory_service_client::DirectoryServiceClient, *};
 use serde_json::json;
@@ -30,9 +30,13 @@ async fn list(mut call: Call) -> Reply {
 }
 
 fn about_list() -> Operation {
-    Operation::new("listDirectories", "List directories", 200)
-        .answers::<ListDirectoriesResponse>()
-        .refuses(403, &["SCOPE_MISSING"])
+    Operation::new(
+        "listDirectories",
+        "List directories (SSO identity providers and LDAP servers)",
+        200,
+    )
+    .answers::<ListDirectoriesResponse>()
+    .refuses(403, &["SCOPE_MISSING"])
 }
 
 /// `POST /api/directories`: creates a directory.
@@ -42,7 +46,7 @@ async fn create(mut call: Call) -> Reply {
 }
 
 fn about_create() -> Operation {
-    Operation::new("createDirectory", "Create a directory", 201)
+    Operation::new("createDirectory", "Create a directory (SSO or LDAP)", 201)
         .body(Field::some::<Directory>(&["issuer"]))
         .body(changeable())
         .required(&["display_name", "issuer", "client_id", "client_secret", "domains"])
@@ -60,7 +64,7 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("getDirectory", "Read a directory", 200)
+    Operation::new("getDirectory", "Read a directory (SSO or LDAP)", 200)
         .answers::<Directory>()
         .with_etag()
         .refuses(403, &["SCOPE_MISSING"])
@@ -74,7 +78,7 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("updateDirectory", "Change a directory", 200)
+    Operation::new("updateDirectory", "Change a directory (SSO or LDAP)", 200)
         .conditional()
         .body(changeable())
         .body([Field::etag()])
@@ -93,7 +97,8 @@ async fn delete(mut call: Call) -> Reply {
 }
 
 fn about_delete() -> Operation {
-    Operation::new("deleteDirectory", "Delete a directory", 204).refuses(403, &["SCOPE_MISSING"])
+    Operation::new("deleteDirectory", "Delete a directory (SSO or LDAP)", 204)
+        .refuses(403, &["SCOPE_MISSING"])
 }
 
 /// `GET /api/directories/{id}/findings`: tests a directory.
@@ -103,23 +108,27 @@ async fn check(mut call: Call) -> Reply {
 }
 
 fn about_check() -> Operation {
-    Operation::new("checkDirectory", "Test a directory", 200)
+    Operation::new("checkDirectory", "Test the connection to a directory (SSO or LDAP)", 200)
         .answers::<CheckDirectoryResponse>()
         .refuses(403, &["SCOPE_MISSING"])
         .refuses(404, &["DIRECTORY_NOT_FOUND"])
 }
 
-/// `DELETE /api/users/{id}/directory`: separates an account from its directory.
+/// `DELETE /api/users/{id}/directory`: unlinks an account from its identity provider.
 async fn remove_identity(mut call: Call) -> Reply {
     let response = service(&call).remove_directory_identity(call.request()?).await;
     call.answer(response)
 }
 
 fn about_remove_identity() -> Operation {
-    Operation::new("removeDirectoryIdentity", "Separate an account from its directory", 204)
-        .refuses(403, &["PERMISSION_MISSING"])
-        .refuses(404, &["USER_NOT_FOUND"])
-        .refuses(409, &["PLATFORM_OWNER"])
+    Operation::new(
+        "removeDirectoryIdentity",
+        "Unlink an account from its SSO identity provider",
+        204,
+    )
+    .refuses(403, &["PERMISSION_MISSING"])
+    .refuses(404, &["USER_NOT_FOUND"])
+    .refuses(409, &["PLATFORM_OWNER"])
 }
 
 /// `GET /api/organisations/{id}/directory-people?query=`: finds people to invite.
@@ -129,7 +138,7 @@ async fn search(mut call: Call) -> Reply {
 }
 
 fn about_search() -> Operation {
-    Operation::new("searchDirectories", "Find people in the directories", 200)
+    Operation::new("searchDirectories", "Search directories for people to invite", 200)
         .query(Field::all::<SearchDirectoriesRequest>(&["organisation_id"]))
         .answers::<SearchDirectoriesResponse>()
         .refuses(403, &["DIRECTORY_SEARCH_OFF"])

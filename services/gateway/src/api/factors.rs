@@ -1,4 +1,4 @@
-//! Second factors, and the challenges that ask for them.
+//! MFA factors, and the challenges that ask for them.
 
 use api::identity::v1::{
     AnswerFactorChallengeRequest, BeginFactorChallengeRequest, CompleteFactorChallengeRequest,
@@ -44,7 +44,7 @@ async fn begin(mut call: Call) -> Reply {
 fn about_begin() -> Operation {
     Operation::new(
         "beginFactorChallenge",
-        "Begin a challenge: to strengthen the session, add a factor or change the phone number",
+        "Begin an MFA challenge: for step-up, a new factor or a new phone number",
         200,
     )
     .body(Field::all::<BeginFactorChallengeRequest>(&[]))
@@ -61,7 +61,7 @@ async fn read(mut call: Call) -> Reply {
 }
 
 fn about_read() -> Operation {
-    Operation::new("getFactorChallenge", "Read the next step of a challenge", 200)
+    Operation::new("getFactorChallenge", "Read the next step of an MFA challenge", 200)
         .for_everybody()
         .body(Field::all::<GetFactorChallengeRequest>(&[]))
         .required(&["challenge_token"])
@@ -76,7 +76,7 @@ async fn send_code(mut call: Call) -> Reply {
 }
 
 fn about_send_code() -> Operation {
-    Operation::new("sendFactorCode", "Send the code of the next step", 200)
+    Operation::new("sendFactorCode", "Send the code of the next MFA step by email or SMS", 200)
         .for_everybody()
         .body(Field::all::<SendFactorCodeRequest>(&[]))
         .required(&["challenge_token"])
@@ -103,13 +103,13 @@ async fn answer(mut call: Call) -> Reply {
 fn about_answer() -> Operation {
     Operation::new(
         "answerFactorChallenge",
-        "Answer the next step with a code, a password or a phone number",
+        "Answer the next MFA step with a code, a password or a phone number",
         200,
     )
     .for_everybody()
     .body(Field::some::<AnswerFactorChallengeRequest>(&["challenge_token", "display_name"]))
     .body([
-        Field::text("code", "Six digits, or a recovery code."),
+        Field::text("code", "A six-digit code (TOTP, SMS or email), or a recovery code."),
         Field::text("password", "The password, for the step `password`."),
         Field::text("phone", "The number with its country code, for the step `phone`."),
     ])
@@ -124,7 +124,7 @@ fn about_answer() -> Operation {
     .refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 
-/// `POST /api/factor-challenges/complete`: begins or strengthens the session.
+/// `POST /api/factor-challenges/complete`: begins or steps up the session.
 async fn complete(mut call: Call) -> Reply {
     let response = service(&call).complete_factor_challenge(call.request()?).await;
     let completed = call.response(response)?;
@@ -135,7 +135,7 @@ async fn complete(mut call: Call) -> Reply {
 fn about_complete() -> Operation {
     Operation::new(
         "completeFactorChallenge",
-        "Complete a challenge that is done; a sign-in gets its tokens",
+        "Complete an MFA challenge; a sign-in gets its tokens",
         200,
     )
     .for_everybody()
@@ -160,7 +160,7 @@ async fn list_own(mut call: Call) -> Reply {
 }
 
 fn about_list_own() -> Operation {
-    Operation::new("listOwnFactors", "List the own second factors", 200)
+    Operation::new("listOwnFactors", "List the caller's MFA factors", 200)
         .answers::<ListFactorsResponse>()
 }
 
@@ -171,7 +171,7 @@ async fn remove(mut call: Call) -> Reply {
 }
 
 fn about_remove() -> Operation {
-    Operation::new("removeOwnFactor", "Remove a passkey or an authenticator app", 204)
+    Operation::new("removeOwnFactor", "Remove a passkey or an authenticator app (TOTP)", 204)
         .refuses(404, &["FACTOR_NOT_FOUND"])
         .refuses(409, &["SECOND_FACTOR_REQUIRED", "LAST_FACTOR"])
 }
@@ -183,7 +183,7 @@ async fn renew_codes(mut call: Call) -> Reply {
 }
 
 fn about_renew_codes() -> Operation {
-    Operation::new("renewOwnRecoveryCodes", "Replace the own recovery codes", 200)
+    Operation::new("renewOwnRecoveryCodes", "Replace the caller's MFA recovery codes", 200)
         .answers::<RenewRecoveryCodesResponse>()
         .refuses(404, &["FACTOR_NOT_FOUND"])
         .refuses(409, &["SECOND_FACTOR_REQUIRED"])
@@ -196,7 +196,7 @@ async fn list(mut call: Call) -> Reply {
 }
 
 fn about_list() -> Operation {
-    Operation::new("listUserFactors", "List the second factors of a person", 200)
+    Operation::new("listUserFactors", "List a user's MFA factors", 200)
         .answers::<ListFactorsResponse>()
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["USER_NOT_FOUND"])
@@ -211,7 +211,7 @@ async fn request_reset(mut call: Call) -> Reply {
 fn about_request_reset() -> Operation {
     Operation::new(
         "requestFactorReset",
-        "Ask to remove all second factors; it takes two administrators and 24 hours",
+        "Request an MFA reset; it takes two administrators and 24 hours",
         200,
     )
     .answers::<FactorReset>()
@@ -226,7 +226,7 @@ async fn cancel_reset(mut call: Call) -> Reply {
 }
 
 fn about_cancel_reset() -> Operation {
-    Operation::new("cancelFactorReset", "Stop the removal of all second factors", 204)
+    Operation::new("cancelFactorReset", "Cancel an MFA reset", 204)
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["USER_NOT_FOUND"])
 }

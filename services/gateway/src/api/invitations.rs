@@ -48,7 +48,7 @@ enum Outcome {
 const OUTCOMES: [(&str, Outcome); 3] =
     [("accepted", Outcome::Accept), ("declined", Outcome::Decline), ("revoked", Outcome::Revoke)];
 
-/// `POST /api/organisation-invitations`: invites an address, to which one mail goes out.
+/// `POST /api/organisation-invitations`: invites an address, to which one email goes out.
 ///
 /// `organisation_id` may be in the query, in the body, or in both with the same value.
 async fn create(mut call: Call) -> Reply {
@@ -62,7 +62,7 @@ async fn create(mut call: Call) -> Reply {
 }
 
 fn about_create() -> Operation {
-    Operation::new("createInvitation", "Invite an address into an organisation", 201)
+    Operation::new("createInvitation", "Invite an email address to an organisation", 201)
         .idempotent()
         .query(Field::some::<Invitation>(&["organisation_id"]))
         .query([View::field()])
@@ -177,7 +177,7 @@ fn about_update() -> Operation {
         .refuses(409, &["MEMBERSHIP_SUSPENDED", "SECOND_FACTOR_REQUIRED", "DIRECTORY_REQUIRED"])
 }
 
-/// `POST /api/organisation-invitations/{id}/reissue`: sends a new mail with a new link.
+/// `POST /api/organisation-invitations/{id}/reissue`: sends a new email with a new link.
 ///
 /// The earlier link stops working.
 async fn reissue(mut call: Call) -> Reply {
@@ -187,7 +187,7 @@ async fn reissue(mut call: Call) -> Reply {
 }
 
 fn about_reissue() -> Operation {
-    Operation::new("reissueInvitation", "Issue a new link and send a new mail", 200)
+    Operation::new("reissueInvitation", "Resend an invitation with a new link", 200)
         .idempotent()
         .query([View::field()])
         .answers_as::<InvitationView>(JSON)
@@ -204,7 +204,7 @@ fn about_reissue() -> Operation {
 /// `POST /api/organisation-invitations/take-over`: makes the caller the inviter of pending invitations whose
 /// inviter has left or may no longer offer them.
 ///
-/// Links keep working, and no mail goes out.
+/// Links keep working, and no email goes out.
 async fn take_over(mut call: Call) -> Reply {
     let response = service(&call).take_over_invitations(call.request()?).await;
     call.answer(response)

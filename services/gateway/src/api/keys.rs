@@ -1,4 +1,4 @@
-//! The public keys that verify access tokens, for programs that are not services of Usher.
+//! The public keys that verify access tokens, for API clients that are not services of Usher.
 
 use api::identity::v1::{GetKeySetRequest, VerificationKey};
 use axum::{
@@ -15,7 +15,7 @@ use super::openapi::{Operation, Routes};
 use crate::http::{clients::Gateway, problem::Problem};
 
 pub(crate) fn routes() -> Routes<Gateway> {
-    let about = Operation::new("getKeySet", "Read the keys that verify access tokens", 200)
+    let about = Operation::new("getKeySet", "Read the keys that verify access tokens (JWKS)", 200)
         .for_everybody()
         .answers_as::<KeySet>("application/jwk-set+json");
     Routes::new().get("/.well-known/jwks.json", keys, about).tagged("sessions")
@@ -40,7 +40,7 @@ struct Key {
 
 /// `GET /.well-known/jwks.json` → 200: returns the key set, which clients may cache for five minutes.
 ///
-/// So every client knows a new key at most five minutes after the change. That is half the life of an access
+/// So every client knows a new key at most five minutes after the change. That is half the lifetime of an access
 /// token.
 async fn keys(State(gateway): State<Gateway>) -> Result<impl IntoResponse, Problem> {
     let answer = gateway.keys().get_key_set(GetKeySetRequest {}).await?.into_inner();

@@ -1,4 +1,4 @@
-//! The name and the addresses that the mails of an organisation come from.
+//! The name and the addresses that the emails of an organisation come from.
 
 use api::notification::v1::{
     GetSenderRequest, GetSenderResponse, Origin, Sender, UpdateSenderResponse,
@@ -20,21 +20,21 @@ pub(super) fn routes() -> Routes<Gateway> {
         .tagged("mail sender")
 }
 
-/// `GET /api/organisations/{id}/mail-sender`: returns the sender that applies to an organisation's mails.
+/// `GET /api/organisations/{id}/mail-sender`: returns the sender that applies to an organisation's emails.
 async fn get(mut call: Call) -> Reply {
     let response = service(&call).get_sender(call.request()?).await;
     call.answer(response)
 }
 
 fn about_get() -> Operation {
-    Operation::new("getMailSender", "Get the sender of an organisation's mails", 200)
+    Operation::new("getMailSender", "Get an organisation's email sender", 200)
         .query(Field::all::<GetSenderRequest>(&["organisation_id"]))
         .answers::<GetSenderResponse>()
         .with_etag()
         .refuses(404, &["ORGANISATION_NOT_FOUND"])
 }
 
-/// `PUT /api/organisations/{id}/mail-sender`: sets the sender of an organisation's mails, with all its fields.
+/// `PUT /api/organisations/{id}/mail-sender`: sets the sender of an organisation's emails, with all its fields.
 async fn update(mut call: Call) -> Reply {
     let response = service(&call).update_sender(call.request()?).await;
     let UpdateSenderResponse { sender, etag } = call.response(response)?;
@@ -43,7 +43,7 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("updateMailSender", "Set the sender of an organisation's mails", 200)
+    Operation::new("updateMailSender", "Set an organisation's email sender", 200)
         .conditional()
         .body(Field::all::<Sender>(&[]))
         .body([Field::text(
@@ -65,7 +65,7 @@ async fn delete(mut call: Call) -> Reply {
 }
 
 fn about_delete() -> Operation {
-    Operation::new("deleteMailSender", "Go back to the inherited sender", 204)
+    Operation::new("deleteMailSender", "Revert to the inherited email sender", 204)
         .conditional()
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["ORGANISATION_NOT_FOUND", "SENDER_NOT_FOUND"])

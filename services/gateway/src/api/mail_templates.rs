@@ -1,4 +1,4 @@
-//! The texts of mails. An organisation can override each for itself and everything below it.
+//! Email templates. An organisation can override each for itself and everything below it.
 
 use api::notification::v1::{
     DeleteTemplateRequest, GetTemplateRequest, ListTemplateVersionsRequest,
@@ -29,20 +29,20 @@ pub(super) fn routes() -> Routes<Gateway> {
         .tagged("mail templates")
 }
 
-/// `GET /api/organisations/{id}/mail-templates`: lists every text that applies at an organisation.
+/// `GET /api/organisations/{id}/mail-templates`: lists every template that applies at an organisation.
 async fn list(mut call: Call) -> Reply {
     let response = service(&call).list_templates(call.request()?).await;
     call.answer(response)
 }
 
 fn about_list() -> Operation {
-    Operation::new("listMailTemplates", "List the texts of mails", 200)
+    Operation::new("listMailTemplates", "List email templates", 200)
         .query(Field::all::<ListTemplatesRequest>(&["organisation_id"]))
         .answers::<ListTemplatesResponse>()
         .refuses(404, &["ORGANISATION_NOT_FOUND"])
 }
 
-/// `GET /api/organisations/{id}/mail-templates/{template}`: returns the text that applies, or an earlier or
+/// `GET /api/organisations/{id}/mail-templates/{template}`: returns the template that applies, or an earlier or
 /// inherited one.
 async fn get(mut call: Call) -> Reply {
     let response = service(&call).get_template(call.request()?).await;
@@ -50,21 +50,21 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("getMailTemplate", "Get the text of a mail", 200)
+    Operation::new("getMailTemplate", "Get an email template", 200)
         .query(Field::all::<GetTemplateRequest>(&["organisation_id", "template"]))
         .answers::<Template>()
         .with_etag()
         .refuses(404, &["ORGANISATION_NOT_FOUND", "TEMPLATE_NOT_FOUND"])
 }
 
-/// `PUT /api/organisations/{id}/mail-templates/{template}`: overrides the text of a mail. Every error has its line.
+/// `PUT /api/organisations/{id}/mail-templates/{template}`: overrides the template of an email. Every error has its line.
 async fn update(mut call: Call) -> Reply {
     let response = service(&call).update_template(call.request()?).await;
     call.answer(response)
 }
 
 fn about_update() -> Operation {
-    Operation::new("updateMailTemplate", "Override the text of a mail", 200)
+    Operation::new("updateMailTemplate", "Override an email template", 200)
         .conditional()
         .query(Field::some::<UpdateTemplateRequest>(&["language", "application_id"]))
         .body(Field::some::<UpdateTemplateRequest>(&["source"]))
@@ -80,7 +80,7 @@ fn about_update() -> Operation {
         .refuses(429, &["TEMPLATE_LIMIT_REACHED"])
 }
 
-/// `DELETE /api/organisations/{id}/mail-templates/{template}`: removes an override. The inherited text applies
+/// `DELETE /api/organisations/{id}/mail-templates/{template}`: removes an override. The inherited template applies
 /// again.
 async fn delete(mut call: Call) -> Reply {
     let response = service(&call).delete_template(call.request()?).await;
@@ -88,21 +88,21 @@ async fn delete(mut call: Call) -> Reply {
 }
 
 fn about_delete() -> Operation {
-    Operation::new("deleteMailTemplate", "Go back to the inherited text of a mail", 204)
+    Operation::new("deleteMailTemplate", "Revert to the inherited email template", 204)
         .conditional()
         .query(Field::all::<DeleteTemplateRequest>(&["organisation_id", "template", "etag"]))
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["ORGANISATION_NOT_FOUND", "TEMPLATE_NOT_FOUND"])
 }
 
-/// `POST /api/organisations/{id}/mail-templates/{template}/preview`: makes a sample mail. Nothing is saved.
+/// `POST /api/organisations/{id}/mail-templates/{template}/preview`: makes a sample email. Nothing is saved.
 async fn preview(mut call: Call) -> Reply {
     let response = service(&call).preview_template(call.request()?).await;
     call.answer(response)
 }
 
 fn about_preview() -> Operation {
-    Operation::new("previewMailTemplate", "Preview a mail", 200)
+    Operation::new("previewMailTemplate", "Preview an email template", 200)
         .query(Field::all::<PreviewTemplateRequest>(&["organisation_id", "template", "source"]))
         .body(Field::some::<PreviewTemplateRequest>(&["source"]))
         .answers::<PreviewTemplateResponse>()
@@ -117,7 +117,7 @@ async fn list_versions(mut call: Call) -> Reply {
 }
 
 fn about_list_versions() -> Operation {
-    Operation::new("listMailTemplateVersions", "List the saved versions of a text", 200)
+    Operation::new("listMailTemplateVersions", "List the versions of an email template", 200)
         .query(Field::all::<ListTemplateVersionsRequest>(&["organisation_id", "template"]))
         .answers::<ListTemplateVersionsResponse>()
         .refuses(404, &["ORGANISATION_NOT_FOUND"])

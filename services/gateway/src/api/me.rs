@@ -33,7 +33,7 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("getOwnUser", "Read who is signed in", 200).answers::<User>()
+    Operation::new("getOwnUser", "Read the caller's account", 200).answers::<User>()
 }
 
 /// `PATCH /api/me`: changes the own account.
@@ -43,7 +43,7 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("updateOwnUser", "Change the own account", 200)
+    Operation::new("updateOwnUser", "Change the caller's account", 200)
         .body(super::users::changeable())
         .body_example(json!({"display_name": "Ada Lovelace", "locale": "en-GB"}))
         .answers::<User>()
@@ -60,15 +60,19 @@ async fn change_password(mut call: Call) -> Reply {
 }
 
 fn about_change_password() -> Operation {
-    Operation::new("changeOwnPassword", "Change the own password, and end all other sessions", 204)
-        .body(Field::all::<ChangePasswordRequest>(&[]))
-        .required(&["current_password", "new_password"])
-        .refuses(401, &["CREDENTIALS_INVALID"])
-        .refuses(409, &["SECOND_FACTOR_REQUIRED"])
-        .refuses(429, &["TOO_MANY_ATTEMPTS"])
+    Operation::new(
+        "changeOwnPassword",
+        "Change the caller's password, and revoke their other sessions",
+        204,
+    )
+    .body(Field::all::<ChangePasswordRequest>(&[]))
+    .required(&["current_password", "new_password"])
+    .refuses(401, &["CREDENTIALS_INVALID"])
+    .refuses(409, &["SECOND_FACTOR_REQUIRED"])
+    .refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 
-/// `POST /api/me/email`: mails a link to a new address, which confirms it.
+/// `POST /api/me/email`: emails a link to a new address, which confirms it.
 async fn change_email(mut call: Call) -> Reply {
     let mut challenges = call.gateway.challenges(call.auth.clone());
     let response = challenges.request_email_change(call.request()?).await;
@@ -78,7 +82,7 @@ async fn change_email(mut call: Call) -> Reply {
 fn about_change_email() -> Operation {
     Operation::new(
         "changeOwnEmail",
-        "Change the own mail address: a link is mailed to the new one",
+        "Change the caller's email address; the new one gets a link",
         204,
     )
     .body(Field::all::<RequestEmailChangeRequest>(&[]))
@@ -88,14 +92,14 @@ fn about_change_email() -> Operation {
     .refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 
-/// `POST /api/me/erase`: removes the own account for good.
+/// `POST /api/me/erase`: removes the own account permanently.
 async fn erase(mut call: Call) -> Reply {
     let response = service(&call).erase_user(call.request()?).await;
     call.answer(response)
 }
 
 fn about_erase() -> Operation {
-    Operation::new("eraseOwnUser", "Remove the own account for good", 204)
+    Operation::new("eraseOwnUser", "Delete the caller's account permanently", 204)
         .body(Field::all::<EraseUserRequest>(&["id"]))
         .required(&["password"])
         .refuses(401, &["CREDENTIALS_INVALID"])
@@ -111,7 +115,7 @@ async fn list_sessions(mut call: Call) -> Reply {
 }
 
 fn about_list_sessions() -> Operation {
-    Operation::new("listOwnSessions", "List the own sessions", 200)
+    Operation::new("listOwnSessions", "List the caller's sessions", 200)
         .query(Field::all::<ListSessionsRequest>(&[]))
         .answers::<ListSessionsResponse>()
 }
@@ -124,7 +128,7 @@ async fn end_other_sessions(mut call: Call) -> Reply {
 }
 
 fn about_end_other_sessions() -> Operation {
-    Operation::new("endOtherOwnSessions", "End all other own sessions", 204)
+    Operation::new("endOtherOwnSessions", "Revoke the caller's other sessions", 204)
 }
 
 /// `DELETE /api/me/sessions/{id}`: ends one of the own sessions at once.
@@ -135,7 +139,7 @@ async fn end_session(mut call: Call) -> Reply {
 }
 
 fn about_end_session() -> Operation {
-    Operation::new("endOwnSession", "End one of the own sessions", 204)
+    Operation::new("endOwnSession", "Revoke one of the caller's sessions", 204)
         .refuses(404, &["SESSION_NOT_FOUND"])
 }
 

@@ -29,7 +29,7 @@ const STATUSES: [(&str, bool); 2] = [("active", false), ("suspended", true)];
 
 /// `POST /api/organisations/{id}/members`: adds an existing user or service account without an invitation.
 ///
-/// A person gets a mail about it.
+/// A person gets an email about it.
 async fn create(mut call: Call) -> Reply {
     let response = service(&call).create_membership(call.request()?).await;
     call.answer(response)
@@ -114,7 +114,7 @@ async fn update(mut call: Call) -> Reply {
 fn about_update() -> Operation {
     Operation::new(
         "updateMember",
-        "Change a member's roles or time, suspend them, or resume them",
+        "Change a member's roles or validity, suspend them, or resume them",
         200,
     )
     .idempotent()

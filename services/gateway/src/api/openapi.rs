@@ -1,6 +1,6 @@
 //! The OpenAPI document.
 //!
-//! Every route for programs is added together with its description, so neither can exist without the other.
+//! Every route for API clients is added together with its description, so neither can exist without the other.
 //! Fields and schemas come from the proto, except where an endpoint has a shape of its own.
 
 mod document;
@@ -24,7 +24,7 @@ pub(crate) use operation::{JSON, Operation};
 
 use crate::http::input::NoQuery;
 
-/// Routes for programs, with their descriptions for the OpenAPI document.
+/// Routes for API clients, with their descriptions for the OpenAPI document.
 pub(crate) struct Routes<S = ()> {
     router: Router<S>,
     operations: Vec<Endpoint>,

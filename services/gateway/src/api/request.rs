@@ -58,7 +58,7 @@ impl RequestBuilder {
         let fields =
             operation.body.iter().filter(|it| self.target(it).is_some_and(|it| !self.is_own(&it)));
         let mut fields: Vec<_> = fields.collect();
-        // The history shows the mask, and has always had nested objects last.
+        // The audit log shows the mask, and has always had nested objects last.
         fields.sort_by_key(|field| matches!(field.kind, Kind::Object(_)));
         // The error for an empty body also names the changes that the handler reads, such as `status`.
         let others = operation.body.iter().filter(|it| it.proto.is_none() && it.name != "etag");

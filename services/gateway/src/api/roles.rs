@@ -56,7 +56,7 @@ fn about_create(id: &'static str) -> Operation {
         .refuses(409, &["ROLE_EXISTS", "ORGANISATION_ARCHIVED"])
 }
 
-/// `GET /api/organisations/{id}/roles` and `GET /api/applications/{id}/roles`: lists the roles that can be given in
+/// `GET /api/organisations/{id}/roles` and `GET /api/applications/{id}/roles`: lists the roles that can be granted in
 /// an organisation, or the roles of an application.
 async fn list(mut call: Call) -> Reply {
     let response = service(&call).list_roles(call.request()?).await;

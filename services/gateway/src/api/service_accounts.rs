@@ -102,7 +102,7 @@ fn about_delete() -> Operation {
         .refuses(409, &["SERVICE_ACCOUNT_BUILT_IN"])
 }
 
-/// `POST /api/service-accounts/{id}/secret`: gives a service account a new secret, and returns it.
+/// `POST /api/service-accounts/{id}/secret`: rotates a service account's secret, and returns it.
 async fn rotate_secret(mut call: Call) -> Reply {
     let response = service(&call).rotate_service_account_secret(call.request()?).await;
     call.answer(response)
@@ -111,7 +111,7 @@ async fn rotate_secret(mut call: Call) -> Reply {
 fn about_rotate_secret() -> Operation {
     Operation::new(
         "rotateServiceAccountSecret",
-        "Give a service account a new secret, and show it once",
+        "Rotate a service account's secret, and show it once",
         200,
     )
     .body(Field::all::<RotateServiceAccountSecretRequest>(&["id"]))
@@ -155,6 +155,6 @@ fn organisation_id() -> impl Iterator<Item = Field> {
 struct ServiceToken {
     access_token: String,
     token_type: &'static str,
-    /// The life of the token in seconds.
+    /// The lifetime of the token in seconds.
     expires_in: i64,
 }

@@ -76,7 +76,7 @@ fn about_refresh() -> Operation {
         .refuses(409, &["SECOND_FACTOR_REQUIRED"])
 }
 
-/// `POST /api/forgotten-password`: mails a link for a new password, if an account has the address.
+/// `POST /api/forgotten-password`: emails a link for a new password, if an account has the address.
 async fn forgotten_password(
     State(gateway): State<Gateway>,
     visitor: Visitor,
@@ -91,7 +91,7 @@ async fn forgotten_password(
 fn about_forgotten_password() -> Operation {
     Operation::new(
         "requestPasswordReset",
-        "Mail a link for a new password; the answer is the same for every address",
+        "Email a password reset link; the response is the same for every address",
         204,
     )
     .for_everybody()
@@ -119,7 +119,7 @@ fn service(call: &Call) -> SessionServiceClient<Peer> {
 pub(super) struct Tokens {
     access_token: String,
     token_type: &'static str,
-    /// The life of the access token in seconds.
+    /// The lifetime of the access token in seconds.
     expires_in: i64,
     refresh_token: String,
     /// A token for this device. Keep it and send it with the next sign-in. Only a sign-in returns one.

@@ -84,17 +84,17 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("updateUser", "Change, suspend or resume an account", 200).refuses(409, &["PHONE_CONFIRMED", "SECOND_FACTOR_REQUIRED", "DIRECTORY_REQUIRED"]).body(changeable()).body([Field::one_of("status", &STATUSES, "Suspends or resumes the account; send no other field with it."), Field::text("email", "The address that gets the account, if two want it (`email_dispute`); send no other field with it.")]).body_example(json!({"display_name": "Ada Lovelace", "locale": "en-GB"})).answers::<User>().refuses(401, &["CREDENTIALS_INVALID"]).refuses(403, &["PERMISSION_MISSING"]).refuses(404, &["USER_NOT_FOUND"]).refuses(409, &["PLATFORM_OWNER", "USER_NOT_ENROLLED", "EMAIL_TAKEN"]).refuses(429, &["TOO_MANY_ATTEMPTS"])
+    Operation::new("updateUser", "Change, suspend or resume an account", 200).refuses(409, &["PHONE_CONFIRMED", "SECOND_FACTOR_REQUIRED", "DIRECTORY_REQUIRED"]).body(changeable()).body([Field::one_of("status", &STATUSES, "Suspends or resumes the account; send no other field with it."), Field::text("email", "The email address that wins a disputed change (`email_dispute`); send no other field with it.")]).body_example(json!({"display_name": "Ada Lovelace", "locale": "en-GB"})).answers::<User>().refuses(401, &["CREDENTIALS_INVALID"]).refuses(403, &["PERMISSION_MISSING"]).refuses(404, &["USER_NOT_FOUND"]).refuses(409, &["PLATFORM_OWNER", "USER_NOT_ENROLLED", "EMAIL_TAKEN"]).refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 
-/// `DELETE /api/users/{id}`: removes the account of another person for good.
+/// `DELETE /api/users/{id}`: removes the account of another person permanently.
 async fn erase(mut call: Call) -> Reply {
     let response = service(&call).erase_user(call.request()?).await;
     call.answer(response)
 }
 
 fn about_erase() -> Operation {
-    Operation::new("eraseUser", "Remove an account for good", 204)
+    Operation::new("eraseUser", "Delete an account permanently", 204)
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["USER_NOT_FOUND"])
         .refuses(409, &["LAST_OWNER", "PLATFORM_OWNER"])
@@ -108,7 +108,7 @@ async fn sign_out(mut call: Call) -> Reply {
 }
 
 fn about_sign_out() -> Operation {
-    Operation::new("endUserSessions", "Sign a person out everywhere", 204)
+    Operation::new("endUserSessions", "Revoke all sessions of a user", 204)
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["USER_NOT_FOUND"])
 }

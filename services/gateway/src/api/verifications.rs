@@ -23,14 +23,14 @@ pub(super) fn routes() -> Routes<Gateway> {
         .tagged("verifications")
 }
 
-/// `POST /api/verification-codes`: sends a code of six digits to a mail address or a phone.
+/// `POST /api/verification-codes`: sends a code of six digits to an email address or a phone.
 async fn send_code(mut call: Call) -> Reply {
     let response = service(&call).send_verification_code(call.request()?).await;
     call.answer(response)
 }
 
 fn about_send_code() -> Operation {
-    Operation::new("sendVerificationCode", "Send a code to a mail address or a phone", 200)
+    Operation::new("sendVerificationCode", "Send a verification code by email or SMS", 200)
         .body(Field::all::<SendVerificationCodeRequest>(&[]))
         .body_example(json!({"email": "ada@example.com"}))
         .answers::<SendVerificationCodeResponse>()
@@ -47,7 +47,7 @@ async fn check_code(mut call: Call) -> Reply {
 }
 
 fn about_check_code() -> Operation {
-    Operation::new("checkVerificationCode", "Check a code; a right one works once", 204)
+    Operation::new("checkVerificationCode", "Check a verification code; it works once", 204)
         .body(Field::all::<CheckVerificationCodeRequest>(&[]))
         .body_example(json!({"email": "ada@example.com", "code": "123456"}))
         .required(&["code"])
@@ -56,14 +56,14 @@ fn about_check_code() -> Operation {
         .refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 
-/// `POST /api/registrations`: mails a link that confirms an address, and leads back to the application.
+/// `POST /api/registrations`: emails a link that confirms an address, and leads back to the application.
 async fn create_registration(mut call: Call) -> Reply {
     let response = service(&call).create_registration(call.request()?).await;
     call.answer(response)
 }
 
 fn about_create_registration() -> Operation {
-    Operation::new("createRegistration", "Mail a link that confirms the registration with an application", 201)
+    Operation::new("createRegistration", "Email a link that confirms a registration with an application", 201)
         .body(Field::all::<CreateRegistrationRequest>(&[]))
         .body_example(json!({"email": "ada@example.com", "application_id": "2e8ccd2b-f83f-4fe8-b845-c54ab7808715"}))
         .required(&["email", "application_id"])

@@ -1,4 +1,4 @@
-//! The cookies of a session, of a device, of second factors and of directories.
+//! The cookies of a session, of a device, of MFA and of SSO.
 
 use axum::{
     http::{
@@ -36,7 +36,7 @@ pub(crate) fn device_name(gateway: &Gateway) -> &'static str {
     if gateway.is_https { "__Host-usher_device" } else { "usher_device" }
 }
 
-/// Returns the name of the cookie with the challenge for a second factor that the person is answering.
+/// Returns the name of the cookie with the MFA challenge that the person is answering.
 pub(crate) fn challenge_name(gateway: &Gateway) -> &'static str {
     if gateway.is_https { "__Host-usher_challenge" } else { "usher_challenge" }
 }
@@ -46,7 +46,7 @@ pub(crate) fn remembered_name(gateway: &Gateway) -> &'static str {
     if gateway.is_https { "__Host-usher_remembered" } else { "usher_remembered" }
 }
 
-/// Returns the name of the cookie that ties a sign-in at a directory to this browser.
+/// Returns the name of the cookie that ties an SSO sign-in to this browser.
 pub(crate) fn directory_name(gateway: &Gateway) -> &'static str {
     if gateway.is_https { "__Host-usher_directory" } else { "usher_directory" }
 }

@@ -51,7 +51,7 @@ pub(crate) fn allow_calls(page: Response) -> Response {
     change_policy(page, "style-src", "connect-src 'self'; style-src")
 }
 
-/// Lets a page show the HTML of a mail in a frame. Mails have inline styles and an inline logo, and the frame
+/// Lets a page show the HTML of an email in a frame. Emails have inline styles and an inline logo, and the frame
 /// has the policy of its page.
 pub(crate) fn allow_inline_styles(page: Response) -> Response {
     change_policy(

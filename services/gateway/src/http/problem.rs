@@ -45,7 +45,7 @@ use utoipa::ToSchema;
 #[derive(Clone, Debug)]
 pub(crate) struct Problem {
     pub status: StatusCode,
-    /// The reason for programs, in UPPER_SNAKE. It is part of the public API.
+    /// The reason for API clients, in UPPER_SNAKE. It is part of the public API.
     pub reason: Cow<'static, str>,
     /// A sentence that tells people what happened.
     pub detail: Cow<'static, str>,
@@ -130,8 +130,8 @@ impl Problem {
         Self::new(
             StatusCode::GATEWAY_TIMEOUT,
             "DEADLINE_EXCEEDED",
-            "The request took too long, but may have had its effect. Repeat it with the same \
-             `Idempotency-Key`. If it had none, look first.",
+            "The request took too long, but may have had its effect. Retry it with the same \
+             `Idempotency-Key`. If it had none, check the result first.",
         )
     }
 
@@ -275,7 +275,7 @@ pub(crate) struct Document {
     status: u16,
     /// A sentence that tells people what happened.
     detail: String,
-    /// The reason for programs. Its meaning never changes.
+    /// The reason for API clients. Its meaning never changes.
     reason: String,
     /// The wrong fields, at most 20.
     errors: Vec<FieldError>,
@@ -291,7 +291,7 @@ struct FieldError {
     field: String,
     /// A description of the error.
     message: String,
-    /// The reason for programs, such as `MALFORMED` or `PASSWORD_GUESSABLE`. Its meaning never changes.
+    /// The reason for API clients, such as `MALFORMED` or `PASSWORD_GUESSABLE`. Its meaning never changes.
     reason: String,
 }
 

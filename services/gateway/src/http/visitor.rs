@@ -25,7 +25,7 @@ pub(crate) struct Visitor {
     pub remembered_token: String,
     /// The token of the challenge that the person has answered last in this browser. May be empty.
     pub challenge_token: String,
-    /// The secret of this browser for sign-ins at a directory. May be empty.
+    /// The secret of this browser for SSO sign-ins. May be empty.
     pub directory_token: String,
 }
 
@@ -39,7 +39,7 @@ impl Visitor {
         })
     }
 
-    /// Returns the device for a sign-in of a program.
+    /// Returns the device for a sign-in of a client.
     pub fn device(&self) -> Device {
         Device {
             ip_address: self.ip.clone(),

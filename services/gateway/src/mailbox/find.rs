@@ -13,7 +13,7 @@ use crate::{
     },
 };
 
-/// A mail in the mailbox.
+/// An email in the mailbox.
 #[derive(Serialize, ToSchema)]
 pub(super) struct Mail {
     id: String,
@@ -25,7 +25,7 @@ pub(super) struct Mail {
     received_at: Stamp,
 }
 
-/// `GET /api/mailbox?to=` → 200: lists the newest mails, at most 100, to one recipient or to all.
+/// `GET /api/mailbox?to=` → 200: lists the newest emails, at most 100, to one recipient or to all.
 pub(super) async fn find(
     State(mailbox): State<Mailbox>,
     mut query: Query,
@@ -44,13 +44,9 @@ impl From<MailboxEntry> for Mail {
 }
 
 pub(super) fn about() -> Operation {
-    Operation::new(
-        "listMails",
-        "Read the mails that stay on this machine (only in embedded mode)",
-        200,
-    )
-    .for_everybody()
-    .query([Field::text("to", "Only those to this address.")])
-    .answers_list::<Mail>()
-    .refuses(421, &["HOST_UNKNOWN"])
+    Operation::new("listMails", "List the emails in the local mailbox (embedded mode only)", 200)
+        .for_everybody()
+        .query([Field::text("to", "Only emails to this address.")])
+        .answers_list::<Mail>()
+        .refuses(421, &["HOST_UNKNOWN"])
 }

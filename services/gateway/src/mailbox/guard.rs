@@ -18,7 +18,7 @@ const OPERATE: &str = "operations.manage";
 
 /// Refuses a request whose host name is not one of ours.
 ///
-/// The mails contain links that let people in, and reading them needs no sign-in. So pages of other sites
+/// The emails contain links that let people in, and reading them needs no sign-in. So pages of other sites
 /// must not reach the mailbox through a browser on this machine. They could if their host name resolved to
 /// this machine (DNS rebinding).
 ///
@@ -39,7 +39,7 @@ pub(crate) async fn require_own_host(
 
 /// Refuses callers who do not hold `operations.manage` at the platform.
 ///
-/// A browser without a session is redirected to the sign-in page. A program must send its token.
+/// A browser without a session is redirected to the sign-in page. A client must send its token.
 pub(crate) async fn require_operator(
     State(gateway): State<Gateway>,
     Session(session): Session,

@@ -18,7 +18,7 @@ struct List {
     mails: Vec<MailboxEntry>,
 }
 
-/// `GET /mailbox?to=`: shows the list of mails, newest first.
+/// `GET /mailbox?to=`: shows the list of emails, newest first.
 pub(super) async fn list(
     State(mailbox): State<Mailbox>,
     mut query: Query,

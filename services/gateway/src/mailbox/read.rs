@@ -6,7 +6,7 @@ use tokio::task::{JoinError, spawn_blocking};
 use super::MAX_LISTED_EMAILS;
 use crate::http::problem::Problem;
 
-/// Reads the newest mails, at most 100, to one recipient or to all. The newest comes first.
+/// Reads the newest emails, at most 100, to one recipient or to all. The newest comes first.
 ///
 /// It reads the files on a thread for blocking work.
 pub(super) async fn mails(
@@ -17,9 +17,9 @@ pub(super) async fn mails(
     listed.map_err(ended)?.map_err(unreadable)
 }
 
-/// Reads one mail.
+/// Reads one email.
 ///
-/// Errors: 404 if there is no such mail.
+/// Errors: 404 if there is no such email.
 pub(super) async fn mail(mailbox: Mailbox, id: kernel::Uuid) -> Result<MailboxEntry, Problem> {
     let read = spawn_blocking(move || mailbox.read(id)).await;
     read.map_err(ended)?.ok_or_else(Problem::path_unknown)

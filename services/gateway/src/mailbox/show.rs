@@ -18,7 +18,7 @@ struct Show {
     text: Vec<Piece>,
 }
 
-/// A part of a mail's text: plain text or a link.
+/// A part of an email's text: plain text or a link.
 #[derive(Debug, PartialEq, Eq)]
 enum Piece {
     Plain(String),
@@ -26,9 +26,9 @@ enum Piece {
     Link(String),
 }
 
-/// `GET /mailbox/{id}`: shows one mail.
+/// `GET /mailbox/{id}`: shows one email.
 ///
-/// Errors: 404 if there is no such mail.
+/// Errors: 404 if there is no such email.
 pub(super) async fn show(State(mailbox): State<Mailbox>, Id(id): Id) -> Result<Response, Problem> {
     let id = parse_id(&id).map_err(|_| Problem::path_unknown())?;
     let mail = mail(mailbox, id).await?;

@@ -22,7 +22,7 @@ pub(crate) struct Application {
     pub has_registration: bool,
 }
 
-/// Returns the application whose request is the page `next`, and gives the present page its look.
+/// Returns the application whose request is the page `next`, and gives the present page its branding.
 ///
 /// `None` for other pages, for a request that is not the application's own, and without an answer in time.
 pub(crate) async fn application_of(gateway: &Gateway, next: &str) -> Option<Application> {
@@ -43,7 +43,7 @@ pub(crate) async fn application_of(gateway: &Gateway, next: &str) -> Option<Appl
     })
 }
 
-/// Gives the page the look and the help text of an application. Returns the page at which people enter it.
+/// Gives the page the branding and the help text of an application. Returns the page at which people enter it.
 ///
 /// Without an application, the page gets the help text of the platform.
 pub(crate) async fn follow_appearance(gateway: &Gateway, application: &str) -> Option<String> {

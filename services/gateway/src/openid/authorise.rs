@@ -84,7 +84,7 @@ pub(super) async fn authorise(
     language::follow_application(parameters.text("ui_locales"));
     let request = AuthoriseRequest { confirmed, ..to_request(&parameters) };
     let client_error = find_client_error(&parameters, &request);
-    // After a mistake, and before the person has chosen an account, the call must not create a code.
+    // After a client error, and before the person has chosen an account, the call must not create a code.
     let is_ready = client_error.is_none() && !prompts(&parameters, SELECT_ACCOUNT);
     let caller = person.filter(|_| is_ready).unwrap_or(Auth::Anonymous);
     let answer = match gateway.open_id(caller).authorise(request).await {

@@ -10,8 +10,8 @@ struct ClientErrorPage {
     value: String,
 }
 
-/// Shows a mistake of an application to the person whom it has sent (400). The page says what the makers of
-/// the application must mend.
+/// Shows an error of a client application to the person whom it has sent (400). The page says what the makers of
+/// the application must fix.
 ///
 /// It is for requests that must not lead back to the application. Such a request could come from anybody, and
 /// name any URL. `value` is the wrong part of the request; it can be empty.

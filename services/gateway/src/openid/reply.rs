@@ -53,7 +53,7 @@ impl Reply<'_> {
         if !self.is_form {
             return (StatusCode::SEE_OTHER, [(LOCATION, redirect.url)]).into_response();
         }
-        // Nobody sees this page for long, so it does not wait for the bar.
+        // Nobody sees this page for long, so it does not wait for the navbar.
         set_user(None);
         let page = page(StatusCode::OK, FormPost { redirect, script: SCRIPT });
         let page = allow_script(allow_redirects(page), SCRIPT);

@@ -37,7 +37,7 @@ struct UserInfo {
     /// False if there is a number, because Usher does not verify it.
     #[serde(skip_serializing_if = "Option::is_none")]
     phone_number_verified: Option<bool>,
-    /// The person's roles in the application, for programs that cannot read `organisations`.
+    /// The person's roles in the application, for clients that cannot read `organisations`.
     #[serde(skip_serializing_if = "Option::is_none")]
     roles: Option<Vec<String>>,
     /// The organisations on whose behalf the person may use the application. Empty if there are none.

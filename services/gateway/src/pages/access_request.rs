@@ -1,4 +1,4 @@
-//! The page of one access request. Every mail about an access request links to it.
+//! The page of one access request. Every email about an access request links to it.
 
 use api::organisation::v1::{
     AccessRequest, AccessRequestState, ApproveAccessRequestRequest, GetAccessRequestRequest,

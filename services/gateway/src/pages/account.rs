@@ -69,11 +69,11 @@ struct Account {
     /// A sentence about what the person has just done.
     notice: Option<String>,
     sessions: Vec<Session>,
-    /// `None` during an upgrade, while the identity service has no second factors.
+    /// `None` during an upgrade, while the identity service has no MFA factors.
     factors: Option<ListFactorsResponse>,
     /// The changes of the addresses that wait.
     changes: Vec<Challenge>,
-    /// A sentence about the mails that the address does not get, if the person can allow them again.
+    /// A sentence about the emails that the address does not get, if the person can allow them again.
     suppression: Option<String>,
     /// The invitations that the person can accept.
     invitations: Vec<Offer>,
@@ -84,7 +84,7 @@ struct Account {
     errors: FormErrors,
 }
 
-/// A signed-in browser or program.
+/// A signed-in browser or client.
 struct Session {
     id: String,
     device: String,

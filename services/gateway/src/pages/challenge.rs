@@ -1,4 +1,4 @@
-//! Mailed links of the identity service, as the pages show them.
+//! Emailed links of the identity service, as the pages show them.
 
 use api::identity::v1::{
     Challenge, ChallengeState, InspectChallengeLinkRequest, ListEmailChangesRequest,
@@ -36,7 +36,7 @@ pub(super) struct LinkButton {
     pub button: String,
 }
 
-/// Reads what a link is for. The page continues in the language of its mail. An unknown link gets the state
+/// Reads what a link is for. The page continues in the language of its email. An unknown link gets the state
 /// `Unspecified`.
 pub(super) async fn inspect(gateway: &Gateway, token: &str) -> Result<Challenge, Problem> {
     let request = InspectChallengeLinkRequest { link_token: token.to_owned() };
@@ -67,7 +67,7 @@ pub(super) async fn email_changes(gateway: &Gateway, person: &Auth, user: &str) 
     listed.map(|it| it.into_inner().challenges).unwrap_or_default()
 }
 
-/// Returns the second factors of an account. The page is useful without them, so an error gives `None`.
+/// Returns the MFA factors of an account. The page is useful without them, so an error gives `None`.
 pub(super) async fn list_factors(
     gateway: &Gateway,
     person: &Auth,

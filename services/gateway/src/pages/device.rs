@@ -1,4 +1,4 @@
-//! The page on which a person approves the sign-in of a program, such as `usher login`.
+//! The page on which a person approves the device sign-in of a client, such as `usher login`.
 //!
 //! Opening the page changes nothing, even if the link contains the code. Only the buttons do.
 
@@ -36,7 +36,7 @@ struct Code {
     errors: FormErrors,
 }
 
-/// The program that wants to sign the person in.
+/// The client that wants to sign the person in.
 #[derive(Template)]
 #[template(path = "device/approve.html")]
 struct Approve {
@@ -56,7 +56,7 @@ impl Approve {
     }
 }
 
-/// `GET /device?code=`: asks for the code. With a code, shows the program that has it, and two buttons.
+/// `GET /device?code=`: asks for the code. With a code, shows the client that has it, and two buttons.
 ///
 /// Errors: 303 to the sign-in page without a session; 422 with the form for a wrong code; 429 with the form
 /// and the waiting time.
@@ -103,7 +103,7 @@ async fn decide(
     }
 }
 
-/// Shows the program that has a code.
+/// Shows the client that has a code.
 async fn offer(gateway: &Gateway, person: &Auth, code: &str) -> Result<Response, Problem> {
     let request = GetDeviceLoginRequest { user_code: code.to_owned() };
     match gateway.device_logins(person.clone()).get_device_login(request).await {

@@ -1,4 +1,4 @@
-//! The way to a directory, and back from it.
+//! SSO sign-in: the redirect to an identity provider, and the return from it.
 
 use api::identity::v1::{
     BeginDirectorySignInRequest, Device, DirectoryFailure, FinishDirectorySignInRequest,
@@ -60,7 +60,7 @@ struct KeptForm {
     return_to: ReturnTo,
 }
 
-/// Leads a person to their directory (303). `auth` is the gateway's own, or that of a person who connects.
+/// Leads a person to their identity provider (303). `auth` is the gateway's own, or that of a person who connects.
 pub(super) async fn lead(
     gateway: &Gateway,
     auth: Auth,
@@ -93,7 +93,7 @@ pub(super) async fn lead(
     Ok(answer)
 }
 
-/// Says why a sign-in at a directory has failed, and leads back to where it began.
+/// Says why an SSO sign-in has failed, and leads back to where it began.
 pub(super) fn failed(
     failure: DirectoryFailure,
     directory: &str,
@@ -128,7 +128,7 @@ pub(super) fn failed(
     page(status, content)
 }
 
-/// `GET /directories/{id}/return`: signs in a person who comes back from their directory, and leads on (303).
+/// `GET /directories/{id}/return`: signs in a person who comes back from their identity provider, and leads on (303).
 ///
 /// If they came from an invitation, it is accepted. A second factor may come first.
 ///

@@ -1,6 +1,6 @@
 //! The table of what each form says when a service refuses it. [`Row`] explains the columns.
 //!
-//! The first row that fits counts. A refusal without a row becomes an error page.
+//! The first row that fits counts. A rejection without a row becomes an error page.
 
 mod account;
 
@@ -44,7 +44,7 @@ pub(super) const MOVE: &[Row] = &[
     ("ORGANISATION_ARCHIVED", "query", "move-archived"),
 ];
 
-/// The sender of mails.
+/// The sender of emails.
 pub(super) const SENDER: &[Row] = &[
     ("sender.display_name", "display_name", "name-wrong"),
     ("sender.reply_to", "reply_to", "wrong-address"),
@@ -52,7 +52,7 @@ pub(super) const SENDER: &[Row] = &[
     ("PERMISSION_MISSING", "from_address", "problem-forbidden"),
 ];
 
-/// The text of a mail.
+/// The template of an email.
 pub(super) const MAIL_TEXT: &[Row] = &[("ETAG_MISMATCH", "body", "mail-changed")];
 
 /// A role of an organisation.
@@ -209,7 +209,7 @@ pub(super) const APPLICATION_ROLE: &[Row] = &[
     ("ETAG_MISMATCH", "display_name", "application-role-changed"),
 ];
 
-/// Giving access to an application.
+/// Granting access to an application.
 pub(super) const APPLICATION_ACCESS: &[Row] = &[
     ("GRANT_CEILING_EXCEEDED", "access", "access-above-ceiling"),
     ("APPROVAL_REQUIRED", "access", "access-approval-required"),
@@ -231,11 +231,11 @@ pub(super) const APPLICATION_ACCESS: &[Row] = &[
     ("TOO_MANY_INVITATIONS", "access", "invite-too-many"),
 ];
 
-/// Sending an accepted invitation again.
+/// Resending an accepted invitation.
 pub(super) const REMINDER: &[Row] =
     &[("INVITATION_ACCEPTED", "actions", "invitation-remind-no-access")];
 
-/// Giving access to oneself, before the rows of [`APPLICATION_ACCESS`].
+/// Granting access to oneself, before the rows of [`APPLICATION_ACCESS`].
 pub(super) const OWN_APPLICATION_ACCESS: &[Row] =
     &[("GRANT_CEILING_EXCEEDED", "access", "access-to-oneself")];
 
@@ -265,7 +265,7 @@ pub(super) const SERVICE_ACCOUNT: &[Row] = &[
     ("SERVICE_ACCOUNT_BUILT_IN", "actions", "account-built-in-about"),
 ];
 
-/// Sending a mail again.
+/// Resending an email.
 pub(super) const DELIVERY: &[Row] = &[
     ("ADDRESS_SUPPRESSED", "actions", "delivery-suppressed"),
     ("DELIVERY_SUPERSEDED", "actions", "delivery-superseded"),
@@ -276,7 +276,7 @@ pub(super) const DELIVERY: &[Row] = &[
     ("PERMISSION_MISSING", "actions", "problem-forbidden"),
 ];
 
-/// Allowing mails to an address again.
+/// Allowing emails to an address again.
 pub(super) const ALLOW_MAILS: &[Row] = &[
     ("SUPPRESSION_KEPT", "mails", "allow-kept"),
     ("ALLOWED_TOO_OFTEN", "mails", "allow-too-often"),

@@ -1,6 +1,6 @@
 //! The pages behind an invitation's link.
 //!
-//! Opening the link changes nothing, because mail scanners open links: only a submitted form does. If a link
+//! Opening the link changes nothing, because email scanners open links: only a submitted form does. If a link
 //! cannot be used, its page says so before the person types anything.
 
 mod accept;

@@ -1,4 +1,4 @@
-//! The page behind the link that stops the removal of a person's second factors.
+//! The page behind the link that stops the removal of a person's MFA factors.
 
 use api::identity::v1::{CancelFactorResetRequest, ChallengePurpose, ChallengeState};
 

@@ -43,7 +43,7 @@ pub(super) fn routes() -> Router<Gateway> {
         .merge(settings::routes())
 }
 
-/// Returns true if the reason of a delivery says that its address gets no mails since one came back.
+/// Returns true if the reason of a delivery says that its address gets no emails since one came back.
 pub(super) fn has_bounced(reason: &str) -> bool {
     matches!(reason, "address" | "bounced")
 }

@@ -17,7 +17,7 @@ pub(super) fn choices() -> [(&'static str, String); 4] {
     OVERLAPS.map(|(value, _, message)| (value, translate(message)))
 }
 
-/// Returns the time for a value. `None` if the earlier secret ends at once.
+/// Returns the time for a value. `None` if the earlier secret expires at once.
 pub(super) fn chosen(value: &str) -> Option<Duration> {
     let (_, seconds, _) = OVERLAPS.into_iter().find(|(known, ..)| *known == value)?;
     (seconds > 0).then_some(Duration { seconds, nanos: 0 })

@@ -1,6 +1,6 @@
-//! The pages for a forgotten password.
+//! The pages for a password reset.
 //!
-//! Opening the mailed link changes nothing, because mail scanners open links: only a submitted form does. If
+//! Opening the emailed link changes nothing, because email scanners open links: only a submitted form does. If
 //! the link no longer works, its page says so before the person types anything.
 
 mod forgotten;

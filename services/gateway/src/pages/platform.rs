@@ -1,6 +1,6 @@
 //! The pages of the platform itself, for its owner and its staff.
 //!
-//! Its members, invitations, requests and history are shown by the pages of an organisation, because the
+//! Its members, invitations, requests and audit log are shown by the pages of an organisation, because the
 //! platform is the one with the nil UUID.
 
 mod deliveries;
@@ -65,7 +65,7 @@ async fn open(
     Ok(Redirect::to(first.as_deref().unwrap_or("/")).into_response())
 }
 
-/// Reads the top of a page. For everybody but the staff, the page does not exist.
+/// Reads the tabs of a page. For everybody but the staff, the page does not exist.
 async fn tabs(gateway: &Gateway, person: &Auth, tab: &'static str) -> Result<Tabs, Problem> {
     Ok(Tabs::read(gateway, person, &Uuid::nil().to_string(), tab).await?)
 }

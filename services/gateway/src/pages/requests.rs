@@ -108,7 +108,7 @@ pub(super) fn asked_for(request: &AccessRequest) -> String {
     }
 }
 
-/// Returns the roles in the application to which the request's invitation also gives access.
+/// Returns the roles in the application to which the request's invitation also grants access.
 pub(super) fn offered_roles(request: &AccessRequest) -> String {
     role_list(&request.offered_application_roles)
 }

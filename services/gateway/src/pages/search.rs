@@ -1,4 +1,4 @@
-//! The one search for people and organisations, which the bar of every page has.
+//! The one search for people and organisations, which the navbar of every page has.
 
 use api::organisation::v1::{
     ListMembershipsRequest, ListOrganisationsRequest, Membership, Organisation,

@@ -1,4 +1,4 @@
-//! The page on which a person answers a challenge for a second factor, one step at a time.
+//! The page on which a person answers an MFA challenge, one step at a time.
 //!
 //! The identity service says which step comes next. A cookie holds the token of the challenge.
 

@@ -189,7 +189,7 @@ async fn refused(
     if let Some(token) = challenge_of(&problem) {
         return lead(gateway, &token, ReturnTo::of(typed)).await;
     }
-    // The page keeps the look of the application.
+    // The page keeps the branding of the application.
     application_of(gateway, typed.text("next")).await;
     let contact = gateway
         .help_contact

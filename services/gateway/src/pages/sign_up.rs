@@ -1,6 +1,6 @@
 //! The pages on which people create their own account, for an application that allows it.
 //!
-//! Opening the mailed link changes nothing, because mail scanners open links: only a submitted form does.
+//! Opening the emailed link changes nothing, because email scanners open links: only a submitted form does.
 
 mod complete;
 mod request;

@@ -1,4 +1,4 @@
-//! The top of each page of an organisation or of the platform. People see only the tabs that they may use.
+//! The header of each page of an organisation or of the platform. People see only the tabs that they may use.
 
 use api::organisation::v1::{
     GetOrganisationRequest, ListSubjectPermissionsRequest, Organisation, SubjectPermission,
@@ -98,12 +98,12 @@ pub(super) struct Action {
     pub words: String,
 }
 
-/// The top of each page: the name of the organisation and the tabs.
+/// The header of each page: the name of the organisation and the tabs.
 pub(super) struct Tabs {
     pub organisation: Organisation,
     /// The name of the current tab.
     pub tab: &'static str,
-    /// The permissions of the person at the organisation, each with the role that gives it.
+    /// The permissions of the person at the organisation, each with the role that grants it.
     pub permissions: Vec<SubjectPermission>,
     /// True for the platform, which has other tabs.
     pub is_platform: bool,

@@ -1,6 +1,6 @@
 //! The pages behind the link that stops reminders.
 //!
-//! Opening the link changes nothing, because mail scanners open links: only a POST does.
+//! Opening the link changes nothing, because email scanners open links: only a POST does.
 
 use api::notification::v1::UnsubscribeRequest;
 use askama::Template;
@@ -43,7 +43,7 @@ impl<S: Send + Sync> FromRequestParts<S> for Token {
     }
 }
 
-/// `GET /unsubscribe/{token}`: explains which mails would stop, and shows a button.
+/// `GET /unsubscribe/{token}`: explains which emails would stop, and shows a button.
 ///
 /// Errors: 404 for an unknown link.
 async fn offer(State(gateway): State<Gateway>, token: Token) -> Result<Response, Problem> {
@@ -54,14 +54,14 @@ async fn offer(State(gateway): State<Gateway>, token: Token) -> Result<Response,
 /// `POST /unsubscribe/{token}`: stops reminders to the address that got the link. Repeating it changes
 /// nothing.
 ///
-/// The request comes from the button on the page, or from a mail program with one-click unsubscribe (RFC
+/// The request comes from the button on the page, or from an email client with one-click unsubscribe (RFC
 /// 8058, section 3.2).
 ///
 /// A mail provider sends it without cookies, possibly from a page of its own, and as either kind of form. So,
 /// unlike all other forms, this one may come from another site, and its body is not read.
 ///
 /// This is safe because the token alone gives the right to do it, and stopping reminders is all that it can
-/// do. A sender who knows the token has the mail, and gains nothing from the cookies of a browser.
+/// do. A sender who knows the token has the email, and gains nothing from the cookies of a browser.
 ///
 /// Errors: 404 for an unknown link.
 async fn stop(State(gateway): State<Gateway>, token: Token) -> Result<Response, Problem> {

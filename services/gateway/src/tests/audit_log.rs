@@ -1,4 +1,4 @@
-//! The page with the history of an organisation.
+//! The page with the audit log of an organisation.
 
 use api::organisation::v1::*;
 use kernel::Uuid;

@@ -1,4 +1,4 @@
-//! The page on which a person approves the sign-in of a program.
+//! The page on which a person approves the device sign-in of a client.
 
 use std::time::Duration;
 

@@ -113,12 +113,12 @@ struct State {
     /// The permissions of the caller at every organisation.
     permissions: Vec<&'static str>,
     history: organisation::ListAuditRecordsResponse,
-    /// The filter of the last call that read the history.
+    /// The filter of the last call that read the audit log.
     history_filter: organisation::AuditFilter,
     import: InvitationImport,
     /// The number of entries in the lists of organisations and of access to an application.
     entries: usize,
-    /// The sender of the mails of every organisation.
+    /// The sender of the emails of every organisation.
     sender: notification::GetSenderResponse,
     authorisation: identity::AuthoriseResponse,
     logout: identity::CheckLogoutResponse,
@@ -405,7 +405,7 @@ impl FakeServices {
     }
 }
 
-/// Returns true for the calls of the bar at the top of a page. They run beside the calls of the page, so tests
+/// Returns true for the calls of the navbar. They run beside the calls of the page, so tests
 /// would find them at random places.
 fn is_for_bar(request: &dyn Any) -> bool {
     let lists = request.downcast_ref::<organisation::ListOrganisationsRequest>();

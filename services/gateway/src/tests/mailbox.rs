@@ -140,7 +140,7 @@ async fn in_production_only_operators_can_open_the_mailbox() {
     let request = Request::get("/mailbox").header("cookie", "usher_session=t");
     let answer = send(&gateway, request.body(Body::empty()).unwrap()).await;
     assert_eq!(answer.status, StatusCode::OK);
-    // People who wait for a mail learn where it is.
+    // People who wait for an email learn where it is.
     let page = submit(&gateway, "/forgotten-password", "email=ada%40example.com").await;
     page.says("<a href=\"/mailbox\">");
     double.deny_permissions();

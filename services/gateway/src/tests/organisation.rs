@@ -39,7 +39,7 @@ async fn the_bar_shows_the_person_organisations_and_the_number_of_requests() {
         let current = if path == "/organisations/o1" { " aria-current=\"true\"" } else { "" };
         page.says(&format!("<li><a href=\"/organisations/o1\"{current}>ABC Holdings</a></li>"));
     }
-    // A form that is shown again has the bar too.
+    // A form that is shown again has the navbar too.
     let mut fields = kernel::Fields::default();
     fields.reject("display_name", "expected another");
     double.refuse("create_organisation", service::invalid(&fields));
@@ -49,7 +49,7 @@ async fn the_bar_shows_the_person_organisations_and_the_number_of_requests() {
 
     double.requests_wait(0);
     browse_signed_in(&double.gateway, "/account").await.does_not_say("class=\"count\"");
-    // Without an answer for the bar, the page is still there.
+    // Without an answer for the navbar, the page is still there.
     double.refuse("list_access_requests", tonic::Status::unavailable("away"));
     double.refuse("list_organisations", tonic::Status::unavailable("away"));
     let page = browse_signed_in(&double.gateway, "/organisations/o1").await;

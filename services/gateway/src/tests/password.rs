@@ -1,4 +1,4 @@
-//! The pages for a forgotten password, and the language of pages.
+//! The pages for a password reset, and the language of pages.
 
 use tonic::Code;
 
@@ -12,7 +12,7 @@ async fn a_link_is_requested_and_the_answer_reveals_nothing() {
     let page = browse(&double.gateway, "/sign-in?next=/invite").await;
     page.says("formaction=\"/forgotten-password\" name=\"ask\" value=\"1\"");
     browse(&double.gateway, "/forgotten-password?next=/invite").await.says("value=\"/invite\"");
-    // The address that was typed at sign-in stays. No mail is sent yet.
+    // The address that was typed at sign-in stays. No email is sent yet.
     let form = "email=ada%40example.com&password=secret&next=%2Finvite&ask=1";
     let page = submit(&double.gateway, "/forgotten-password", form).await;
     page.is_page(StatusCode::OK);
@@ -66,7 +66,7 @@ async fn a_new_password_signs_in_and_leads_back() {
     let page = browse(&double.gateway, "/new-password/c1").await;
     page.is_page(StatusCode::OK);
     page.says("value=\"ada@example.com\" autocomplete=\"username\" readonly");
-    // The mail was in German.
+    // The email was in German.
     page.says("<html lang=\"de\">");
     page.says("Neues Passwort w\u{e4}hlen");
     assert!(double.calls().is_empty(), "opening the link changes nothing");

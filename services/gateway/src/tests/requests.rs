@@ -262,7 +262,7 @@ async fn access_is_given_with_the_ticked_roles_and_taken_away() {
     let page = submit_signed_in(&double.gateway, path, "give=u2").await;
     page.says("Only the organisation that runs the application can give this role.");
 
-    // A person who may give no role sees no form.
+    // A person who may grant no role sees no form.
     double.roles_are(&[]);
     let page = browse_signed_in(&double.gateway, &member).await;
     page.says("This person has no access yet.");

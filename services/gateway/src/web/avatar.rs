@@ -1,4 +1,4 @@
-//! The faces in lists: two letters on a colour.
+//! The avatars in lists: two letters on a colour.
 
 /// Returns the first letters of the first and the last word of a name. An address gives one letter.
 pub(crate) fn letters(name: &str) -> String {

@@ -13,7 +13,7 @@ use super::language;
 use crate::http::{clients::Gateway, visitor::Visitor};
 
 impl Gateway {
-    /// Signs a program in for a visitor. The call has the gateway's own token, so that the identity service
+    /// Signs a client in for a visitor. The call has the gateway's own token, so that the identity service
     /// trusts the IP address.
     pub async fn sign_in(
         &self,
@@ -101,7 +101,7 @@ impl Gateway {
         }
     }
 
-    /// Asks for a mail with a link for a new password. `return_path` is the page to which the person goes
+    /// Asks for an email with a link for a new password. `return_path` is the page to which the person goes
     /// afterwards.
     pub async fn request_password_reset(
         &self,
@@ -136,7 +136,7 @@ impl Gateway {
         Ok(self.challenges(own).reset_password(request).await?.into_inner())
     }
 
-    /// Asks for a mail with a link that creates an account for an application. `return_path` is the page to which the
+    /// Asks for an email with a link that creates an account for an application. `return_path` is the page to which the
     /// person goes afterwards.
     pub async fn request_sign_up(
         &self,

@@ -25,7 +25,7 @@ struct ErrorPage {
 
 /// A middleware that shows problems to people as pages.
 ///
-/// If the path is not for programs and the caller accepts HTML, a problem becomes a page with the same status
+/// If the path is not for API clients and the caller accepts HTML, a problem becomes a page with the same status
 /// and headers. A person whose session has just ended is redirected to the sign-in page, and comes back
 /// afterwards.
 pub(crate) async fn show_problems_as_pages(request: Request, next: Next) -> Response {
@@ -41,7 +41,7 @@ pub(crate) async fn show_problems_as_pages(request: Request, next: Next) -> Resp
     }
 }
 
-/// The beginnings of the paths for programs.
+/// The beginnings of the paths for API clients.
 const FOR_PROGRAMS: [&str; 8] = [
     "/api",
     "/.well-known",

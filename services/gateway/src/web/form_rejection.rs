@@ -1,4 +1,4 @@
-//! Turns the refusal of a form into sentences beside its fields.
+//! Turns the rejection of a form into sentences beside its fields.
 
 use axum::{
     http::{StatusCode, header::RETRY_AFTER},
@@ -22,7 +22,7 @@ pub(crate) enum FormRejection {
     Service(Problem),
 }
 
-/// A row of the table of refusals: the cause, the field of the form, and the message.
+/// A row of the table of form messages: the cause, the field of the form, and the message.
 ///
 /// The cause is a wrong field of the request, or a reason. A reason can be followed by a space and a value of its
 /// metadata. The message can use all metadata as variables, and `wait`.

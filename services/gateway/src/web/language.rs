@@ -1,4 +1,4 @@
-//! The words of the pages, in the reader's language.
+//! Translation (i18n): the texts of the pages, in the reader's language.
 //!
 //! `messages/` has one file for each language, in the syntax of Project Fluent. Templates and handlers name a
 //! message by its identifier. A test checks that each one exists in every language.
@@ -108,7 +108,7 @@ fn read(language: Language) -> Messages {
     messages
 }
 
-/// The cookie that keeps the language of a mail for an hour, while the person goes on from page to page.
+/// The cookie that keeps the language of an email for an hour, while the person goes on from page to page.
 const COOKIE: &str = "usher_language";
 /// The cookie that keeps the choice with the switch.
 pub(crate) const CHOICE_COOKIE: &str = "usher_chosen_language";
@@ -119,7 +119,7 @@ pub(crate) const CHOICE_COOKIE: &str = "usher_chosen_language";
 ///
 /// 1. the language of their account ([`follow_account`]);
 /// 2. their choice with the switch at this browser;
-/// 3. the language of the mail that they come from ([`follow_mail`], or `?language=` in the link);
+/// 3. the language of the email that they come from ([`follow_mail`], or `?language=` in the link);
 /// 4. the language that the browser prefers.
 pub(crate) async fn follow_reader(request: Request, next: Next) -> Response {
     let choice = cookies::read(request.headers(), CHOICE_COOKIE).and_then(Language::of_tag);
@@ -147,9 +147,9 @@ pub(super) fn follow_account(locale: &str) {
     }
 }
 
-/// Changes to the language of the mail whose link the person has opened.
+/// Changes to the language of the email whose link the person has opened.
 ///
-/// English changes nothing, because mails are also in English if nobody knows the person's language.
+/// English changes nothing, because emails are also in English if nobody knows the person's language.
 pub(crate) fn follow_mail(locale: &str) {
     if let Some(language) = Language::of_tag(locale).filter(|it| *it != Language::English) {
         let _ = READER.try_with(|reader| reader.set(language));
@@ -370,8 +370,8 @@ mod tests {
         assert!(missing.is_empty(), "no such message: {missing:?}");
         let is_used = |id: &str| {
             let id = id.split('.').next().unwrap_or_default();
-            // The reason of a problem names its message. So do the keys of permissions, roles and mails, and
-            // the actions in the history.
+            // The reason of a problem names its message. So do the keys of permissions, roles and emails, and
+            // the actions in the audit log.
             [
                 "problem-",
                 "permission-",

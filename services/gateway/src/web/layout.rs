@@ -14,7 +14,7 @@ use kernel::Clock;
 use super::{navbar, request_context};
 use crate::http::problem::Problem;
 
-/// A page that is not rendered yet, because it waits for the bar at its top.
+/// A page that is not rendered yet, because it waits for the navbar at its top.
 #[derive(Clone)]
 struct Page(Arc<dyn DynTemplate + Send + Sync>);
 

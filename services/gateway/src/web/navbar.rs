@@ -1,6 +1,6 @@
-//! The bar at the top of every page of a signed-in person.
+//! The navigation bar at the top of every page of a signed-in person.
 //!
-//! Its calls run at the same time as those of the page. Without an answer in time the bar shows less, and the
+//! Its calls run at the same time as those of the page. Without an answer in time the navbar shows less, and the
 //! page is as usual.
 
 use std::cell::RefCell;
@@ -42,9 +42,9 @@ struct Menu {
     may_create: bool,
 }
 
-/// The calls for the bar of one page.
+/// The calls for the navbar of one page.
 ///
-/// Most forms lead to another page and need no bar. So the calls begin when a browser opens a page, or when a
+/// Most forms lead to another page and need no navbar. So the calls begin when a browser opens a page, or when a
 /// form leads to no other page.
 pub(crate) struct Calls {
     gateway: Gateway,

@@ -1,4 +1,4 @@
-//! The signed-in person of a request, its time, and the look of the organisation that it is about.
+//! The signed-in person of a request, its time, and the branding of the organisation that it is about.
 //!
 //! The whole task of the request knows the person, as it knows the language. So no handler has to pass them
 //! on, and no page has to ask the identity service.

@@ -1,4 +1,4 @@
-//! The way from any page to a challenge for a second factor.
+//! The way from any page to an MFA challenge.
 
 use axum::response::{IntoResponse, Redirect, Response};
 

@@ -89,7 +89,7 @@ impl FromRequestParts<Gateway> for Session {
                 set_user(answer.user);
                 let person = Auth::Bearer(tokens.access_token.into());
                 let mut calls = navbar::Calls::prepare(at, &person);
-                // An authorisation request usually leads on to an application, and needs no bar.
+                // An authorisation request usually leads on to an application, and needs no navbar.
                 let is_page = !parts.uri.path().starts_with("/oauth2/");
                 if parts.method == Method::GET && is_page {
                     calls.count_requests();
@@ -186,13 +186,13 @@ pub(crate) async fn end_by_cookie(gateway: &Gateway, headers: &HeaderMap) {
     let Some(token) = cookies::read(headers, cookies::session_name(gateway)) else { return };
     let request = RevokeRefreshTokenRequest { refresh_token: token.to_owned() };
     if let Err(status) = gateway.sessions(Auth::Anonymous).revoke_refresh_token(request).await {
-        tracing::warn!(code = ?status.code(), "a session cannot be ended");
+        tracing::warn!(code = ?status.code(), "a session cannot be revoked");
     }
 }
 
 async fn revoke(gateway: &Gateway, session: Auth, request: RevokeCurrentSessionRequest) {
     if let Err(status) = gateway.sessions(session).revoke_current_session(request).await {
-        tracing::warn!(code = ?status.code(), "a session cannot be ended");
+        tracing::warn!(code = ?status.code(), "a session cannot be revoked");
     }
 }
 

@@ -1,4 +1,4 @@
-//! The style sheet, and the colours and logos of organisations.
+//! The theme: the style sheet, and the branding colours and logos of organisations.
 
 use api::organisation::v1::GetLogoRequest;
 use axum::{

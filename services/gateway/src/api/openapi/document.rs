@@ -34,7 +34,7 @@ pub(super) fn to_json(operations: Vec<Endpoint>) -> Bytes {
         .title("Usher")
         .version(env!("CARGO_PKG_VERSION"))
         .description(Some(
-            "Users, organisations, and what users may do there. Errors are RFC 9457 problems; the \
+            "Users, organisations, invitations and RBAC. Errors are RFC 9457 problems; the \
              meaning of a `reason` never changes.",
         ))
         .license(Some(LicenseBuilder::new().name(licence).identifier(Some(licence)).build()))

@@ -197,8 +197,7 @@ impl Operation {
             builder = builder.parameter(field.parameter());
         }
         if self.is_idempotent {
-            let about =
-                "A UUID. A request that is repeated within 24 hours gets the first response again.";
+            let about = "A UUID. A retry within 24 hours replays the first response.";
             let id = ObjectBuilder::new().schema_type(Type::String).format(Some(field::uuid()));
             builder = builder.parameter(header("Idempotency-Key", about, id));
         }

@@ -59,7 +59,7 @@ impl Object {
         }
     }
 
-    /// Accepts a second name for a field, such as the name that a source document uses.
+    /// Accepts a second name for a field.
     pub fn alias(&mut self, name: &str, other: &str) {
         let Some(value) = self.members.remove(other) else { return };
         if self.members.contains_key(name) {

@@ -6,7 +6,7 @@ use crate::http::problem::Problem;
 
 /// The headers of a request that changes something: `Idempotency-Key` and `If-Match`.
 ///
-/// With `Idempotency-Key`, a UUID, a request that is repeated within 24 hours gets the same response as the
+/// With `Idempotency-Key`, a UUID, a retry within 24 hours gets the same response as the
 /// first one. With `If-Match`, the `ETag` of an earlier response, the change happens only if nobody has
 /// changed the resource since.
 ///

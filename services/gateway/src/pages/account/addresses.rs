@@ -1,4 +1,4 @@
-//! Changes of the mail address, and the pages of the links that confirm and undo them.
+//! Changes of the email address, and the pages of the links that confirm and undo them.
 
 use api::identity::v1::{
     Challenge, ChallengePurpose, ChallengeState, ConfirmEmailRequest, EmailDispute,
@@ -43,7 +43,7 @@ pub(super) fn link_routes() -> Router<Gateway> {
         .route("/undo-address/{token}", get(show_link).post(undo))
 }
 
-/// `POST /account/address`: mails a link to the new address of the account.
+/// `POST /account/address`: emails a link to the new address of the account.
 pub(super) async fn request(
     State(gateway): State<Gateway>,
     form: Submitted,
@@ -51,7 +51,7 @@ pub(super) async fn request(
     request_change(&gateway, form, false).await
 }
 
-/// `POST /account/recovery-address`: mails a link to a second address of the account. A button removes
+/// `POST /account/recovery-address`: emails a link to a second address of the account. A button removes
 /// the address.
 pub(super) async fn request_recovery(
     State(gateway): State<Gateway>,
@@ -74,7 +74,7 @@ pub(super) async fn request_recovery(
         .await
 }
 
-/// Mails the link, and shows the account with a notice.
+/// Emails the link, and shows the account with a notice.
 ///
 /// Errors: 422 with the page, the typed address and all errors.
 async fn request_change(

@@ -13,7 +13,7 @@ use crate::{
 
 /// `POST /account/directory`: leads to the directory (303), which the account is joined to afterwards.
 ///
-/// Errors: 422 with the page if the person must sign in again first, or if the directory is away.
+/// Errors: 422 with the page if the person must sign in again first, or if the directory is unavailable.
 pub(super) async fn connect(
     State(gateway): State<Gateway>,
     visitor: Visitor,

@@ -18,7 +18,7 @@ use crate::{
 
 /// `POST /account/erase`: erases the own account, and says goodbye.
 ///
-/// A person without a password may have to sign in at their directory first (303).
+/// A person without a password may have to sign in at their identity provider first (303).
 ///
 /// Errors: 422 with the page for a wrong password, or if somebody else must first become the owner of an
 /// organisation.

@@ -12,7 +12,7 @@ use crate::{
     web::{form::Submitted, language::translate},
 };
 
-/// Says which mails the person's address does not get. `None` if it gets all, or if only an operator can help.
+/// Says which emails the person's address does not get. `None` if it gets all, or if only an operator can help.
 pub(super) async fn suppression(gateway: &Gateway, person: &Auth, email: &str) -> Option<String> {
     let request = ListSuppressionsRequest { email: email.to_owned(), ..Default::default() };
     let mut suppressions = gateway.suppressions(person.clone());
@@ -26,7 +26,7 @@ pub(super) async fn suppression(gateway: &Gateway, person: &Auth, email: &str) -
     }
 }
 
-/// `POST /account/mails`: lets mails go to the person's own address again, and leads back to the page (303).
+/// `POST /account/mails`: lets emails go to the person's own address again, and leads back to the page (303).
 ///
 /// Errors: 422 with the page and the reason.
 pub(super) async fn allow(

@@ -32,7 +32,7 @@ pub(super) async fn change(
     else {
         return Ok(done());
     };
-    // A rule may have changed since the page was shown.
+    // A policy may have changed since the page was shown.
     if rejection.is("SECOND_FACTOR_REQUIRED") {
         return begin(
             &gateway,

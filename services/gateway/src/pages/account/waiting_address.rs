@@ -9,9 +9,9 @@ use crate::{
     web::{form::Submitted, form_errors::FormErrors, language::translate},
 };
 
-/// `POST /account/waiting-address`: mails the link for a new address again, or cancels the change.
+/// `POST /account/waiting-address`: emails the link for a new address again, or cancels the change.
 ///
-/// Errors: 422 with the page if too many mails were sent.
+/// Errors: 422 with the page if too many emails were sent.
 pub(super) async fn change(
     State(gateway): State<Gateway>,
     Submitted { person, form }: Submitted,

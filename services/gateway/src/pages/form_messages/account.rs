@@ -27,7 +27,7 @@ pub(in crate::pages) const SIGN_IN_TO_JOIN: &[Row] = &[
     ("BUSY", "password", "sign-in-busy"),
 ];
 
-/// Answering a challenge for a second factor.
+/// Answering an MFA challenge.
 pub(in crate::pages) const FACTOR: &[Row] = &[
     ("code", "code", "factor-enter-code"),
     ("phone", "phone", "phone-wrong"),
@@ -41,14 +41,14 @@ pub(in crate::pages) const FACTOR: &[Row] = &[
 pub(in crate::pages) const SEND_CODE: &[Row] =
     &[("TOO_MANY_ATTEMPTS", "code", "factor-too-many-codes")];
 
-/// Changing one's own second factors.
+/// Changing one's own MFA factors.
 pub(in crate::pages) const OWN_FACTORS: &[Row] = &[
     ("LAST_FACTOR", "factors", "factor-last"),
     ("TOO_MANY_FACTORS", "factors", "factor-too-many"),
     ("FACTOR_NOT_FOUND", "factors", "factor-gone"),
 ];
 
-/// The rules for sign-in of an organisation.
+/// The sign-in policy of an organisation.
 pub(in crate::pages) const SIGN_IN_POLICY: &[Row] = &[
     ("SIGN_IN_POLICY_LOOSER sign_in_factor", "sign_in_factor", "sign-in-rule-looser"),
     ("SIGN_IN_POLICY_LOOSER phone_number", "phone_number", "sign-in-rule-looser"),
@@ -124,7 +124,7 @@ pub(in crate::pages) fn new_address(field: &'static str) -> [Row; 1] {
     [("email", field, "account-wrong-address")]
 }
 
-/// Sending the link for a new address again.
+/// Resending the link for a new address.
 pub(in crate::pages) const WAITING_ADDRESS: &[Row] = &[
     ("TOO_MANY_ATTEMPTS", "addresses-title", "too-many-attempts"),
     ("purpose", "addresses-title", "address-not-waiting"),

@@ -11,9 +11,9 @@ use crate::{
     web::form::Form,
 };
 
-/// `POST /invitations/{token}/directory`: leads the invitee to their directory (303). They accept when they come back.
+/// `POST /invitations/{token}/directory`: leads the invitee to their identity provider (303). They accept when they come back.
 ///
-/// Errors: 503 with a page if the directory is away; the pages of [`super::open`].
+/// Errors: 503 with a page if the directory is unavailable; the pages of [`super::open`].
 pub(super) async fn lead(
     State(gateway): State<Gateway>,
     token: LinkToken,

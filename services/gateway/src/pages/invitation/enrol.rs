@@ -32,7 +32,7 @@ use crate::{
 /// If the organisation wants a code by phone or a strong factor, the first form leads to that challenge (303).
 ///
 /// Errors: 422 with the form, all errors and the typed name; 409 with the sign-in form if the person has
-/// enrolled before with another password; 409 with the button for their directory if they need that; the pages of [`super::open`].
+/// enrolled before with another password; 409 with the button for their identity provider if they need that; the pages of [`super::open`].
 pub(super) async fn enrol(
     State(gateway): State<Gateway>,
     token: LinkToken,
@@ -106,7 +106,7 @@ async fn begin_challenge(gateway: &Gateway, link: &Link) -> Result<Response, Lin
         begun => begun?,
     };
     let return_to = back_to_form(link);
-    // Without a gateway for text messages, no step is left.
+    // Without an SMS gateway, no step is left.
     if challenge.step() == FactorStep::Done {
         return Ok(keep(gateway, &challenge.token, Redirect::to(&return_to.next).into_response()));
     }

@@ -35,7 +35,7 @@ pub(in crate::pages) enum DeadEnd {
     Withdrawn,
     /// The organisation is archived, or does not allow the domain of the address.
     Closed,
-    /// The organisation refuses password accounts, and the invitee's account is not linked to their directory.
+    /// The organisation refuses password accounts, and the invitee's account is not linked to their identity provider.
     NeedsDirectory,
     /// The invitee's account is suspended or disposed.
     AccountUnusable,

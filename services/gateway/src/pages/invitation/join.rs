@@ -40,7 +40,7 @@ struct Welcome {
     invitation: Invitation,
     /// The new membership. It can have more roles than the invitation offered.
     membership: Membership,
-    /// The date on which the membership begins, for people and for programs, if it is in the future.
+    /// The date on which the membership begins, for people and for machines, if it is in the future.
     begins: Option<(String, String)>,
     /// The other invitations that wait for the person.
     invitations: Vec<Offer>,
@@ -61,7 +61,7 @@ impl Welcome {
         }
     }
 
-    /// Says when the membership ends. Empty if it has no end.
+    /// Says when the membership expires. Empty if it never does.
     fn end(&self) -> String {
         let until = moment(self.membership.expires_at);
         let said = until.map(|until| translate_with("term-until", "date", &language::date(&until)));
@@ -73,7 +73,7 @@ impl Welcome {
 #[template(path = "invitation/waiting.html")]
 struct Waiting {
     organisation: String,
-    /// The address to which the decision is mailed.
+    /// The address to which the decision is emailed.
     email: String,
     /// True if nobody at the organisation can approve yet.
     no_approvers: bool,
@@ -81,7 +81,7 @@ struct Waiting {
     dates: Vec<String>,
 }
 
-/// Accepts the invitation for an invitee who has come back from their directory.
+/// Accepts the invitation for an invitee who has come back from their identity provider.
 pub(in crate::pages) async fn join_from_directory(
     gateway: &Gateway,
     token: LinkToken,

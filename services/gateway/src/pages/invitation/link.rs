@@ -75,7 +75,7 @@ pub(in crate::pages) struct Link {
     pub must_join_directory: bool,
     /// True if the invitation has been accepted, perhaps a moment ago by the same form.
     pub is_accepted: bool,
-    /// The rules for sign-in at the organisation.
+    /// The sign-in policy at the organisation.
     pub policy: SignInPolicy,
     /// True if this browser has done the challenge that comes before the enrolment.
     pub is_proved: bool,

@@ -48,7 +48,7 @@ pub(super) async fn show_form(
     Ok(form(&link, query.text("way") == "password"))
 }
 
-/// The button for a signed-in invitee, that for their directory, the sign-in form, or the enrolment form.
+/// The button for a signed-in invitee, that for their identity provider, the sign-in form, or the enrolment form.
 fn form(link: &Link, wants_password: bool) -> Response {
     let uses_password = link.offers_password && (wants_password || link.is_proved);
     if link.is_signed_in() && !link.must_join_directory {

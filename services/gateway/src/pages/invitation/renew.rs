@@ -8,7 +8,7 @@ use crate::{
     web::{form::Form, notice::notice},
 };
 
-/// `POST /invitations/{token}/renew`: mails a new link to the invited address. The page never shows that link.
+/// `POST /invitations/{token}/renew`: emails a new link to the invited address. The page never shows that link.
 ///
 /// Errors: 429 if too many invitations were sent; the pages of [`super::open`].
 pub(super) async fn renew(

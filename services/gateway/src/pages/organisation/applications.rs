@@ -75,7 +75,7 @@ async fn list(
     Ok(page(StatusCode::OK, Applications { tabs, applications, next_page_token }))
 }
 
-/// The top of each page of an application: the organisation, and the application with its own tabs.
+/// The header of each page of an application: the organisation, and the application with its own tabs.
 struct ApplicationTabs {
     tabs: Tabs,
     application: Application,

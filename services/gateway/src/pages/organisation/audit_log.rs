@@ -1,4 +1,4 @@
-//! The history: who did what and when, in words.
+//! The audit log: who did what and when, in words.
 
 mod export;
 mod filter;

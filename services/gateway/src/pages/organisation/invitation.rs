@@ -44,12 +44,12 @@ use crate::{
 struct OneInvitation {
     tabs: Tabs,
     invitation: Invitation,
-    /// The newest mails. `None` if the person may not see them, or if they cannot be read at the moment.
+    /// The newest emails. `None` if the person may not see them, or if they cannot be read at the moment.
     mails: Option<Vec<Mail>>,
     /// What has just been done, as markup.
     notice: String,
     has_mailbox: bool,
-    /// Sent with the form, so that a second click sends no second mail.
+    /// Sent with the form, so that a second click sends no second email.
     request_id: String,
     errors: FormErrors,
 }
@@ -81,7 +81,7 @@ impl OneInvitation {
         self.invitation.state() == InvitationState::Pending
     }
 
-    /// Returns true if the invitation can be sent again and taken back.
+    /// Returns true if the invitation can be resent and revoked.
     fn is_open(&self) -> bool {
         self.is_pending() || self.invitation.state() == InvitationState::Expired
     }
@@ -93,7 +93,7 @@ impl OneInvitation {
         has_ended && self.tabs.may("invitations.create")
     }
 
-    /// Returns true if the member can get a mail that leads to the application of their invitation.
+    /// Returns true if the member can get an email that leads to the application of their invitation.
     fn may_remind(&self) -> bool {
         self.invitation.state() == InvitationState::Accepted
             && !self.invitation.application_id.is_empty()
@@ -104,7 +104,7 @@ impl OneInvitation {
         role_list(&self.invitation.role_display_names)
     }
 
-    /// Returns the newest mail if the address gets none because of a bounce, and the person may change that.
+    /// Returns the newest email if the address gets none because of a bounce, and the person may change that.
     fn bounced_mail(&self) -> Option<&str> {
         let has_bounced = super::has_bounced(&self.invitation.delivery_reason);
         let newest = self.mails.as_ref()?.first().filter(|_| has_bounced && self.is_open());
@@ -122,7 +122,7 @@ impl OneInvitation {
         begin.into_iter().chain(end).collect()
     }
 
-    /// Says what to do about a mail that did not arrive. Empty if there is nothing to do.
+    /// Says what to do about an email that did not arrive. Empty if there is nothing to do.
     fn advice(&self) -> String {
         let reason = &self.invitation.delivery_reason;
         let advice = find_message(&format!("mail-reason-{reason}.next"));
@@ -130,7 +130,7 @@ impl OneInvitation {
     }
 }
 
-/// `GET /organisations/{id}/invitations/{invitation_id}?done=`: shows an invitation, what became of its mails,
+/// `GET /organisations/{id}/invitations/{invitation_id}?done=`: shows an invitation, what became of its emails,
 /// and what has just been done.
 ///
 /// Errors: 303 to the sign-in page without a session; 404 if the person may not see it.
@@ -147,8 +147,8 @@ pub(super) async fn show(
     Ok(page(StatusCode::OK, OneInvitation { notice, ..content }))
 }
 
-/// `POST /organisations/{id}/invitations/{invitation_id}`: sends an invitation again or takes it back, and
-/// leads back to its page (303). With `allow`, it first lets mails go to the address again.
+/// `POST /organisations/{id}/invitations/{invitation_id}`: resends or revokes an invitation, and
+/// leads back to its page (303). With `allow`, it first lets emails go to the address again.
 ///
 /// Errors: 422 with the page and the reason.
 pub(super) async fn change(

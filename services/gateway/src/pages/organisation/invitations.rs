@@ -94,7 +94,7 @@ struct Invitations {
     answers: Vec<Answer>,
     charts: Vec<Chart>,
     has_mailbox: bool,
-    /// Sent with the buttons, so that a second click sends no second mail.
+    /// Sent with the buttons, so that a second click sends no second email.
     request_id: String,
     errors: FormErrors,
 }
@@ -207,7 +207,7 @@ pub(super) async fn list(
     Ok(page(StatusCode::OK, Invitations::read(&gateway, &person, &id, filter).await?))
 }
 
-/// `POST /organisations/{id}/invitations?state=&query=`: sends one of the invitations again or takes it back,
+/// `POST /organisations/{id}/invitations?state=&query=`: resends one of the invitations or revokes it,
 /// and leads back to the list (303).
 ///
 /// With `action`, it does so for all ticked invitations, and shows the list with an answer for each.

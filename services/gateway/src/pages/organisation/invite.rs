@@ -54,7 +54,7 @@ use crate::{
 struct Invite {
     tabs: Tabs,
     offers: Offers,
-    /// The roles that the person may give in the application of the form.
+    /// The roles that the person may grant in the application of the form.
     application_roles: Vec<Role>,
     typed: TypedInvitation,
     search: Search,
@@ -86,7 +86,7 @@ struct TypedInvitation {
     offers_roles: bool,
     /// The keys of the ticked roles in the application.
     application_roles: Vec<String>,
-    /// The language of the mail (BCP 47).
+    /// The language of the email (BCP 47).
     language: String,
     message: String,
     /// The id of this form. If it is submitted twice, each person gets only one invitation.
@@ -253,7 +253,7 @@ impl Invite {
             || fields.iter().any(|field| errors.of(field).is_some() || self.is_required(field))
     }
 
-    /// Returns the mail domains that can be invited. Empty means all.
+    /// Returns the email domains that can be invited. Empty means all.
     fn domains(&self) -> String {
         let policy = self.tabs.organisation.effective_invitation_policy.as_ref();
         policy.map(|it| it.allowed_domains.join(", ")).unwrap_or_default()

@@ -57,11 +57,11 @@ struct Member {
     notice: Option<String>,
     member: Membership,
     is_oneself: bool,
-    /// The roles that can be given here, each with what the signed-in person may do with it.
+    /// The roles that can be granted here, each with what the signed-in person may do with it.
     roles: Vec<(Role, Offer)>,
     allowed: AllowedMembershipChanges,
     sources: Vec<Source>,
-    /// The newest mail to the member, if it came back and the signed-in person may allow mails again.
+    /// The newest email to the member, if it came back and the signed-in person may allow emails again.
     bounced_mail: Option<String>,
     /// The version that the forms of the page change.
     snapshot: MemberSnapshot,
@@ -195,7 +195,7 @@ async fn waiting_requests(
     Ok(here.flat_map(|it| it.roles.into_iter().map(move |role| (role, it.id.clone()))).collect())
 }
 
-/// Returns the newest mail to an address, if it came back and the person may allow mails again.
+/// Returns the newest email to an address, if it came back and the person may allow emails again.
 async fn bounced_mail(
     gateway: &Gateway,
     person: &Auth,

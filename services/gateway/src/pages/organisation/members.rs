@@ -50,7 +50,7 @@ struct Members {
     errors: FormErrors,
     /// Sent with the forms, so that a second click does nothing more.
     request_id: String,
-    /// The roles that the list offers to give. Ownership is given on the page of a member, after a warning.
+    /// The roles that the list offers to grant. Ownership is granted on the page of a member, after a warning.
     offered: Vec<Role>,
     query: String,
     /// The key of the only role whose members are listed.

@@ -12,7 +12,7 @@ use crate::{
     translate,
 };
 
-/// A role that gives a person rights at an organisation.
+/// A role that grants a person rights at an organisation.
 pub(super) struct Source {
     /// Says which role it is, and from which organisation, as markup: "as admin of ABC Holdings".
     pub role: String,
@@ -20,7 +20,7 @@ pub(super) struct Source {
     pub rights: String,
 }
 
-/// Groups the permissions of a person by the role that gives them, the nearest role first.
+/// Groups the permissions of a person by the role that grants them, the nearest role first.
 pub(super) fn sources(
     tabs: &Tabs,
     subject: &str,

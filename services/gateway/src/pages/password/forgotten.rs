@@ -47,7 +47,7 @@ pub(super) async fn show(mut query: Query) -> Response {
     page(StatusCode::OK, form)
 }
 
-/// `POST /forgotten-password`: mails a link for a new password. The page is the same whether or not there is
+/// `POST /forgotten-password`: emails a link for a new password. The page is the same whether or not there is
 /// an account with the address.
 ///
 /// The button `ask` of the sign-in page only opens the form, with the address that was typed there.
@@ -79,7 +79,7 @@ pub(super) async fn send(
     })
 }
 
-/// `POST /invitations/{token}/forgotten-password`: mails the invitee a link for a new password. Afterwards,
+/// `POST /invitations/{token}/forgotten-password`: emails the invitee a link for a new password. Afterwards,
 /// the start page shows them the invitation again.
 ///
 /// Errors: the pages of an invitation's link.

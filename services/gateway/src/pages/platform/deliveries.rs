@@ -46,19 +46,19 @@ impl Deliveries {
     }
 }
 
-/// Says what became of a mail.
+/// Says what became of an email.
 pub(super) fn state_in_words(delivery: &Delivery) -> String {
     let found = CHOICES.iter().find(|(.., state)| *state == delivery.state());
     translate(found.map_or("mail-queued", |(_, message, _)| message))
 }
 
-/// Says what a mail is about, by its template.
+/// Says what an email is about, by its template.
 pub(super) fn subject_in_words(delivery: &Delivery) -> String {
     let template = &delivery.template;
     find_message(&format!("mail-template-{template}")).unwrap_or_else(|| template.clone())
 }
 
-/// `GET /platform/deliveries?recipient=&state=&page_token=`: lists the mails, the newest first.
+/// `GET /platform/deliveries?recipient=&state=&page_token=`: lists the emails, the newest first.
 ///
 /// Errors: 303 to the sign-in page without a session; 403 or 404 for people who do not run the platform; 422
 /// with the page if the address is not valid.

@@ -52,7 +52,7 @@ impl OneDelivery {
         Ok(Self { tabs, delivery, attempts: found.attempts, errors })
     }
 
-    /// Returns true if the mail can be sent again. A mail that was sent goes out a second time.
+    /// Returns true if the email can be resent. An email that was sent goes out a second time.
     fn can_be_sent(&self) -> bool {
         !matches!(self.delivery.state(), DeliveryState::Queued | DeliveryState::Sending)
     }
@@ -62,7 +62,7 @@ impl OneDelivery {
     }
 }
 
-/// Says why a mail is in its state, or why an attempt did not succeed.
+/// Says why an email is in its state, or why an attempt did not succeed.
 fn reason_in_words(reason: &str) -> String {
     find_message(&format!("mail-reason-{reason}")).unwrap_or_else(|| reason.to_owned())
 }
@@ -81,7 +81,7 @@ fn begun(attempt: &DeliveryAttempt) -> String {
     moment(attempt.begun_at).map(|at| language::date_and_time(&at)).unwrap_or_default()
 }
 
-/// `GET /platform/deliveries/{id}`: shows a mail with its attempts, and what the mail server said.
+/// `GET /platform/deliveries/{id}`: shows an email with its attempts, and what the mail server said.
 ///
 /// Errors: 303 to the sign-in page without a session; 403 or 404 for people who do not run the platform.
 pub(super) async fn show(
@@ -93,7 +93,7 @@ pub(super) async fn show(
     Ok(page(StatusCode::OK, content))
 }
 
-/// `POST /platform/deliveries/{id}`: sends a mail again, also to a mailbox that was repaired. It leads back to its
+/// `POST /platform/deliveries/{id}`: resends an email, also to a mailbox that was repaired. It leads back to its
 /// page (303).
 ///
 /// Errors: 422 with the page and the reason.

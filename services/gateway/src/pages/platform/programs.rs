@@ -1,4 +1,4 @@
-//! The rights of programs, in words.
+//! The scopes of service accounts, in words.
 
 use crate::web::language::find_message;
 

@@ -67,7 +67,7 @@ impl OneAccount {
     }
 }
 
-/// `GET /platform/service-accounts/{id}`: shows the account of a program.
+/// `GET /platform/service-accounts/{id}`: shows the account of a client.
 ///
 /// Errors: 303 to the sign-in page without a session; 403 or 404 for everybody but the platform owner.
 pub(super) async fn show(

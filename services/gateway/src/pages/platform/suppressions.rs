@@ -48,7 +48,7 @@ fn since(suppression: &Suppression) -> String {
     moment(suppression.created_at).map(|at| language::date(&at)).unwrap_or_default()
 }
 
-/// `GET /platform/suppressions?email=&page_token=`: lists the addresses that get no mail.
+/// `GET /platform/suppressions?email=&page_token=`: lists the addresses that get no email.
 ///
 /// Errors: 303 to the sign-in page without a session; 403 or 404 for people who do not run the platform; 422
 /// with the page if the address is not valid.

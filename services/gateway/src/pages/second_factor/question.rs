@@ -77,7 +77,7 @@ impl Question {
         [FactorGoal::SignIn, FactorGoal::Strengthen].contains(&self.challenge.goal())
     }
 
-    /// Returns the secret of a new app in groups of four characters, for people who cannot scan it.
+    /// Returns the secret of a new authenticator app (TOTP) in groups of four characters, for people who cannot scan it.
     fn secret(&self) -> String {
         let url = url::Url::parse(&self.challenge.app_url).ok();
         let secret =
@@ -86,7 +86,7 @@ impl Question {
         Vec::from_iter(secret.chunks(4).map(String::from_iter)).join(" ")
     }
 
-    /// Returns the width of the picture for an app, and the SVG path of its dark squares. It has a margin of four.
+    /// Returns the width of the QR code for an authenticator app, and the SVG path of its dark squares. It has a margin of four.
     fn picture(&self) -> Option<(i32, String)> {
         let code = QrCode::encode_text(&self.challenge.app_url, QrCodeEcc::Medium).ok()?;
         let mut path = String::new();

@@ -51,7 +51,7 @@ pub(super) async fn show(
     Ok(page(StatusCode::OK, SignUp::read(&gateway, &query.text("next"), "").await?))
 }
 
-/// `POST /sign-up`: mails a link that creates an account. The page is the same if the address has one.
+/// `POST /sign-up`: emails a link that creates an account. The page is the same if the address has one.
 ///
 /// The button `ask` of the sign-in page only opens the form, with the address that was typed there.
 ///

@@ -1,4 +1,4 @@
-//! The deliveries of mails, and the addresses that get none.
+//! The deliveries of emails, and the addresses that get none.
 
 use api::notification::v1::{
     self as notification, delivery_service_server::DeliveryService,

@@ -1,4 +1,4 @@
-//! The invitations, and the links in their mails.
+//! The invitations, and the links in their emails.
 
 use api::organisation::v1::{
     self as organisation, Invitation, InvitationState, invitation_service_server::InvitationService,

@@ -1,4 +1,4 @@
-//! The templates and senders of mails.
+//! The templates and senders of emails.
 
 use api::notification::v1::{
     sender_service_server::SenderService, template_service_server::TemplateService, *,

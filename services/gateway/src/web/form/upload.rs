@@ -26,7 +26,7 @@ const DRAINED_BYTES: usize = 64 * 1_024 * 1_024;
 
 /// The form of a signed-in person, with a file.
 ///
-/// A page cannot fill a field for files. So a page that asks about a file sends it again in the hidden fields
+/// A page cannot fill a field for files. So a page that asks about a file resends it in the hidden fields
 /// `file_name` and `file_base64`.
 ///
 /// The sign-in page cannot keep a file. So if the session has ended, the person signs in, comes back to the

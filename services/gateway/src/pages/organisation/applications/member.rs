@@ -32,7 +32,7 @@ struct Access {
     member: Membership,
     /// The roles of the application.
     roles: Vec<Role>,
-    /// The keys of the roles that the reader may give.
+    /// The keys of the roles that the reader may grant.
     grantable: Vec<String>,
     /// The keys of the roles that the member has. Empty without access.
     held: Vec<String>,
@@ -91,7 +91,7 @@ impl Access {
         })
     }
 
-    /// Returns the roles that the reader may choose: those that they may give, and those that the member has.
+    /// Returns the roles that the reader may choose: those that they may grant, and those that the member has.
     fn offered(&self) -> impl Iterator<Item = &Role> {
         let is_offered =
             |role: &&Role| [&self.grantable, &self.held].iter().any(|it| it.contains(&role.key));
@@ -115,8 +115,8 @@ pub(super) async fn show(
     Ok(page(StatusCode::OK, Access::read(&gateway, &person, &ids).await?))
 }
 
-/// `POST /organisations/{id}/applications/{application_id}/members/{user_id}`: gives the member the ticked
-/// roles, or takes the access away. It leads back to the people with access (303).
+/// `POST /organisations/{id}/applications/{application_id}/members/{user_id}`: grants the member the ticked
+/// roles, or removes the access. It leads back to the people with access (303).
 ///
 /// Errors: 422 with the page and the reason.
 pub(super) async fn change(

@@ -40,14 +40,14 @@ struct People {
     access: Vec<ApplicationAccess>,
     /// The roles of the application.
     roles: Vec<Role>,
-    /// The keys of the roles that the reader may give here.
+    /// The keys of the roles that the reader may grant here.
     grantable: Vec<String>,
     next_page_token: String,
     /// The members without access that the query finds.
     others: Vec<Membership>,
     /// The message about the last change. Empty if there was none.
     done: &'static str,
-    /// Sent with the form, so that a second click sends no second mail.
+    /// Sent with the form, so that a second click sends no second email.
     request_id: String,
     errors: FormErrors,
 }
@@ -107,7 +107,7 @@ impl People {
         (content.access, content.next_page_token) = (listed.access, listed.next_page_token);
         content.roles = roles;
         content.grantable = grantable.into_iter().map(|role| role.key).collect();
-        // After a full page, others could have access, too. Giving it again would replace their roles.
+        // After a full page, others could have access, too. Granting it again would replace their roles.
         let is_complete = is_first_page && content.access.len() < 100;
         if is_complete && !content.query.is_empty() && content.place.tabs.may("applications.grant")
         {
@@ -133,7 +133,7 @@ impl People {
         let mut members = listed.into_inner().memberships;
         let here = self.access.iter().filter(|it| self.is_here(it));
         let with_access: HashSet<_> = here.map(|it| &it.user_id).collect();
-        // Only those who manage an application can give it to themselves.
+        // Only those who manage an application can grant it to themselves.
         let oneself = user().filter(|_| !self.place.may_manage()).map(|user| user.id);
         members.retain(|member| {
             !with_access.contains(&member.user_id) && oneself.as_ref() != Some(&member.user_id)
@@ -168,7 +168,7 @@ impl People {
             .then(|| format!("{at}/invitations/{}", one.invitation_id))
     }
 
-    /// Returns the roles that one press gives to a person, or takes away. It is empty if the row only names them.
+    /// Returns the roles that one press grants or removes. It is empty if the row only names them.
     fn switches(&self, one: &ApplicationAccess) -> Vec<&Role> {
         let tabs = &self.place.tabs;
         let is_changeable = match one.state() {
@@ -196,7 +196,7 @@ impl People {
 }
 
 /// `GET /organisations/{id}/applications/{application_id}?query=&page_token=`: lists the people who have
-/// access or are invited, here and below. With a query, it also finds members to whom access can be given.
+/// access or are invited, here and below. With a query, it also finds members to whom access can be granted.
 ///
 /// Errors: 303 to the sign-in page without a session; 404 if the person may not see the application.
 pub(super) async fn list(

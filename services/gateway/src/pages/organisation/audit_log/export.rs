@@ -26,8 +26,8 @@ use crate::{
 /// The file is written while it is sent, so its length does not matter. If reading fails on the way, the
 /// browser reports a broken download.
 ///
-/// Errors: 303 to the sign-in page without a session, and to the page of the history if the filter is wrong;
-/// 403 or 404 if the person may not see the history.
+/// Errors: 303 to the sign-in page without a session, and to the page of the audit log if the filter is wrong;
+/// 403 or 404 if the person may not see the audit log.
 pub(super) async fn export(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,

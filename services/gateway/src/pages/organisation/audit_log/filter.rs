@@ -93,7 +93,7 @@ impl Choice {
         Ok(people)
     }
 
-    /// Builds the filter for the history of an organisation.
+    /// Builds the filter for the audit log of an organisation.
     pub fn filter(&self, organisation: &str, errors: &mut FormErrors) -> AuditFilter {
         let from = date(&self.from, "from", errors);
         let until = date(&self.until, "until", errors);

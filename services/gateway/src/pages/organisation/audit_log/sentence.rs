@@ -113,7 +113,7 @@ mod tests {
 
     use super::*;
 
-    /// Returns the non-test sources of the organisation service, which writes the history.
+    /// Returns the non-test sources of the organisation service, which writes the audit log.
     fn sources(folder: &Path, found: &mut Vec<(String, String)>) {
         for entry in fs::read_dir(folder).unwrap() {
             let path = entry.unwrap().path();

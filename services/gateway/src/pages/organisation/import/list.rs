@@ -66,7 +66,7 @@ impl Imports {
         Ok(Self { tabs, imports, next_page_token, offers, chosen, request_id, errors })
     }
 
-    /// Says what the file must have, and how it can name the roles that the person may give.
+    /// Says what the file must have, and how it can name the roles that the person may grant.
     fn file_hint(&self) -> String {
         let roles = self.offers.roles.iter().map(|role| &*role.display_name);
         let roles = roles.collect::<Vec<_>>().join(", ");

@@ -86,7 +86,7 @@ impl Texts {
 
     /// Converts the texts to an invitation. A date that cannot be read is reported in `errors`.
     ///
-    /// A membership and a link end after the day that is named.
+    /// A membership and a link expire after the day that is named.
     fn to_invitation(&self, errors: &mut FormErrors) -> Invitation {
         let mut date = |field: &str, parse: fn(&str) -> Option<Timestamp>, message: &str| {
             let text = Some(self.get(field)).filter(|text| !text.is_empty())?;

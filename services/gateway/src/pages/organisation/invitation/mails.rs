@@ -18,13 +18,13 @@ use crate::{
 /// Emails that the page of an invitation lists.
 const MAX_EMAILS: i32 = 10;
 
-/// A mail about an invitation.
+/// An email about an invitation.
 pub(super) struct Mail {
     delivery: Delivery,
     attempts: Vec<DeliveryAttempt>,
 }
 
-/// Returns the newest mails about an invitation. `None` if they cannot be read at the moment: the page is
+/// Returns the newest emails about an invitation. `None` if they cannot be read at the moment: the page is
 /// useful without them.
 pub(super) async fn read_mails(
     gateway: &Gateway,
@@ -53,7 +53,7 @@ impl Mail {
         &self.delivery.id
     }
 
-    /// Says what the mail is about.
+    /// Says what the email is about.
     pub fn subject(&self) -> String {
         translate(match &*self.delivery.template {
             "invitation-reminder" => "mail-reminder",
@@ -62,12 +62,12 @@ impl Mail {
         })
     }
 
-    /// Returns the time of the mail, as markup.
+    /// Returns the time of the email, as markup.
     pub fn time(&self) -> String {
         time::near(&self.delivery.created_at)
     }
 
-    /// Says what became of the mail, with the reason if there is one.
+    /// Says what became of the email, with the reason if there is one.
     pub fn state(&self) -> String {
         let state = match self.delivery.state() {
             DeliveryState::Unspecified | DeliveryState::Queued | DeliveryState::Sending => {

@@ -15,7 +15,7 @@ use crate::{
     },
 };
 
-/// Sends an invitation again. With the action `revoke`, takes it back instead.
+/// Resends an invitation. With the action `revoke`, revokes it instead.
 pub(in crate::pages::organisation) async fn apply(
     gateway: &Gateway,
     person: &Auth,

@@ -1,4 +1,4 @@
-//! The state of an invitation and of its mail, in words.
+//! The state of an invitation and of its email, in words.
 
 use api::organisation::v1::{Invitation, InvitationDeliveryState, InvitationState};
 
@@ -22,7 +22,7 @@ pub(in crate::pages::organisation) fn state_in_words(invitation: &Invitation) ->
     })
 }
 
-/// Says what became of the newest mail of an invitation, with the reason if there is one.
+/// Says what became of the newest email of an invitation, with the reason if there is one.
 pub(in crate::pages::organisation) fn mail_in_words(invitation: &Invitation) -> String {
     let state = match invitation.delivery_state() {
         InvitationDeliveryState::Unspecified | InvitationDeliveryState::Queued => "mail-queued",
@@ -34,7 +34,7 @@ pub(in crate::pages::organisation) fn mail_in_words(invitation: &Invitation) -> 
     with_reason(translate(state), &invitation.delivery_reason)
 }
 
-/// Adds the reason to the state of a mail, if there are words for it.
+/// Adds the reason to the state of an email, if there are words for it.
 pub(in crate::pages::organisation) fn with_reason(state: String, reason: &str) -> String {
     match find_message(&format!("mail-reason-{reason}")) {
         Some(reason) => format!("{state}: {reason}"),

@@ -11,10 +11,10 @@ use service::Auth;
 use super::TypedInvitation;
 use crate::http::clients::Gateway;
 
-/// Gives a member the role that the form offers, because a member needs no invitation for that. Returns the member.
+/// Grants a member the role that the form offers, because a member needs no invitation for that. Returns the member.
 ///
 /// `None` if an invitation must do it: the person is no active member, or the service refuses the change. An
-/// invitation also offers an application to which the member has no access yet, if that cannot be given.
+/// invitation also offers an application to which the member has no access yet, if that cannot be granted.
 pub(super) async fn give_at_once(
     gateway: &Gateway,
     person: &Auth,
@@ -22,7 +22,7 @@ pub(super) async fn give_at_once(
     typed: &TypedInvitation,
     email: &str,
 ) -> Option<Membership> {
-    // The page of a member warns before it gives ownership. This form has no warning, so it invites owners.
+    // The page of a member warns before it grants ownership. This form has no warning, so it invites owners.
     let email = EmailAddress::parse(email).ok().filter(|_| typed.role != "owner")?;
     let request = ListMembershipsRequest {
         organisation_id: organisation.to_owned(),
@@ -51,7 +51,7 @@ pub(super) async fn give_at_once(
     Some(member)
 }
 
-/// Gives the access that an invitation would give: the ticked roles, or else perhaps the default role. Roles that the
+/// Grants the access that an invitation would give: the ticked roles, or else perhaps the default role. Roles that the
 /// member has stay.
 async fn give_access(
     gateway: &Gateway,

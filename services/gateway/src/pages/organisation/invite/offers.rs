@@ -8,7 +8,7 @@ use crate::{http::clients::Gateway, pages::rights::list_roles};
 
 /// The roles and applications that a person can offer in an invitation to an organisation.
 ///
-/// The roles are those that the person may give. Each list has at most one hundred entries.
+/// The roles are those that the person may grant. Each list has at most one hundred entries.
 pub(in super::super) struct Offers {
     pub roles: Vec<Role>,
     pub applications: Vec<Application>,
@@ -39,7 +39,7 @@ impl Offers {
     }
 
     /// Returns the key of the role to choose first: the default role of the organisation, if the person may
-    /// give it, or else the only one that they may give.
+    /// grant it, or else the only one that they may grant.
     pub fn first_choice(&self, organisation: &Organisation) -> &str {
         let role = self.roles.iter().find(|role| is_default(organisation, role));
         let only = || self.roles.first().filter(|_| self.roles.len() == 1);

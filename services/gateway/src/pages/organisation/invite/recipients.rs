@@ -46,7 +46,7 @@ impl fmt::Display for Recipient {
 ///
 /// Addresses are separated by commas, semicolons, spaces or lines. Three forms have a name:
 ///
-/// - `Ada Lovelace <ada@example.com>`, as mail programs copy it;
+/// - `Ada Lovelace <ada@example.com>`, as email clients copy it;
 /// - `"Lovelace, Ada" <ada@example.com>`;
 /// - a row of a spreadsheet, whose cells are the address and the name in any order.
 pub(super) fn read_recipients(text: &str) -> Vec<Recipient> {

@@ -40,7 +40,7 @@ impl Results {
 
 /// Invites people, each with a call of its own.
 ///
-/// If the same form comes twice, nobody gets a second mail, and the results are the same.
+/// If the same form comes twice, nobody gets a second email, and the results are the same.
 ///
 /// Errors: a problem that the person cannot correct, if there is no other result.
 pub(super) async fn invite(

@@ -3,7 +3,7 @@ use api::organisation::v1::{AllowedMembershipChanges, Membership};
 /// What the signed-in person may do with a role of a member.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Offer {
-    /// The member has the role, and the person may not take it away.
+    /// The member has the role, and the person may not remove it.
     Held,
     Take,
     Give,
@@ -11,7 +11,7 @@ pub(super) enum Offer {
     Ask,
     /// Somebody has asked for the role. Contains the identifier of the access request.
     Waiting(String),
-    /// The member does not have the role, and the person may not give it.
+    /// The member does not have the role, and the person may not grant it.
     Nothing,
 }
 

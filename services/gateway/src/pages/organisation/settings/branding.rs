@@ -32,7 +32,7 @@ const USUAL_COLOUR: &str = "#1f4f8f";
 #[template(path = "organisation/settings/branding.html")]
 struct Branding {
     tabs: Tabs,
-    /// The organisation's own look.
+    /// The organisation's own branding.
     own: Appearance,
     /// The colour that applies. A field for colours cannot be empty, so it shows this one at first.
     present_colour: String,

@@ -42,13 +42,13 @@ const FIELDS: [(&str, &str); 3] = [
 #[template(path = "organisation/settings/invitations.html")]
 struct Rules {
     tabs: Tabs,
-    /// The rules in the form.
+    /// The policy in the form.
     typed: InvitationPolicy,
     /// The typed domains, one in each line.
     domains: String,
-    /// The rules that apply above. `None` for a root, and if the person may not see the organisation above.
+    /// The inherited policy. `None` for a root, and if the person may not see the organisation above.
     inherited: Option<InvitationPolicy>,
-    /// The roles that the person may give.
+    /// The roles that the person may grant.
     roles: Vec<Role>,
     is_saved: bool,
     errors: FormErrors,
@@ -84,8 +84,8 @@ impl Rules {
         })
     }
 
-    /// Returns the rules that apply to invitations here. `None` if the form shows the same: a root has only
-    /// its own rules.
+    /// Returns the effective invitation policy. `None` if the form shows the same: a root has only
+    /// its own policy.
     fn effective(&self) -> Option<&InvitationPolicy> {
         let is_in_form = self.tabs.organisation.root && self.tabs.may("organisations.update");
         let rules = self.tabs.organisation.effective_invitation_policy.as_ref();
@@ -96,7 +96,7 @@ impl Rules {
         role_names(&self.roles, &[key.to_owned()])
     }
 
-    /// Returns the roles to choose from: those that the person may give, and the present one.
+    /// Returns the roles to choose from: those that the person may grant, and the present one.
     fn choices(&self) -> Vec<(&str, String)> {
         let present = &*self.typed.default_role;
         let mut choices: Vec<_> =
@@ -247,8 +247,8 @@ fn accounts_in_words(policy: &InvitationPolicy) -> String {
     })
 }
 
-/// `GET /organisations/{id}/settings/invitations`: shows the rules for invitations, those from above and
-/// those that apply in the end.
+/// `GET /organisations/{id}/settings/invitations`: shows the invitation policy, the inherited one and
+/// the effective one.
 ///
 /// Errors: 303 to the sign-in page without a session; 404 for an organisation that the person may not see.
 pub(super) async fn show(
@@ -263,9 +263,9 @@ pub(super) async fn show(
     Ok(page(StatusCode::OK, Rules { is_saved, ..rules }))
 }
 
-/// `POST /organisations/{id}/settings/invitations`: changes the rules, and leads back to the page (303).
+/// `POST /organisations/{id}/settings/invitations`: changes the policy, and leads back to the page (303).
 ///
-/// Errors: 422 with the page, the typed text and all errors. If somebody else has changed the rules in the
+/// Errors: 422 with the page, the typed text and all errors. If somebody else has changed the policy in the
 /// meantime, the page shows their values beside the typed ones.
 pub(super) async fn change(
     State(gateway): State<Gateway>,
@@ -293,7 +293,7 @@ pub(super) async fn change(
     if rejection.is("ETAG_MISMATCH") {
         rules.show_changes();
         if rules.errors.is_empty() {
-            // Somebody else has just saved the same rules.
+            // Somebody else has just saved the same policy.
             return Ok(saved(&id, "invitations"));
         }
     } else {

@@ -42,7 +42,7 @@ use crate::{
 /// Inserts a field at the cursor. Without this script, its button adds it at the end.
 const SCRIPT: &str = include_str!("../../../../assets/insert.js");
 
-/// The text of one mail in one language, with a preview.
+/// The template of one email in one language, with a preview.
 #[derive(Template)]
 #[template(path = "organisation/settings/mail.html")]
 struct Mail {
@@ -55,7 +55,7 @@ struct Mail {
     variables: Vec<TemplateVariable>,
     /// The etag of the organisation's own text. Empty if it has none.
     etag: String,
-    /// The text that applies without the organisation's own.
+    /// The template that applies without the organisation's own.
     inherited: Text,
     /// The text that somebody else has saved in the meantime.
     saved: Option<Text>,
@@ -87,7 +87,7 @@ impl Mail {
 
     fn show(self) -> Response {
         let status = self.errors.status();
-        // The preview is in a frame that can do nothing. Mails have inline styles.
+        // The preview is in a frame that can do nothing. Emails have inline styles.
         allow_script(allow_inline_styles(page(status, self)), SCRIPT)
     }
 
@@ -135,7 +135,7 @@ fn error_in_words(error: &str) -> String {
     }
 }
 
-/// `GET /organisations/{id}/settings/mails/{template}?mail_language=`: shows the text of a mail, and the mail
+/// `GET /organisations/{id}/settings/mails/{template}?mail_language=`: shows the template of an email, and the email
 /// with an example for each placeholder.
 ///
 /// Errors: 303 to the sign-in page without a session; 404 for an organisation whose templates the person may
@@ -158,7 +158,7 @@ pub(super) async fn show(
 }
 
 /// `POST /organisations/{id}/settings/mails/{template}`: shows a preview of the typed text, saves it, or goes
-/// back to the inherited text. The last two lead to the list (303). Other buttons change between fields and source.
+/// back to the inherited template. The last two lead to the list (303). Other buttons change between fields and source.
 ///
 /// Errors: 422 with the page, the typed text and all errors. If somebody else has changed the text in the
 /// meantime, the page shows their text, too.

@@ -46,7 +46,7 @@ fn group_of(template: &Template) -> &'static str {
     }
 }
 
-/// Says which mail a template is for.
+/// Says which email a template is for.
 pub(super) fn mail_in_words(key: &str) -> String {
     find_message(&format!("mail-template-{key}")).unwrap_or_else(|| key.to_owned())
 }
@@ -56,7 +56,7 @@ pub(super) fn language_name(tag: &str) -> &str {
     language::NAMES.iter().find(|(known, _)| *known == tag).map_or(tag, |(_, name)| name)
 }
 
-/// Says who has written the text of a mail. Empty for Usher's own text.
+/// Says who has written the template of an email. Empty for Usher's own text.
 fn origin_in_words(template: &Template) -> String {
     match (template.etag.is_empty(), template.origin()) {
         (false, _) => translate("mail-own"),
@@ -67,7 +67,7 @@ fn origin_in_words(template: &Template) -> String {
     }
 }
 
-/// `GET /organisations/{id}/settings/mails?mail_language=`: lists the mails of an organisation, and shows who
+/// `GET /organisations/{id}/settings/mails?mail_language=`: lists the emails of an organisation, and shows who
 /// sends them.
 ///
 /// The parameter `language` would change the language of the pages.

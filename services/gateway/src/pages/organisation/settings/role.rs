@@ -94,7 +94,7 @@ impl RolePage {
         REPLACEABLE.contains(&&*self.role.key)
     }
 
-    /// Returns the permissions that the person has, by subject. Nobody can give others.
+    /// Returns the permissions that the person has, by subject. Nobody can grant others.
     fn groups(&self) -> Vec<Group> {
         let mut groups = Vec::<Group>::new();
         let has_effect =

@@ -20,7 +20,7 @@ use crate::{
     },
 };
 
-/// The name and the addresses that mails come from.
+/// The name and the addresses that emails come from.
 #[derive(Template)]
 #[template(path = "organisation/settings/sender.html")]
 struct SenderPage {
@@ -63,7 +63,7 @@ impl SenderPage {
     }
 }
 
-/// `GET /organisations/{id}/settings/sender`: shows who sends the mails of an organisation.
+/// `GET /organisations/{id}/settings/sender`: shows who sends the emails of an organisation.
 ///
 /// Errors: 303 to the sign-in page without a session; 404 for an organisation whose templates the person may
 /// not read.
@@ -76,7 +76,7 @@ pub(super) async fn show(
 }
 
 /// `POST /organisations/{id}/settings/sender`: changes the sender, or goes back to the inherited one. Both
-/// lead to the mails (303).
+/// lead to the emails (303).
 ///
 /// Errors: 422 with the page, the typed text and all errors.
 pub(super) async fn change(

@@ -116,7 +116,7 @@ impl SignInRules {
     }
 }
 
-/// Returns the organisation's own rules. A value that has given way to a stricter rule above is shown as inherited.
+/// Returns the organisation's own policy. A value that has given way to a stricter rule above is shown as inherited.
 fn shown(organisation: &Organisation) -> SignInPolicy {
     let own = organisation.sign_in_policy.unwrap_or_default();
     let effective = organisation.effective_sign_in_policy.unwrap_or(own);
@@ -128,7 +128,7 @@ fn shown(organisation: &Organisation) -> SignInPolicy {
     }
 }
 
-/// `GET /organisations/{id}/settings/sign-in`: shows the rules for sign-in. The platform has them, too.
+/// `GET /organisations/{id}/settings/sign-in`: shows the sign-in policy. The platform has one, too.
 ///
 /// Errors: 303 to the sign-in page without a session; 403 or 404 if the person may not change the organisation.
 pub(super) async fn show(
@@ -144,7 +144,7 @@ pub(super) async fn show(
     ))
 }
 
-/// `POST /organisations/{id}/settings/sign-in`: saves the rules, and leads back to the page (303).
+/// `POST /organisations/{id}/settings/sign-in`: saves the policy, and leads back to the page (303).
 ///
 /// A session that is weaker than the present policy is asked for its second factor first.
 ///

@@ -28,9 +28,9 @@ use crate::{
 ///
 /// | Button | Value | Effect |
 /// |---|---|---|
-/// | `give` | a member | gives access with the default role, and leads to the page of this access |
-/// | `add`, `remove` | an organisation, a person and a role | gives this role, or takes it away |
-/// | `reissue` | an invitation | sends it again |
+/// | `give` | a member | grants access with the default role, and leads to the page of this access |
+/// | `add`, `remove` | an organisation, a person and a role | grants this role, or removes it |
+/// | `reissue` | an invitation | resends it |
 ///
 /// Errors: 422 with the page and the reason.
 pub(in super::super) async fn change(

@@ -1,4 +1,4 @@
-//! The text of a mail with fields such as `{Name of the organisation}`, for people who do not write templates.
+//! The template of an email with fields such as `{Name of the organisation}`, for people who do not write templates.
 //!
 //! Paragraphs that stay as they are keep their source, with all its conditions.
 

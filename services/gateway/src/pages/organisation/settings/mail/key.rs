@@ -6,7 +6,7 @@ use service::Auth;
 use super::text::Text;
 use crate::http::{clients::Gateway, problem::Problem};
 
-/// The key of a text: the organisation, the name of the template and the language.
+/// The key of a template: the organisation, the name of the template and the language.
 #[derive(Clone)]
 pub(super) struct MailKey {
     pub organisation_id: String,
@@ -15,7 +15,7 @@ pub(super) struct MailKey {
 }
 
 impl MailKey {
-    /// Returns the text that applies, or the one that would apply without the organisation's own.
+    /// Returns the template that applies, or the one that would apply without the organisation's own.
     pub async fn get(
         &self,
         gateway: &Gateway,
@@ -36,7 +36,7 @@ impl MailKey {
         Ok(Template { etag, ..found })
     }
 
-    /// Returns a sample mail with this text.
+    /// Returns a sample email with this text.
     pub async fn preview(
         &self,
         gateway: &Gateway,

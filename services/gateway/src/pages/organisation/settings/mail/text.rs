@@ -3,7 +3,7 @@ use api::notification::v1::TemplateVariable;
 use super::fields;
 use crate::web::{form::Form, form_errors::FormErrors};
 
-/// The text of a mail, as people edit it.
+/// The template of an email, as people edit it.
 #[derive(Clone, Default, PartialEq)]
 pub(super) struct Text {
     pub subject: String,
