@@ -21,6 +21,13 @@ pub(crate) mod sign_in_form;
 pub(crate) mod theme;
 pub(crate) mod time;
 
+pub(crate) use {
+    form::{Form, Submitted},
+    form_errors::FormErrors,
+    form_rejection::FormRejection,
+    layout::page,
+};
+
 use axum::{
     Router,
     middleware::{from_fn, from_fn_with_state},

@@ -8,7 +8,7 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    web::layout::page,
+    web::page,
 };
 
 #[derive(Template)]

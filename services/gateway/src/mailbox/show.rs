@@ -6,7 +6,7 @@ use mail::{Mailbox, MailboxEntry};
 use super::read::mail;
 use crate::{
     http::{headers::allow_inline_styles, input::Id, problem::Problem},
-    web::layout::page,
+    web::page,
 };
 
 #[derive(Template)]

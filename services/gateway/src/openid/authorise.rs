@@ -19,8 +19,7 @@ use crate::{
     http::{clients::Gateway, headers::allow_redirects, problem::Problem},
     translate, translate_with,
     web::{
-        language,
-        layout::page,
+        language, page,
         request_context::user,
         second_factor,
         session::{MAX_RETURN_PATH_BYTES, redirect_to_sign_in, sign_in_path},

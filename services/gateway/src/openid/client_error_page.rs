@@ -1,7 +1,7 @@
 use askama::Template;
 use axum::{http::StatusCode, response::Response};
 
-use crate::web::layout::page;
+use crate::web::page;
 
 #[derive(Template)]
 #[template(path = "openid/client_error_page.html")]

@@ -17,8 +17,8 @@ use crate::{
     translate,
     web::{
         language,
-        layout::page,
         notice::notice,
+        page,
         session::{end_by_cookie, end_session, forget_session, set_user},
     },
 };

@@ -12,7 +12,7 @@ use axum::{
 use super::{error::printable, parameters::with_query};
 use crate::{
     http::headers::{allow_redirects, allow_script},
-    web::{layout::page, session::set_user},
+    web::{page, session::set_user},
 };
 
 /// The way back to the application. The identity service has checked the URL.

@@ -29,10 +29,7 @@ use crate::{
     pages::form_messages,
     translate, translate_with,
     web::{
-        form::{Form, Submitted},
-        form_errors::FormErrors,
-        form_rejection::FormRejection,
-        layout::page,
+        Form, FormErrors, FormRejection, Submitted, page,
         request_context::{set_appearance, user},
         session::{SignedIn, local_path},
     },

@@ -37,7 +37,7 @@ use super::{
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, input::Query, problem::Problem},
     translate,
-    web::{form_errors::FormErrors, layout::page, request_context, session::SignedIn, time},
+    web::{FormErrors, page, request_context, session::SignedIn, time},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

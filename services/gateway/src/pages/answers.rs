@@ -5,8 +5,7 @@ use futures::{StreamExt as _, stream};
 use crate::{
     http::problem::Problem,
     web::{
-        form::Form,
-        form_errors::FormErrors,
+        Form, FormErrors,
         form_rejection::{FormRejection, Row, sentences},
         language::{translate, translate_with},
     },

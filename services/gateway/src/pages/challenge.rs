@@ -12,7 +12,7 @@ use crate::{
     http::{clients::Gateway, problem::Problem},
     openid::follow_appearance,
     translate,
-    web::{language, layout::page},
+    web::{language, page},
 };
 
 #[derive(Template)]

@@ -14,12 +14,11 @@ use crate::{
     pages::form_messages,
     translate,
     web::{
-        form::Submitted,
-        form_errors::FormErrors,
+        FormErrors, Submitted,
         form_rejection::{FormRejection, show_again},
         language,
-        layout::page,
         notice::notice,
+        page,
         session::SignedIn,
     },
 };

@@ -28,8 +28,8 @@ use crate::{
     translate_with,
     web::{
         language,
-        layout::page,
         notice::notice,
+        page,
         session::{NewSession, Session, sign_in_path},
     },
 };

@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, input::Query, problem::Problem},
-    web::{layout::page, session::Session},
+    web::{page, session::Session},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

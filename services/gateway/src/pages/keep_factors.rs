@@ -15,7 +15,7 @@ use super::challenge::{LinkButton, dead_end, dead_end_for, dead_end_of, inspect}
 use crate::{
     http::{clients::Gateway, problem::Problem},
     translate,
-    web::{form::Form, layout::page, notice::notice, time},
+    web::{Form, notice::notice, page, time},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

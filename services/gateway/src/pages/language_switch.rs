@@ -13,7 +13,7 @@ use prost_types::FieldMask;
 use crate::{
     http::{clients::Gateway, cookies, problem::Problem},
     web::{
-        form::Form,
+        Form,
         language::{CHOICE_COOKIE, NAMES},
         session::{Session, local_path},
     },

@@ -26,7 +26,7 @@ use super::{
 use crate::{
     http::{clients::Gateway, problem::Problem},
     markup_with,
-    web::{form::Submitted, form_rejection::FormRejection},
+    web::{FormRejection, Submitted},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

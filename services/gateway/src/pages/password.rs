@@ -13,7 +13,7 @@ use kernel::normalise_password;
 use crate::{
     http::{clients::Gateway, cookies, problem::Problem},
     translate,
-    web::{form::Form, form_errors::FormErrors},
+    web::{Form, FormErrors},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

@@ -15,7 +15,7 @@ use super::challenge;
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, problem::Problem},
     markup_with,
-    web::{form::Form, layout::page},
+    web::{Form, page},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

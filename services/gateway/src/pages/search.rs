@@ -19,7 +19,7 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    web::{layout::page, session::SignedIn},
+    web::{page, session::SignedIn},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

@@ -24,8 +24,7 @@ use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
     openid::application_of,
     web::{
-        form::Form,
-        form_errors::FormErrors,
+        Form, FormErrors,
         form_rejection::show_again,
         notice::notice,
         second_factor::{self, PATH},

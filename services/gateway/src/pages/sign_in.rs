@@ -19,8 +19,7 @@ use crate::{
     pages::form_messages,
     translate,
     web::{
-        form::Form,
-        form_errors::FormErrors,
+        Form, FormErrors,
         form_rejection::show_again,
         second_factor::{challenge_of, forget, redirect},
         session::{

@@ -16,7 +16,7 @@ use tonic::{Code, Status};
 
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    web::layout::page,
+    web::page,
 };
 
 pub(super) fn routes() -> Router<Gateway> {

@@ -26,11 +26,9 @@ use crate::{
     },
     translate,
     web::{
-        form::{Form, Submitted},
-        form_errors::FormErrors,
-        form_rejection::FormRejection,
-        layout::page,
+        Form, FormErrors, FormRejection, Submitted,
         notice::notice,
+        page,
         request_context::user,
         second_factor::challenge_behind,
         session::{Session, redirect_to_sign_in},

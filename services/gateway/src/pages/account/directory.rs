@@ -8,7 +8,7 @@ use crate::{
         directory, form_messages,
         second_factor::{ReturnTo, lead},
     },
-    web::{form::Submitted, form_rejection::FormRejection, second_factor::challenge_of},
+    web::{FormRejection, Submitted, second_factor::challenge_of},
 };
 
 /// `POST /account/directory`: leads to the directory (303), which the account is joined to afterwards.

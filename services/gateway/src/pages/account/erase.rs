@@ -9,7 +9,7 @@ use crate::{
         second_factor::{ReturnTo, lead},
     },
     web::{
-        form::Submitted,
+        Submitted,
         notice::notice,
         second_factor::challenge_behind,
         session::{forget_session, set_user},

@@ -15,12 +15,7 @@ use crate::{
         form_messages,
         second_factor::{ReturnTo, begin, lead},
     },
-    web::{
-        form::{Form, Submitted},
-        form_rejection::FormRejection,
-        layout::page,
-        second_factor::challenge_of,
-    },
+    web::{Form, FormRejection, Submitted, page, second_factor::challenge_of},
 };
 
 #[derive(Template)]

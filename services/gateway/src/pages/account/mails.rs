@@ -9,7 +9,7 @@ use crate::{
         problem::Problem,
     },
     pages::form_messages,
-    web::{form::Submitted, language::translate},
+    web::{Submitted, language::translate},
 };
 
 /// Says which emails the person's address does not get. `None` if it gets all, or if only an operator can help.

@@ -9,10 +9,7 @@ use crate::{
         second_factor::{ReturnTo, lead},
     },
     translate,
-    web::{
-        form::Submitted, form_errors::FormErrors, form_rejection::FormRejection,
-        second_factor::challenge_behind,
-    },
+    web::{FormErrors, FormRejection, Submitted, second_factor::challenge_behind},
 };
 
 /// `POST /account/password`: changes the password, ends all other sessions, and leads back to the page (303).

@@ -12,7 +12,7 @@ use crate::{
         form_messages,
         second_factor::{ReturnTo, begin},
     },
-    web::form::Submitted,
+    web::Submitted,
 };
 
 /// `POST /account/phone`: changes or removes the phone number, and leads back to the page (303).

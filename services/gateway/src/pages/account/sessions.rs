@@ -4,7 +4,7 @@ use axum::{extract::State, response::Response};
 use super::done;
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    web::{form::Submitted, form_rejection::FormRejection},
+    web::{FormRejection, Submitted},
 };
 
 /// `POST /account/sessions`: ends one session, or all others, and leads back to the page (303).

@@ -6,7 +6,7 @@ use super::{Account, done};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::form_messages,
-    web::form::Submitted,
+    web::Submitted,
 };
 
 /// `POST /account`: changes the name, the language and the time zone, and leads back to the page (303).

@@ -6,7 +6,7 @@ use super::{Account, show_with};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::form_messages,
-    web::{form::Submitted, form_errors::FormErrors, language::translate},
+    web::{FormErrors, Submitted, language::translate},
 };
 
 /// `POST /account/waiting-address`: emails the link for a new address again, or cancels the change.

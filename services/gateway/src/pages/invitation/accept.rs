@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{
     http::{clients::Gateway, visitor::Visitor},
-    web::{form::Form, session::Session},
+    web::{Form, session::Session},
 };
 
 /// `POST /invitations/{token}/accept`: makes the invitee a member. Unless they are signed in at this browser,

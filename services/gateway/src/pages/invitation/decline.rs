@@ -6,7 +6,7 @@ use service::Auth;
 use super::{error::LinkError, link::LinkToken};
 use crate::{
     http::clients::Gateway,
-    web::{form::Form, layout::page},
+    web::{Form, page},
 };
 
 #[derive(Template)]

@@ -8,7 +8,7 @@ use super::{
 use crate::{
     http::{clients::Gateway, visitor::Visitor},
     pages::directory,
-    web::form::Form,
+    web::Form,
 };
 
 /// `POST /invitations/{token}/directory`: leads the invitee to their identity provider (303). They accept when they come back.

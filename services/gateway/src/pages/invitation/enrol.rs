@@ -20,8 +20,7 @@ use crate::{
     },
     translate,
     web::{
-        form::Form,
-        form_errors::FormErrors,
+        Form, FormErrors,
         second_factor::{challenge_of, keep},
         session::{NewSession, Session},
     },

@@ -5,7 +5,7 @@ use axum::{
 };
 use tonic::Status;
 
-use crate::{http::problem::Problem, translate, web::layout::page};
+use crate::{http::problem::Problem, translate, web::page};
 
 /// The reason why a request for an invitation's link cannot go on.
 #[derive(Debug)]

@@ -3,7 +3,7 @@
 use super::link::Link;
 use crate::{
     http::headers::allow_redirects,
-    web::{form_errors::FormErrors, layout::page},
+    web::{FormErrors, page},
 };
 use api::organisation::v1::Invitation;
 use askama::Template;

@@ -27,8 +27,7 @@ use crate::{
     },
     translate_with,
     web::{
-        language,
-        layout::page,
+        language, page,
         session::{NewSession, Session, end_session, set_user},
     },
 };

@@ -22,8 +22,7 @@ use crate::{
     openid::follow_appearance,
     pages::{rights::role_list, second_factor::ReturnTo},
     web::{
-        language,
-        layout::page,
+        language, page,
         request_context::{person, set_appearance, set_help, user},
     },
 };

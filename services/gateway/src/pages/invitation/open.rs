@@ -7,7 +7,7 @@ use super::{
 };
 use crate::{
     http::{clients::Gateway, input::Query, visitor::Visitor},
-    web::{form_errors::FormErrors, session::Session},
+    web::{FormErrors, session::Session},
 };
 
 /// `GET /invitations/{token}`: shows what the invitation offers.

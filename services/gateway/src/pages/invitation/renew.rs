@@ -5,7 +5,7 @@ use service::Auth;
 use super::{error::LinkError, link::LinkToken};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    web::{form::Form, notice::notice},
+    web::{Form, notice::notice},
 };
 
 /// `POST /invitations/{token}/renew`: emails a new link to the invited address. The page never shows that link.

@@ -6,8 +6,8 @@ use crate::{
     pages::{form_messages, second_factor::lead},
     translate,
     web::{
-        form::Form, form_errors::FormErrors, form_rejection::show_again,
-        second_factor::challenge_of, session::NewSession,
+        Form, FormErrors, form_rejection::show_again, second_factor::challenge_of,
+        session::NewSession,
     },
 };
 

@@ -12,7 +12,7 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    web::{layout::page, session::SignedIn},
+    web::{page, session::SignedIn},
 };
 
 #[derive(Template)]

@@ -27,7 +27,7 @@ use crate::{
     },
     pages::tabs::Tabs,
     translate, translate_with,
-    web::{form::Form, form_errors::FormErrors, layout::page, session::SignedIn},
+    web::{Form, FormErrors, page, session::SignedIn},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

@@ -31,7 +31,7 @@ use crate::{
         rights::list_roles,
         tabs::{Tabs, name_or_address},
     },
-    web::{form_errors::FormErrors, language, layout::page, session::SignedIn},
+    web::{FormErrors, language, page, session::SignedIn},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

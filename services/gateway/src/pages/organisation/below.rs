@@ -14,7 +14,7 @@ use crate::{
         problem::Problem,
     },
     pages::{form_messages, tabs::Tabs},
-    web::{form::Submitted, form_errors::FormErrors, layout::page, session::SignedIn},
+    web::{FormErrors, Submitted, page, session::SignedIn},
 };
 
 #[derive(Template)]

@@ -31,10 +31,9 @@ use crate::{
     },
     translate,
     web::{
-        form::Submitted,
-        form_errors::FormErrors,
+        FormErrors, Submitted,
         language::{self, find_message},
-        layout::page,
+        page,
         session::SignedIn,
     },
 };

@@ -30,10 +30,10 @@ use crate::{
         tabs::{Tabs, name_or_address},
     },
     web::{
+        FormErrors,
         chart::Chart,
         form::{Submitted, request_id_for},
-        form_errors::FormErrors,
-        layout::page,
+        page,
         session::SignedIn,
     },
 };

@@ -39,14 +39,7 @@ use crate::{
         tabs::{Tabs, name_or_address},
     },
     translate, translate_count, translate_with,
-    web::{
-        form::{Form, Submitted},
-        form_errors::FormErrors,
-        form_rejection::FormRejection,
-        language,
-        layout::page,
-        session::SignedIn,
-    },
+    web::{Form, FormErrors, FormRejection, Submitted, language, page, session::SignedIn},
 };
 
 #[derive(Template)]

@@ -42,8 +42,7 @@ use crate::{
     },
     translate,
     web::{
-        form_errors::FormErrors, language, layout::page, notice::notice, request_context::user,
-        session::SignedIn, time,
+        FormErrors, language, notice::notice, page, request_context::user, session::SignedIn, time,
     },
 };
 

@@ -26,10 +26,7 @@ use crate::{
         tabs::{Tabs, name_or_address},
     },
     translate, translate_count,
-    web::{
-        form_errors::FormErrors, language, layout::page, request_context::user, session::SignedIn,
-        time,
-    },
+    web::{FormErrors, language, page, request_context::user, session::SignedIn, time},
 };
 
 /// The choices of the list: the value of `state`, its message, and what is listed.

@@ -11,7 +11,7 @@ use crate::{
         rights::{list_roles, role_in_words},
         tabs::Tabs,
     },
-    web::{layout::page, request_context::user},
+    web::{page, request_context::user},
 };
 
 /// The page of an organisation for people who may not see its members.

@@ -25,7 +25,7 @@ use crate::{
     web::{
         chart::{Bar, Chart},
         language::translate_count,
-        layout::page,
+        page,
         session::SignedIn,
     },
 };

@@ -35,12 +35,7 @@ use crate::{
     },
     pages::{form_messages, tabs::Tabs},
     translate, translate_with,
-    web::{
-        form::{Form, Submitted},
-        form_errors::FormErrors,
-        layout::page,
-        session::SignedIn,
-    },
+    web::{Form, FormErrors, Submitted, page, session::SignedIn},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

@@ -18,10 +18,7 @@ use crate::{
     pages::form_messages,
     translate,
     web::{
-        form::Submitted,
-        form_errors::FormErrors,
-        form_rejection::FormRejection,
-        layout::page,
+        FormErrors, FormRejection, Submitted, page,
         request_context::user,
         session::{SignedIn, set_user},
     },

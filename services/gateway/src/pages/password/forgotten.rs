@@ -12,10 +12,7 @@ use crate::{
             link::{Link, LinkToken},
         },
     },
-    web::{
-        form::Form, form_errors::FormErrors, form_rejection::show_again, layout::page,
-        session::local_path,
-    },
+    web::{Form, FormErrors, form_rejection::show_again, page, session::local_path},
 };
 
 #[derive(Template)]

@@ -15,9 +15,7 @@ use crate::{
         second_factor::{ReturnTo, lead},
     },
     web::{
-        form::Form,
-        form_errors::FormErrors,
-        layout::page,
+        Form, FormErrors, page,
         second_factor::{challenge_of, redirect},
         session::{NewSession, Session, local_path},
     },

@@ -14,7 +14,7 @@ use crate::{
     },
     pages::tabs::Tabs,
     translate,
-    web::{form_errors::FormErrors, language::find_message, layout::page, session::SignedIn},
+    web::{FormErrors, language::find_message, page, session::SignedIn},
 };
 
 /// The choices of the list: the value of `state`, the words for people, and what is listed.

@@ -19,10 +19,9 @@ use crate::{
     pages::{form_messages, organisation::has_bounced, tabs::Tabs},
     translate,
     web::{
-        form::Submitted,
-        form_errors::FormErrors,
+        FormErrors, Submitted,
         language::{self, find_message},
-        layout::page,
+        page,
         session::SignedIn,
     },
 };

@@ -6,7 +6,7 @@ use super::tabs;
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::tabs::Tabs,
-    web::{layout::page, session::SignedIn},
+    web::{page, session::SignedIn},
 };
 
 #[derive(Template)]

@@ -22,13 +22,7 @@ use crate::{
         form_messages,
         tabs::{OWNER_ALONE, Tabs},
     },
-    web::{
-        form::{Form, Submitted},
-        form_errors::FormErrors,
-        form_rejection::FormRejection,
-        layout::page,
-        session::SignedIn,
-    },
+    web::{Form, FormErrors, FormRejection, Submitted, page, session::SignedIn},
 };
 
 /// The identifier in the path of the form for a new directory.

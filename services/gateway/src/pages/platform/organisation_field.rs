@@ -6,7 +6,7 @@ use service::Auth;
 use crate::{
     http::{clients::Gateway, problem::Problem},
     translate,
-    web::form_errors::FormErrors,
+    web::FormErrors,
 };
 
 /// Returns the identifier of the organisation with this name or identifier. Empty for an empty name.

@@ -17,10 +17,7 @@ use super::{programs::scope_in_words, service_accounts::NewSecret, tabs};
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
     pages::{form_messages, overlap, tabs::Tabs},
-    web::{
-        form::Submitted, form_errors::FormErrors, form_rejection::FormRejection, language,
-        layout::page, session::SignedIn,
-    },
+    web::{FormErrors, FormRejection, Submitted, language, page, session::SignedIn},
 };
 
 #[derive(Template)]

@@ -12,7 +12,7 @@ use crate::{
         problem::Problem,
     },
     pages::tabs::Tabs,
-    web::{layout::page, session::SignedIn},
+    web::{page, session::SignedIn},
 };
 
 #[derive(Template)]

@@ -21,7 +21,7 @@ use crate::{
     },
     pages::tabs::Tabs,
     translate,
-    web::{form::Submitted, form_errors::FormErrors, language, layout::page, session::SignedIn},
+    web::{FormErrors, Submitted, language, page, session::SignedIn},
 };
 
 #[derive(Template)]

@@ -26,14 +26,7 @@ use crate::{
         form_messages,
         tabs::{Tabs, name_or_address},
     },
-    web::{
-        form::{Form, Submitted},
-        form_errors::FormErrors,
-        language,
-        layout::page,
-        request_context,
-        session::SignedIn,
-    },
+    web::{Form, FormErrors, Submitted, language, page, request_context, session::SignedIn},
 };
 
 #[derive(Template)]

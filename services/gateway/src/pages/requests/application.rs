@@ -15,10 +15,7 @@ use crate::{
     openid::{Application, application_of},
     pages::form_messages,
     web::{
-        form::Submitted,
-        form_errors::FormErrors,
-        form_rejection::FormRejection,
-        layout::page,
+        FormErrors, FormRejection, Submitted, page,
         session::{SignedIn, local_path},
     },
 };

@@ -13,7 +13,7 @@ use crate::{
     openid::application_of,
     pages::form_messages,
     web::{
-        form::Form,
+        Form,
         form_rejection::show_again,
         second_factor,
         session::{NewSession, Session},

@@ -10,8 +10,7 @@ use crate::{
     http::headers::allow_redirects,
     translate,
     web::{
-        form_errors::FormErrors,
-        layout::page,
+        FormErrors, page,
         second_factor::{PATH, allow_passkeys},
         session::path_with_next,
     },

@@ -16,10 +16,9 @@ use crate::{
     },
     translate,
     web::{
-        form::Form,
-        form_errors::FormErrors,
-        layout::page,
+        Form, FormErrors,
         notice::notice,
+        page,
         second_factor::challenge_of,
         session::{NewSession, Session, local_path},
     },

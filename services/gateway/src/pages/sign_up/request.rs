@@ -5,10 +5,7 @@ use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
     openid::{Application, application_of},
     pages::{form_messages, password::mark_browser},
-    web::{
-        form::Form, form_errors::FormErrors, form_rejection::show_again, layout::page,
-        session::local_path,
-    },
+    web::{Form, FormErrors, form_rejection::show_again, page, session::local_path},
 };
 
 #[derive(Template)]

@@ -13,7 +13,7 @@ use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{form_messages, tabs::Tabs},
     translate_with,
-    web::{form::Submitted, form_errors::FormErrors, layout::page, session::SignedIn},
+    web::{FormErrors, Submitted, page, session::SignedIn},
 };
 
 #[derive(Template)]

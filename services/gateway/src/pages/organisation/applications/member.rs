@@ -18,10 +18,7 @@ use crate::{
         tabs::name_or_address,
     },
     translate,
-    web::{
-        form::Submitted, form_errors::FormErrors, form_rejection::FormRejection, layout::page,
-        session::SignedIn,
-    },
+    web::{FormErrors, FormRejection, Submitted, page, session::SignedIn},
 };
 
 /// The access of one member to an application.

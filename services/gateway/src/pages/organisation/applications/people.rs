@@ -25,7 +25,7 @@ use crate::{
         rights::{list_roles, role_names},
         tabs::name_or_address,
     },
-    web::{form_errors::FormErrors, layout::page, request_context::user, session::SignedIn},
+    web::{FormErrors, page, request_context::user, session::SignedIn},
 };
 
 /// The most roles that a row shows as buttons. With more, people use the page of the person.

@@ -15,12 +15,7 @@ use crate::{
         problem::Problem,
     },
     pages::form_messages,
-    web::{
-        form::{Form, Submitted},
-        form_errors::FormErrors,
-        layout::page,
-        session::SignedIn,
-    },
+    web::{Form, FormErrors, Submitted, page, session::SignedIn},
 };
 
 /// The roles of an application, and the form for a new one.

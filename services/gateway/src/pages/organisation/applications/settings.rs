@@ -24,14 +24,7 @@ use crate::{
         rights::{list_roles, role_names},
     },
     translate, translate_with,
-    web::{
-        form::{Form, Submitted},
-        form_errors::FormErrors,
-        form_rejection::FormRejection,
-        language,
-        layout::page,
-        session::SignedIn,
-    },
+    web::{Form, FormErrors, FormRejection, Submitted, language, page, session::SignedIn},
 };
 
 /// The scope that only people who manage the applications of the platform can add.

@@ -8,7 +8,7 @@ use super::{Tabs, name_or_address};
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
     translate,
-    web::{form_errors::FormErrors, time},
+    web::{FormErrors, time},
 };
 
 /// The kinds of action: the value of `kind`, which begins the actions, and the words for people.

@@ -20,7 +20,7 @@ use crate::{
         tabs::Tabs,
     },
     translate, translate_with,
-    web::{form_errors::FormErrors, language, layout::page, session::SignedIn},
+    web::{FormErrors, language, page, session::SignedIn},
 };
 
 #[derive(Template)]

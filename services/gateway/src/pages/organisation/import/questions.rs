@@ -14,7 +14,7 @@ use super::{
 };
 use crate::{
     translate, translate_with,
-    web::{form::Form, form_errors::FormErrors, layout::page},
+    web::{Form, FormErrors, page},
 };
 
 /// Our name and the words of each column besides the address, the usual ones first.

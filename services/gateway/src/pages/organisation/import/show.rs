@@ -29,8 +29,7 @@ use crate::{
     translate, translate_count, translate_with,
     web::{
         form::{Submitted, request_id_for},
-        language,
-        layout::page,
+        language, page,
         session::SignedIn,
     },
 };

@@ -15,9 +15,9 @@ use crate::{
     pages::form_messages,
     translate,
     web::{
+        FormRejection,
         form::{Upload, request_id_for},
-        form_rejection::FormRejection,
-        layout::page,
+        page,
     },
 };
 

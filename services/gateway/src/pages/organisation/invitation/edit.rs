@@ -16,15 +16,7 @@ use crate::{
         tabs::{Tabs, name_or_address},
     },
     translate,
-    web::{
-        form::{Form, Submitted},
-        form_errors::FormErrors,
-        form_rejection::FormRejection,
-        language,
-        layout::page,
-        session::SignedIn,
-        time,
-    },
+    web::{Form, FormErrors, FormRejection, Submitted, language, page, session::SignedIn, time},
 };
 
 /// The fields of the form: the name, the message of its label, and the path in the update mask.

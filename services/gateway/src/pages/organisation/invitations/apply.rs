@@ -8,8 +8,8 @@ use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{answers::Answer, form_messages, tabs::name_or_address},
     web::{
+        FormErrors,
         form::{Form, request_id_for},
-        form_errors::FormErrors,
         form_rejection::{FormRejection, Row},
         language::translate,
     },

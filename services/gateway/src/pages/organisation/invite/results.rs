@@ -11,7 +11,7 @@ use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::form_messages,
     translate_with,
-    web::{form::request_id_for, form_errors::FormErrors, form_rejection::sentences},
+    web::{FormErrors, form::request_id_for, form_rejection::sentences},
 };
 
 /// The result for each person whom a form invites.

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     http::clients::{Gateway, OPTIONAL_CALL_TIMEOUT},
-    web::{form::Form, form_rejection::FormRejection},
+    web::{Form, FormRejection},
 };
 
 /// The search of the form.

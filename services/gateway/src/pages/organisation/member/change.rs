@@ -19,14 +19,7 @@ use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{answers::Answer, form_messages, organisation::members, tabs::name_or_address},
     translate, translate_with,
-    web::{
-        form::{Form, Submitted},
-        form_errors::FormErrors,
-        form_rejection::FormRejection,
-        layout::page,
-        request_context::user,
-        time,
-    },
+    web::{Form, FormErrors, FormRejection, Submitted, page, request_context::user, time},
 };
 
 /// `POST /organisations/{id}/members/{user_id}`: does what the pressed button says, and leads back to the

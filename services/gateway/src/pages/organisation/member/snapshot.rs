@@ -3,7 +3,7 @@ use api::organisation::v1::{Membership, MembershipState};
 use crate::{
     http::timestamp::{moment, parse_stamp, stamp},
     translate, translate_with,
-    web::{form::Form, language},
+    web::{Form, language},
 };
 
 /// A member as the page has shown it. The forms send it back, so that the page can say what somebody else has

@@ -20,8 +20,8 @@ use crate::{
         tabs::name_or_address,
     },
     web::{
+        FormRejection,
         form::{Form, Submitted, request_id_for},
-        form_rejection::FormRejection,
         language::{translate, translate_with},
         request_context::user,
     },

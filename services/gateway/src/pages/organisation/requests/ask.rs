@@ -21,10 +21,7 @@ use crate::{
         tabs::Tabs,
     },
     translate,
-    web::{
-        form::Submitted, form_errors::FormErrors, form_rejection::FormRejection, layout::page,
-        notice::notice, session::SignedIn,
-    },
+    web::{FormErrors, FormRejection, Submitted, notice::notice, page, session::SignedIn},
 };
 
 #[derive(Template)]

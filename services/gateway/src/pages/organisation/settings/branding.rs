@@ -16,11 +16,10 @@ use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
     pages::{form_messages, tabs::Tabs},
     web::{
+        FormErrors, FormRejection,
         form::{Form, Upload},
-        form_errors::FormErrors,
-        form_rejection::FormRejection,
         language::translate,
-        layout::page,
+        page,
         session::SignedIn,
     },
 };

@@ -12,7 +12,7 @@ use super::saved;
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
     pages::{form_messages, tabs::Tabs},
-    web::{form::Submitted, form_errors::FormErrors, layout::page, session::SignedIn},
+    web::{FormErrors, Submitted, page, session::SignedIn},
 };
 
 #[derive(Template)]

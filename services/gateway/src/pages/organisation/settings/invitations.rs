@@ -22,13 +22,7 @@ use crate::{
     },
     pages::rights::{list_roles, role_names},
     translate, translate_with,
-    web::{
-        form::{Form, Submitted},
-        form_errors::FormErrors,
-        language::translate_count,
-        layout::page,
-        session::SignedIn,
-    },
+    web::{Form, FormErrors, Submitted, language::translate_count, page, session::SignedIn},
 };
 
 /// The fields of an invitation that can be required, each with its message.

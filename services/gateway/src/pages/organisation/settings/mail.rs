@@ -30,13 +30,7 @@ use crate::{
     },
     pages::form_messages,
     translate_with,
-    web::{
-        form::{Form, Submitted},
-        form_errors::FormErrors,
-        language,
-        layout::page,
-        session::SignedIn,
-    },
+    web::{Form, FormErrors, Submitted, language, page, session::SignedIn},
 };
 
 /// Inserts a field at the cursor. Without this script, its button adds it at the end.

@@ -20,7 +20,7 @@ use crate::{
     translate,
     web::{
         language::{self, find_message},
-        layout::page,
+        page,
         session::SignedIn,
     },
 };

@@ -26,10 +26,7 @@ use crate::{
         tabs::name_or_address,
     },
     translate, translate_count,
-    web::{
-        form::Submitted, form_errors::FormErrors, form_rejection::FormRejection, layout::page,
-        session::SignedIn,
-    },
+    web::{FormErrors, FormRejection, Submitted, page, session::SignedIn},
 };
 
 /// The value of `to` for an organisation that becomes a root.

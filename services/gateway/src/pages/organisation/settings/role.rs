@@ -20,12 +20,7 @@ use crate::{
     },
     translate, translate_with,
     web::{
-        form::{Form, Submitted},
-        form_errors::FormErrors,
-        form_rejection::FormRejection,
-        language::find_message,
-        layout::page,
-        session::SignedIn,
+        Form, FormErrors, FormRejection, Submitted, language::find_message, page, session::SignedIn,
     },
 };
 

@@ -12,12 +12,7 @@ use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::form_messages,
     translate_with,
-    web::{
-        form::{Form, Submitted},
-        form_errors::FormErrors,
-        layout::page,
-        session::SignedIn,
-    },
+    web::{Form, FormErrors, Submitted, page, session::SignedIn},
 };
 
 /// The name and the addresses that emails come from.

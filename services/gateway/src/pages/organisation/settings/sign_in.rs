@@ -17,10 +17,7 @@ use crate::{
         tabs::Tabs,
     },
     translate,
-    web::{
-        form::Submitted, form_errors::FormErrors, form_rejection::FormRejection, layout::page,
-        session::SignedIn,
-    },
+    web::{FormErrors, FormRejection, Submitted, page, session::SignedIn},
 };
 
 #[derive(Template)]

@@ -11,13 +11,7 @@ use crate::{
         platform::{organisation_field::find_organisation, programs::scope_in_words, tabs},
         tabs::{OWNER_ALONE, Tabs},
     },
-    web::{
-        form::{Form, Submitted},
-        form_errors::FormErrors,
-        form_rejection::FormRejection,
-        layout::page,
-        session::SignedIn,
-    },
+    web::{Form, FormErrors, FormRejection, Submitted, page, session::SignedIn},
 };
 
 #[derive(Template)]

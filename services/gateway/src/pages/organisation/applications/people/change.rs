@@ -16,10 +16,9 @@ use crate::{
     pages::form_messages,
     translate,
     web::{
+        FormErrors, FormRejection,
         form::{Form, Submitted, request_id_for},
-        form_errors::FormErrors,
-        form_rejection::FormRejection,
-        layout::page,
+        page,
         request_context::user,
     },
 };

@@ -1,7 +1,7 @@
 use api::notification::v1::TemplateVariable;
 
 use super::fields;
-use crate::web::{form::Form, form_errors::FormErrors};
+use crate::web::{Form, FormErrors};
 
 /// The template of an email, as people edit it.
 #[derive(Clone, Default, PartialEq)]
