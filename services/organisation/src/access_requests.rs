@@ -49,7 +49,7 @@ async fn require_to_decide(
     rights: &Rights,
 ) -> Result<Option<Holding>, Error> {
     let facts = RequestFacts::read(change, std::slice::from_ref(found), change.now).await?;
-    facts.require(found, call.subject, rights, call.giver())
+    facts.require(found, call.subject, rights, call.grantor_kind())
 }
 
 /// Requires that the organisation allows the mail domain of a person who would become a member there.

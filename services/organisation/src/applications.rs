@@ -3,11 +3,11 @@
 pub(crate) mod callback;
 pub(crate) mod callback_url;
 pub(crate) mod create;
+mod effective_access;
 pub(crate) mod find_lost_access;
 pub(crate) mod get;
 pub(crate) mod get_client;
 pub(crate) mod get_person_access;
-mod held;
 pub(crate) mod list;
 pub(crate) mod remove;
 pub(crate) mod rotate_callback_secret;

@@ -9,7 +9,7 @@ use tonic::{Request, Status};
 use tracing::Span;
 
 use crate::{
-    domain::rights::{Giver, Rights},
+    domain::rights::{GrantorKind, Rights},
     entity::membership,
     error::Error,
     grants::Grantor,
@@ -189,12 +189,12 @@ impl Call {
 
     /// Returns the caller as the grantor of rights to a subject. `rights` are the caller's at that organisation.
     pub(crate) fn grantor<'a>(&self, rights: &'a Rights, to: Uuid) -> Grantor<'a> {
-        Grantor { kind: self.giver(), rights, to_self: to == self.subject }
+        Grantor { kind: self.grantor_kind(), rights, to_self: to == self.subject }
     }
 
-    /// The kind of giver that the caller is. An application gives no more than a service account.
-    pub(crate) fn giver(&self) -> Giver {
-        if self.is_person() { Giver::Person } else { Giver::ServiceAccount }
+    /// The kind of grantor that the caller is. An application gives no more than a service account.
+    pub(crate) fn grantor_kind(&self) -> GrantorKind {
+        if self.is_person() { GrantorKind::Person } else { GrantorKind::ServiceAccount }
     }
 }
 

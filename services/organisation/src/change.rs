@@ -20,7 +20,7 @@ use crate::{
 /// Dropping it without [`Change::commit`] undoes everything.
 pub(crate) struct Change<'a> {
     service: &'a Organisations,
-    by: By<'a>,
+    actor: Actor<'a>,
     tx: Transaction,
     /// The time of the change, the same for all its rows.
     pub now: Time,
@@ -28,7 +28,7 @@ pub(crate) struct Change<'a> {
 
 /// The author of a change.
 #[derive(Clone, Copy)]
-enum By<'a> {
+enum Actor<'a> {
     Caller(&'a Call),
     /// Usher itself, on a timer or after an event. The text is the action, as `noun.verb`.
     Usher(&'static str),
@@ -51,7 +51,7 @@ impl Organisations {
                 RequestStatus::Conflict => return Err(Error::RequestIdReused),
             }
         }
-        Ok(Change { service: self, by: By::Caller(call), tx, now })
+        Ok(Change { service: self, actor: Actor::Caller(call), tx, now })
     }
 
     /// Begins a change that several calls share. Each call must write its own records and its answer.
@@ -62,7 +62,7 @@ impl Organisations {
     ) -> Result<Change<'_>, DbErr> {
         let now = self.clock.now();
         let tx = self.database.begin_for(calls).await?;
-        Ok(Change { service: self, by: By::Usher(action), tx, now })
+        Ok(Change { service: self, actor: Actor::Usher(action), tx, now })
     }
 
     /// Begins a change that Usher makes by itself.
@@ -94,9 +94,9 @@ impl Change<'_> {
 
     /// Writes many records of the change into the history.
     pub(crate) async fn record_each(&self, records: Vec<Record>) -> Result<(), DbErr> {
-        let row = |record| match self.by {
-            By::Caller(call) => caller_row(self.service, call, record, self.now),
-            By::Usher(action) => self.usher_row_for(action, record),
+        let row = |record| match self.actor {
+            Actor::Caller(call) => caller_row(self.service, call, record, self.now),
+            Actor::Usher(action) => self.usher_row_for(action, record),
         };
         insert(&self.tx, records.into_iter().map(row).collect()).await
     }
@@ -119,7 +119,7 @@ impl Change<'_> {
 
     /// Commits, and returns the answer. A repetition of the call gets the same answer.
     pub(crate) async fn commit<R: Message>(self, answer: R) -> Result<R, Error> {
-        if let By::Caller(call) = self.by
+        if let Actor::Caller(call) = self.actor
             && let Some(key) = call.request_key()?
         {
             db::idempotency::answer(&self.tx, key, answer.encode_to_vec()).await?;

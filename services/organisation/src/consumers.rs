@@ -2,7 +2,7 @@
 
 pub(crate) mod access_callback;
 pub(crate) mod delivery_changed;
-pub(crate) mod history;
 pub(crate) mod invitation_callback;
 pub(crate) mod platform_owner_created;
+pub(crate) mod remote_audit;
 pub(crate) mod user_changed;

@@ -10,7 +10,7 @@ pub(crate) mod permission;
 pub(crate) mod rights;
 pub(crate) mod role;
 pub(crate) mod sign_in_policy;
-pub(crate) mod span;
+pub(crate) mod validity;
 
 /// The time for which a removal or a rejection can be undone.
 pub(crate) const UNDO_TIME: kernel::Duration = kernel::Duration::days(1);

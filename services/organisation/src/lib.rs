@@ -91,7 +91,7 @@ struct Organisations {
     callback_key: SealKey,
     public_url: String,
     max_depth: i32,
-    link_life: Duration,
+    link_lifetime: Duration,
     request_periods: RequestPeriods,
     /// How long before the end of an invitation its invitee is reminded. Zero turns reminders off.
     reminder: Duration,
@@ -101,12 +101,12 @@ struct Organisations {
     webhooks: Arc<HttpClient>,
     retry_steps: RetrySteps,
     /// The permission checks that wait for their query.
-    checks: Batches<permissions::check::Holder>,
+    checks: Batches<permissions::check::RightsQuery>,
     /// The invitations that wait for their transaction.
-    creations: Batches<invitations::create::Creation>,
+    create_calls: Batches<invitations::create::CreateCall>,
     /// The events of other services that wait for their transaction.
     delivery_events: Batches<consumers::delivery_changed::DeliveryEvent>,
-    remote_events: Batches<consumers::history::RemoteEvent>,
+    remote_events: Batches<consumers::remote_audit::RemoteEvent>,
 }
 
 impl Organisations {
@@ -120,7 +120,7 @@ impl Organisations {
             callback_key: infra.seal_key("callback"),
             public_url: infra.settings.public_url.clone(),
             max_depth: i32::try_from(infra.settings.organisation_depth)?,
-            link_life: infra.settings.invitation_life,
+            link_lifetime: infra.settings.invitation_life,
             request_periods: RequestPeriods {
                 overdue: Duration::days(infra.settings.access_request_overdue_days),
                 expiry: Duration::days(infra.settings.access_request_expiry_days),
@@ -131,7 +131,7 @@ impl Organisations {
             webhooks: Arc::new(HttpClient::new(&infra.settings)),
             retry_steps: infra.settings.retry_steps.clone(),
             checks: Batches::default(),
-            creations: Batches::default(),
+            create_calls: Batches::default(),
             delivery_events: Batches::default(),
             remote_events: Batches::default(),
         })
@@ -174,13 +174,13 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
     module.consumers = vec![
         consumers::platform_owner_created::consumer(organisations.clone()),
         consumers::delivery_changed::consumer(organisations.clone()),
-        consumers::history::consumer(organisations.clone()),
+        consumers::remote_audit::consumer(organisations.clone()),
         consumers::user_changed::consumer(organisations.clone()),
         consumers::invitation_callback::consumer(organisations.clone()),
         consumers::access_callback::consumer(organisations.clone()),
     ];
     module.jobs = vec![
-        forget_yesterday(database.clone(), infra.clock.clone()),
+        prune_expired(database.clone(), infra.clock.clone()),
         invitation_imports::expire::job(organisations.clone()),
     ];
     module.timers = vec![
@@ -201,7 +201,7 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
 }
 
 /// Deletes the removals, removed applications and answers for repeated requests that nothing needs any more.
-fn forget_yesterday(database: Database, clock: Clock) -> PeriodicJob {
+fn prune_expired(database: Database, clock: Clock) -> PeriodicJob {
     Arc::new(move || {
         let database = database.clone();
         let now = clock.now();

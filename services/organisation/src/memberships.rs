@@ -20,11 +20,11 @@ pub(crate) mod remove_all;
 pub(crate) mod restore;
 pub(crate) mod resume;
 mod rules;
-pub(crate) mod span;
 pub(crate) mod suspend;
 #[cfg(test)]
 mod tests;
 pub(crate) mod update;
+pub(crate) mod validity;
 pub(crate) mod view;
 
 use kernel::{Fields, Uuid, parse_id};

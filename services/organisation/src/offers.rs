@@ -15,7 +15,7 @@ use crate::{
         invitation_policy::InvitationPolicy,
         rights::Denied,
         role::{RoleKey, Roles},
-        span::Span,
+        validity::Validity,
     },
     entity::{
         application::{self, UsableApplication},
@@ -63,7 +63,7 @@ impl ResolvedOffer {
         grantor: &Grantor<'_>,
         until: Option<Time>,
     ) -> Result<Holding, Denied> {
-        let mut offer = Holding::new(self.roles, Span { valid_from: None, expires_at: until });
+        let mut offer = Holding::new(self.roles, Validity { valid_from: None, expires_at: until });
         if let Some(found) = &self.application {
             offer = offer.with_access(found, self.access);
         }

@@ -98,12 +98,12 @@ pub(crate) async fn remember(
         is_suspended: NotSet,
         suspension_as_of: NotSet,
     };
-    let anew = OnConflict::column(Column::UserId)
+    let upsert = OnConflict::column(Column::UserId)
         .update_columns([Column::Email, Column::DisplayName, Column::SearchEmail, Column::AsOf])
         .action_and_where(Expr::col((Entity, Column::AsOf)).lte(as_of))
         .to_owned();
     // Another call may have stored a later copy since.
-    if Entity::insert(row).on_conflict(anew).exec_without_returning(tx).await? == 0 {
+    if Entity::insert(row).on_conflict(upsert).exec_without_returning(tx).await? == 0 {
         return Ok(());
     }
     WORDS.replace(tx, user_id, display_name).await?;

@@ -35,7 +35,7 @@ use crate::{
     Organisations,
     domain::{
         role::{RoleKey, Roles},
-        span::Span,
+        validity::Validity,
     },
     entity::{audit_record, organisation::PLATFORM, role},
     grants::{Grant, Holding, Member, NewMember},
@@ -244,7 +244,7 @@ impl TestService {
     }
 
     /// Deletes the name and the address of an account in the identity service, as erasing does.
-    pub(crate) fn forget_account(&self, who: &Account) {
+    pub(crate) fn delete_account(&self, who: &Account) {
         let mut users = self.accounts.users.lock().unwrap();
         let user = users.get_mut(&who.email).unwrap();
         (user.email, user.display_name) = (String::new(), String::new());
@@ -314,7 +314,7 @@ impl TestService {
             let name = who.email.split('@').next().unwrap_or_default();
             people::remember(&tx, who.id, &who.email, name, self.now()).await.unwrap();
         }
-        let offer = Holding::new(roles, Span::default());
+        let offer = Holding::new(roles, Validity::default());
         add_unchecked(&tx, who.id, organisation, who.email.is_empty(), offer, &service.clock)
             .await
             .unwrap();

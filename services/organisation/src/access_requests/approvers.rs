@@ -7,7 +7,7 @@ use super::decider::RequestFacts;
 use crate::{
     domain::{
         permission::Permission,
-        rights::{Giver, Rights},
+        rights::{GrantorKind, Rights},
     },
     entity::{
         access_request::Model,
@@ -64,7 +64,7 @@ pub(crate) async fn find_approvers(
             let rights = rights.remove(&(*it, organisation)).unwrap_or_default();
             // An archived organisation keeps its approvers. They can decide when it is restored.
             let rights = Rights { archived: false, ..rights };
-            facts.require(request, *it, &rights, Giver::Person).is_ok()
+            facts.require(request, *it, &rights, GrantorKind::Person).is_ok()
         });
         people.truncate(MAX_APPROVERS);
         if !people.is_empty() {

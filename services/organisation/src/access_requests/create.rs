@@ -38,7 +38,7 @@ pub(crate) async fn create(
     call: &Call,
     request: CreateAccessRequestRequest,
 ) -> Result<CreateAccessRequestResponse, Error> {
-    let Asked { organisation, key, application, reason, member } = read_request(request)?;
+    let ParsedRequest { organisation, key, application, reason, member } = read_request(request)?;
     let member = member.filter(|member| *member != call.subject);
 
     let change = service.begin(call).await?;
@@ -91,7 +91,7 @@ pub(crate) async fn create(
 }
 
 /// The fields of a request.
-struct Asked {
+struct ParsedRequest {
     organisation: Uuid,
     /// `None` for the default role of the application.
     key: Option<RoleKey>,
@@ -100,7 +100,7 @@ struct Asked {
     member: Option<Uuid>,
 }
 
-fn read_request(request: CreateAccessRequestRequest) -> Result<Asked, Error> {
+fn read_request(request: CreateAccessRequestRequest) -> Result<ParsedRequest, Error> {
     let CreateAccessRequestRequest {
         organisation_id,
         role,
@@ -125,7 +125,7 @@ fn read_request(request: CreateAccessRequestRequest) -> Result<Asked, Error> {
         (Some(organisation), Some(key), Some(application), Some(reason), Some(member))
             if fields.violations().is_empty() =>
         {
-            Ok(Asked { organisation, key, application, reason, member })
+            Ok(ParsedRequest { organisation, key, application, reason, member })
         }
         _ => Err(Error::Invalid(fields)),
     }
@@ -187,7 +187,11 @@ async fn lock_member_and_find_role(
         return Err(Error::MemberRequired);
     }
     let role = find_organisation_role(change, &held, organisation, key).await?;
-    rights.require_to_give(&Roles::from_iter([role.clone()]), call.giver(), found.expires_at)?;
+    rights.require_to_give(
+        &Roles::from_iter([role.clone()]),
+        call.grantor_kind(),
+        found.expires_at,
+    )?;
     Ok(role)
 }
 

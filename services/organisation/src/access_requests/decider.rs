@@ -11,7 +11,7 @@ use crate::{
     call::Call,
     domain::{
         permission::Permission,
-        rights::{Giver, Rights},
+        rights::{GrantorKind, Rights},
         role::Roles,
     },
     entity::{
@@ -101,7 +101,7 @@ impl RequestFacts {
         found: &Model,
         subject: Uuid,
         rights: &Rights,
-        giver: Giver,
+        grantor_kind: GrantorKind,
     ) -> Result<Option<Holding>, Error> {
         if self.excluded(found).contains(&subject) {
             return Err(Error::OwnRequest);
@@ -110,7 +110,7 @@ impl RequestFacts {
         if found.requested_application().is_some() {
             rights.require(Permission::ApplicationsGrant)?;
         }
-        let grantor = Grantor { kind: giver, rights, to_self: false };
+        let grantor = Grantor { kind: grantor_kind, rights, to_self: false };
         let until = match self.members.get(&(found.requester_id, found.organisation_id)) {
             Some(member) => member.expires_at,
             None => self.invitation_of(found).and_then(|it| it.membership_expires_at),
@@ -194,7 +194,7 @@ impl<'a> Decider<'a> {
         let subject = self.call.subject;
         let rights =
             self.rights.get(&(subject, found.organisation_id)).cloned().unwrap_or_default();
-        self.facts.require(found, subject, &rights, self.call.giver())?;
+        self.facts.require(found, subject, &rights, self.call.grantor_kind())?;
         require_pending(found, self.facts.now)
     }
 }

@@ -32,7 +32,7 @@ pub(super) async fn lock_invitation(
 pub(super) fn offering(application: Uuid, application_roles: Vec<String>) -> Edit {
     let application_id = application.to_string();
     Edit {
-        wanted: Invitation { application_id, application_roles, ..Default::default() },
+        requested: Invitation { application_id, application_roles, ..Default::default() },
         mask: ["application_id", "application_roles"].map(str::to_owned).into(),
         ..Default::default()
     }

@@ -4,7 +4,7 @@ use sea_orm::{QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelud
 
 use super::{
     SCOPE,
-    held::{self, flat_roles},
+    effective_access::{self, flat_roles},
 };
 use crate::{
     Organisations,
@@ -58,16 +58,16 @@ pub(crate) async fn get_client(
     let mut roles = Vec::new();
     let mut policy = None;
     if let Some(user) = user {
-        let first = held::organisations(&found, user, now)
+        let first = effective_access::organisations(&found, user, now)
             .apply_if(only_at, |rows, id| rows.filter(Organisation::Id.eq(id)))
             // The claim `roles` needs the application's own organisation, however many there are.
             .order_by_desc(Organisation::Id.eq(found.organisation_id))
             .order_by_asc(Organisation::SearchName)
             .order_by_asc(Organisation::Id)
             .limit(MAX_ORGANISATIONS as u64 + 1);
-        access = held::access_at(database, &found, user, first).await?;
+        access = effective_access::access_at(database, &found, user, first).await?;
         let demands = sign_in_policy::of_person(database, user, now).await?;
-        held::add_factors(&mut access, &demands);
+        effective_access::add_factors(&mut access, &demands);
         policy = Some(policy_for(&demands, &found, &access, only_at.is_some()).into());
         roles = match (access.first(), only_at) {
             (None, _) => Vec::new(),
@@ -75,7 +75,7 @@ pub(crate) async fn get_client(
             (_, None) => flat_roles(&found, &access, default.as_ref()),
             // Anybody can name an organisation in a request, so that must not change the roles.
             (_, Some(_)) => {
-                let own = held::own_access(database, &found, user, now).await?;
+                let own = effective_access::own_access(database, &found, user, now).await?;
                 flat_roles(&found, &own, default.as_ref())
             }
         };

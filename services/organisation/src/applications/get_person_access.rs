@@ -3,7 +3,7 @@ use db::PageRequest;
 use kernel::{Fields, parse_id};
 use sea_orm::EntityTrait as _;
 
-use super::{find_visible_to, held, is_removed};
+use super::{effective_access, find_visible_to, is_removed};
 use crate::{
     Organisations,
     call::Call,
@@ -44,25 +44,28 @@ pub(crate) async fn get_person_access(
             Denied::Missing(Permission::MembersRead).into()
         }));
     }
-    let all = held::organisations(&found, user, now);
+    let all = effective_access::organisations(&found, user, now);
     // An identifier never changes, so no organisation moves to a page that was read already.
     let at = page.apply(all.clone(), None::<Column>, Column::Id);
-    let mut access = held::access_at(database, &found, user, at).await?;
+    let mut access = effective_access::access_at(database, &found, user, at).await?;
     // A later page can be empty. Its token must not reveal the name of a stranger.
     if access.is_empty() && (page.after.is_none() || all.one(database).await?.is_none()) {
         return Err(Error::AccessNotFound);
     }
-    held::add_factors(&mut access, &sign_in_policy::of_person(database, user, now).await?);
+    effective_access::add_factors(
+        &mut access,
+        &sign_in_policy::of_person(database, user, now).await?,
+    );
     access.sort_by(|a, b| a.organisation_id.cmp(&b.organisation_id));
     let page = page.cut(access, |it| parse_id(&it.organisation_id).unwrap_or_default());
-    let own = held::own_access(database, &found, user, now).await?;
+    let own = effective_access::own_access(database, &found, user, now).await?;
     let person = person::Entity::find_by_id(user).one(database).await?;
     let (email, display_name) = person.map(|it| (it.email, it.display_name)).unwrap_or_default();
     Ok(GetPersonAccessResponse {
         user_id: user.to_string(),
         email,
         display_name,
-        roles: held::flat_roles(&found, &own, default.as_ref()),
+        roles: effective_access::flat_roles(&found, &own, default.as_ref()),
         organisations: page.rows,
         next_page_token: page.next_page_token,
     })

@@ -29,7 +29,7 @@ pub struct Head {
 
 /// The error of a broken chain.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Broken {
+pub struct ChainError {
     /// The sequence of the first wrong record.
     pub sequence: i64,
     /// The fault of this record.
@@ -81,9 +81,9 @@ impl Verifier {
     /// # Errors
     ///
     /// Returns the sequence and the fault of a record that breaks the chain.
-    pub fn next(&mut self, record: &AuditRecord) -> Result<(), Broken> {
+    pub fn next(&mut self, record: &AuditRecord) -> Result<(), ChainError> {
         let sequence = self.head.sequence + 1;
-        let broken = |fault| Err(Broken { sequence, fault });
+        let broken = |fault| Err(ChainError { sequence, fault });
         let hash = hash(record);
         if record.sequence != sequence {
             // If only the sequence was changed, the hash still matches the original sequence.
@@ -115,10 +115,10 @@ impl Verifier {
     /// # Errors
     ///
     /// Returns [`Fault::Missing`] if the chain ends before the head that was stored earlier.
-    pub fn finish(self) -> Result<Head, Broken> {
+    pub fn finish(self) -> Result<Head, ChainError> {
         let noted = self.noted.map_or(0, |noted| noted.sequence);
         if noted > self.head.sequence {
-            return Err(Broken { sequence: self.head.sequence + 1, fault: Fault::Missing });
+            return Err(ChainError { sequence: self.head.sequence + 1, fault: Fault::Missing });
         }
         Ok(self.head)
     }
@@ -130,7 +130,7 @@ impl fmt::Display for Head {
     }
 }
 
-impl fmt::Display for Broken {
+impl fmt::Display for ChainError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let what = match self.fault {
             Fault::Missing => "is missing",
@@ -144,7 +144,7 @@ impl fmt::Display for Broken {
     }
 }
 
-impl std::error::Error for Broken {}
+impl std::error::Error for ChainError {}
 
 impl std::str::FromStr for Head {
     type Err = kernel::Malformed;

@@ -11,7 +11,7 @@ use kernel::Uuid;
 use sea_orm::{EntityTrait as _, IntoActiveModel as _};
 
 use super::{
-    chain::{Broken, Head, Verifier},
+    chain::{ChainError, Head, Verifier},
     seal::seal,
 };
 use crate::{
@@ -54,7 +54,7 @@ async fn seal_all(fixture: &TestService) {
 }
 
 /// Gives all records their places, and verifies the chain as this account exports it.
-async fn verified(fixture: &TestService, who: &Account) -> Result<Head, Broken> {
+async fn verified(fixture: &TestService, who: &Account) -> Result<Head, ChainError> {
     seal_all(fixture).await;
     let mut verifier = Verifier::default();
     for record in export(who, AuditFilter::default()).await.unwrap() {

@@ -117,15 +117,15 @@ async fn follow(
         if CHANGE_CLAIMS.contains(&action.action) {
             access_webhooks::about_person(&change, id).await?;
         }
-        if let Some(heir) = replaced_by {
-            settlement::pass_on(&change, id, heir).await?;
+        if let Some(successor) = replaced_by {
+            settlement::reassign(&change, id, successor).await?;
         }
         if user.status() == UserStatus::Disposed {
             // A membership may have begun while the account was being erased.
             changes::end_all(&change, id).await?;
         }
         if action.action == ERASED {
-            settlement::forget_invitee(&change, id).await?;
+            settlement::erase_invitee(&change, id).await?;
         }
         record_remote_action(service, &change, action).await?;
     }
@@ -222,7 +222,7 @@ mod tests {
         let ada = fixture.member("ada@example.com", &organisation_id, &["user"]).await;
         let request = CreateApplicationRequest {
             organisation_id: organisation_id.clone(),
-            display_name: "TIS".to_owned(),
+            display_name: "Timetable".to_owned(),
             callback_hosts: vec![access_url.split('/').nth(2).unwrap().to_owned()],
             access_url,
             ..Default::default()
@@ -268,7 +268,7 @@ mod tests {
         let id = fixture.invite(&owner, &root, "ada@example.com").await;
         let request = AcceptInvitationRequest { id: id.clone(), ..Default::default() };
         ada.invitations().accept_invitation(request).await.unwrap();
-        fixture.forget_account(&ada);
+        fixture.delete_account(&ada);
         set_status(&fixture, &ada, UserStatus::Disposed, UserChange::Erased).await;
         assert!(!fixture.allows(&ada, &root, "members.read").await);
         let known = person::of(fixture.service.database.read(), &[ada.id]).await.unwrap();

@@ -32,7 +32,7 @@ pub(crate) struct HeldRole {
 
 /// The kind of caller that gives a role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Giver {
+pub(crate) enum GrantorKind {
     Person,
     ServiceAccount,
 }
@@ -46,9 +46,9 @@ pub(crate) enum Denied {
     Missing(Permission),
     /// The organisation is archived. It can only be read and restored.
     Archived,
-    /// The role with this key has permissions that the giver lacks.
+    /// The role with this key has permissions that the grantor lacks.
     AboveCeiling(String),
-    /// The giver has the permissions of the role with this key, but would give them for longer than they
+    /// The grantor has the permissions of the role with this key, but would give them for longer than they
     /// last.
     TooLong(String),
     /// Only a person may give the role with this key, or mark it as invitable.
@@ -185,10 +185,11 @@ impl Rights {
     pub(crate) fn require_to_give(
         &self,
         roles: &Roles,
-        giver: Giver,
+        grantor_kind: GrantorKind,
         until: Option<Time>,
     ) -> Result<(), Denied> {
-        if let Some(role) = roles.iter().find(|it| giver == Giver::ServiceAccount && !it.invitable)
+        if let Some(role) =
+            roles.iter().find(|it| grantor_kind == GrantorKind::ServiceAccount && !it.invitable)
         {
             return Err(Denied::NotInvitable(role.key.clone()));
         }
@@ -210,7 +211,7 @@ impl Rights {
         &self,
         before: Option<&Role>,
         after: &Role,
-        giver: Giver,
+        grantor_kind: GrantorKind,
     ) -> Result<(), Denied> {
         // One by one, because a set of roles would keep only one of two with the same identifier.
         for role in before.into_iter().chain([after]) {
@@ -219,7 +220,10 @@ impl Rights {
         let had = before.map_or(Permissions::NONE, |role| role.permissions);
         let gains = !after.permissions.is_subset_of(had);
         let was_invitable = before.is_some_and(|role| role.invitable);
-        if giver == Giver::ServiceAccount && after.invitable && (gains || !was_invitable) {
+        if grantor_kind == GrantorKind::ServiceAccount
+            && after.invitable
+            && (gains || !was_invitable)
+        {
             return Err(Denied::NotInvitable(after.key.clone()));
         }
         let gained = after.permissions.without(had);
@@ -284,7 +288,8 @@ mod tests {
                 (0..5).filter(|i| bits & (1 << i) != 0).map(|i| BuiltIn::ALL[i]).collect();
             let rights = holding(0, &held);
             for offered in BuiltIn::ALL {
-                let granted = rights.require_to_give(&offered.into(), Giver::Person, None).is_ok();
+                let granted =
+                    rights.require_to_give(&offered.into(), GrantorKind::Person, None).is_ok();
                 let exceeds = offered.permissions().iter().any(|it| !rights.allow(it));
                 assert_eq!(granted, !exceeds, "{rights:?} offers {offered:?}");
             }
@@ -315,7 +320,7 @@ mod tests {
             offered in some_roles(),
             within: bool,
             archived: bool,
-            giver in prop_oneof![Just(Giver::Person), Just(Giver::ServiceAccount)],
+            grantor_kind in prop_oneof![Just(GrantorKind::Person), Just(GrantorKind::ServiceAccount)],
         ) {
             let held = held.into_iter().map(|(distance, permissions)| HeldRole {
                 distance,
@@ -336,9 +341,9 @@ mod tests {
                 })
                 .collect();
             let all_held = offered.permissions().iter().all(|it| rights.allow(it));
-            let invitable = giver == Giver::Person || offered.iter().all(|role| role.invitable);
+            let invitable = grantor_kind == GrantorKind::Person || offered.iter().all(|role| role.invitable);
             prop_assert_eq!(rights.require_to_hold(&offered).is_ok(), all_held);
-            let granted = rights.require_to_give(&offered, giver, None).is_ok();
+            let granted = rights.require_to_give(&offered, grantor_kind, None).is_ok();
             prop_assert_eq!(granted, all_held && invitable);
         }
     }
@@ -347,7 +352,7 @@ mod tests {
     fn a_service_account_grants_only_invitable_roles() {
         let rights = holding(0, &[BuiltIn::Owner]);
         let grant =
-            |role: BuiltIn| rights.require_to_give(&role.into(), Giver::ServiceAccount, None);
+            |role: BuiltIn| rights.require_to_give(&role.into(), GrantorKind::ServiceAccount, None);
         assert_eq!(grant(BuiltIn::User), Ok(()));
         assert_eq!(grant(BuiltIn::Approver), Err(Denied::NotInvitable("approver".to_owned())));
     }
@@ -359,7 +364,7 @@ mod tests {
         rights.held[0].until = at(100);
         rights.held.extend(holding(1, &[BuiltIn::User]).held);
         let grant =
-            |role: BuiltIn, until| rights.require_to_give(&role.into(), Giver::Person, until);
+            |role: BuiltIn, until| rights.require_to_give(&role.into(), GrantorKind::Person, until);
         for until in [at(99), at(100)] {
             assert!(grant(BuiltIn::Admin, until).is_ok());
         }
@@ -391,9 +396,14 @@ mod tests {
             (Some(role(&more, true)), role(&reads, true), true),
             (Some(role(&more, true)), role(&more, false), true),
         ] {
-            let shape = |giver| rights.require_to_define(before.as_ref(), &after, giver);
-            assert_eq!(shape(Giver::Person), Ok(()));
-            assert_eq!(shape(Giver::ServiceAccount).is_ok(), allowed, "{before:?} → {after:?}");
+            let shape =
+                |grantor_kind| rights.require_to_define(before.as_ref(), &after, grantor_kind);
+            assert_eq!(shape(GrantorKind::Person), Ok(()));
+            assert_eq!(
+                shape(GrantorKind::ServiceAccount).is_ok(),
+                allowed,
+                "{before:?} → {after:?}"
+            );
         }
     }
 
@@ -402,7 +412,7 @@ mod tests {
         let rights = holding(0, &[BuiltIn::User]);
         let before = BuiltIn::User.role();
         let after = Role { permissions: BuiltIn::Approver.permissions(), ..before.clone() };
-        let refused = rights.require_to_define(Some(&before), &after, Giver::Person);
+        let refused = rights.require_to_define(Some(&before), &after, GrantorKind::Person);
         assert_eq!(refused, Err(Denied::AboveCeiling("user".to_owned())));
     }
 

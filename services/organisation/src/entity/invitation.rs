@@ -13,7 +13,7 @@ use sea_orm::{
 use service::Event;
 
 use super::role;
-use crate::domain::{rights::Giver as DomainGiver, span::Span};
+use crate::domain::{rights::GrantorKind, validity::Validity};
 
 pub(crate) use delivery::{DeliveryState, DeliveryUpdate, apply_delivery_updates, queued, unsent};
 pub(crate) use details::InvitationDetails;
@@ -55,7 +55,7 @@ pub(crate) struct Model {
     pub access_request_id: Option<Uuid>,
     pub locale: String,
     pub inviter_id: Uuid,
-    pub inviter_kind: Giver,
+    pub inviter_kind: InviterKind,
     pub invitee_id: Uuid,
     /// The number of the current link, from 1. Links with a lower number no longer work.
     pub issue: i32,
@@ -99,7 +99,7 @@ pub(crate) enum State {
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
 #[sea_orm(rs_type = "String", db_type = "String(StringLen::N(16))", rename_all = "snake_case")]
-pub(crate) enum Giver {
+pub(crate) enum InviterKind {
     #[default]
     Person,
     ServiceAccount,
@@ -147,8 +147,8 @@ impl Model {
     }
 
     /// The validity period of the offered membership.
-    pub(crate) fn span(&self) -> Span {
-        Span { valid_from: self.membership_valid_from, expires_at: self.membership_expires_at }
+    pub(crate) fn validity(&self) -> Validity {
+        Validity { valid_from: self.membership_valid_from, expires_at: self.membership_expires_at }
     }
 
     /// Converts the invitation to its protobuf form, with its state at a given time.
@@ -295,20 +295,20 @@ impl State {
     }
 }
 
-impl From<Giver> for DomainGiver {
-    fn from(giver: Giver) -> Self {
-        match giver {
-            Giver::Person => Self::Person,
-            Giver::ServiceAccount => Self::ServiceAccount,
+impl From<InviterKind> for GrantorKind {
+    fn from(grantor_kind: InviterKind) -> Self {
+        match grantor_kind {
+            InviterKind::Person => Self::Person,
+            InviterKind::ServiceAccount => Self::ServiceAccount,
         }
     }
 }
 
-impl From<DomainGiver> for Giver {
-    fn from(giver: DomainGiver) -> Self {
-        match giver {
-            DomainGiver::Person => Self::Person,
-            DomainGiver::ServiceAccount => Self::ServiceAccount,
+impl From<GrantorKind> for InviterKind {
+    fn from(grantor_kind: GrantorKind) -> Self {
+        match grantor_kind {
+            GrantorKind::Person => Self::Person,
+            GrantorKind::ServiceAccount => Self::ServiceAccount,
         }
     }
 }

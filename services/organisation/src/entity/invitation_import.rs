@@ -2,7 +2,7 @@ use api::organisation::v1 as proto;
 use kernel::{Time, Uuid};
 use sea_orm::entity::prelude::*;
 
-use super::{invitation::Giver, invitation_import_row::State as RowState, person};
+use super::{invitation::InviterKind, invitation_import_row::State as RowState, person};
 
 /// A file with people to invite, and how far the work on it is.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -17,7 +17,7 @@ pub(crate) struct Model {
     pub stop_reason: String,
     /// The person or service account whose rights count.
     pub inviter_id: Uuid,
-    pub inviter_kind: Giver,
+    pub inviter_kind: InviterKind,
     /// The headers of the ignored columns, one a line.
     pub ignored_columns: String,
     /// The first lines without a person, one a line: the number, a space and the text.

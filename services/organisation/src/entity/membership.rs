@@ -11,7 +11,7 @@ use super::{
 };
 use crate::domain::{
     role::{BuiltIn, Roles},
-    span::Span,
+    validity::Validity,
 };
 
 mod batch;
@@ -56,13 +56,13 @@ pub(crate) enum State {
 
 impl State {
     /// The state that callers see at a given time, for a membership with this validity period.
-    pub(crate) fn at(self, now: Time, span: Span) -> proto::MembershipState {
+    pub(crate) fn at(self, now: Time, validity: Validity) -> proto::MembershipState {
         use proto::MembershipState;
         if self == Self::Suspended {
             MembershipState::Suspended
-        } else if span.valid_from.is_some_and(|from| from > now) {
+        } else if validity.valid_from.is_some_and(|from| from > now) {
             MembershipState::NotYetValid
-        } else if span.expires_at.is_some_and(|until| until <= now) {
+        } else if validity.expires_at.is_some_and(|until| until <= now) {
             MembershipState::Expired
         } else {
             MembershipState::Active
@@ -78,16 +78,16 @@ impl ActiveModelBehavior for ActiveModel {}
 impl Model {
     /// The state that callers see at a given time.
     pub(crate) fn state_at(&self, now: Time) -> proto::MembershipState {
-        let span = Span { valid_from: self.valid_from, expires_at: self.expires_at };
+        let validity = Validity { valid_from: self.valid_from, expires_at: self.expires_at };
         let state = if self.is_account_suspended { State::Suspended } else { self.state };
-        state.at(now, span)
+        state.at(now, validity)
     }
 
     /// Returns true if the subject is a permanent owner: the membership is active, has no end, and has the
     /// role `owner`. A suspended account counts, because it can be resumed.
     pub(crate) fn is_permanent_owner(&self, roles: &Roles, now: Time) -> bool {
-        let span = Span { valid_from: self.valid_from, expires_at: self.expires_at };
-        let active = self.state.at(now, span) == proto::MembershipState::Active;
+        let validity = Validity { valid_from: self.valid_from, expires_at: self.expires_at };
+        let active = self.state.at(now, validity) == proto::MembershipState::Active;
         active && self.expires_at.is_none() && roles.contains(BuiltIn::Owner.id())
     }
 }

@@ -5,14 +5,14 @@ use kernel::{Time, Uuid};
 use super::{Holding, Member, NewMember, holding::Access};
 use crate::domain::{
     permission::Permission,
-    rights::{Denied, Giver, Rights},
+    rights::{Denied, GrantorKind, Rights},
     role::{BuiltIn, Role, Roles},
-    span::Span,
+    validity::Validity,
 };
 
 /// A person or service account that grants rights at an organisation, with their own rights there.
 pub(crate) struct Grantor<'a> {
-    pub kind: Giver,
+    pub kind: GrantorKind,
     pub rights: &'a Rights,
     /// True if they grant the rights to themselves.
     pub to_self: bool,
@@ -46,7 +46,7 @@ impl Grantor<'_> {
     /// Without that at the application's own organisation or above, only roles that are given below can be granted.
     /// Access for oneself needs `applications.manage` there.
     pub(crate) fn require(&self, offer: &Holding) -> Result<(), Denied> {
-        self.rights.require_to_give(&offer.roles, self.kind, offer.span.expires_at)?;
+        self.rights.require_to_give(&offer.roles, self.kind, offer.validity.expires_at)?;
         offer.access.values().try_for_each(|access| self.require_access(access))
     }
 
@@ -71,7 +71,7 @@ impl Grantor<'_> {
     ///
     /// For a role of an application, the caller must have checked `applications.manage`.
     pub(crate) fn replace(&self, old: Uuid, role: Role) -> Result<Replacement, Denied> {
-        self.require(&Holding::new(Roles::from_iter([role.clone()]), Span::default()))?;
+        self.require(&Holding::new(Roles::from_iter([role.clone()]), Validity::default()))?;
         Ok(Replacement { old, role })
     }
 
@@ -104,7 +104,7 @@ impl Grantor<'_> {
 impl Grant {
     /// Grants the role `owner` to the creator of a root, or to the platform owner. Nobody had rights there before.
     pub(crate) fn of_founder(new: NewMember) -> Self {
-        let after = Holding::new(BuiltIn::Owner.into(), Span::default());
+        let after = Holding::new(BuiltIn::Owner.into(), Validity::default());
         Self { target: Target::New(new), after }
     }
 

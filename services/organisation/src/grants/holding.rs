@@ -3,7 +3,7 @@ use std::collections::BTreeMap;
 use kernel::{Time, Uuid};
 
 use crate::{
-    domain::{role::Roles, span::Span},
+    domain::{role::Roles, validity::Validity},
     entity::application::UsableApplication,
 };
 
@@ -13,7 +13,7 @@ pub(crate) struct Holding {
     pub roles: Roles,
     /// The access to each application. It lasts as long as the membership.
     pub access: BTreeMap<Uuid, Access>,
-    pub span: Span,
+    pub validity: Validity,
     pub is_suspended: bool,
 }
 
@@ -30,8 +30,8 @@ pub(crate) struct Access {
 
 impl Holding {
     /// Creates an active holding without access to applications.
-    pub(crate) fn new(roles: Roles, span: Span) -> Self {
-        Self { roles, span, ..Self::default() }
+    pub(crate) fn new(roles: Roles, validity: Validity) -> Self {
+        Self { roles, validity, ..Self::default() }
     }
 
     /// Returns the holding with exactly these roles in an application.
@@ -76,7 +76,7 @@ impl Holding {
     /// A longer or resumed membership gives everything again, for the additional time.
     pub(super) fn gained_since(&self, before: &Self, now: Time) -> Self {
         let is_resumed = before.is_suspended && !self.is_suspended;
-        if is_resumed || self.span.exceeds(before.span, now) {
+        if is_resumed || self.validity.exceeds(before.validity, now) {
             self.clone()
         } else {
             self.without(before)

@@ -6,7 +6,7 @@ use sea_orm::{
 
 use super::{Holding, holding::Access};
 use crate::{
-    domain::{role::Roles, span::Span},
+    domain::{role::Roles, validity::Validity},
     entity::{
         ancestor, application, application_access,
         membership::{self, Entity, Model, State},
@@ -76,8 +76,8 @@ impl Member {
     ) -> Result<Option<Self>, DbErr> {
         let Some(row) = query.one(connection).await? else { return Ok(None) };
         let roles = membership::roles(connection, row.subject_id, row.organisation_id).await?;
-        let span = Span { valid_from: row.valid_from, expires_at: row.expires_at };
-        let mut holding = Holding::new(roles, span);
+        let validity = Validity { valid_from: row.valid_from, expires_at: row.expires_at };
+        let mut holding = Holding::new(roles, validity);
         holding.is_suspended = row.state == State::Suspended;
         for found in access_of(&row).into_model::<AccessRow>().all(connection).await? {
             let access = holding.access.entry(found.role.owner_id).or_insert(Access {

@@ -26,7 +26,7 @@ impl Grant {
                 let before = member.holding();
                 // Access to applications is no part of the membership's etag.
                 let is_unchanged = before.roles == after.roles
-                    && before.span == after.span
+                    && before.validity == after.validity
                     && before.is_suspended == after.is_suspended;
                 let is_written = is_unchanged || save(tx, row, before, after, now).await?;
                 ((row.subject_id, row.organisation_id), before, is_written)
@@ -56,9 +56,9 @@ async fn insert(
         is_account_suspended: person.as_ref().is_some_and(|person| person.is_suspended),
         is_service_account: new.is_service_account,
         lacks_consent: new.lacks_consent,
-        valid_from: holding.span.valid_from,
-        expires_at: holding.span.expires_at,
-        next_change_at: holding.span.next_change(now),
+        valid_from: holding.validity.valid_from,
+        expires_at: holding.validity.expires_at,
+        next_change_at: holding.validity.next_change(now),
         search_name: person.map(|it| fold(&it.display_name)).unwrap_or_default().into_bytes(),
         version: 1,
         created_at: new.joined_at,
@@ -75,11 +75,11 @@ async fn save(
     now: Time,
 ) -> Result<bool, DbErr> {
     let mut update = update(row).col_expr(Column::State, Expr::value(state_of(after)));
-    if after.span != before.span {
+    if after.validity != before.validity {
         update = update
-            .col_expr(Column::ValidFrom, Expr::value(after.span.valid_from))
-            .col_expr(Column::ExpiresAt, Expr::value(after.span.expires_at))
-            .col_expr(Column::NextChangeAt, Expr::value(after.span.next_change(now)));
+            .col_expr(Column::ValidFrom, Expr::value(after.validity.valid_from))
+            .col_expr(Column::ExpiresAt, Expr::value(after.validity.expires_at))
+            .col_expr(Column::NextChangeAt, Expr::value(after.validity.next_change(now)));
     }
     Ok(update.exec(&**tx).await?.rows_affected == 1)
 }

@@ -99,7 +99,7 @@ pub(crate) async fn create(
         state: State::Checking,
         stop_reason: String::new(),
         inviter_id: call.subject,
-        inviter_kind: call.giver().into(),
+        inviter_kind: call.grantor_kind().into(),
         ignored_columns: file.ignored_columns,
         skipped_lines: file.skipped_lines,
         skipped_line_count: file.skipped_line_count,

@@ -18,7 +18,7 @@ use crate::{
     change::Change,
     domain::permission::Permission,
     entity::{
-        invitation::Giver,
+        invitation::InviterKind,
         invitation_import::{Column, Entity, Model, State},
         invitation_import_row::{self as import_row, State as RowState},
         person,
@@ -195,8 +195,10 @@ pub(crate) async fn call_of_inviter(
     import: &Model,
 ) -> Result<Option<Call>, DbErr> {
     let (kind, as_of) = match import.inviter_kind {
-        Giver::ServiceAccount => (CallerKind::Service { scopes: Vec::new() }, service.clock.now()),
-        Giver::Person => {
+        InviterKind::ServiceAccount => {
+            (CallerKind::Service { scopes: Vec::new() }, service.clock.now())
+        }
+        InviterKind::Person => {
             let mut known = person::of(service.database.read(), &[import.inviter_id]).await?;
             let Some(person) = known.remove(&import.inviter_id) else { return Ok(None) };
             let Ok(email) = EmailAddress::parse(&person.email) else { return Ok(None) };

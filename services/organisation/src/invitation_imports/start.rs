@@ -38,7 +38,7 @@ pub(crate) async fn start(
             roles::decide(&change, &mut import, confirm_roles).await?;
         }
         import.stop_reason = String::new();
-        (import.inviter_id, import.inviter_kind) = (call.subject, call.giver().into());
+        (import.inviter_id, import.inviter_kind) = (call.subject, call.grantor_kind().into());
         // A batch that is still being processed has the earlier inviter, so it must not be stored.
         import.batches += 1;
         import.next_batch_at = Some(change.now);

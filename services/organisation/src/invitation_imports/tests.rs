@@ -333,7 +333,7 @@ async fn an_erased_person_is_forgotten_in_all_files(test_infra: TestInfra) {
     wait(&owner, &second.id, State::Finished).await;
 
     let tx = fixture.service.database.begin().await.unwrap();
-    settlement::forget_invitee(&tx, ada.id).await.unwrap();
+    settlement::erase_invitee(&tx, ada.id).await.unwrap();
     tx.commit().await.unwrap();
     for import in [first, second] {
         let left = rows(&owner, &import.id, &[]).await;

@@ -44,7 +44,7 @@ pub(crate) type InviterRights = HashMap<(Uuid, Uuid), Rights>;
 
 /// The data needed to evaluate all offers of a call. Loading it takes the same number of queries for one
 /// offer or a hundred.
-struct Facts {
+struct AcceptanceContext {
     /// Each organisation with all organisations above it, the nearest first.
     chains: HashMap<Uuid, Vec<organisation::Model>>,
     /// The memberships of invitees, by invitee and organisation.
@@ -72,11 +72,11 @@ pub(crate) async fn evaluate(
     inviters: &InviterRights,
     now: Time,
 ) -> Result<Vec<Result<Acceptance, Error>>, DbErr> {
-    let facts = Facts::read(connection, offers).await?;
+    let context = AcceptanceContext::read(connection, offers).await?;
     let nothing = Rights::default();
     let decide = |offer: &Model| {
         let inviter = inviters.get(&(offer.inviter_id, offer.organisation_id));
-        facts.evaluate(offer, inviter.unwrap_or(&nothing), now)
+        context.evaluate(offer, inviter.unwrap_or(&nothing), now)
     };
     Ok(offers.iter().map(decide).collect())
 }
@@ -125,12 +125,12 @@ pub(crate) async fn build_protos(
         pairs.extend(call.map(|call| (call.subject, offer.organisation_id)));
     }
     let rights = membership::rights_of_all(connection, &Vec::from_iter(pairs), now).await?;
-    let facts = Facts::read(connection, &open).await?;
+    let context = AcceptanceContext::read(connection, &open).await?;
     for (id, invitation) in ids.iter().zip(&mut invitations) {
         let Some(offer) = open.iter().find(|it| it.id == *id) else { continue };
         let rights_of = |subject| rights.get(&(subject, offer.organisation_id)).cloned();
         if invitation.acceptable {
-            match facts.evaluate(offer, &rights_of(offer.inviter_id).unwrap_or_default(), now) {
+            match context.evaluate(offer, &rights_of(offer.inviter_id).unwrap_or_default(), now) {
                 Ok(Acceptance { offer: Holding { roles, .. }, policy }) => {
                     invitation.approval_required = policy.approval_required()
                         && !is_first_approver(connection, offer, &roles, now).await?;
@@ -143,7 +143,12 @@ pub(crate) async fn build_protos(
         }
         if let Some(call) = call {
             let rights = rights_of(call.subject).unwrap_or_default();
-            facts.add_allowed(invitation, offer, call, &call.usable(rights, offer.organisation_id));
+            context.add_allowed(
+                invitation,
+                offer,
+                call,
+                &call.usable(rights, offer.organisation_id),
+            );
         }
     }
     Ok(invitations)
@@ -166,7 +171,7 @@ pub(crate) async fn build_proto(
     Ok(build_protos(connection, vec![row], call, now).await?.pop())
 }
 
-impl Facts {
+impl AcceptanceContext {
     async fn read(connection: &db::Connection, offers: &[Model]) -> Result<Self, DbErr> {
         let organisations: BTreeSet<_> = offers.iter().map(|it| it.organisation_id).collect();
         let chains = organisation::chains(connection, organisations.iter().copied()).await?;
@@ -186,7 +191,7 @@ impl Facts {
             .all(connection)
             .await?;
         let members = members.into_iter().map(|it| ((it.subject_id, it.organisation_id), it));
-        let mut facts = Self {
+        let mut context = Self {
             chains,
             members: members.collect(),
             roles,
@@ -194,8 +199,8 @@ impl Facts {
             default_roles: HashMap::new(),
             application_roles: invitation::find_application_roles(connection, offers).await?,
         };
-        facts.read_applications(connection, offers).await?;
-        Ok(facts)
+        context.read_applications(connection, offers).await?;
+        Ok(context)
     }
 
     /// Loads the applications, and the default roles of those that are assigned on invitation.
@@ -257,7 +262,7 @@ impl Facts {
         // A change can remove the application, so only the roles count for it.
         invitation.may_update = invitation.state() == proto::InvitationState::Pending
             && rights.allow(Permission::InvitationsUpdate)
-            && rights.require_to_give(&resolved.roles, call.giver(), until).is_ok();
+            && rights.require_to_give(&resolved.roles, call.grantor_kind(), until).is_ok();
         invitation.may_reissue = !offer.email.is_empty()
             && rights.allow(Permission::InvitationsReissue)
             && resolved.authorise(&call.grantor(rights, offer.invitee_id), until).is_ok();

@@ -26,11 +26,11 @@ pub(crate) async fn create(
     call: &Arc<Call>,
     request: CreateInvitationRequest,
 ) -> Outcome {
-    service.creations.run(Creation::new(call.clone(), request), service).await
+    service.create_calls.run(CreateCall::new(call.clone(), request), service).await
 }
 
 /// Creates one invitation in its own transaction.
-async fn run_one(service: &Organisations, request: &Creation) -> Outcome {
+async fn run_one(service: &Organisations, request: &CreateCall) -> Outcome {
     let call = &request.call;
     let draft = request.read(service, &mut Destinations::default()).await?;
     service.require_within_limits(call, request.count(service, &draft).await).await?;
@@ -46,7 +46,7 @@ type Outcome = Result<CreateInvitationResponse, Error>;
 
 /// One call of `CreateInvitation`.
 #[derive(Clone)]
-pub(crate) struct Creation {
+pub(crate) struct CreateCall {
     call: Arc<Call>,
     invitation: Arc<Invitation>,
     life: Option<prost_types::Duration>,
@@ -54,7 +54,7 @@ pub(crate) struct Creation {
     exceeded: Arc<OnceCell<Option<ExceededLimit>>>,
 }
 
-impl Creation {
+impl CreateCall {
     fn new(call: Arc<Call>, request: CreateInvitationRequest) -> Self {
         let CreateInvitationRequest { invitation, life, request_id: _ } = request;
         let invitation = Arc::new(invitation.unwrap_or_default());

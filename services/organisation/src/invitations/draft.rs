@@ -21,7 +21,7 @@ use crate::{
         invitation::parse_lifetime,
         invitation_policy::InvitationPolicy,
         permission::Permission,
-        rights::{Giver, Rights},
+        rights::{GrantorKind, Rights},
         role::{RoleKey, Roles},
     },
     entity::{
@@ -48,7 +48,7 @@ pub(crate) struct Draft {
     /// True if the organisation refuses invitees who already have an account.
     pub refuses_accounts: bool,
     life: Duration,
-    inviter: (Uuid, Giver),
+    inviter: (Uuid, GrantorKind),
 }
 
 /// The parsed fields of an invitation. A field that is wrong is `None`, with a violation in `fields`.
@@ -131,18 +131,19 @@ impl Draft {
                 offer.resolve(service.database.read(), organisation, &mut fields, place).await?
             }
         };
-        let life = life.or(policy.life()).unwrap_or(service.link_life);
+        let life = life.or(policy.life()).unwrap_or(service.link_lifetime);
         let (Some(email), Some(display_name), true) =
             (email, display_name, fields.violations().is_empty())
         else {
             return Err(Error::Invalid(fields));
         };
         offers.entry(offered).or_insert_with(|| resolved.clone());
-        let grantor = Grantor { kind: call.giver(), rights, to_self: is_to_self(call, &email) };
-        let roles = resolved.clone().authorise(&grantor, offer.span.expires_at)?.roles;
+        let grantor =
+            Grantor { kind: call.grantor_kind(), rights, to_self: is_to_self(call, &email) };
+        let roles = resolved.clone().authorise(&grantor, offer.validity.expires_at)?.roles;
         offer.require_registered_urls(&resolved)?;
         offers::require_domain(policy, email.as_str())?;
-        let inviter = (call.subject, call.giver());
+        let inviter = (call.subject, call.grantor_kind());
         let refuses_accounts = policy.refuses_accounts();
         Ok(Self {
             application_roles: offer.named_access(&resolved),
@@ -386,11 +387,11 @@ fn parse_invitation(
     };
     let name = fields.read(at("display_name"), DisplayName::parse_optional(name));
     let display_name = name.map(|name| name.map(String::from).unwrap_or_default());
-    let life = life.and_then(|life| fields.read("life", read_link_life(life)));
+    let life = life.and_then(|life| fields.read("life", read_link_lifetime(life)));
     ParsedInvitation { fields, organisation, email, display_name, offer, life }
 }
 
-fn read_link_life(life: prost_types::Duration) -> Result<Duration, Malformed> {
+fn read_link_lifetime(life: prost_types::Duration) -> Result<Duration, Malformed> {
     let nanos = u32::try_from(life.nanos).ok();
     let life = nanos.and_then(|nanos| Duration::new(life.seconds, nanos / 1_000 * 1_000));
     parse_lifetime(life.unwrap_or_default())

@@ -24,8 +24,8 @@ use crate::{
 /// A change of an invitation.
 #[derive(Default)]
 pub(crate) struct Edit {
-    pub wanted: Invitation,
-    /// The fields of `wanted` that count.
+    pub requested: Invitation,
+    /// The fields of `requested` that count.
     pub mask: Vec<String>,
     pub expires_at: Option<Time>,
     /// The violations that are known already.
@@ -41,24 +41,26 @@ pub(crate) async fn apply(
     found: &invitation::Model,
     edit: Edit,
 ) -> Result<invitation::Model, Error> {
-    let Edit { wanted, mask, expires_at, mut fields } = edit;
+    let Edit { requested, mask, expires_at, mut fields } = edit;
     let now = change.now;
     let organisation = found.organisation_id;
     rights.require(Permission::InvitationsUpdate)?;
-    let offer = read_offer(change, found, &wanted, &mask, &mut fields).await?;
+    let offer = read_offer(change, found, &requested, &mask, &mut fields).await?;
     let resolved = offer.resolve(change, organisation, &mut fields, "invitation.").await?;
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
     }
     let before = role::find_stored(change, role::assignable_at(organisation), &found.roles).await?;
     let before = before.ok_or(Error::RoleNotFound)?;
-    rights.require_to_give(&before, call.giver(), found.membership_expires_at)?;
-    resolved.clone().authorise(&call.grantor(rights, found.invitee_id), offer.span.expires_at)?;
+    rights.require_to_give(&before, call.grantor_kind(), found.membership_expires_at)?;
+    resolved
+        .clone()
+        .authorise(&call.grantor(rights, found.invitee_id), offer.validity.expires_at)?;
     offer.require_registered_urls(&resolved)?;
     if found.state_at(now) != State::Pending {
         return Err(Error::NotPending(found.state_at(now)));
     }
-    if !db::etag_matches(&wanted.etag, found.version) {
+    if !db::etag_matches(&requested.etag, found.version) {
         return Err(Error::EtagMismatch);
     }
     let application_roles = offer.named_access(&resolved);
@@ -78,7 +80,7 @@ pub(crate) async fn apply(
         expires_at: expires_at.unwrap_or(found.expires_at),
         remind_at: expires_at.map_or(found.remind_at, |at| service.remind_at(now, at)),
         inviter_id: call.subject,
-        inviter_kind: call.giver().into(),
+        inviter_kind: call.grantor_kind().into(),
         version: found.version + 1,
         updated_at: now,
         ..offer.apply_to(found.clone())
@@ -101,14 +103,14 @@ pub(crate) async fn apply(
 async fn read_offer(
     change: &Change<'_>,
     found: &invitation::Model,
-    wanted: &Invitation,
+    requested: &Invitation,
     mask: &[String],
     fields: &mut Fields,
 ) -> Result<Offer, Error> {
     let names = |field: &str| mask.iter().any(|path| path == field);
     let mut offer = Offer::of(found);
     for path in mask {
-        offer.read_field(path, wanted, change.now, &mut Fields::default(), "");
+        offer.read_field(path, requested, change.now, &mut Fields::default(), "");
     }
     // Roles belong to one application: an offer of its `admin` must not become one of another application's `admin`.
     if offer.application != found.application_id && !names("application_roles") {

@@ -123,7 +123,7 @@ mod tests {
         assert_eq!(allowed(&owner, &as_owner).await, [true, true]);
         revoke(&owner, &as_owner).await.unwrap();
         assert_eq!(allowed(&owner, &as_owner).await, [false, false]);
-        fixture.pass(fixture.service.link_life);
+        fixture.pass(fixture.service.link_lifetime);
         let admin = fixture.person(&admin.email);
         assert_eq!(allowed(&admin, &as_user).await, [false, true], "it has expired");
     }

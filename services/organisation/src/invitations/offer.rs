@@ -8,14 +8,14 @@ use crate::{
         invitation::parse_source_id,
         note::Note,
         role::{RoleKey, Roles},
-        span::Span,
+        validity::Validity,
     },
     entity::{
         application::{self, UsableApplication},
         invitation, role,
     },
     error::Error,
-    memberships::span::{AFTER_BEGINNING, read_moment},
+    memberships::validity::{AFTER_BEGINNING, read_moment},
     offers::{ResolvedOffer, find_access},
     roles,
 };
@@ -35,7 +35,7 @@ pub(crate) struct Offer {
     pub locale: String,
     pub personal_message: String,
     /// The time of the membership that is offered.
-    pub span: Span,
+    pub validity: Validity,
     pub source_id: String,
     pub callback: Option<CallbackUrl>,
 }
@@ -70,7 +70,7 @@ impl Offer {
             application: row.application_id,
             locale: row.locale.clone(),
             personal_message: row.personal_message.clone(),
-            span: row.span(),
+            validity: row.validity(),
             source_id: row.source_id.clone(),
             callback: CallbackUrl::parse(&row.callback_url).ok(),
         }
@@ -122,11 +122,11 @@ impl Offer {
             }
             "membership_valid_from" => {
                 let moment = read_moment(fields, &at, from.membership_valid_from, now);
-                self.span.valid_from = moment.flatten();
+                self.validity.valid_from = moment.flatten();
             }
             "membership_expires_at" => {
                 let moment = read_moment(fields, &at, from.membership_expires_at, now);
-                self.span.expires_at = moment.flatten();
+                self.validity.expires_at = moment.flatten();
             }
             "source_id" => {
                 let id = fields.read(at, parse_source_id(&from.source_id));
@@ -144,7 +144,7 @@ impl Offer {
     /// Checks rules between fields: a membership ends after it begins, and a callback URL and roles in
     /// an application need an application.
     pub(crate) fn check(&self, fields: &mut Fields, prefix: &str) {
-        if !self.span.ends_after_beginning() {
+        if !self.validity.ends_after_beginning() {
             fields.reject(format!("{prefix}membership_expires_at"), AFTER_BEGINNING);
         }
         if !self.application_roles.is_empty() && self.application.is_none() {
@@ -199,8 +199,8 @@ impl Offer {
             application_id: self.application,
             locale: self.locale,
             personal_message: self.personal_message,
-            membership_valid_from: self.span.valid_from,
-            membership_expires_at: self.span.expires_at,
+            membership_valid_from: self.validity.valid_from,
+            membership_expires_at: self.validity.expires_at,
             source_id: self.source_id,
             callback_url: self.callback.map(String::from).unwrap_or_default(),
             ..row

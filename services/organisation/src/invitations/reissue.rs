@@ -7,7 +7,7 @@ use service::Event;
 
 use super::{
     draft,
-    next_issue::{self, Inviter},
+    rotate_link::{self, Inviter},
 };
 use crate::{
     Organisations,
@@ -20,7 +20,7 @@ use crate::{
     },
     error::Error,
     invitations,
-    offers::{ResolvedOffer, target_application::find_entered},
+    offers::{ResolvedOffer, target_application::find_target_application},
     people,
 };
 
@@ -55,8 +55,8 @@ pub(crate) async fn reissue(
     let resolved = ResolvedOffer::of(&change, &found, roles.ok_or(Error::RoleNotFound)?).await?;
     resolved.authorise(&call.grantor(&rights, invitee), found.membership_expires_at)?;
     people::remember_caller(&change, call).await?;
-    let inviter = Inviter { id: call.subject, kind: call.giver().into(), rights };
-    let (change, found) = next_issue::begin(service, change, &found, inviter, invitee).await?;
+    let inviter = Inviter { id: call.subject, kind: call.grantor_kind().into(), rights };
+    let (change, found) = rotate_link::begin(service, change, &found, inviter, invitee).await?;
     change.commit(ReissueInvitationResponse { invitation: Some(found.into_proto(now)) }).await
 }
 
@@ -103,7 +103,7 @@ async fn authorise_and_count(
     let state = found.state_at(now);
     let has_mail = match state {
         State::Pending | State::Expired => true,
-        State::Accepted => find_entered(database, &found, now).await?.is_some(),
+        State::Accepted => find_target_application(database, &found, now).await?.is_some(),
         State::Declined | State::Revoked => false,
     };
     if !has_mail {
@@ -190,11 +190,11 @@ mod tests {
         let fixture = TestService::set(test_infra).await;
         let (owner, root) = fixture.root("ABC Holdings").await;
         let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
-        let heir = invite(&owner, &root, "heir@example.com", &["owner"]).await.unwrap();
-        assert_eq!(reason(reissue(&admin, &heir.id).await), "GRANT_CEILING_EXCEEDED");
-        let after = get(&owner, &heir.id).await;
+        let successor = invite(&owner, &root, "successor@example.com", &["owner"]).await.unwrap();
+        assert_eq!(reason(reissue(&admin, &successor.id).await), "GRANT_CEILING_EXCEEDED");
+        let after = get(&owner, &successor.id).await;
         assert_eq!((after.issue, after.inviter_id), (1, owner.id.to_string()));
-        assert_eq!(reissue(&owner, &heir.id).await.unwrap().issue, 2);
+        assert_eq!(reissue(&owner, &successor.id).await.unwrap().issue, 2);
     }
 
     async fn a_caller_who_can_only_read_cannot_reissue(test_infra: TestInfra) {

@@ -4,7 +4,7 @@ use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 use super::{
     acceptance::{self, InviterRights},
     draft,
-    next_issue::{self, Inviter},
+    rotate_link::{self, Inviter},
 };
 use crate::{
     Organisations,
@@ -43,7 +43,7 @@ pub(crate) async fn renew_link(
         Entity::find_by_id(sealed.id).lock(LockType::NoKeyUpdate).one(change.connection()).await?;
     let found = locked.ok_or(Error::LinkInvalid)?;
     if let Some(inviter) = authorise(service, &change, &found, sealed.generation).await? {
-        let (change, _) = next_issue::begin(service, change, &found, inviter, invitee).await?;
+        let (change, _) = rotate_link::begin(service, change, &found, inviter, invitee).await?;
         change.commit_as_usher().await?;
     }
     Ok(RenewInvitationLinkResponse {})
@@ -73,7 +73,7 @@ async fn authorise(
     let inviters =
         InviterRights::from([((found.inviter_id, found.organisation_id), rights.clone())]);
     let renewed =
-        Model { state: State::Pending, expires_at: now + service.link_life, ..found.clone() };
+        Model { state: State::Pending, expires_at: now + service.link_lifetime, ..found.clone() };
     acceptance::evaluate(connection, &[renewed], &inviters, now).await?.pop().transpose()?;
     Ok(Some(Inviter { id: found.inviter_id, kind: found.inviter_kind, rights }))
 }

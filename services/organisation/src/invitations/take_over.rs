@@ -51,7 +51,7 @@ pub(crate) async fn take_over(
         let Some(last) = pending.last() else { break };
         after = last.id;
         let (_, without_right) = split_by_right(&change, pending).await?;
-        let inviter_kind = call.giver().into();
+        let inviter_kind = call.grantor_kind().into();
         let by_caller = |it: &Model| Model { inviter_id: call.subject, inviter_kind, ..it.clone() };
         let (taken, left) =
             split_by_right(&change, without_right.iter().map(by_caller).collect()).await?;

@@ -12,7 +12,7 @@ use crate::{
     domain::invitation::parse_lifetime,
     error::Error,
     invitations::{self, acceptance},
-    memberships::span::read_moment,
+    memberships::validity::read_moment,
 };
 
 /// Changes the fields of a pending invitation that the mask names (AIP-134).
@@ -28,18 +28,18 @@ pub(crate) async fn update(
     request: UpdateInvitationRequest,
 ) -> Result<UpdateInvitationResponse, Error> {
     let UpdateInvitationRequest { invitation, update_mask, request_id: _ } = request;
-    let wanted = invitation.unwrap_or_default();
+    let requested = invitation.unwrap_or_default();
     let mask = update_mask.unwrap_or_default().paths;
     let mut fields = Fields::default();
-    let id = fields.read("invitation.id", parse_id(&wanted.id));
-    read_mask(&mut fields, &mask, &wanted, service.clock.now());
-    let expires_at = read_expiry(&mut fields, &mask, &wanted, service.clock.now());
+    let id = fields.read("invitation.id", parse_id(&requested.id));
+    read_mask(&mut fields, &mask, &requested, service.clock.now());
+    let expires_at = read_expiry(&mut fields, &mask, &requested, service.clock.now());
     let Some(id) = id else { return Err(Error::Invalid(fields)) };
 
     let change = service.begin(call).await?;
     let visible = invitations::lock_visible_to(&change, id, call, change.now).await?;
     let (found, rights) = visible.ok_or(Error::InvitationNotFound)?;
-    let edit = Edit { wanted, mask, expires_at, fields };
+    let edit = Edit { requested, mask, expires_at, fields };
     let changed = apply(service, &change, call, &rights, &found, edit).await?;
     let invitation = acceptance::build_proto(&change, changed.clone(), None, change.now).await?;
     let answer = change.commit(UpdateInvitationResponse { invitation }).await?;
@@ -50,14 +50,14 @@ pub(crate) async fn update(
 }
 
 /// Checks the fields that the mask names. Their values are applied after the invitation was loaded.
-fn read_mask(fields: &mut Fields, mask: &[String], wanted: &Invitation, now: Time) {
+fn read_mask(fields: &mut Fields, mask: &[String], requested: &Invitation, now: Time) {
     let mut checked = Offer::default();
     for path in mask {
         if path == "email" {
             let expected = "cannot be changed: revoke the invitation and invite the other address";
             fields.reject("invitation.email", expected);
         } else if path != "expires_at"
-            && !checked.read_field(path, wanted, now, fields, "invitation.")
+            && !checked.read_field(path, requested, now, fields, "invitation.")
         {
             fields.reject("update_mask", Malformed(CHANGEABLE));
         }
@@ -73,14 +73,14 @@ const CHANGEABLE: &str = "fields that UpdateInvitation can change";
 fn read_expiry(
     fields: &mut Fields,
     mask: &[String],
-    wanted: &Invitation,
+    requested: &Invitation,
     now: Time,
 ) -> Option<Time> {
     if !mask.iter().any(|path| path == "expires_at") {
         return None;
     }
     let expected = Malformed("a moment one hour to 90 days ahead");
-    let moment = read_moment(fields, "invitation.expires_at", wanted.expires_at, now)?;
+    let moment = read_moment(fields, "invitation.expires_at", requested.expires_at, now)?;
     let moment = moment.filter(|moment| parse_lifetime(*moment - now).is_ok()).ok_or(expected);
     fields.read("invitation.expires_at", moment)
 }

@@ -5,7 +5,7 @@ use service::Event;
 use super::{
     accounts::{account_of, require_bound_above},
     consent::Addition,
-    span::read_span,
+    validity::read_validity,
     view,
 };
 use crate::{
@@ -57,7 +57,7 @@ pub(crate) async fn create(
     let organisation = fields.read("organisation_id", parse_id(&organisation_id));
     let subject = fields.read("user_id", parse_id(&user_id));
     let keys = RoleKey::read_all(&mut fields, "roles", &roles);
-    let span = read_span(&mut fields, valid_from, expires_at, service.clock.now());
+    let validity = read_validity(&mut fields, valid_from, expires_at, service.clock.now());
     let Some(organisation) = organisation else { return Err(Error::Invalid(fields)) };
     let rights = service.rights(call, service.database.read(), organisation).await?;
     rights.require(Permission::MembersCreate)?;
@@ -65,10 +65,10 @@ pub(crate) async fn create(
         Some(keys) => find_roles(service, organisation, &keys, &mut fields).await?,
         None => None,
     };
-    let (Some(subject), Some(roles), Some(span)) = (subject, roles, span) else {
+    let (Some(subject), Some(roles), Some(validity)) = (subject, roles, validity) else {
         return Err(Error::Invalid(fields));
     };
-    call.grantor(&rights, subject).require(&Holding::new(roles.clone(), span))?;
+    call.grantor(&rights, subject).require(&Holding::new(roles.clone(), validity))?;
     if subject == call.subject {
         return Err(Denied::AboveCeiling(roles.to_string()).into());
     }
@@ -108,7 +108,7 @@ pub(crate) async fn create(
     let id = service.clock.new_id();
     let joined_at = change.now;
     let new = NewMember { subject, organisation, id, is_service_account, lacks_consent, joined_at };
-    let grant = call.grantor(&rights, subject).admit(new, Holding::new(roles, span))?;
+    let grant = call.grantor(&rights, subject).admit(new, Holding::new(roles, validity))?;
     let is_registering =
         account.signed_up_at().is_some_and(|at| change.now < at + REGISTRATION_TIME)
             && !membership::belongs_to_tree_of(&change, subject, organisation, change.now).await?

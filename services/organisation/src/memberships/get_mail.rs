@@ -8,7 +8,7 @@ use crate::{
     call::Call,
     entity::{invitation, organisation, person},
     error::Error,
-    offers::target_application::find_entered,
+    offers::target_application::find_target_application,
 };
 
 /// Returns the content of the mail to a person who was added to an organisation, or whose accepted invitation was
@@ -44,13 +44,13 @@ pub(crate) async fn get_mail(
     let (Some(organisation), Some(membership)) = (organisation, membership) else {
         return Ok(GetMembershipMailResponse { superseded: true, ..Default::default() });
     };
-    let giver = person::Entity::find_by_id(added_by).one(database).await?;
+    let grantor_kind = person::Entity::find_by_id(added_by).one(database).await?;
     let locale = invitation::language_of(database, member).await?.unwrap_or_default();
     let mail = GetMembershipMailResponse {
         superseded: false,
         membership: Some(membership),
         organisation_display_name: organisation.display_name,
-        added_by_display_name: giver.map(|it| it.display_name).unwrap_or_default(),
+        added_by_display_name: grantor_kind.map(|it| it.display_name).unwrap_or_default(),
         link: in_language(format!("{}/", service.public_url), &locale),
         locale,
         organisation_path: organisation::path(database, at).await?,
@@ -58,7 +58,7 @@ pub(crate) async fn get_mail(
     };
     let Some(id) = reissued else { return Ok(mail) };
     let application = match invitation::Entity::find_by_id(id).one(database).await? {
-        Some(accepted) => find_entered(database, &accepted, now).await?,
+        Some(accepted) => find_target_application(database, &accepted, now).await?,
         None => None,
     };
     let Some(application) = application else {

@@ -16,7 +16,7 @@ use crate::{
     domain::{
         permission::Permission,
         role::{Role, RoleKey},
-        span::Span,
+        validity::Validity,
     },
     entity::{
         invitation, invitation_word, membership, membership_role, organisation, person, reach, role,
@@ -367,7 +367,7 @@ fn escaped(text: &str) -> String {
 
 /// Converts an invitation to the membership that it offers.
 fn as_membership(invitation: invitation::Model) -> Membership {
-    let Span { valid_from, expires_at } = invitation.span();
+    let Validity { valid_from, expires_at } = invitation.validity();
     Membership {
         organisation_id: invitation.organisation_id.to_string(),
         user_id: invitation.invitee_id.to_string(),

@@ -14,7 +14,7 @@ use crate::{
     audit::write::Record,
     call::Call,
     change::Change,
-    domain::{permission::Permission, rights::Denied, role::Role, span::Span},
+    domain::{permission::Permission, rights::Denied, role::Role, validity::Validity},
     entity::{
         application,
         membership::{self, State},
@@ -112,8 +112,8 @@ pub(crate) async fn restore(
 async fn lock_holding(change: &Change<'_>, found: &removal::Model) -> Result<Holding, Error> {
     let organisation = found.organisation_id;
     let roles = role::find_stored(change, role::assignable_at(organisation), &found.roles).await?;
-    let span = Span { valid_from: found.valid_from, expires_at: found.expires_at };
-    let mut holding = Holding::new(roles.ok_or(Error::RoleNotFound)?, span);
+    let validity = Validity { valid_from: found.valid_from, expires_at: found.expires_at };
+    let mut holding = Holding::new(roles.ok_or(Error::RoleNotFound)?, validity);
     holding.is_suspended = found.state == State::Suspended;
     let ids = found.application_roles.split_whitespace().filter_map(|id| parse_id(id).ok());
     let mut by_application = BTreeMap::<Uuid, Vec<Role>>::new();

@@ -9,7 +9,7 @@ use crate::{
         permission::Permission,
         rights::{Denied, Rights},
         role::{Role, Roles},
-        span::Span,
+        validity::Validity,
     },
     grants::{Grant, Grantor, Holding, Member},
 };
@@ -24,16 +24,16 @@ pub(super) struct Rules<'a> {
 
 impl Rules<'_> {
     /// Grants other roles and another validity. The caller also needs every permission of the present roles.
-    pub fn update(&self, roles: &Roles, span: Span) -> Result<Grant, Denied> {
+    pub fn update(&self, roles: &Roles, validity: Validity) -> Result<Grant, Denied> {
         self.rights.require(Permission::MembersUpdate)?;
         self.rights.require_to_hold(self.roles())?;
-        let after = Holding { roles: roles.clone(), span, ..self.member.holding().clone() };
+        let after = Holding { roles: roles.clone(), validity, ..self.member.holding().clone() };
         self.grantor().change(self.member, after, self.now)
     }
 
     /// Refuses a change that adds permissions or time to the caller's own membership.
-    pub fn require_no_own_gain(&self, after: &Roles, span: Span) -> Result<(), Denied> {
-        let is_longer = span.exceeds(self.member.holding().span, self.now);
+    pub fn require_no_own_gain(&self, after: &Roles, validity: Validity) -> Result<(), Denied> {
+        let is_longer = validity.exceeds(self.member.holding().validity, self.now);
         if self.is_own() && (is_longer || self.raises(after)) {
             return Err(Denied::AboveCeiling(after.to_string()));
         }
@@ -56,7 +56,11 @@ impl Rules<'_> {
         self.rights.require(Permission::MembersSuspend)?;
         let held = self.member.holding();
         // A repeated call changes nothing, but still needs the right to give the roles.
-        self.rights.require_to_give(&held.roles, self.call.giver(), held.span.expires_at)?;
+        self.rights.require_to_give(
+            &held.roles,
+            self.call.grantor_kind(),
+            held.validity.expires_at,
+        )?;
         if self.is_own() && held.is_suspended {
             return Err(Denied::AboveCeiling(held.roles.to_string()));
         }
@@ -82,11 +86,11 @@ impl Rules<'_> {
         assignable: &[Role],
         approval_required: bool,
     ) -> AllowedMembershipChanges {
-        let span = self.member.holding().span;
-        let endless = Span { expires_at: None, ..span };
+        let validity = self.member.holding().validity;
+        let endless = Validity { expires_at: None, ..validity };
         let mut allowed = AllowedMembershipChanges {
-            may_set_end: self.may_update(self.roles(), span),
-            may_remove_end: span.expires_at.is_some() && self.may_update(self.roles(), endless),
+            may_set_end: self.may_update(self.roles(), validity),
+            may_remove_end: validity.expires_at.is_some() && self.may_update(self.roles(), endless),
             may_suspend: self.suspend().is_ok(),
             may_resume: self.resume().is_ok(),
             may_remove: self.remove().is_ok(),
@@ -94,7 +98,7 @@ impl Rules<'_> {
         };
         for role in self.roles().iter() {
             let after: Roles = self.roles().iter().filter(|it| it.id != role.id).cloned().collect();
-            if !after.is_empty() && self.may_update(&after, span) {
+            if !after.is_empty() && self.may_update(&after, validity) {
                 allowed.roles_to_take.push(role.key.clone());
             }
         }
@@ -102,15 +106,15 @@ impl Rules<'_> {
             let after: Roles = self.roles().iter().chain([role]).cloned().collect();
             if approval_required && self.needs_approval(&after) {
                 allowed.roles_to_propose.extend(self.may_propose(role).then(|| role.key.clone()));
-            } else if self.may_update(&after, span) {
+            } else if self.may_update(&after, validity) {
                 allowed.roles_to_give.push(role.key.clone());
             }
         }
         allowed
     }
 
-    fn may_update(&self, after: &Roles, span: Span) -> bool {
-        self.update(after, span).is_ok() && self.require_no_own_gain(after, span).is_ok()
+    fn may_update(&self, after: &Roles, validity: Validity) -> bool {
+        self.update(after, validity).is_ok() && self.require_no_own_gain(after, validity).is_ok()
     }
 
     /// Returns true if `CreateAccessRequest` lets the caller propose this role for the member.
@@ -121,7 +125,7 @@ impl Rules<'_> {
             && !self.is_own()
             && self.member.row().state_at(self.now) == MembershipState::Active
             && self.rights.allow(Permission::MembersUpdate)
-            && self.grantor().require(&Holding::new(role, self.member.holding().span)).is_ok()
+            && self.grantor().require(&Holding::new(role, self.member.holding().validity)).is_ok()
     }
 
     fn grantor(&self) -> Grantor<'_> {

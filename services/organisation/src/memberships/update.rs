@@ -5,7 +5,7 @@ use prost_types::Timestamp;
 use super::{
     changes,
     rules::Rules,
-    span::{AFTER_BEGINNING, read_moment},
+    validity::{AFTER_BEGINNING, read_moment},
     view,
 };
 use crate::{
@@ -13,7 +13,7 @@ use crate::{
     announcements::announce_change,
     audit::write::Record,
     call::Call,
-    domain::{permission::Permission, role::RoleKey, span::Span},
+    domain::{permission::Permission, role::RoleKey, validity::Validity},
     entity::{organisation, role},
     error::Error,
     grants::Member,
@@ -69,20 +69,20 @@ pub(crate) async fn update(
     let found = member.row();
     let before = &member.holding().roles;
     let after = after.unwrap_or_else(|| before.clone());
-    let span = Span {
+    let validity = Validity {
         valid_from: valid_from.unwrap_or(found.valid_from),
         expires_at: expires_at.unwrap_or(found.expires_at),
     };
     let rules = Rules { call, rights: &rights, member, now: change.now };
-    let grant = rules.update(&after, span)?;
+    let grant = rules.update(&after, validity)?;
     if !db::etag_matches(&expected, found.version) {
         return Err(Error::EtagMismatch);
     }
-    if !span.ends_after_beginning() {
+    if !validity.ends_after_beginning() {
         fields.reject("membership.expires_at", AFTER_BEGINNING);
         return Err(Error::Invalid(fields));
     }
-    rules.require_no_own_gain(&after, span)?;
+    rules.require_no_own_gain(&after, validity)?;
     if rules.needs_approval(&after) {
         let policy = organisation::invitation_policy(&change, organisation).await?;
         if policy.approval_required() {

@@ -53,7 +53,7 @@ pub(crate) async fn fulfil_invitation(
     let origin = Origin::Invitation(found.id);
     let keeps_access = found.application_roles.is_empty();
     let invitee = Recipient { subject, organisation, origin, keeps_access };
-    invitee.give(service, change, grantor, Holding { span: found.span(), ..offer }).await?;
+    invitee.give(service, change, grantor, Holding { validity: found.validity(), ..offer }).await?;
     Ok(settlement::settle_offered(change, subject, organisation).await?)
 }
 

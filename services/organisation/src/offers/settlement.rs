@@ -194,7 +194,7 @@ pub(crate) async fn lock_offered(
 /// Deletes the names and addresses of an erased person in their invitations, and in uploaded files.
 ///
 /// None of the invitations is pending.
-pub(crate) async fn forget_invitee(tx: &db::Transaction, invitee: Uuid) -> Result<(), DbErr> {
+pub(crate) async fn erase_invitee(tx: &db::Transaction, invitee: Uuid) -> Result<(), DbErr> {
     let columns = [
         Column::Email,
         Column::DisplayName,
@@ -212,7 +212,7 @@ pub(crate) async fn forget_invitee(tx: &db::Transaction, invitee: Uuid) -> Resul
             .filter(Column::State.ne(State::Pending))
             .into_query()
     };
-    forget_import_rows(tx, settled).await?;
+    erase_import_rows(tx, settled).await?;
     invitation_word::Entity::delete_many()
         .filter(invitation_word::Column::InvitationId.in_subquery(settled(Column::Id)))
         .exec(&**tx)
@@ -233,7 +233,7 @@ pub(crate) async fn forget_invitee(tx: &db::Transaction, invitee: Uuid) -> Resul
 ///
 /// A row is found by its invitation or by its address, in the files of the organisations that have invited the
 /// person, and of those above them. A row that waits is refused later, because it has no address any more.
-async fn forget_import_rows(
+async fn erase_import_rows(
     tx: &db::Transaction,
     invitations: impl Fn(Column) -> SelectStatement,
 ) -> Result<(), DbErr> {
@@ -267,9 +267,13 @@ async fn forget_import_rows(
 }
 
 /// Gives the pending invitations of a removed account to the user who now has its address.
-pub(crate) async fn pass_on(tx: &db::Transaction, invitee: Uuid, heir: Uuid) -> Result<(), DbErr> {
+pub(crate) async fn reassign(
+    tx: &db::Transaction,
+    invitee: Uuid,
+    successor: Uuid,
+) -> Result<(), DbErr> {
     Entity::update_many()
-        .col_expr(Column::InviteeId, Expr::value(heir))
+        .col_expr(Column::InviteeId, Expr::value(successor))
         .filter(Column::InviteeId.eq(invitee))
         .filter(Column::State.eq(State::Pending))
         .exec(&**tx)

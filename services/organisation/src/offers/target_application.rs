@@ -6,7 +6,7 @@ use sea_orm::entity::prelude::*;
 use crate::entity::{application, application_access, invitation, membership};
 
 /// Returns the application of an accepted invitation, if the person is an active member and can enter it.
-pub(crate) async fn find_entered(
+pub(crate) async fn find_target_application(
     connection: &db::Connection,
     accepted: &invitation::Model,
     now: Time,

@@ -58,7 +58,7 @@ pub(crate) async fn get(
         !rights.archived && rights.require_to_set_external_id(depth).is_ok();
     organisation.effective_appearance = Some(organisation::appearance(&chain));
     add_sign_in_policy(database, &mut organisation, &chain[0], &rights).await?;
-    let policy = effective_policy(database, chain, service.link_life).await?;
+    let policy = effective_policy(database, chain, service.link_lifetime).await?;
     organisation.effective_invitation_policy = Some(policy);
     Ok(GetOrganisationResponse { organisation: Some(organisation) })
 }
@@ -87,7 +87,7 @@ const NO_DOMAIN: &str = "invalid";
 async fn effective_policy(
     connection: &db::Connection,
     chain: Vec<Model>,
-    usual_life: Duration,
+    default_lifetime: Duration,
 ) -> Result<InvitationPolicy, DbErr> {
     let default_role = roles::default_role_of(connection, &chain).await?.to_string();
     let policy = invitation_policy::InvitationPolicy::of(chain.into_iter().map(NodePolicy::from));
@@ -106,7 +106,7 @@ async fn effective_policy(
         required_fields: policy.required_fields().map(str::to_owned).collect(),
         default_role,
         existing_account: existing_account.into(),
-        life_hours: i32::try_from(policy.life().unwrap_or(usual_life).num_hours())
+        life_hours: i32::try_from(policy.life().unwrap_or(default_lifetime).num_hours())
             .unwrap_or_default(),
     })
 }

@@ -134,7 +134,7 @@ pub(crate) async fn plan(
     let mut plan = find(connection, id, new_parent).await?.ok_or(Error::OrganisationNotFound)?;
     refuse(service, connection, &plan).await?;
     // The members of the moved organisations get the permissions of these roles there.
-    let grantor = Grantor { kind: call.giver(), rights: &at_new, to_self: false };
+    let grantor = Grantor { kind: call.grantor_kind(), rights: &at_new, to_self: false };
     for (old, new) in exchanged_roles(connection, &plan).await? {
         plan.exchanged.push(grantor.replace(old, new)?);
     }

@@ -23,8 +23,8 @@ pub(super) struct SignInChange {
 
 impl SignInChange {
     /// Reads the fields that the mask names.
-    pub(super) fn read(fields: &mut Fields, mask: &Mask, wanted: proto::SignInPolicy) -> Self {
-        let proto::SignInPolicy { sign_in_factor, phone_number, password_accounts } = wanted;
+    pub(super) fn read(fields: &mut Fields, mask: &Mask, requested: proto::SignInPolicy) -> Self {
+        let proto::SignInPolicy { sign_in_factor, phone_number, password_accounts } = requested;
         let mut read = |field: &str, value: Result<i32, Malformed>| {
             let path = format!("sign_in_policy.{field}");
             let is_named = mask.has("sign_in_policy") || mask.has(&path);
@@ -66,9 +66,9 @@ impl SignInChange {
             (&PHONE, self.phone, present.phone, inherited.phone),
             (&PASSWORDS, self.passwords, present.passwords, inherited.passwords),
         ];
-        for (rule, wanted, old, inherited) in changes {
-            let Some(wanted) = wanted else { continue };
-            let new = old.change(wanted, inherited, rights.allow_to_loosen());
+        for (rule, requested, old, inherited) in changes {
+            let Some(requested) = requested else { continue };
+            let new = old.change(requested, inherited, rights.allow_to_loosen());
             plan.add(rule, old, new.ok_or(Error::SignInPolicyLooser { field: rule.field })?);
         }
         if !plan.columns.is_empty() {

@@ -18,19 +18,19 @@ pub(crate) async fn check(
 ) -> Result<CheckPermissionResponse, Error> {
     let question = parse_question(call, &request)?;
     question.require_asker(call)?;
-    let holder = Holder { subject: question.subject, organisation: question.organisation };
-    let held = service.checks.run(holder, service).await?;
+    let query = RightsQuery { subject: question.subject, organisation: question.organisation };
+    let held = service.checks.run(query, service).await?;
     Ok(CheckPermissionResponse { allowed: question.decide(call, held) })
 }
 
 /// A subject whose rights at an organisation are wanted. One query serves all that wait.
 #[derive(Clone)]
-pub(crate) struct Holder {
+pub(crate) struct RightsQuery {
     pub subject: Uuid,
     pub organisation: Uuid,
 }
 
-impl Batched for Holder {
+impl Batched for RightsQuery {
     type Context = Organisations;
     type Answer = Result<Rights, DbErr>;
 
@@ -41,10 +41,10 @@ impl Batched for Holder {
     }
 
     async fn run_batch(
-        holders: Vec<Self>,
+        queries: Vec<Self>,
         service: &Organisations,
     ) -> anyhow::Result<Vec<Option<Self::Answer>>> {
-        let pairs: Vec<_> = holders.iter().map(|it| (it.subject, it.organisation)).collect();
+        let pairs: Vec<_> = queries.iter().map(|it| (it.subject, it.organisation)).collect();
         let query = membership::rights_of_all(service.database.read(), &pairs, service.clock.now());
         let rights = with_half_deadline(query).await??;
         Ok(pairs
@@ -72,9 +72,9 @@ mod tests {
         let child = fixture.organisation(&owner, "Child", &root).await;
         let ada = fixture.member("ada@example.com", &child, &["admin"]).await;
         let checks = [(&ada, &root), (&owner, &child), (&ada, &child), (&ada, &root)];
-        let holders =
-            checks.map(|(who, at)| Holder { subject: who.id, organisation: at.parse().unwrap() });
-        let answers = Holder::run_batch(holders.to_vec(), &fixture.service).await.unwrap();
+        let queries = checks
+            .map(|(who, at)| RightsQuery { subject: who.id, organisation: at.parse().unwrap() });
+        let answers = RightsQuery::run_batch(queries.to_vec(), &fixture.service).await.unwrap();
         let rights: Vec<_> = answers.into_iter().map(|it| it.unwrap().unwrap()).collect();
         let allowed: Vec<_> =
             rights.iter().map(|it| it.allow(Permission::InvitationsCreate)).collect();

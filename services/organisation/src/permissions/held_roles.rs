@@ -14,7 +14,7 @@ use crate::{
         permission::{Permission, Permissions},
         rights::{HeldRole, Rights},
         role::BuiltIn,
-        span::Span,
+        validity::Validity,
     },
     entity::{
         ancestor,
@@ -74,9 +74,9 @@ impl Row {
     }
 
     pub fn state_at(&self, now: Time) -> MembershipState {
-        let span = Span { valid_from: self.valid_from, expires_at: self.expires_at };
+        let validity = Validity { valid_from: self.valid_from, expires_at: self.expires_at };
         let state = if self.is_account_suspended { State::Suspended } else { self.state };
-        state.at(now, span)
+        state.at(now, validity)
     }
 
     pub fn grounds(&self) -> Grounds {

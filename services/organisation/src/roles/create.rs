@@ -98,7 +98,7 @@ pub(crate) async fn create(
         ..created
     };
     let replaced = created.replaces().map(BuiltIn::role);
-    let grantor = Grantor { kind: call.giver(), rights: &rights, to_self: false };
+    let grantor = Grantor { kind: call.grantor_kind(), rights: &rights, to_self: false };
     let replacement = grantor.define(replaced.as_ref(), created.role())?;
     insert(&change, &created, replacement).await?;
     let event = RoleChanged { role_id: created.id.to_string() };

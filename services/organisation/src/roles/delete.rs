@@ -66,7 +66,7 @@ pub(crate) async fn delete(
     found.rights.require_to_hold(&Roles::from_iter([found.role.role()]))?;
     let mut record =
         Record::of("role", id, found.organisation).detail(format!("key={}", found.role.key));
-    let grantor = Grantor { kind: call.giver(), rights: &found.rights, to_self: false };
+    let grantor = Grantor { kind: call.grantor_kind(), rights: &found.rights, to_self: false };
     match (replacement, found.role.replaces()) {
         (None, Some(built_in)) => {
             grantor.replace(id, built_in.role())?.write_below(&change, found.role.owner_id).await?;

@@ -84,14 +84,14 @@ pub(crate) async fn list(
     let roles = page.apply(roles, None::<Column>, Column::Id);
     let mut page = page.cut(roles.all(database).await?, |row| row.id);
     if grantable {
-        let grantor = Grantor { kind: call.giver(), rights: &rights, to_self: false };
+        let grantor = Grantor { kind: call.grantor_kind(), rights: &rights, to_self: false };
         page.rows.retain(|row| {
             let role = [row.role()].into_iter().collect();
             match &used {
                 Some(application) => {
                     grantor.require(&Holding::default().with_access(application, role)).is_ok()
                 }
-                None => rights.require_to_give(&role, call.giver(), until).is_ok(),
+                None => rights.require_to_give(&role, call.grantor_kind(), until).is_ok(),
             }
         });
     }

@@ -9,7 +9,7 @@ use crate::{
     audit::write::Record,
     call::Call,
     domain::{
-        rights::{Denied, Giver},
+        rights::{Denied, GrantorKind},
         role::BuiltIn,
     },
     entity::role::{self, Column},
@@ -52,25 +52,32 @@ pub(crate) async fn update(
         return Err(Error::RoleBuiltIn);
     }
     found.require_to_manage()?;
-    let mut wanted = found.role.clone();
+    let mut requested = found.role.clone();
     // Only the stored role says whether its permissions are those of Usher or of an application.
-    definition::read(&mut fields, "role.", &mask, &role, &mut wanted);
+    definition::read(&mut fields, "role.", &mask, &role, &mut requested);
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
     }
-    found.rights.require_to_define(Some(&found.role.role()), &wanted.role(), call.giver())?;
-    if call.giver() == Giver::ServiceAccount && wanted.invitable && gains(&found.role, &wanted) {
-        return Err(Denied::NotInvitable(wanted.key).into());
+    found.rights.require_to_define(
+        Some(&found.role.role()),
+        &requested.role(),
+        call.grantor_kind(),
+    )?;
+    if call.grantor_kind() == GrantorKind::ServiceAccount
+        && requested.invitable
+        && gains(&found.role, &requested)
+    {
+        return Err(Denied::NotInvitable(requested.key).into());
     }
     let before = found.role.version;
     if !db::etag_matches(&role.etag, before) {
         return Err(Error::EtagMismatch);
     }
     let changed = role::Model {
-        display_name: name.map_or(wanted.display_name, String::from),
+        display_name: name.map_or(requested.display_name, String::from),
         version: before + 1,
         updated_at: change.now,
-        ..wanted
+        ..requested
     };
     let update = role::Entity::update_many()
         .col_expr(Column::DisplayName, Expr::value(changed.display_name.as_str()))

@@ -92,7 +92,7 @@ impl Life {
                 let is_member = model.memberships.contains_key(&(person, node));
                 model.may(by, node, Permission::MembersCreate) && !is_member
             };
-            let (from, until) = self.span(step);
+            let (from, until) = self.validity(step);
             let new = |roles| Membership { roles, suspended: false, from, until };
             let can = |it: &(_, _, _, Roles)| model.can_add(it.0, it.1, it.2, &new(it.3.clone()));
             let chosen = step.choose(self.candidates(step), may, can);
@@ -132,7 +132,7 @@ impl Life {
     /// Returns a membership as the step changes it.
     fn changed(&self, step: &Step, whose: (usize, usize)) -> Membership {
         let had = self.model.memberships[&whose].clone();
-        let (from, until) = self.span(step);
+        let (from, until) = self.validity(step);
         match step.deed {
             Deed::SetRoles => Membership { roles: self.roles(step, whose.1), ..had },
             Deed::SetTime => Membership { from, until, ..had },
@@ -205,7 +205,7 @@ impl Life {
         step.roles.iter().map(|index| *index.get(&given)).collect()
     }
 
-    fn span(&self, step: &Step) -> (Option<Hours>, Option<Hours>) {
+    fn validity(&self, step: &Step) -> (Option<Hours>, Option<Hours>) {
         let (now, from) = (self.model.now, step.begins.map(|hours| self.model.now + hours));
         (from, step.lasts.map(|hours| from.unwrap_or(now) + hours))
     }

@@ -23,7 +23,7 @@ testkit::on_both_databases!(
     leaving_withdraws_pending_requests,
     a_request_cannot_get_around_the_allowed_mail_domains,
     a_request_of_a_former_member_cannot_be_approved,
-    source_000_a_user_becomes_an_approver_only_by_an_access_request,
+    a_user_becomes_an_approver_only_by_an_access_request,
 );
 
 async fn an_approval_grants_the_role_and_sends_mails(test_infra: TestInfra) {
@@ -280,9 +280,9 @@ async fn a_request_of_a_former_member_cannot_be_approved(test_infra: TestInfra) 
     assert!(roles(&fixture, &ada, &child).await.is_empty());
 }
 
-/// Manage School on DfE Sign-in: the API can invite only end-users. Approvers decide who else becomes an
+/// The API can invite only end-users. Approvers decide who else becomes an
 /// approver.
-async fn source_000_a_user_becomes_an_approver_only_by_an_access_request(test_infra: TestInfra) {
+async fn a_user_becomes_an_approver_only_by_an_access_request(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (_, school) = root_of(&fixture, "Springfield School").await;
     let approver = fixture.member("approver@example.com", &school, &["approver"]).await;

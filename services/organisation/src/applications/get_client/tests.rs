@@ -114,11 +114,11 @@ async fn t12_only_an_active_member_has_access(test_infra: TestInfra) {
         ("goes-on", Some(now), Some(now + hour), 1),
     ] {
         let who = member(name).await;
-        let span = membership::Entity::update_many()
+        let validity = membership::Entity::update_many()
             .col_expr(Membership::ValidFrom, Expr::value(from))
             .col_expr(Membership::ExpiresAt, Expr::value(until))
             .filter(Membership::SubjectId.eq(who.id));
-        span.exec(database).await.unwrap();
+        validity.exec(database).await.unwrap();
         assert_eq!(access(&fixture, &application, &who, "").await.len(), expected, "{name}");
     }
     let suspended = member("suspended").await;

@@ -42,7 +42,7 @@ fn for_token(application: &str, who: &Account) -> GetClientRequest {
 
 async fn a_back_end_reads_the_claims_of_a_token(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
-    let (owner, root) = fixture.root("HEE").await;
+    let (owner, root) = fixture.root("Northfield Trust").await;
     let application = create(&owner, &root).await.id;
     add_role(&fixture, &application, "clerk", true).await;
     let trust = fixture.organisation(&owner, "Trust", &root).await;
@@ -76,7 +76,7 @@ async fn a_back_end_reads_the_claims_of_a_token(test_infra: TestInfra) {
 
 async fn only_a_reader_of_members_at_the_application_may_ask(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
-    let (owner, root) = fixture.root("HEE").await;
+    let (owner, root) = fixture.root("Northfield Trust").await;
     let application = create(&owner, &root).await.id;
     let trust = fixture.organisation(&owner, "Trust", &root).await;
     let below = fixture.member("below@example.com", &trust, &["admin"]).await;

@@ -43,7 +43,7 @@ enum Path {
     Default,
     Invitation,
     Import,
-    /// The member asks for the first of the roles, and the giver approves.
+    /// The member asks for the first of the roles, and the grantor approves.
     Request,
 }
 
@@ -54,7 +54,7 @@ const PATHS: [Path; 5] =
 #[derive(Clone, Debug)]
 struct Gift {
     path: Path,
-    /// The organisation where the giver is an administrator.
+    /// The organisation where the grantor is an administrator.
     by: usize,
     /// The organisation whose member gets the roles.
     at: usize,
@@ -79,7 +79,7 @@ fn gift() -> impl Strategy<Value = Gift> {
 }
 
 impl Gift {
-    /// The rule: the giver manages access at or above the application's organisation, or the role is for
+    /// The rule: the grantor manages access at or above the application's organisation, or the role is for
     /// everybody below.
     fn may_add(&self, role: usize) -> bool {
         let is_for_all = self.given_below[role].unwrap_or(role == self.default);

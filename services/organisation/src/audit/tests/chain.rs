@@ -9,7 +9,7 @@ use super::{export, record, seal_all, verified, write};
 use crate::{
     Organisations,
     audit::{
-        chain::{Broken, Fault, Verifier},
+        chain::{ChainError, Fault, Verifier},
         seal::seal,
     },
     entity::audit_record::{ActorKind, Column, Entity, Model},
@@ -88,7 +88,7 @@ async fn a_change_to_any_column_of_a_record_is_noticed(test_infra: TestInfra) {
         // A record with another sequence leaves a gap at its old place.
         let fault =
             if matches!(column, Column::Sequence) { Fault::Missing } else { Fault::Changed };
-        assert_eq!(broken, Broken { sequence: 5, fault }, "{column:?}");
+        assert_eq!(broken, ChainError { sequence: 5, fault }, "{column:?}");
         // Restore the record.
         let forged = Column::Sequence.is_in([5, 999]);
         Entity::delete_many().filter(forged).exec(database).await.unwrap();
@@ -112,7 +112,7 @@ async fn removed_exchanged_and_truncated_records_are_noticed(test_infra: TestInf
     };
 
     Entity::delete_many().filter(Column::Sequence.eq(4)).exec(database).await.unwrap();
-    let missing = Broken { sequence: 4, fault: Fault::Missing };
+    let missing = ChainError { sequence: 4, fault: Fault::Missing };
     assert_eq!(verified(&fixture, &owner).await, Err(missing));
     restore().await;
 
@@ -120,7 +120,7 @@ async fn removed_exchanged_and_truncated_records_are_noticed(test_infra: TestInf
         let swap = Entity::update_many().col_expr(Column::Sequence, Expr::value(to));
         swap.filter(Column::Sequence.eq(from)).exec(database).await.unwrap();
     }
-    let changed = Broken { sequence: 3, fault: Fault::Changed };
+    let changed = ChainError { sequence: 3, fault: Fault::Changed };
     assert_eq!(verified(&fixture, &owner).await, Err(changed));
     restore().await;
 
@@ -130,7 +130,7 @@ async fn removed_exchanged_and_truncated_records_are_noticed(test_infra: TestInf
     for record in export(&owner, AuditFilter::default()).await.unwrap() {
         verifier.next(&record).unwrap();
     }
-    assert_eq!(verifier.finish(), Err(Broken { sequence: 7, fault: Fault::Missing }));
+    assert_eq!(verifier.finish(), Err(ChainError { sequence: 7, fault: Fault::Missing }));
 }
 
 trait InOrder {

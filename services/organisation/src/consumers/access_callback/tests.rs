@@ -44,10 +44,10 @@ impl Scene {
         let (sink, access_url) = HttpSink::start(answers).await;
         Arc::make_mut(&mut test_infra.infra.settings).callback_private_networks = true;
         let fixture = TestService::set(test_infra).await;
-        let (owner, root) = fixture.root("HEE").await;
+        let (owner, root) = fixture.root("Northfield Trust").await;
         let request = CreateApplicationRequest {
             organisation_id: root.clone(),
-            display_name: "TIS".to_owned(),
+            display_name: "Timetable".to_owned(),
             callback_hosts: vec![access_url.split('/').nth(2).unwrap().to_owned()],
             access_url,
             ..Default::default()

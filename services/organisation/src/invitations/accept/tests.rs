@@ -24,8 +24,8 @@ testkit::on_both_databases!(
     t02_only_the_invitee_accepts,
     t07_a_domain_that_is_no_longer_allowed_is_refused_at_acceptance,
     t08_if_an_approval_is_required_acceptance_only_requests_it,
-    source_000_an_application_is_assigned_only_if_it_is_configured_so,
-    source_004_a_new_member_goes_to_the_start_of_a_sign_in,
+    an_application_is_assigned_only_if_it_is_configured_so,
+    a_new_member_goes_to_the_start_of_a_sign_in,
     an_invitation_never_reduces_the_rights_of_a_member,
     an_invitation_does_not_reactivate_a_suspended_member,
     t06_an_offer_cannot_be_accepted_after_its_inviter_lost_the_right,
@@ -148,8 +148,7 @@ async fn t08_if_an_approval_is_required_acceptance_only_requests_it(test_infra: 
     assert_eq!(events.count(&fixture, "organisation.access_request.created.v1").await, 1);
 }
 
-/// "DSI also does not assign service by default via public API - security protocol."
-async fn source_000_an_application_is_assigned_only_if_it_is_configured_so(test_infra: TestInfra) {
+async fn an_application_is_assigned_only_if_it_is_configured_so(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (_, school) = fixture.root("School").await;
     let experience = fixture.account("manage-school", "");
@@ -178,7 +177,7 @@ async fn source_000_an_application_is_assigned_only_if_it_is_configured_so(test_
     assert_eq!(events.count(&fixture, "organisation.application_access.granted.v1").await, 1);
 }
 
-async fn source_004_a_new_member_goes_to_the_start_of_a_sign_in(test_infra: TestInfra) {
+async fn a_new_member_goes_to_the_start_of_a_sign_in(test_infra: TestInfra) {
     use crate::entity::application::{Column, Entity};
     let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC Holdings").await;

@@ -8,7 +8,7 @@ use futures::future::join_all;
 use prost::Message as _;
 use service::batch::{Batched, with_half_deadline};
 
-use super::{Creation, Outcome};
+use super::{CreateCall, Outcome};
 use crate::{
     Organisations,
     call::Call,
@@ -19,7 +19,7 @@ use crate::{
     },
 };
 
-impl Batched for Creation {
+impl Batched for CreateCall {
     type Context = Organisations;
     type Answer = Outcome;
 
@@ -28,19 +28,19 @@ impl Batched for Creation {
     }
 
     async fn run_batch(
-        creations: Vec<Self>,
+        create_calls: Vec<Self>,
         service: &Organisations,
     ) -> anyhow::Result<Vec<Option<Outcome>>> {
-        let mut outcomes: Vec<_> = creations.iter().map(|_| None).collect();
+        let mut outcomes: Vec<_> = create_calls.iter().map(|_| None).collect();
         let mut drafts = Vec::new();
-        for (index, draft) in with_half_deadline(read_all(service, &creations)).await? {
+        for (index, draft) in with_half_deadline(read_all(service, &create_calls)).await? {
             match draft {
                 Ok(draft) => drafts.push((index, draft)),
                 Err(error) => outcomes[index] = Some(Err(error)),
             }
         }
         let can_share =
-            drafts.iter().map(|(index, draft)| creations[*index].can_share(service, draft));
+            drafts.iter().map(|(index, draft)| create_calls[*index].can_share(service, draft));
         let mut can_share = join_all(can_share).await.into_iter();
         drafts.retain(|_| can_share.next() == Some(true));
         // A single invitation may wait long for a lock, so it must not keep the other answers back.
@@ -48,7 +48,7 @@ impl Batched for Creation {
             return Ok(outcomes);
         }
         let (indices, drafts): (Vec<_>, Vec<_>) = drafts.into_iter().unzip();
-        let calls: Vec<_> = indices.iter().map(|index| &*creations[*index].call).collect();
+        let calls: Vec<_> = indices.iter().map(|index| &*create_calls[*index].call).collect();
         let accounts = with_half_deadline(Draft::create_accounts(service, drafts.iter())).await?;
         let stored = store_all(service, &calls, drafts, accounts.map_err(for_log)?).await;
         for (index, outcome) in indices.into_iter().zip(stored.map_err(for_log)?) {
@@ -58,7 +58,7 @@ impl Batched for Creation {
     }
 }
 
-impl Creation {
+impl CreateCall {
     /// Returns true if the invitation can be stored with others.
     ///
     /// The hash of a random password would keep them waiting. So would a call above a limit, which must look for its
@@ -75,10 +75,10 @@ impl Creation {
 /// The calls of one caller for one organisation share their queries.
 async fn read_all(
     service: &Organisations,
-    creations: &[Creation],
+    create_calls: &[CreateCall],
 ) -> Vec<(usize, Result<Draft, Error>)> {
     let mut groups = HashMap::<_, Vec<_>>::new();
-    for (index, Creation { call, invitation, .. }) in creations.iter().enumerate() {
+    for (index, CreateCall { call, invitation, .. }) in create_calls.iter().enumerate() {
         let group = (call.subject, call.acts_only_in, &invitation.organisation_id);
         groups.entry(group).or_default().push(index);
     }
@@ -86,7 +86,7 @@ async fn read_all(
         let mut destinations = Destinations::default();
         let mut drafts = Vec::new();
         for index in indices {
-            drafts.push((index, creations[index].read(service, &mut destinations).await));
+            drafts.push((index, create_calls[index].read(service, &mut destinations).await));
         }
         drafts
     };

@@ -17,15 +17,15 @@ use crate::{
 };
 
 testkit::on_both_databases!(
-    source_004_an_invitation_contains_all_requested_fields,
+    an_invitation_contains_all_requested_fields,
     one_answer_names_every_wrong_field_and_unknown_role,
     wrong_fields_do_not_reveal_a_hidden_organisation,
-    source_000_a_service_account_can_invite_end_users_but_not_approvers,
+    a_service_account_can_invite_end_users_but_not_approvers,
     without_a_role_the_default_of_the_nearest_organisation_is_offered,
-    source_004_an_application_needs_a_redirect_url,
+    an_application_needs_a_redirect_url,
     a_callback_url_needs_a_registered_host,
     t07_an_address_of_another_domain_cannot_be_invited,
-    source_004_an_existing_account_is_refused_if_the_policy_says_so,
+    an_existing_account_is_refused_if_the_policy_says_so,
     an_account_that_was_never_used_can_be_invited,
     t18_an_inviter_does_not_learn_that_an_account_is_locked,
     a_repeated_request_creates_one_invitation,
@@ -33,7 +33,7 @@ testkit::on_both_databases!(
     a_person_whose_membership_has_ended_can_be_invited_again,
 );
 
-async fn source_004_an_invitation_contains_all_requested_fields(test_infra: TestInfra) {
+async fn an_invitation_contains_all_requested_fields(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC Holdings").await;
     let shop = application(&fixture, &root, "Shop", false).await;
@@ -133,10 +133,7 @@ async fn wrong_fields_do_not_reveal_a_hidden_organisation(test_infra: TestInfra)
     }
 }
 
-/// "DSI only assigns an ‘end-user’ role via public API - security protocol."
-async fn source_000_a_service_account_can_invite_end_users_but_not_approvers(
-    test_infra: TestInfra,
-) {
+async fn a_service_account_can_invite_end_users_but_not_approvers(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (_, school) = fixture.root("School").await;
     let experience = fixture.account("manage-school", "");
@@ -167,8 +164,7 @@ async fn without_a_role_the_default_of_the_nearest_organisation_is_offered(test_
     assert_eq!(invited.roles, ["admin"]);
 }
 
-/// "There needs to be a configured redirect url for the respective application id."
-async fn source_004_an_application_needs_a_redirect_url(test_infra: TestInfra) {
+async fn an_application_needs_a_redirect_url(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC Holdings").await;
     let child = fixture.organisation(&owner, "Child", &root).await;
@@ -234,8 +230,7 @@ async fn t07_an_address_of_another_domain_cannot_be_invited(test_infra: TestInfr
     invite(&owner, &root, "ada@a.example", &["user"]).await.unwrap();
 }
 
-/// "If an account exists by given email, end by throwing an error."
-async fn source_004_an_existing_account_is_refused_if_the_policy_says_so(test_infra: TestInfra) {
+async fn an_existing_account_is_refused_if_the_policy_says_so(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC Holdings").await;
     let child = fixture.organisation(&owner, "Child", &root).await;

@@ -7,8 +7,8 @@ use super::{create_role, deep, get, list, names, stage_application};
 use crate::testing::{Account, TestService, reason};
 
 testkit::on_both_databases!(
-    scenario_a_of_source_002,
-    scenario_b_of_source_002,
+    an_administrator_of_the_root_manages_the_whole_tree,
+    an_administrator_of_a_sub_organisation_is_limited_to_it,
     hidden_and_missing_things_get_the_same_answers,
 );
 
@@ -34,7 +34,7 @@ async fn members(who: &Account, organisation: &str) -> Result<Vec<String>, Statu
 
 /// A user in the root organisation can invite new users to it or to any sub-organisation, and sees the users
 /// of all of them.
-async fn scenario_a_of_source_002(test_infra: TestInfra) {
+async fn an_administrator_of_the_root_manages_the_whole_tree(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC Holdings").await;
     let child = fixture.organisation(&owner, "ABC Holdings - Child 1", &root).await;
@@ -60,7 +60,7 @@ async fn scenario_a_of_source_002(test_infra: TestInfra) {
 
 /// A user in a sub-organisation is limited to it: they see neither users nor resources of the root, nor of
 /// other sub-organisations.
-async fn scenario_b_of_source_002(test_infra: TestInfra) {
+async fn an_administrator_of_a_sub_organisation_is_limited_to_it(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC Holdings").await;
     let child = fixture.organisation(&owner, "ABC Holdings - Child 1", &root).await;

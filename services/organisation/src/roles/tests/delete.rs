@@ -5,7 +5,7 @@ use testkit::TestInfra;
 
 use super::{create, delete, get};
 use crate::{
-    domain::{role::Roles, span::Span},
+    domain::{role::Roles, validity::Validity},
     entity::{access_request, application, application_access, membership, role},
     grants::Holding,
     testing::{Account, TestService, add_unchecked, reason, violations},
@@ -224,7 +224,7 @@ async fn a_role_cannot_be_given_and_deleted_at_once(test_infra: TestInfra) {
                 if index == 0 {
                     return delete(&owner, &id, "").await.is_ok();
                 }
-                let offer = Holding::new(roles, Span::default());
+                let offer = Holding::new(roles, Validity::default());
                 let tx = service.database.begin().await.unwrap();
                 let granted =
                     add_unchecked(&tx, subject, organisation, true, offer, &service.clock).await;

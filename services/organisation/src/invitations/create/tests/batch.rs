@@ -28,7 +28,7 @@ fn caller(fixture: &TestService, who: &Account) -> Caller {
 }
 
 /// Returns a call that invites a person. The key 0 stands for none.
-fn creation(caller: &Caller, organisation: &str, name: &str, key: u128) -> Creation {
+fn create_call(caller: &Caller, organisation: &str, name: &str, key: u128) -> CreateCall {
     let mut request = request_for(organisation, &format!("{name}@example.com"), |_| {});
     if key != 0 {
         request.request_id = Uuid::from_u128(key).to_string();
@@ -36,7 +36,7 @@ fn creation(caller: &Caller, organisation: &str, name: &str, key: u128) -> Creat
     let mut request = Request::new(request);
     request.extensions_mut().insert(caller.clone());
     let (call, request) = Call::change(request, "invitations.create", |it| &it.request_id).unwrap();
-    Creation::new(Arc::new(call), request)
+    CreateCall::new(Arc::new(call), request)
 }
 
 /// Returns the invited address or the reason of the refusal. Without an outcome, the call goes `alone`.
@@ -57,14 +57,14 @@ async fn each_call_has_its_own_rights_outcome_and_record(test_infra: TestInfra) 
     let admin = fixture.member("grace@example.com", &child, &["admin"]).await;
     let [by_owner, by_admin] = [&owner, &admin].map(|who| caller(&fixture, who));
     let all = vec![
-        creation(&by_owner, &root, "ada", 1),
-        creation(&by_admin, &root, "bob", 0),
-        creation(&by_admin, &child, "eve", 1),
-        creation(&by_owner, &child, "eve", 0),
-        creation(&by_owner, &strict, "zoe", 0),
-        creation(&by_owner, &root, "no name", 0),
+        create_call(&by_owner, &root, "ada", 1),
+        create_call(&by_admin, &root, "bob", 0),
+        create_call(&by_admin, &child, "eve", 1),
+        create_call(&by_owner, &child, "eve", 0),
+        create_call(&by_owner, &strict, "zoe", 0),
+        create_call(&by_owner, &root, "no name", 0),
     ];
-    let outcomes = Creation::run_batch(all, &fixture.service).await.unwrap();
+    let outcomes = CreateCall::run_batch(all, &fixture.service).await.unwrap();
     for (index, inviter) in [(0, &owner), (2, &admin)] {
         let answer = outcomes[index].as_ref().unwrap().as_ref().unwrap();
         let id = &answer.invitation.as_ref().unwrap().id;
@@ -99,11 +99,11 @@ async fn an_application_does_not_share_the_rights_of_its_person(test_infra: Test
     let mut application = person.clone();
     application.acts_only_in = child.parse().ok();
     let all = vec![
-        creation(&person, &root, "ada", 0),
-        creation(&application, &root, "eve", 0),
-        creation(&person, &root, "bob", 0),
+        create_call(&person, &root, "ada", 0),
+        create_call(&application, &root, "eve", 0),
+        create_call(&person, &root, "bob", 0),
     ];
-    let outcomes = Creation::run_batch(all, &fixture.service).await.unwrap();
+    let outcomes = CreateCall::run_batch(all, &fixture.service).await.unwrap();
     let outcomes: Vec<_> = outcomes.into_iter().map(describe).collect();
     assert_eq!(outcomes, ["ada@example.com", "ORGANISATION_NOT_FOUND", "bob@example.com"]);
 }
@@ -113,8 +113,8 @@ async fn a_repetition_gets_its_first_answer_and_invites_nobody(test_infra: TestI
     let service = &fixture.service;
     let (owner, root) = fixture.root("ABC").await;
     let by_owner = caller(&fixture, &owner);
-    let ada = || creation(&by_owner, &root, "ada", 1);
-    let mut outcomes = Creation::run_batch(vec![ada(), ada()], service).await.unwrap();
+    let ada = || create_call(&by_owner, &root, "ada", 1);
+    let mut outcomes = CreateCall::run_batch(vec![ada(), ada()], service).await.unwrap();
     assert!(outcomes[1].is_none());
     let first = outcomes.remove(0).unwrap().unwrap();
     let is_repeated =
@@ -123,8 +123,8 @@ async fn a_repetition_gets_its_first_answer_and_invites_nobody(test_infra: TestI
 
     // Now nothing but its key keeps the repetition from inviting her again.
     revoke(&owner, &first.invitation.as_ref().unwrap().id).await.unwrap();
-    let eve = creation(&by_owner, &root, "eve", 2);
-    assert!(Creation::run_batch(vec![ada(), eve.clone()], service).await.is_err());
+    let eve = create_call(&by_owner, &root, "eve", 2);
+    assert!(CreateCall::run_batch(vec![ada(), eve.clone()], service).await.is_err());
     assert!(is_repeated(ada().run_one(service).await));
     assert_eq!(describe(Some(eve.run_one(service).await)), "eve@example.com");
     assert_eq!(
@@ -142,8 +142,8 @@ async fn a_batch_does_not_exceed_a_limit(mut test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC").await;
     let by_owner = caller(&fixture, &owner);
-    let all = ["ada", "bob", "eve"].map(|name| creation(&by_owner, &root, name, 0));
-    let outcomes = Creation::run_batch(all.to_vec(), &fixture.service).await.unwrap();
+    let all = ["ada", "bob", "eve"].map(|name| create_call(&by_owner, &root, name, 0));
+    let outcomes = CreateCall::run_batch(all.to_vec(), &fixture.service).await.unwrap();
     let mut left_out = all.into_iter().zip(outcomes).filter(|(_, outcome)| outcome.is_none());
     let (third, _) = left_out.next().unwrap();
     assert!(left_out.next().is_none());
@@ -160,15 +160,16 @@ async fn a_lock_does_not_hold_up_a_batch() {
     let tx = fixture.service.database.begin().await.unwrap();
     let lock = format!("SELECT 1 FROM organisations WHERE id = '{child}' FOR UPDATE");
     tx.execute_unprepared(&lock).await.unwrap();
-    let ada = creation(&by_owner, &root, "ada", 0);
-    let all = vec![ada.clone(), creation(&by_owner, &child, "eve", 0)];
-    let error = Creation::run_batch(all, &fixture.service).await.unwrap_err();
+    let ada = create_call(&by_owner, &root, "ada", 0);
+    let all = vec![ada.clone(), create_call(&by_owner, &child, "eve", 0)];
+    let error = CreateCall::run_batch(all, &fixture.service).await.unwrap_err();
     assert!(error.to_string().contains("lock timeout"), "{error}");
     assert_eq!(describe(Some(ada.run_one(&fixture.service).await)), "ada@example.com");
 
     // A refusal does not wait for the lock of the only other call.
-    let all = vec![creation(&by_owner, &root, "no name", 0), creation(&by_owner, &child, "eve", 0)];
-    let outcomes = Creation::run_batch(all, &fixture.service).await.unwrap();
+    let all =
+        vec![create_call(&by_owner, &root, "no name", 0), create_call(&by_owner, &child, "eve", 0)];
+    let outcomes = CreateCall::run_batch(all, &fixture.service).await.unwrap();
     let outcomes: Vec<_> = outcomes.into_iter().map(describe).collect();
     assert_eq!(outcomes, ["InvalidArgument", "alone"]);
 }

@@ -10,7 +10,7 @@ use crate::{
     change::Change,
     domain::rights::Rights,
     entity::{
-        invitation::{self, Column, DeliveryState, Giver, Model, State},
+        invitation::{self, Column, DeliveryState, InviterKind, Model, State},
         organisation,
     },
     error::Error,
@@ -20,7 +20,7 @@ use crate::{
 /// The inviter of the new link, with their rights at the organisation.
 pub(super) struct Inviter {
     pub id: Uuid,
-    pub kind: Giver,
+    pub kind: InviterKind,
     pub rights: Rights,
 }
 
@@ -41,7 +41,7 @@ pub(super) async fn begin<'a>(
     let has_expired = found.state_at(now) == State::Expired;
     settlement::expire_due(&change, &[(found.organisation_id, &found.email)]).await?;
     let policy = organisation::invitation_policy(&change, found.organisation_id).await?;
-    let expires_at = now + policy.life().unwrap_or(service.link_life);
+    let expires_at = now + policy.life().unwrap_or(service.link_lifetime);
     let reissued = invitation::Entity::update_many()
         .col_expr(Column::State, Expr::value(State::Pending))
         .col_expr(Column::Issue, Expr::col(Column::Issue).add(1))

@@ -2,12 +2,12 @@ use kernel::Time;
 
 /// The validity period of a membership.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Span {
+pub(crate) struct Validity {
     pub valid_from: Option<Time>,
     pub expires_at: Option<Time>,
 }
 
-impl Span {
+impl Validity {
     pub(crate) fn ends_after_beginning(&self) -> bool {
         self.valid_from.zip(self.expires_at).is_none_or(|(from, until)| until > from)
     }

@@ -3,21 +3,21 @@
 use kernel::{Fields, Malformed, Time};
 use prost_types::Timestamp;
 
-use crate::domain::span::Span;
+use crate::domain::validity::Validity;
 
 /// Reads the period of a new membership from two fields. Both times must be in the future, and the end after
 /// the beginning.
-pub(crate) fn read_span(
+pub(crate) fn read_validity(
     fields: &mut Fields,
     valid_from: Option<Timestamp>,
     expires_at: Option<Timestamp>,
     now: Time,
-) -> Option<Span> {
+) -> Option<Validity> {
     let valid_from = read_moment(fields, "valid_from", valid_from, now);
     let expires_at = read_moment(fields, "expires_at", expires_at, now);
-    let span = Span { valid_from: valid_from?, expires_at: expires_at? };
-    let fits = span.ends_after_beginning();
-    fields.read("expires_at", if fits { Ok(span) } else { Err(AFTER_BEGINNING) })
+    let validity = Validity { valid_from: valid_from?, expires_at: expires_at? };
+    let fits = validity.ends_after_beginning();
+    fields.read("expires_at", if fits { Ok(validity) } else { Err(AFTER_BEGINNING) })
 }
 
 /// The violation for an end that is not after the beginning.
