@@ -26,6 +26,7 @@ pub(crate) use {
     form_errors::FormErrors,
     form_rejection::FormRejection,
     layout::page,
+    session::SignedIn,
 };
 
 use axum::{

@@ -37,7 +37,7 @@ use super::{
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, input::Query, problem::Problem},
     translate,
-    web::{FormErrors, page, request_context, session::SignedIn, time},
+    web::{FormErrors, SignedIn, page, request_context, time},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

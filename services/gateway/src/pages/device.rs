@@ -14,12 +14,11 @@ use crate::{
     pages::form_messages,
     translate,
     web::{
-        FormErrors, Submitted,
+        FormErrors, SignedIn, Submitted,
         form_rejection::{FormRejection, show_again},
         language,
         notice::notice,
         page,
-        session::SignedIn,
     },
 };
 

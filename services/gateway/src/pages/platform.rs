@@ -27,7 +27,7 @@ use service::Auth;
 use super::tabs::Tabs;
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    web::session::SignedIn,
+    web::SignedIn,
 };
 
 pub(super) fn routes() -> Router<Gateway> {

@@ -26,7 +26,7 @@ use crate::{
         problem::Problem,
     },
     markup_with, translate,
-    web::{form::request_id_for, page, request_context::user, session::SignedIn},
+    web::{SignedIn, form::request_id_for, page, request_context::user},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

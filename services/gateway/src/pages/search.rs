@@ -19,7 +19,7 @@ use crate::{
         input::{Query, ensure_valid},
         problem::Problem,
     },
-    web::{page, session::SignedIn},
+    web::{SignedIn, page},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

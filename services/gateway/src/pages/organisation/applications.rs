@@ -27,7 +27,7 @@ use crate::{
     },
     pages::tabs::Tabs,
     translate, translate_with,
-    web::{Form, FormErrors, page, session::SignedIn},
+    web::{Form, FormErrors, SignedIn, page},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

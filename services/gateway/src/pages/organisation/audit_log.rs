@@ -31,7 +31,7 @@ use crate::{
         rights::list_roles,
         tabs::{Tabs, name_or_address},
     },
-    web::{FormErrors, language, page, session::SignedIn},
+    web::{FormErrors, SignedIn, language, page},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

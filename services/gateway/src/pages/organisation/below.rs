@@ -14,7 +14,7 @@ use crate::{
         problem::Problem,
     },
     pages::{form_messages, tabs::Tabs},
-    web::{FormErrors, Submitted, page, session::SignedIn},
+    web::{FormErrors, SignedIn, Submitted, page},
 };
 
 #[derive(Template)]

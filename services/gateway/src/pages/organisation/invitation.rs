@@ -31,10 +31,9 @@ use crate::{
     },
     translate,
     web::{
-        FormErrors, Submitted,
+        FormErrors, SignedIn, Submitted,
         language::{self, find_message},
         page,
-        session::SignedIn,
     },
 };
 

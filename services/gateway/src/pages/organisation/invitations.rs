@@ -30,11 +30,10 @@ use crate::{
         tabs::{Tabs, name_or_address},
     },
     web::{
-        FormErrors,
+        FormErrors, SignedIn,
         chart::Chart,
         form::{Submitted, request_id_for},
         page,
-        session::SignedIn,
     },
 };
 

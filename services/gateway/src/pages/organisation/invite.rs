@@ -39,7 +39,7 @@ use crate::{
         tabs::{Tabs, name_or_address},
     },
     translate, translate_count, translate_with,
-    web::{Form, FormErrors, FormRejection, Submitted, language, page, session::SignedIn},
+    web::{Form, FormErrors, FormRejection, SignedIn, Submitted, language, page},
 };
 
 #[derive(Template)]

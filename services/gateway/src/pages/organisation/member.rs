@@ -41,9 +41,7 @@ use crate::{
         tabs::{Tabs, name_or_address},
     },
     translate,
-    web::{
-        FormErrors, language, notice::notice, page, request_context::user, session::SignedIn, time,
-    },
+    web::{FormErrors, SignedIn, language, notice::notice, page, request_context::user, time},
 };
 
 pub(super) use change::change;

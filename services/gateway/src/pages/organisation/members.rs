@@ -26,7 +26,7 @@ use crate::{
         tabs::{Tabs, name_or_address},
     },
     translate, translate_count,
-    web::{FormErrors, language, page, request_context::user, session::SignedIn, time},
+    web::{FormErrors, SignedIn, language, page, request_context::user, time},
 };
 
 /// The choices of the list: the value of `state`, its message, and what is listed.

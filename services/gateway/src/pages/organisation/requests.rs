@@ -23,10 +23,10 @@ use crate::{
     pages::{requests::DecisionButtons, tabs::Tabs},
     translate,
     web::{
+        SignedIn,
         chart::{Bar, Chart},
         language::translate_count,
         page,
-        session::SignedIn,
     },
 };
 

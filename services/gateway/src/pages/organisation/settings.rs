@@ -35,7 +35,7 @@ use crate::{
     },
     pages::{form_messages, tabs::Tabs},
     translate, translate_with,
-    web::{Form, FormErrors, Submitted, page, session::SignedIn},
+    web::{Form, FormErrors, SignedIn, Submitted, page},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

@@ -14,7 +14,7 @@ use crate::{
     },
     pages::tabs::Tabs,
     translate,
-    web::{FormErrors, language::find_message, page, session::SignedIn},
+    web::{FormErrors, SignedIn, language::find_message, page},
 };
 
 /// The choices of the list: the value of `state`, the words for people, and what is listed.

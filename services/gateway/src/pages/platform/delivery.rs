@@ -19,10 +19,9 @@ use crate::{
     pages::{form_messages, organisation::has_bounced, tabs::Tabs},
     translate,
     web::{
-        FormErrors, Submitted,
+        FormErrors, SignedIn, Submitted,
         language::{self, find_message},
         page,
-        session::SignedIn,
     },
 };
 

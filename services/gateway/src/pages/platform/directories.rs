@@ -6,7 +6,7 @@ use super::tabs;
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::tabs::Tabs,
-    web::{page, session::SignedIn},
+    web::{SignedIn, page},
 };
 
 #[derive(Template)]

@@ -22,7 +22,7 @@ use crate::{
         form_messages,
         tabs::{OWNER_ALONE, Tabs},
     },
-    web::{Form, FormErrors, FormRejection, Submitted, page, session::SignedIn},
+    web::{Form, FormErrors, FormRejection, SignedIn, Submitted, page},
 };
 
 /// The identifier in the path of the form for a new directory.

@@ -17,7 +17,7 @@ use super::{programs::scope_in_words, service_accounts::NewSecret, tabs};
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
     pages::{form_messages, overlap, tabs::Tabs},
-    web::{FormErrors, FormRejection, Submitted, language, page, session::SignedIn},
+    web::{FormErrors, FormRejection, SignedIn, Submitted, language, page},
 };
 
 #[derive(Template)]

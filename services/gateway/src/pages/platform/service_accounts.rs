@@ -12,7 +12,7 @@ use crate::{
         problem::Problem,
     },
     pages::tabs::Tabs,
-    web::{page, session::SignedIn},
+    web::{SignedIn, page},
 };
 
 #[derive(Template)]

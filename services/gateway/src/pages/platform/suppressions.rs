@@ -21,7 +21,7 @@ use crate::{
     },
     pages::tabs::Tabs,
     translate,
-    web::{FormErrors, Submitted, language, page, session::SignedIn},
+    web::{FormErrors, SignedIn, Submitted, language, page},
 };
 
 #[derive(Template)]

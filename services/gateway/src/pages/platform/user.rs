@@ -26,7 +26,7 @@ use crate::{
         form_messages,
         tabs::{Tabs, name_or_address},
     },
-    web::{Form, FormErrors, Submitted, language, page, request_context, session::SignedIn},
+    web::{Form, FormErrors, SignedIn, Submitted, language, page, request_context},
 };
 
 #[derive(Template)]

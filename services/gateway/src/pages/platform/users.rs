@@ -11,7 +11,7 @@ use crate::{
     },
     pages::tabs::{Tabs, name_or_address},
     translate,
-    web::{page, session::SignedIn},
+    web::{SignedIn, page},
 };
 
 /// The choices of the list: the value of `status`, the words for people, and what is listed.

@@ -13,7 +13,7 @@ use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{form_messages, tabs::Tabs},
     translate_with,
-    web::{FormErrors, Submitted, page, session::SignedIn},
+    web::{FormErrors, SignedIn, Submitted, page},
 };
 
 #[derive(Template)]

@@ -18,7 +18,7 @@ use crate::{
         tabs::name_or_address,
     },
     translate,
-    web::{FormErrors, FormRejection, Submitted, page, session::SignedIn},
+    web::{FormErrors, FormRejection, SignedIn, Submitted, page},
 };
 
 /// The access of one member to an application.

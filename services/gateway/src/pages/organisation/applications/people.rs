@@ -25,7 +25,7 @@ use crate::{
         rights::{list_roles, role_names},
         tabs::name_or_address,
     },
-    web::{FormErrors, page, request_context::user, session::SignedIn},
+    web::{FormErrors, SignedIn, page, request_context::user},
 };
 
 /// The most roles that a row shows as buttons. With more, people use the page of the person.

@@ -14,7 +14,7 @@ use super::{ApplicationTabs, read_yes_or_no, roles::read_permissions};
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{form_messages, rights::list_roles},
-    web::{Form, FormErrors, Submitted, page, session::SignedIn},
+    web::{Form, FormErrors, SignedIn, Submitted, page},
 };
 
 /// One role of an application.

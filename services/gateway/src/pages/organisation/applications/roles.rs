@@ -15,7 +15,7 @@ use crate::{
         problem::Problem,
     },
     pages::form_messages,
-    web::{Form, FormErrors, Submitted, page, session::SignedIn},
+    web::{Form, FormErrors, SignedIn, Submitted, page},
 };
 
 /// The roles of an application, and the form for a new one.

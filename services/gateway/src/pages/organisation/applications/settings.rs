@@ -24,7 +24,7 @@ use crate::{
         rights::{list_roles, role_names},
     },
     translate, translate_with,
-    web::{Form, FormErrors, FormRejection, Submitted, language, page, session::SignedIn},
+    web::{Form, FormErrors, FormRejection, SignedIn, Submitted, language, page},
 };
 
 /// The scope that only people who manage the applications of the platform can add.

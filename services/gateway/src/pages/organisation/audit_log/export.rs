@@ -17,7 +17,7 @@ use crate::{
     },
     pages::tabs::Tabs,
     translate,
-    web::{FormErrors, csv, language::Reader, session::SignedIn},
+    web::{FormErrors, SignedIn, csv, language::Reader},
 };
 
 /// `GET /organisations/{id}/history.csv` with the filter of the page: returns all matching records as a CSV

@@ -20,7 +20,7 @@ use crate::{
         tabs::Tabs,
     },
     translate, translate_with,
-    web::{FormErrors, language, page, session::SignedIn},
+    web::{FormErrors, SignedIn, language, page},
 };
 
 #[derive(Template)]

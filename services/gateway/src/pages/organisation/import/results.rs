@@ -9,7 +9,7 @@ use super::row_in_words;
 use crate::{
     http::{clients::Gateway, problem::Problem},
     translate,
-    web::{csv, session::SignedIn},
+    web::{SignedIn, csv},
 };
 
 /// `GET /organisations/{id}/imports/example.csv`: returns a file with the columns that an import understands.

@@ -28,9 +28,9 @@ use crate::{
     },
     translate, translate_count, translate_with,
     web::{
+        SignedIn,
         form::{Submitted, request_id_for},
         language, page,
-        session::SignedIn,
     },
 };
 

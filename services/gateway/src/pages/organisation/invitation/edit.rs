@@ -16,7 +16,7 @@ use crate::{
         tabs::{Tabs, name_or_address},
     },
     translate,
-    web::{Form, FormErrors, FormRejection, Submitted, language, page, session::SignedIn, time},
+    web::{Form, FormErrors, FormRejection, SignedIn, Submitted, language, page, time},
 };
 
 /// The fields of the form: the name, the message of its label, and the path in the update mask.

@@ -17,10 +17,9 @@ use crate::{
         tabs::Tabs,
     },
     web::{
-        csv,
+        SignedIn, csv,
         language::{Reader, translate},
         request_context::time_zone,
-        session::SignedIn,
     },
 };
 

@@ -21,7 +21,7 @@ use crate::{
         tabs::Tabs,
     },
     translate,
-    web::{FormErrors, FormRejection, Submitted, notice::notice, page, session::SignedIn},
+    web::{FormErrors, FormRejection, SignedIn, Submitted, notice::notice, page},
 };
 
 #[derive(Template)]

@@ -16,11 +16,10 @@ use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
     pages::{form_messages, tabs::Tabs},
     web::{
-        FormErrors, FormRejection,
+        FormErrors, FormRejection, SignedIn,
         form::{Form, Upload},
         language::translate,
         page,
-        session::SignedIn,
     },
 };
 

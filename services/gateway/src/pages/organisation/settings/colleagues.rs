@@ -12,7 +12,7 @@ use super::saved;
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
     pages::{form_messages, rights::list_roles, tabs::Tabs},
-    web::{FormErrors, Submitted, page, session::SignedIn},
+    web::{FormErrors, SignedIn, Submitted, page},
 };
 
 /// The permission of each tick, with its message.

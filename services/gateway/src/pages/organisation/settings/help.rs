@@ -12,7 +12,7 @@ use super::saved;
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
     pages::{form_messages, tabs::Tabs},
-    web::{FormErrors, Submitted, page, session::SignedIn},
+    web::{FormErrors, SignedIn, Submitted, page},
 };
 
 #[derive(Template)]

@@ -22,7 +22,7 @@ use crate::{
     },
     pages::rights::{list_roles, role_names},
     translate, translate_with,
-    web::{Form, FormErrors, Submitted, language::translate_count, page, session::SignedIn},
+    web::{Form, FormErrors, SignedIn, Submitted, language::translate_count, page},
 };
 
 /// The fields of an invitation that can be required, each with its message.

@@ -30,7 +30,7 @@ use crate::{
     },
     pages::form_messages,
     translate_with,
-    web::{Form, FormErrors, Submitted, language, page, session::SignedIn},
+    web::{Form, FormErrors, SignedIn, Submitted, language, page},
 };
 
 /// Inserts a field at the cursor. Without this script, its button adds it at the end.

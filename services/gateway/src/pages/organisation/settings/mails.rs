@@ -19,9 +19,9 @@ use crate::{
     },
     translate,
     web::{
+        SignedIn,
         language::{self, find_message},
         page,
-        session::SignedIn,
     },
 };
 

@@ -26,7 +26,7 @@ use crate::{
         tabs::name_or_address,
     },
     translate, translate_count,
-    web::{FormErrors, FormRejection, Submitted, page, session::SignedIn},
+    web::{FormErrors, FormRejection, SignedIn, Submitted, page},
 };
 
 /// The value of `to` for an organisation that becomes a root.

@@ -19,9 +19,7 @@ use crate::{
         rights::{list_roles, permission_in_words, role_in_words, role_name},
     },
     translate, translate_with,
-    web::{
-        Form, FormErrors, FormRejection, Submitted, language::find_message, page, session::SignedIn,
-    },
+    web::{Form, FormErrors, FormRejection, SignedIn, Submitted, language::find_message, page},
 };
 
 /// The permissions that have an effect only at the platform.

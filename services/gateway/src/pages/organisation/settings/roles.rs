@@ -14,7 +14,7 @@ use crate::{
         problem::Problem,
     },
     pages::rights::{role_in_words, role_name},
-    web::{page, session::SignedIn},
+    web::{SignedIn, page},
 };
 
 /// The built-in roles that a root can replace by its own.

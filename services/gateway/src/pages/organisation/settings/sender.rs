@@ -12,7 +12,7 @@ use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::form_messages,
     translate_with,
-    web::{Form, FormErrors, Submitted, page, session::SignedIn},
+    web::{Form, FormErrors, SignedIn, Submitted, page},
 };
 
 /// The name and the addresses that emails come from.

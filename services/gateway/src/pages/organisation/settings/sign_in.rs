@@ -17,7 +17,7 @@ use crate::{
         tabs::Tabs,
     },
     translate,
-    web::{FormErrors, FormRejection, Submitted, page, session::SignedIn},
+    web::{FormErrors, FormRejection, SignedIn, Submitted, page},
 };
 
 #[derive(Template)]

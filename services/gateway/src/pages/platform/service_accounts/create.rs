@@ -11,7 +11,7 @@ use crate::{
         platform::{organisation_field::find_organisation, programs::scope_in_words, tabs},
         tabs::{OWNER_ALONE, Tabs},
     },
-    web::{Form, FormErrors, FormRejection, Submitted, page, session::SignedIn},
+    web::{Form, FormErrors, FormRejection, SignedIn, Submitted, page},
 };
 
 #[derive(Template)]

@@ -9,7 +9,7 @@ use axum::{
 use crate::{
     http::{clients::Gateway, problem::Problem},
     pages::{form_messages, platform::tabs, tabs::Tabs},
-    web::{FormErrors, Submitted, page, session::SignedIn},
+    web::{FormErrors, SignedIn, Submitted, page},
 };
 
 #[derive(Template)]
