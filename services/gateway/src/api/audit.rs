@@ -19,8 +19,7 @@ pub(super) fn routes() -> Routes<Gateway> {
         .tagged("history")
 }
 
-/// `GET /api/organisations/{id}/audit-records`: lists the audit log of an organisation and of those below it, newest
-/// first.
+/// `GET /api/organisations/{id}/audit-records`: lists the audit log of a subtree, newest first.
 ///
 /// `GET /api/audit-records` lists that of the whole platform.
 async fn list(mut call: Call) -> Reply {

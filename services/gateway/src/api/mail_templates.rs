@@ -80,8 +80,7 @@ fn about_update() -> Operation {
         .refuses(429, &["TEMPLATE_LIMIT_REACHED"])
 }
 
-/// `DELETE /api/organisations/{id}/mail-templates/{template}`: removes an override. The inherited template applies
-/// again.
+/// `DELETE /api/organisations/{id}/mail-templates/{template}`: removes an override. The inherited one applies.
 async fn delete(mut call: Call) -> Reply {
     let response = service(&call).delete_template(call.request()?).await;
     call.answer(response)
