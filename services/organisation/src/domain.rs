@@ -12,5 +12,5 @@ pub(crate) mod role;
 pub(crate) mod sign_in_policy;
 pub(crate) mod validity;
 
-/// The time for which a removal or a rejection can be undone.
-pub(crate) const UNDO_TIME: kernel::Duration = kernel::Duration::days(1);
+/// Time in which a removed membership can be restored, or a rejected access request reopened.
+pub(crate) const MAX_UNDO_TIME: kernel::Duration = kernel::Duration::days(1);

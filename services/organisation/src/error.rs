@@ -213,15 +213,15 @@ impl Error {
             Self::InvitationPending(PendingInvitation { id, .. }) => with(AlreadyExists, "INVITATION_PENDING", "this address already has a pending invitation to this organisation; reissue that one", "invitation_id", id),
             Self::InviterLostRight => plain(FailedPrecondition, "INVITER_LOST_RIGHT", "the inviter may no longer offer these roles; ask for a new invitation"),
             Self::InviteeRequired => plain(PermissionDenied, "INVITEE_REQUIRED", "only the invitee can do this"),
-            Self::SecondFactorRequired { factor } => with(FailedPrecondition, "SECOND_FACTOR_REQUIRED", "this organisation wants a second factor; prove one, then try again", "factor", factor),
-            Self::SignInPolicyLooser { field } => with(PermissionDenied, "SIGN_IN_POLICY_LOOSER", "only a manager of the organisation above can set a rule that is looser than the inherited one, or than one that was set from above", "field", field),
+            Self::SecondFactorRequired { factor } => with(FailedPrecondition, "SECOND_FACTOR_REQUIRED", "this organisation requires MFA; verify a second factor, then try again", "factor", factor),
+            Self::SignInPolicyLooser { field } => with(PermissionDenied, "SIGN_IN_POLICY_LOOSER", "only a manager of the organisation above can set a policy that is looser than the inherited one, or than one that was set from above", "field", field),
             Self::LinkInvalid => plain(NotFound, "LINK_INVALID", "this link is not valid"),
             Self::LinkReplaced { help_text } => with(NotFound, "LINK_INVALID", "this link is not valid", "help_text", help_text),
             Self::AccountUnusable => plain(FailedPrecondition, "ACCOUNT_UNUSABLE", "this account cannot sign in"),
             Self::AccountExists => plain(AlreadyExists, "ACCOUNT_EXISTS", "this address already has an account"),
-            Self::DomainNotAllowed { domain } => with(FailedPrecondition, "DOMAIN_NOT_ALLOWED", "this organisation does not allow addresses of this mail domain", "domain", domain),
-            Self::PasswordAccountsRefused { domain } => with(FailedPrecondition, "PASSWORD_ACCOUNTS_REFUSED", "this organisation takes only people of a directory, and none has this mail domain", "domain", domain),
-            Self::DirectoryRequired => plain(FailedPrecondition, "DIRECTORY_REQUIRED", "this organisation refuses password accounts; link your account to your directory, then accept again"),
+            Self::DomainNotAllowed { domain } => with(FailedPrecondition, "DOMAIN_NOT_ALLOWED", "this organisation does not allow addresses of this email domain", "domain", domain),
+            Self::PasswordAccountsRefused { domain } => with(FailedPrecondition, "PASSWORD_ACCOUNTS_REFUSED", "this organisation takes only SSO users, and no identity provider has this email domain", "domain", domain),
+            Self::DirectoryRequired => plain(FailedPrecondition, "DIRECTORY_REQUIRED", "this organisation refuses password accounts; link your account to your identity provider, then accept again"),
             Self::TooManyInvitations { limit, retry_after } => Some(Refusal {
                 retry_after: Some(*retry_after),
                 ..with(ResourceExhausted, "TOO_MANY_INVITATIONS", "too many invitations; try again later", "limit", limit)?
@@ -258,10 +258,10 @@ fn of_denied(denied: &Denied) -> Option<Refusal> {
         Denied::Hidden => Error::OrganisationNotFound.refusal(),
         Denied::Missing(permission) => with(PermissionDenied, "PERMISSION_MISSING", "you lack a permission at this organisation", "permission", permission.as_str()),
         Denied::Archived => plain(FailedPrecondition, "ORGANISATION_ARCHIVED", "the organisation is archived; it must be restored first"),
-        Denied::AboveCeiling(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "you cannot give, change or take away permissions that you do not have at this organisation, or raise your own rights", "role", role),
-        Denied::TooLong(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "your own rights at this organisation are limited in time; you cannot give rights for longer than you have them", "role", role),
-        Denied::NotGivenBelow(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "only somebody who can give access at the organisation that runs the application, or above it, can give this role", "role", role),
-        Denied::NotInvitable(role) => with(PermissionDenied, "ROLE_NOT_INVITABLE", "a service account can give only roles that a person has marked as invitable", "role", role),
+        Denied::AboveCeiling(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "you cannot grant, change or remove permissions that you do not have at this organisation, or raise your own rights", "role", role),
+        Denied::TooLong(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "your own rights at this organisation are limited in time; you cannot grant rights for longer than you have them", "role", role),
+        Denied::NotGivenBelow(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "only somebody who can grant access at the organisation that runs the application, or above it, can grant this role", "role", role),
+        Denied::NotInvitable(role) => with(PermissionDenied, "ROLE_NOT_INVITABLE", "a service account can grant only roles that a person has marked as invitable", "role", role),
     }
 }
 
@@ -303,7 +303,7 @@ fn refers_to_nothing(error: &DbErr) -> bool {
 }
 
 fn peer_unavailable(status: &Status) -> Status {
-    tracing::warn!(code = ?status.code(), "another service does not answer");
+    tracing::warn!(code = ?status.code(), "another service is unavailable");
     let second = Some(Duration::from_secs(1));
     refusal(DOMAIN, Unavailable, "PEER_UNAVAILABLE", "try again in a moment", &[], second)
 }

@@ -26,7 +26,7 @@ use tonic::{Response, Status, service::Routes};
 
 use crate::{
     Organisations, audit::write::record_refusal, call::Call, error::Error,
-    invitation_imports::MAX_REQUEST_BYTES, rate_limits::AUDITED_REFUSALS,
+    invitation_imports::REQUEST_BYTES, rate_limits::AUDITED_REFUSALS,
 };
 
 type Answer<T> = Result<Response<T>, Status>;
@@ -45,7 +45,7 @@ pub(crate) fn routes(service: Organisations, limit: usize) -> Routes {
         .add_service(memberships.max_decoding_message_size(limit))
         .add_service(invitations.max_decoding_message_size(limit))
         // A file is larger than any other message.
-        .add_service(invitation_imports.max_decoding_message_size(limit.max(MAX_REQUEST_BYTES)))
+        .add_service(invitation_imports.max_decoding_message_size(limit.max(REQUEST_BYTES)))
         .add_service(access_requests.max_decoding_message_size(limit))
         .add_service(applications.max_decoding_message_size(limit))
         .add_service(roles.max_decoding_message_size(limit))
@@ -82,7 +82,7 @@ impl Organisations {
         error.into()
     }
 
-    /// Writes a refusal into the history.
+    /// Writes a refusal to the audit log.
     ///
     /// A rate limit keeps a caller from flooding it.
     pub(crate) async fn note_refusal(&self, call: &Call, reason: &str) {
@@ -90,7 +90,7 @@ impl Organisations {
             return;
         }
         if let Err(error) = record_refusal(self, call, reason).await {
-            tracing::warn!(%error, action = call.action, reason, "could not write a refusal into the history");
+            tracing::warn!(%error, action = call.action, reason, "could not write a refusal to the audit log");
         }
     }
 }

@@ -31,7 +31,7 @@ use crate::{
 };
 
 /// The largest request: a file of 3 MiB, and the other fields.
-pub(crate) const MAX_REQUEST_BYTES: usize = file::MAX_BYTES + 64 * 1_024;
+pub(crate) const REQUEST_BYTES: usize = file::MAX_BYTES + 64 * 1_024;
 
 /// Finds an import for a caller with `invitations.create` at its organisation.
 async fn find_visible_to(

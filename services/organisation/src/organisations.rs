@@ -25,9 +25,13 @@ use kernel::Malformed;
 
 use crate::error::Error;
 
+/// Characters of an organisation's external ID.
+const MAX_EXTERNAL_ID_LENGTH: usize = 64;
+
 /// Parses the identifier that an organisation has in another system. It may be empty.
 fn parse_external_id(text: &str) -> Result<String, Malformed> {
-    let fits = text.len() <= 64 && text.bytes().all(|byte| byte.is_ascii_graphic());
+    let fits =
+        text.len() <= MAX_EXTERNAL_ID_LENGTH && text.bytes().all(|byte| byte.is_ascii_graphic());
     let expected = Malformed("at most 64 visible ASCII characters, without spaces");
     if fits { Ok(text.to_owned()) } else { Err(expected) }
 }

@@ -19,11 +19,10 @@ use crate::{
     },
 };
 
-/// The maximum of people who are asked to decide on a request. Those who have been members longest come
-/// first.
+/// Approvers who are asked to decide on one access request. The longest-standing members come first.
 const MAX_APPROVERS: usize = 100;
-/// The maximum of people with `requests.decide` who are checked at one organisation.
-const MAX_CHECKED: u64 = 500;
+/// Members of one organisation who are considered as approvers of an access request.
+const MAX_CANDIDATES: u64 = 500;
 
 /// The people who can decide on a request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -96,7 +95,7 @@ async fn find_holders(
         .filter(membership::Column::IsServiceAccount.eq(false))
         .filter(role::allowing(Permission::RequestsDecide))
         .order_by_asc(membership::Column::Id)
-        .limit(MAX_CHECKED);
+        .limit(MAX_CANDIDATES);
     let rows =
         join_membership(connection, held).into_tuple::<(Uuid, Uuid)>().all(connection).await?;
     Ok(rows.into_iter().map(|(subject, _)| subject).collect())

@@ -162,7 +162,7 @@ async fn find_organisation_role(
     key: &RoleKey,
 ) -> Result<Role, Error> {
     let role = role::find_one(change, role::assignable_at(organisation), key).await?;
-    let role = role.ok_or_else(|| unknown_role("a role that can be given here"))?;
+    let role = role.ok_or_else(|| unknown_role("a role that can be granted here"))?;
     let is_held = held.iter().any(|held| held.role == role.id);
     if is_held { Err(Error::AlreadyGranted) } else { Ok(role) }
 }

@@ -90,7 +90,7 @@ pub(crate) async fn get_mail(
 
 fn parse_mail(number: i32) -> Result<AccessRequestMail, Malformed> {
     match AccessRequestMail::try_from(number) {
-        Ok(AccessRequestMail::Unspecified) | Err(_) => Err(Malformed("a mail about a request")),
+        Ok(AccessRequestMail::Unspecified) | Err(_) => Err(Malformed("an email about a request")),
         Ok(mail) => Ok(mail),
     }
 }

@@ -178,7 +178,7 @@ impl Decision<'_> {
     }
 }
 
-/// Publishes one event for each recipient of a mail about a request.
+/// Publishes one event for each recipient of an email about a request.
 pub(crate) async fn publish_mails(
     change: &Change<'_>,
     request: &Model,

@@ -8,7 +8,7 @@ use super::{approvers::find_approvers, leaving, lifecycle, reload, require_to_de
 use crate::{
     Organisations, access_requests,
     call::Call,
-    domain::UNDO_TIME,
+    domain::MAX_UNDO_TIME,
     entity::{
         access_request::{self, Column, Entity, Model, State},
         audit_record, membership,
@@ -58,7 +58,7 @@ pub(crate) async fn reopen(
         return Err(Error::AccessRequestPending { id: same.id });
     }
 
-    let expires_at = found.expires_at.max(now + UNDO_TIME);
+    let expires_at = found.expires_at.max(now + MAX_UNDO_TIME);
     let reopened = Model {
         state: State::Pending,
         decided_by: None,

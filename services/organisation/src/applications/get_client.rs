@@ -19,7 +19,7 @@ use crate::{
     error::Error,
 };
 
-/// The most organisations of one answer.
+/// Organisations of one user that an application receives at sign-in.
 const MAX_ORGANISATIONS: usize = 1000;
 
 /// Returns an application as a client of OpenID Connect, and the access of one person to it.

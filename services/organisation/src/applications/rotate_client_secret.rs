@@ -14,8 +14,8 @@ use crate::{
     error::Error,
 };
 
-/// The longest time for which the earlier secret stays valid.
-const LONGEST_OVERLAP: Duration = Duration::days(30);
+/// Time for which an application's previous client secret stays valid after a rotation.
+const MAX_OVERLAP: Duration = Duration::days(30);
 
 /// Replaces the client secret. The earlier one stays valid for the chosen time, and any older one ends at
 /// once.
@@ -68,7 +68,7 @@ pub(crate) async fn rotate_client_secret(
 /// Parses the time for which the earlier secret stays valid, in whole seconds. It is zero if it is missing.
 fn parse_overlap(overlap: Option<prost_types::Duration>) -> Result<Duration, Malformed> {
     let seconds = overlap.map_or(0, |overlap| overlap.seconds);
-    match (0..=LONGEST_OVERLAP.num_seconds()).contains(&seconds) {
+    match (0..=MAX_OVERLAP.num_seconds()).contains(&seconds) {
         true => Ok(Duration::seconds(seconds)),
         false => Err(Malformed("0 to 30 days")),
     }

@@ -13,6 +13,9 @@ use crate::{
     entity::application::{ActiveModel, IdTokenAlgorithm, Model},
 };
 
+/// Characters of an application's URL.
+const MAX_URL_LENGTH: usize = 2_000;
+
 /// The fields of an application that callers set.
 pub(super) const FIELDS: &[&str] = &[
     "display_name",
@@ -35,7 +38,7 @@ pub(super) const FIELDS: &[&str] = &[
     "access_url",
 ];
 
-/// The maximum of entries in a list, such as the redirect URLs.
+/// Entries in one list of an application, such as its redirect URLs.
 const MAX_ENTRIES: usize = 20;
 
 /// The settings that a request names.
@@ -251,7 +254,7 @@ fn parse_exact_url(text: &str) -> Option<Url> {
     let is_repaired = Cell::new(false);
     let repair = |_| is_repaired.set(true);
     let url = Url::options().syntax_violation_callback(Some(&repair)).parse(text).ok()?;
-    let is_plain = text.len() <= 2_000 && text.bytes().all(|b| b.is_ascii_graphic());
+    let is_plain = text.len() <= MAX_URL_LENGTH && text.bytes().all(|b| b.is_ascii_graphic());
     let names_user = !url.username().is_empty() || url.password().is_some();
     let is_valid = is_plain && !names_user && !is_repaired.get();
     (is_valid && url.fragment().is_none()).then_some(url)

@@ -17,6 +17,7 @@ use crate::{
     error::Error,
 };
 
+/// People that one search of the audit log returns.
 const MAX_PEOPLE: u64 = 20;
 
 /// Finds people in the history of an organisation and below it, also if they have left.

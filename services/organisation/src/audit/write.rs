@@ -50,7 +50,7 @@ impl Record {
     }
 }
 
-/// Writes a refusal into the history, outside the refused transaction, which is rolled back.
+/// Writes a refusal to the audit log, outside the refused transaction, which is rolled back.
 pub(crate) async fn record_refusal(
     service: &Organisations,
     call: &Call,

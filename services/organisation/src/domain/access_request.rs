@@ -4,6 +4,9 @@ use kernel::{Duration, Malformed, Time, Uuid, misleads, visible};
 
 use super::role::RoleKey;
 
+/// Characters of the reason for an access request or its decision.
+const MAX_REASON_LENGTH: usize = 1_000;
+
 /// How long an access request may wait for a decision.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct RequestPeriods {
@@ -86,7 +89,7 @@ impl Reason {
         // Browser forms end a line with a carriage return and a line feed.
         let text = visible(text).trim().replace("\r\n", "\n");
         let is_fine = |c: char| c == '\n' || c == '\t' || !misleads(c);
-        if text.chars().count() > 1_000 || !text.chars().all(is_fine) {
+        if text.chars().count() > MAX_REASON_LENGTH || !text.chars().all(is_fine) {
             return Err(Malformed("at most 1000 characters without control characters"));
         }
         Ok(Self(text))

@@ -4,14 +4,14 @@ use std::collections::BTreeSet;
 
 use kernel::{Fields, Malformed};
 
-/// The most permissions of one role.
-const MAX: usize = 50;
+/// Permissions of one application role.
+const MAX_PERMISSIONS: usize = 50;
 
 /// Reads the permissions of an application's role. The list may be empty or contain duplicates.
 ///
 /// Returns the keys as the database stores them: sorted, once each, and separated by spaces.
 pub(crate) fn read_all(fields: &mut Fields, field: &str, texts: &[String]) -> Option<String> {
-    if texts.len() > MAX {
+    if texts.len() > MAX_PERMISSIONS {
         fields.reject(field, Malformed("at most 50 permissions"));
         return None;
     }

@@ -1,5 +1,14 @@
 use kernel::{Duration, Malformed, Time, misleads};
 
+/// Shortest lifetime of an invitation link.
+const MIN_LINK_LIFETIME: Duration = Duration::hours(1);
+
+/// Longest lifetime of an invitation link.
+const MAX_LINK_LIFETIME: Duration = Duration::days(90);
+
+/// Characters of an invitation's source ID.
+const MAX_SOURCE_ID_LENGTH: usize = 200;
+
 /// Returns when to remind the invitee of an invitation that lasts from `now` until `expires_at`.
 ///
 /// The reminder comes `before` the end, and never if `before` is zero. An invitation that lasts less than
@@ -11,7 +20,7 @@ pub(crate) fn remind_at(now: Time, expires_at: Time, before: Duration) -> Option
 
 /// Checks how long a link works: one hour to 90 days.
 pub(crate) fn parse_lifetime(life: Duration) -> Result<Duration, Malformed> {
-    let fits = Duration::hours(1) <= life && life <= Duration::days(90);
+    let fits = MIN_LINK_LIFETIME <= life && life <= MAX_LINK_LIFETIME;
     if fits { Ok(life) } else { Err(Malformed("one hour to 90 days")) }
 }
 
@@ -19,7 +28,7 @@ pub(crate) fn parse_lifetime(life: Duration) -> Result<Duration, Malformed> {
 ///
 /// It has at most 200 characters without control characters. Usher does not interpret it.
 pub(crate) fn parse_source_id(text: &str) -> Result<String, Malformed> {
-    let fits = text.chars().count() <= 200 && !text.chars().any(misleads);
+    let fits = text.chars().count() <= MAX_SOURCE_ID_LENGTH && !text.chars().any(misleads);
     let expected = Malformed("at most 200 characters without control characters");
     if fits { Ok(text.to_owned()) } else { Err(expected) }
 }

@@ -1,5 +1,8 @@
 use kernel::{Malformed, misleads, visible};
 
+/// Characters of a note, such as an invitation's personal message.
+const MAX_LENGTH: usize = 1_000;
+
 /// A personal message in a mail, as plain text.
 ///
 /// It has at most 1000 characters and may be empty. Lines end with a line feed, and no other control
@@ -15,7 +18,8 @@ impl Note {
             return Err(EXPECTED);
         }
         let text = visible(text).replace("\r\n", "\n").trim().to_owned();
-        let fits = text.chars().count() <= 1_000 && text.chars().all(|c| c == '\n' || !misleads(c));
+        let fits =
+            text.chars().count() <= MAX_LENGTH && text.chars().all(|c| c == '\n' || !misleads(c));
         if fits { Ok(Self(text)) } else { Err(EXPECTED) }
     }
 }

@@ -10,33 +10,61 @@ use kernel::{Fields, Malformed};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub(crate) enum Permission {
+    /// See the organisation, its roles and its applications.
     OrganisationsRead = 0,
+    /// Create sub-organisations. At the platform, create root organisations.
     OrganisationsCreate = 1,
+    /// Change the organisation's name, branding, invitation policy and sign-in policy.
     OrganisationsUpdate = 2,
+    /// See the members, their roles and their access to applications.
     MembersRead = 3,
+    /// See and count invitations.
     InvitationsRead = 4,
+    /// Invite people, singly or by import, within the grant ceiling.
     InvitationsCreate = 5,
+    /// Resend an invitation with a new link, within the grant ceiling.
     InvitationsReissue = 6,
+    /// Revoke pending and expired invitations.
     InvitationsRevoke = 7,
+    /// See the organisation's email deliveries and their attempts.
     DeliveriesRead = 8,
+    /// Grant and remove the role `owner`. No call needs it: the grant ceiling does, as `admin` lacks it.
     OwnersManage = 9,
+    /// Archive and restore the organisation, and see it while it is archived.
     OrganisationsArchive = 10,
+    /// Move an organisation. It is needed at both the old and the new parent.
     OrganisationsMove = 11,
+    /// Add members without an invitation, and restore removed ones, within the grant ceiling.
     MembersCreate = 12,
+    /// Change the roles and validity of memberships within the grant ceiling, and propose roles for members.
     MembersUpdate = 13,
+    /// Suspend and resume memberships, within the grant ceiling.
     MembersSuspend = 14,
+    /// Remove members, within the grant ceiling.
     MembersRemove = 15,
+    /// Change pending invitations and take over those of another inviter, within the grant ceiling.
     InvitationsUpdate = 16,
+    /// Create, change and delete the custom roles of a root organisation, within the grant ceiling.
     RolesManage = 17,
+    /// See and count the access requests of others.
     RequestsRead = 18,
+    /// Approve, reject and reopen the access requests of others, within the grant ceiling.
     RequestsDecide = 19,
+    /// Create, change and remove applications and their roles, and rotate their secrets.
     ApplicationsManage = 20,
+    /// Grant and withdraw access to applications.
     ApplicationsGrant = 21,
+    /// Read and export the audit log.
     AuditRead = 22,
+    /// See and preview email templates, and see the sender.
     TemplatesRead = 23,
+    /// Change email templates and the sender. A new sender address needs it at the platform.
     TemplatesUpdate = 24,
+    /// Resend an email.
     DeliveriesResend = 25,
+    /// Manage dead letters, outboxes, delivery retries and the suppression list. Applies only at the platform.
     OperationsManage = 26,
+    /// See, change, suspend and erase all accounts, and reset their MFA. Applies only at the platform.
     UsersManage = 27,
 }
 
@@ -64,12 +92,12 @@ pub(crate) const CATALOGUE: &[(Permission, &str, &str)] = &[
     (RequestsDecide, "requests.decide", "Approve and reject access requests of others, within the grant ceiling."),
     (RolesManage, "roles.manage", "Create, change and delete the custom roles of a root organisation, within the grant ceiling."),
     (ApplicationsManage, "applications.manage", "Create, change and remove applications."),
-    (ApplicationsGrant, "applications.grant", "Give members access to applications, and withdraw it."),
-    (DeliveriesRead, "deliveries.read", "See which mails were sent, and whether they arrived."),
-    (DeliveriesResend, "deliveries.resend", "Send a mail again."),
-    (TemplatesRead, "templates.read", "See the texts and the sender of mails."),
-    (TemplatesUpdate, "templates.update", "Change the texts and the sender of mails."),
-    (AuditRead, "audit.read", "Read the history."),
+    (ApplicationsGrant, "applications.grant", "Grant members access to applications, and withdraw it."),
+    (DeliveriesRead, "deliveries.read", "See which emails were sent, and whether they arrived."),
+    (DeliveriesResend, "deliveries.resend", "Resend an email."),
+    (TemplatesRead, "templates.read", "See the templates and the sender of emails."),
+    (TemplatesUpdate, "templates.update", "Change the templates and the sender of emails."),
+    (AuditRead, "audit.read", "Read the audit log."),
     (OperationsManage, "operations.manage", "Operate the platform, for example its list of suppressed addresses."),
     (UsersManage, "users.manage", "Manage the accounts of all people (only at the platform)."),
     (OwnersManage, "owners.manage", "Make people owners."),

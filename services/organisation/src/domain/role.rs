@@ -4,6 +4,12 @@ use kernel::{Fields, Malformed, Uuid};
 
 use super::permission::{Permission::*, Permissions};
 
+/// Roles that one request names for a membership, an invitation or application access.
+const MAX_ROLES: usize = 20;
+
+/// Characters of a role's key.
+const MAX_KEY_LENGTH: usize = 64;
+
 /// A role: a named set of permissions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Role {
@@ -166,7 +172,7 @@ pub(crate) struct RoleKey(String);
 
 impl RoleKey {
     pub(crate) fn parse(text: &str) -> Result<Self, Malformed> {
-        let fits = (1..=64).contains(&text.len())
+        let fits = (1..=MAX_KEY_LENGTH).contains(&text.len())
             && text.starts_with(|c: char| c.is_ascii_alphabetic())
             && text.bytes().all(|b| b.is_ascii_alphanumeric() || b == b'-' || b == b'_');
         let expected =
@@ -185,7 +191,7 @@ impl RoleKey {
         field: &str,
         texts: &[String],
     ) -> Option<Vec<Self>> {
-        if texts.len() > 20 {
+        if texts.len() > MAX_ROLES {
             fields.reject(field, Malformed("at most 20 roles"));
             return None;
         }

@@ -5,7 +5,7 @@ use kernel::{Malformed, Time, Uuid};
 use sea_orm::{Condition, entity::prelude::*};
 
 use super::{person, role};
-use crate::domain::{UNDO_TIME, access_request::Deadlines};
+use crate::domain::{MAX_UNDO_TIME, access_request::Deadlines};
 
 /// A member's request for a role or an application.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -78,7 +78,7 @@ impl Model {
 
     /// Returns true if the request was rejected so recently that this can be undone.
     pub(crate) fn can_be_reopened(&self, now: Time) -> bool {
-        self.state == State::Rejected && self.decided_at.is_some_and(|at| now < at + UNDO_TIME)
+        self.state == State::Rejected && self.decided_at.is_some_and(|at| now < at + MAX_UNDO_TIME)
     }
 
     /// The application that the member asks for.

@@ -2,7 +2,7 @@ use kernel::Time;
 use sea_orm::{ExprTrait as _, Select, entity::prelude::*};
 
 use super::membership::State;
-use crate::domain::UNDO_TIME;
+use crate::domain::MAX_UNDO_TIME;
 
 /// A removed membership. It is kept for a day, so that the removal can be undone.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -35,12 +35,12 @@ impl ActiveModelBehavior for ActiveModel {}
 pub(crate) fn undoable(organisation: Uuid, now: Time) -> Select<Entity> {
     Entity::find()
         .filter(Column::OrganisationId.eq(organisation))
-        .filter(Column::RemovedAt.gt(now - UNDO_TIME))
+        .filter(Column::RemovedAt.gt(now - MAX_UNDO_TIME))
         .filter(Column::ExpiresAt.is_null().or(Column::ExpiresAt.gt(now)))
 }
 
 /// Deletes the removals that nobody can undo any more.
 pub(crate) async fn prune(connection: &db::Connection, now: Time) -> Result<(), DbErr> {
-    let old = Entity::delete_many().filter(Column::RemovedAt.lte(now - UNDO_TIME));
+    let old = Entity::delete_many().filter(Column::RemovedAt.lte(now - MAX_UNDO_TIME));
     old.exec(connection).await.map(drop)
 }

@@ -1,8 +1,8 @@
 use kernel::{Duration, Time};
 use sea_orm::entity::prelude::*;
 
-/// The time after which a row goes even if nobody has seen the end of its last callback.
-const MAX_AGE: Duration = Duration::days(30);
+/// Retention of a removed application whose last access webhook is neither delivered nor dead-lettered.
+const REMOVED_APPLICATION_RETENTION: Duration = Duration::days(30);
 
 /// A removed application, until its last access callback is delivered or dead-lettered.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -24,6 +24,7 @@ impl ActiveModelBehavior for ActiveModel {}
 
 /// Deletes the rows whose last callback was lost.
 pub(crate) async fn prune(connection: &db::Connection, now: Time) -> Result<(), DbErr> {
-    let old = Entity::delete_many().filter(Column::RemovedAt.lte(now - MAX_AGE));
+    let old =
+        Entity::delete_many().filter(Column::RemovedAt.lte(now - REMOVED_APPLICATION_RETENTION));
     old.exec(connection).await.map(drop)
 }

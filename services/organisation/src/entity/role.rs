@@ -170,7 +170,7 @@ pub(crate) async fn find(
     let mut fields = Fields::default();
     for (index, key) in folded.iter().enumerate() {
         if !rows.iter().any(|row| row.folded_key == *key) {
-            fields.reject(format!("{field}[{index}]"), "expected a role that can be given here");
+            fields.reject(format!("{field}[{index}]"), "expected a role that can be granted here");
         }
     }
     let known = fields.violations().is_empty();

@@ -20,11 +20,11 @@ use crate::{
     people,
 };
 
-/// The time after which an import is deleted, with the names and addresses in its rows.
-const KEPT: Duration = Duration::days(30);
-/// The maximum of imports of one organisation.
+/// Retention of an invitation import, with the names and email addresses in its rows.
+const IMPORT_RETENTION: Duration = Duration::days(30);
+/// Invitation imports of one organisation.
 const MAX_IMPORTS: u64 = 50;
-/// The maximum of chosen columns.
+/// Mapped columns of an import file.
 const MAX_COLUMNS: usize = 32;
 /// The fields of the defaults.
 const DEFAULTS: [&str; 6] =
@@ -114,7 +114,7 @@ pub(crate) async fn create(
         next_batch_at: Some(change.now),
         paused_until: None,
         created_at: change.now,
-        expires_at: change.now + KEPT,
+        expires_at: change.now + IMPORT_RETENTION,
     };
     for row in &file.rows {
         *import.rows_in(row.state) += 1;

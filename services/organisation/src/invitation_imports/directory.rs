@@ -14,7 +14,7 @@ use crate::{
     roles,
 };
 
-/// The maximum of organisations among which a file can choose. All their names are in memory.
+/// Organisations among which an import file can choose. All their names are in memory.
 const MAX_ORGANISATIONS: usize = 100_000;
 
 /// Loads the roles of an organisation. `with_organisations` adds itself and those below it, unless they are

@@ -12,11 +12,11 @@ use crate::{
     error::Error,
 };
 
-/// The largest file.
+/// Size of an import file.
 pub(crate) const MAX_BYTES: usize = 3 * 1_024 * 1_024;
-/// The maximum of rows in a file.
+/// Rows of an import file.
 const MAX_ROWS: usize = 10_000;
-/// The maximum of ignored columns, and of unknown languages, that are named.
+/// Ignored columns, and unknown languages, that the summary of an import names.
 const MAX_NAMED: usize = 20;
 
 /// An uploaded file.

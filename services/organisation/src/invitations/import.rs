@@ -20,14 +20,17 @@ pub(crate) type Results =
 /// A row from the caller, or the error that ended the stream.
 type ReceivedRow = Result<ImportInvitationsRequest, Status>;
 
-/// The maximum of rows in one call. It is smaller in this crate's tests, which send one row too many.
-const MAX_ROWS: usize = if cfg!(test) { 1_000 } else { 10_000 };
+/// Rows of one streamed invitation import.
+#[cfg(not(test))]
+const MAX_ROWS: usize = 10_000;
+#[cfg(test)]
+use tests::MAX_ROWS;
 /// The maximum of rows in one transaction. It contains only rows that have already arrived.
 const ROWS_PER_TRANSACTION: usize = 32;
 /// The number of transactions that run at the same time.
-const MAX_TRANSACTIONS: usize = 4;
-/// The maximum time between two rows.
-const MAX_IDLE: Duration = Duration::from_secs(30);
+const CONCURRENT_TRANSACTIONS: usize = 4;
+/// Time between two rows of a streamed invitation import.
+const ROW_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Creates many invitations. Each row has the same effect as `CreateInvitation`.
 ///
@@ -73,7 +76,7 @@ pub(crate) async fn import(
         let task = tokio::spawn(work.instrument(span.clone()));
         async move { task.await.unwrap_or_else(|error| vec![Err(service::internal(error))]) }
     });
-    Ok(Box::pin(results.buffered(MAX_TRANSACTIONS).flat_map(stream::iter)))
+    Ok(Box::pin(results.buffered(CONCURRENT_TRANSACTIONS).flat_map(stream::iter)))
 }
 
 /// Refuses callers without the right to invite before they send thousands of rows.
@@ -91,7 +94,7 @@ async fn require_right(
 
 /// Returns the stream of rows.
 ///
-/// It ends with the first error: too many rows, no row for [`MAX_IDLE`], or an expired token.
+/// It ends with the first error: too many rows, no row for [`ROW_TIMEOUT`], or an expired token.
 fn receive_rows(
     first: ImportInvitationsRequest,
     rows: Streaming<ImportInvitationsRequest>,
@@ -102,7 +105,7 @@ fn receive_rows(
     let rest = stream::try_unfold(state, |(mut rows, caller, clock, count)| async move {
         let silent =
             |_| Status::deadline_exceeded("no row arrived for 30 s; send the remaining rows again");
-        let next = tokio::time::timeout(MAX_IDLE, rows.message()).await.map_err(silent)??;
+        let next = tokio::time::timeout(ROW_TIMEOUT, rows.message()).await.map_err(silent)??;
         let Some(row) = next else { return Ok(None) };
         if count == MAX_ROWS {
             return Err(Status::resource_exhausted(format!(

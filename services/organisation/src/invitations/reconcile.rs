@@ -23,8 +23,8 @@ use crate::{
 
 /// How long a mail is queued before its first check. The alert about waiting invitations fires after five minutes.
 const GRACE: Duration = Duration::minutes(3);
-/// The longest time between two checks.
-const LONGEST_WAIT: Duration = Duration::hours(6);
+/// Time between two checks of an invitation whose email is still queued.
+const MAX_CHECK_INTERVAL: Duration = Duration::hours(6);
 /// The time until the next check while the event may still be in a backlog.
 const BACKLOG_WAIT: Duration = Duration::minutes(1);
 const POLL: std::time::Duration = std::time::Duration::from_secs(5);
@@ -168,7 +168,7 @@ async fn apply(service: &Organisations, row: &Model, verdict: Verdict) -> Result
     let now = service.clock.now();
     let wait = match verdict {
         Verdict::InBacklog => BACKLOG_WAIT,
-        _ => ((now - row.updated_at) * 3).clamp(GRACE, LONGEST_WAIT),
+        _ => ((now - row.updated_at) * 3).clamp(GRACE, MAX_CHECK_INTERVAL),
     };
     let mut change = ActiveModel { reconcile_at: Set(Some(now + wait)), ..Default::default() };
     match &verdict {

@@ -1,4 +1,4 @@
-//! The metrics about invitations whose mail has not gone out. They show it also while no mailer runs.
+//! The metrics about invitations whose email has not been sent. They show it also while no mailer runs.
 
 use std::sync::Arc;
 
@@ -8,11 +8,13 @@ use crate::{Organisations, entity::invitation};
 
 /// Returns the measurement of `usher_invitations_waiting` and `usher_invitations_oldest_seconds`.
 pub(crate) fn measurement(service: Organisations) -> PeriodicJob {
-    let waiting =
-        Gauge::new("usher_invitations_waiting", "Pending invitations whose mail has not gone out");
+    let waiting = Gauge::new(
+        "usher_invitations_waiting",
+        "Pending invitations whose email has not been sent",
+    );
     let oldest = Gauge::new(
         "usher_invitations_oldest_seconds",
-        "How long the first invitation has waited for its mail to go out",
+        "How long the first invitation has waited for its email to be sent",
     );
     let last_count = Gauge::new(
         "usher_invitations_counted_timestamp_seconds",

@@ -15,7 +15,7 @@ use crate::{
     error::Error,
 };
 
-/// How long a sign-up counts as consent.
+/// Time for which self-registration counts as consent to a membership.
 const SIGN_UP_LIFETIME: Duration = Duration::days(30);
 
 /// A call that adds a person to an organisation without an invitation.

@@ -25,8 +25,8 @@ use crate::{
     people, roles,
 };
 
-/// How long after creating their account a person expects to become a member, and needs no mail about it.
-const REGISTRATION_TIME: Duration = Duration::days(2);
+/// Time after self-registration in which a person is added as a member without an email about it.
+const MAX_SILENT_ADDITION_TIME: Duration = Duration::days(2);
 
 /// Adds an existing user or service account to an organisation.
 ///
@@ -110,7 +110,7 @@ pub(crate) async fn create(
     let new = NewMember { subject, organisation, id, is_service_account, lacks_consent, joined_at };
     let grant = call.grantor(&rights, subject).admit(new, Holding::new(roles, validity))?;
     let is_registering =
-        account.signed_up_at().is_some_and(|at| change.now < at + REGISTRATION_TIME)
+        account.signed_up_at().is_some_and(|at| change.now < at + MAX_SILENT_ADDITION_TIME)
             && !membership::belongs_to_tree_of(&change, subject, organisation, change.now).await?
             && organisation != PLATFORM;
     let email = &account.email;

@@ -15,13 +15,13 @@ use crate::{
     error::Error,
 };
 
-/// The most users of one call.
+/// Users in one check for unused accounts.
 const MAX_USERS: usize = 500;
 /// The scope that only the identity service has.
 const SCOPE: &str = "users.dispose";
-/// How long an account waits for the mail that its invitation has expired. Afterwards, the person counts as not
-/// informed.
-const LONGEST_WAIT: Duration = Duration::days(7);
+/// Time that an unused account waits for the email about its expired invitation. Afterwards, the person counts as
+/// not informed.
+const EXPIRY_EMAIL_TIMEOUT: Duration = Duration::days(7);
 
 /// Returns those of the given users who have no membership, no access to an application and no pending
 /// invitation.
@@ -88,7 +88,7 @@ pub(crate) async fn find_unused(
             user.organisation_display_name = names.get(&at).cloned().unwrap_or_default();
             user.informed_at = match invitation.state {
                 State::Expired => match mail_settled_at(invitation) {
-                    None if now < invitation.updated_at + LONGEST_WAIT => return None,
+                    None if now < invitation.updated_at + EXPIRY_EMAIL_TIMEOUT => return None,
                     settled_at => settled_at.map(api::timestamp),
                 },
                 State::Declined => Some(api::timestamp(invitation.updated_at)),

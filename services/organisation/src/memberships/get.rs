@@ -45,7 +45,7 @@ pub(crate) async fn get(
     Ok(GetMembershipResponse { membership, allowed_changes })
 }
 
-/// The maximum number of roles that `allowed_changes` considers.
+/// Roles that are considered for the allowed changes of a membership.
 const MAX_ROLES: u64 = 1_000;
 
 async fn allowed_changes(

@@ -127,7 +127,7 @@ async fn find_role(
         .filter(role::Column::FoldedKey.eq(key.folded()))
         .one(connection)
         .await?;
-    let found = found.map(|row| row.role()).ok_or(Malformed("a role that can be given here"));
+    let found = found.map(|row| row.role()).ok_or(Malformed("a role that can be granted here"));
     Ok(fields.read("role", found))
 }
 

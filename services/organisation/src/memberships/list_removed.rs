@@ -14,6 +14,9 @@ use crate::{
     error::Error,
 };
 
+/// Removed memberships that are listed for restoring.
+const MAX_REMOVALS: u64 = 100;
+
 /// Lists the latest hundred members whose removal can be undone. Needs `members.read` at the organisation.
 pub(crate) async fn list_removed(
     service: &Organisations,
@@ -36,7 +39,7 @@ pub(crate) async fn list_removed(
     let rows = removal::undoable(organisation, service.clock.now())
         .filter(Expr::exists(members.into_query()).not())
         .order_by_desc(removal::Column::RemovedAt)
-        .limit(100)
+        .limit(MAX_REMOVALS)
         .all(database)
         .await?;
     let people =

@@ -12,8 +12,8 @@ use crate::{
     entity::{organisation::ExistingAccount, role},
 };
 
-/// How many mail domains an organisation may allow. Every invitation below it reads them.
-const MOST_DOMAINS: usize = 50;
+/// Allowed email domains of one organisation. Every invitation below it reads them.
+const MAX_DOMAINS: usize = 50;
 
 /// The changes to an organisation's invitation policy in a request. A field is `None` if the request does not
 /// name it, or if it is malformed.
@@ -99,8 +99,8 @@ impl From<proto::ExistingAccountPolicy> for ExistingAccount {
 }
 
 fn read_domains(fields: &mut Fields, path: &str, texts: &[String]) -> Option<String> {
-    if texts.len() > MOST_DOMAINS {
-        fields.reject(path, Malformed("at most 50 mail domains"));
+    if texts.len() > MAX_DOMAINS {
+        fields.reject(path, Malformed("at most 50 email domains"));
         return None;
     }
     let read = |(index, text): (usize, &String)| {
@@ -129,7 +129,7 @@ pub(crate) async fn default_role(
     };
     let found = role::find_one(connection, role::assignable_below(organisation), key).await?;
     Ok(found.map(|role| role.key).ok_or_else(|| {
-        Fields::rejected(format!("{path}.default_role"), "expected a role that can be given here")
+        Fields::rejected(format!("{path}.default_role"), "expected a role that can be granted here")
     }))
 }
 

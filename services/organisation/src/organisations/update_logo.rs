@@ -63,8 +63,9 @@ pub(crate) async fn update_logo(
     change.commit(UpdateLogoResponse { organisation }).await
 }
 
+/// Size of an organisation's logo.
 const MAX_BYTES: usize = 50_000;
-/// A small file can unpack to a picture that fills the memory of a browser.
+/// Width and height of an organisation's logo, in pixels. A small file can unpack to fill a browser's memory.
 const MAX_PIXELS: u32 = 2_000;
 
 /// Accepts a whole PNG picture. SVG is refused, because it can contain scripts.

@@ -4,6 +4,9 @@ use kernel::{Fields, Malformed};
 use super::{Question, read_question};
 use crate::{Organisations, call::Call, entity::membership, error::Error};
 
+/// Permission checks in one batch.
+const MAX_CHECKS: usize = 100;
+
 /// Makes up to 100 permission checks at once. The answers are in the order of the checks.
 ///
 /// Each answer is the same as that of a single check. One query answers all of them, for the same time.
@@ -17,7 +20,7 @@ pub(crate) async fn batch_check(
 ) -> Result<BatchCheckPermissionsResponse, Error> {
     let BatchCheckPermissionsRequest { checks } = request;
     let mut fields = Fields::default();
-    if !(1..=100).contains(&checks.len()) {
+    if !(1..=MAX_CHECKS).contains(&checks.len()) {
         fields.reject("checks", Malformed("1 to 100 checks"));
         return Err(Error::Invalid(fields));
     }

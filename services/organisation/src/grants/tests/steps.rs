@@ -7,7 +7,7 @@ use prost_types::{FieldMask, Timestamp};
 use super::{World, snapshot::Snapshot};
 use crate::{
     applications::tests::grant,
-    domain::{UNDO_TIME, permission::Permission},
+    domain::{MAX_UNDO_TIME, permission::Permission},
     entity::{access_request, invitation},
     invitations::tests::{accept, invite_with, reissue},
     organisations::tests::sign_in::set_policy,
@@ -170,7 +170,7 @@ impl World {
             Kind::Restore => now
                 .removals
                 .iter()
-                .filter(|it| now.now < it.removed_at + UNDO_TIME)
+                .filter(|it| now.now < it.removed_at + MAX_UNDO_TIME)
                 .map(|it| (Uuid::nil(), it.subject_id, it.organisation_id))
                 .collect(),
             _ => Vec::new(),

@@ -13,6 +13,9 @@ use crate::{
     testing::{Account, TestService, reason},
 };
 
+/// Smaller than in production, because a test sends one row too many.
+pub(super) const MAX_ROWS: usize = 1_000;
+
 testkit::on_both_databases!(
     results_have_the_order_of_the_rows_and_a_second_import_creates_nothing,
     an_import_may_take_longer_than_the_deadline_of_other_calls,
