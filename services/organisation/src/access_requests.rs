@@ -52,7 +52,7 @@ async fn require_to_decide(
     facts.require(found, call.subject, rights, call.grantor_kind())
 }
 
-/// Requires that the organisation allows the mail domain of a person who would become a member there.
+/// Requires that the organisation allows the email domain of a person who would become a member there.
 async fn require_domain(
     change: &Change<'_>,
     requester: Uuid,

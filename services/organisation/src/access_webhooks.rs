@@ -1,4 +1,4 @@
-//! Decides which applications are called at their access URL. The events are part of the change that causes them.
+//! Decides which applications get an access webhook. The events are part of the change that causes them.
 
 use api::organisation::v1::AccessChanged;
 use kernel::Uuid;

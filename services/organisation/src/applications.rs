@@ -185,7 +185,7 @@ pub(crate) async fn find_visible_to(
     Ok(sees.then_some((found, rights)))
 }
 
-/// Returns true if an application is removed, but its last access callback is still on its way.
+/// Returns true if an application is removed, but its last access webhook is still on its way.
 ///
 /// Its back end must be able to learn that nobody has access. It is false for callers without `members.read` at the
 /// application's organisation.

@@ -1,4 +1,4 @@
-//! The history: records of changes, and of calls that were refused because the caller lacks a right.
+//! The audit log: records of changes, and of calls that were refused because the caller lacks a right.
 //!
 //! Soon after it is written, each record gets its place in a chain of hashes.
 

@@ -15,15 +15,15 @@ use crate::{
     grants::Grantor,
 };
 
-/// One call of an RPC: its caller, its action, and the key that identifies a repetition.
+/// One call of an RPC: its caller, its action, and the key that identifies a retry.
 pub(crate) struct Call {
     caller: Caller,
-    /// The action as the history names it: `noun.verb`.
+    /// The action as the audit log names it: `noun.verb`.
     pub action: &'static str,
-    /// The person that a service account claims to act for. It is written into the history and gives no
+    /// The person that a service account claims to act for. It is written into the audit log and gives no
     /// rights.
     pub on_behalf_of: Option<Uuid>,
-    /// The key by which a repetition is recognised. `None` if the request has no `request_id`.
+    /// The key by which a retry is recognised. `None` if the request has no `request_id`.
     request_key: Result<Option<Key>, Malformed>,
     organisation: OnceLock<Uuid>,
     /// The place of the call in its trace. Its events continue there, also if it shares a transaction.
@@ -119,7 +119,7 @@ impl Call {
         }
     }
 
-    /// The key by which a repetition is recognised.
+    /// The key by which a retry is recognised.
     ///
     /// # Errors
     ///
@@ -139,7 +139,7 @@ impl Call {
         }
     }
 
-    /// Sets the organisation that the call is about. If the call is refused, the history names it.
+    /// Sets the organisation that the call is about. If the call is refused, the audit log names it.
     pub(crate) fn set_organisation(&self, organisation: Uuid) {
         let _ = self.organisation.set(organisation);
     }

@@ -15,7 +15,7 @@ use crate::{
     grants::Grant,
 };
 
-/// A transaction with its events, its records in the history, and the answer that a repetition gets.
+/// A transaction with its events, its records in the audit log, and the answer that a retry gets.
 ///
 /// Dropping it without [`Change::commit`] undoes everything.
 pub(crate) struct Change<'a> {
@@ -87,12 +87,12 @@ impl Change<'_> {
         service::publish(&self.tx, &self.service.clock, events).await
     }
 
-    /// Writes a record of the change into the history.
+    /// Writes a record of the change into the audit log.
     pub(crate) async fn record(&self, record: Record) -> Result<(), DbErr> {
         self.record_each(vec![record]).await
     }
 
-    /// Writes many records of the change into the history.
+    /// Writes many records of the change into the audit log.
     pub(crate) async fn record_each(&self, records: Vec<Record>) -> Result<(), DbErr> {
         let row = |record| match self.actor {
             Actor::Caller(call) => caller_row(self.service, call, record, self.now),
@@ -117,7 +117,7 @@ impl Change<'_> {
         audit_record::Model { action, ..usher_row(self.service, record, self.now) }
     }
 
-    /// Commits, and returns the answer. A repetition of the call gets the same answer.
+    /// Commits, and returns the answer. A retry of the call gets the same answer.
     pub(crate) async fn commit<R: Message>(self, answer: R) -> Result<R, Error> {
         if let Actor::Caller(call) = self.actor
             && let Some(key) = call.request_key()?

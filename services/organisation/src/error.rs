@@ -150,7 +150,7 @@ impl Error {
         self.refusal().map(|refusal| refusal.reason)
     }
 
-    /// The reason of a refusal, if the caller lacks a right. Only these refusals belong in the history.
+    /// The reason of a refusal, if the caller lacks a right. Only these refusals belong in the audit log.
     ///
     /// What callers may not see answers as if it did not exist, so "not found" counts too. A membership and a
     /// user are missing only for callers who may see them, and a link only if it was copied wrongly.

@@ -70,7 +70,7 @@ impl Organisations {
         }
     }
 
-    /// Returns the status of an error. A refusal for a missing right is written into the history.
+    /// Returns the status of an error. A refusal for a missing right is written into the audit log.
     async fn refuse(&self, call: &Call, error: Error) -> Status {
         if let Error::Invalid(mut fields) = error {
             call.add_request_id_violation(&mut fields);

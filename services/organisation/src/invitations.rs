@@ -44,7 +44,7 @@ use crate::{
 
 /// Finds an invitation for a caller with `invitations.read` at its organisation, and their rights there.
 ///
-/// If the call is refused later, the history names this organisation.
+/// If the call is refused later, the audit log names this organisation.
 pub(crate) async fn find_visible_to(
     connection: &db::Connection,
     id: Uuid,
@@ -76,7 +76,7 @@ async fn visible(
     Ok(rights.allow(Permission::InvitationsRead).then_some((found, rights)))
 }
 
-/// Adds the roles that an invitation offers to its record in the history.
+/// Adds the roles that an invitation offers to its record in the audit log.
 fn with_offer(record: Record, offer: &invitation::Model) -> Record {
     let record = record.detail(format!("roles={}", offer.roles));
     match offer.application_roles.as_str() {

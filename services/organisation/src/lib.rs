@@ -1,19 +1,26 @@
 //! The organisation service: where people belong and what they may do.
 //!
-//! - `organisations/`: the tree of organisations.
-//! - `memberships/`: who belongs to which organisation.
-//! - `grants/`: the grant ceiling, and the only code that writes rights.
-//! - `roles/`: named sets of permissions. The catalogue of permissions is in `domain/permission.rs`.
-//! - `permissions/`: checks what a subject may do.
-//! - `invitations/`: Usher's main job.
-//! - `invitation_imports/`: many people are invited from one file, in the background.
-//! - `access_requests/`: members ask for roles and applications, and others decide.
-//! - `applications/`: the applications that members get access to.
-//! - `audit/`: the history.
-//! - `consumers/`: handles the events of other services.
+//! Each module uses only those before it:
+//!
+//! - `domain`: types and rules without I/O, such as the catalogue of permissions.
+//! - `entity`, `error`, `migration`, `rate_limits`: tables and queries, error reasons, the schema, the rate limits.
+//! - `grants`: the grant ceiling, and the only code that writes rights.
+//! - `people`: copies of the identity service's accounts.
+//! - `call`, `audit`, `change`: the caller, the audit log, and the transaction of a use case.
+//! - `access_webhooks`, `announcements`: webhooks and events about changed memberships and access.
+//! - `offers`: the steps that invitations, access requests and direct additions share.
+//! - `permissions`: permission checks (RBAC).
+//! - `access_requests`: members ask for roles and applications, and approvers decide.
+//! - `applications`: OpenID Connect clients, their settings and secrets.
+//! - `roles`: named sets of permissions.
+//! - `memberships`: the members of organisations.
+//! - `invitations`, `invitation_imports`: Usher's main job, for one person or for a whole file.
+//! - `application_access`: the roles of members and invitees in applications.
+//! - `organisations`: the tree, its policies and branding.
+//! - `consumers`, `grpc`: the entry points for events and RPCs.
 //!
 //! A use case takes a `Call`. It writes in a `Change`: one transaction with its events, its records in the
-//! history, and the answer that a repetition of the call gets.
+//! audit log, and the answer that a retry of the call gets.
 //!
 //! One query decides all rights (`entity::membership::rights`): which roles does a subject hold at an
 //! organisation or above it? A closure table stores the ancestors of each organisation. The query therefore

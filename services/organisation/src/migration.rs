@@ -43,7 +43,7 @@ pub const TABLES: Tables = Tables {
 /// The name of the platform in invitations to its staff, and on its pages.
 const NAME: &str = "Usher";
 
-/// Inserts the platform, the built-in roles and the head of the history's chain, unless they exist.
+/// Inserts the platform, the built-in roles and the head of the audit log's chain, unless they exist.
 pub(crate) async fn insert_initial_rows(database: &Database, now: Time) -> Result<(), DbErr> {
     let platform = organisation::Model {
         required_fields: String::new(),

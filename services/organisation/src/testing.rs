@@ -119,7 +119,7 @@ impl TestService {
         .await;
     }
 
-    /// Counts the records in the history for an action and its target.
+    /// Counts the records in the audit log for an action and its target.
     pub(crate) async fn history(&self, action: &str, target: &str) -> u64 {
         let rows = audit_record::Entity::find()
             .filter(audit_record::Column::Action.eq(action))

@@ -26,14 +26,14 @@ use crate::{
 
 /// Approves an access request and grants what it asks for.
 ///
-/// Needs `requests.decide` at the organisation and, at this moment, the right to give everything that the request
+/// Needs `requests.decide` at the organisation and, at this moment, the right to grant everything that the request
 /// asks for. Nobody decides on their own request, and no inviter decides on their invitation. Only the first
 /// decision counts.
 ///
 /// The requester must still be a member, unless the request comes from an accepted invitation.
 ///
 /// Event: `organisation.access_request.approved.v1`, and the events of what is granted. The requester and the
-/// other possible approvers get mails.
+/// other possible approvers get emails.
 pub(crate) async fn approve(
     service: &Organisations,
     call: &Call,

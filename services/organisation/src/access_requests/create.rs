@@ -28,11 +28,11 @@ use crate::{
 /// above the organisation is enough, because rights are inherited. For an application it must be at the
 /// organisation itself, because the access depends on it.
 ///
-/// Proposing a role needs `members.update` at the organisation, and the right to give the role to this
+/// Proposing a role needs `members.update` at the organisation, and the right to grant the role to this
 /// member. The proposer cannot decide on the request.
 ///
 /// Nobody can ask for something that the member has, or that is already requested. Event:
-/// `organisation.access_request.created.v1`. The requester and the possible approvers get mails.
+/// `organisation.access_request.created.v1`. The requester and the possible approvers get emails.
 pub(crate) async fn create(
     service: &Organisations,
     call: &Call,
@@ -79,7 +79,7 @@ pub(crate) async fn create(
         reason,
         deadlines: Deadlines::starting_at(change.now, service.request_periods),
     };
-    // The mails contain the caller's name.
+    // The emails contain the caller's name.
     people::remember_caller(&change, call).await?;
     if application.is_none() {
         require_domain(&change, requester, organisation).await?;

@@ -92,7 +92,7 @@ impl RequestFacts {
         found.people().chain(self.invitation_of(found).map(|it| it.inviter_id)).collect()
     }
 
-    /// Requires the rights to decide on a request: `requests.decide`, and the right to give everything that it
+    /// Requires the rights to decide on a request: `requests.decide`, and the right to grant everything that it
     /// asks for. For an application, `applications.grant` is needed as well.
     ///
     /// Returns what an approval gives. `None` if a role or the application no longer exists.

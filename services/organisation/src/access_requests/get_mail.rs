@@ -17,15 +17,15 @@ use crate::{
     error::Error,
 };
 
-/// Returns the contents of one mail about an access request.
+/// Returns the contents of one email about an access request.
 ///
-/// The answer is `superseded`, and no mail must be sent, in these cases:
+/// The answer is `superseded`, and no email must be sent, in these cases:
 ///
-/// - The request's state does not fit the mail. Mails that confirm the request, ask for a decision or remind
-///   of it need a pending request. Mails about the outcome need a settled one.
+/// - The request's state does not fit the email. Emails that confirm the request, ask for a decision or remind
+///   of it need a pending request. Emails about the outcome need a settled one.
 /// - The recipient's address is not known.
-/// - The recipient may not read the mail: an approver who can no longer decide, a proposer who no longer sees
-///   the organisation, or a requester's mail for another person.
+/// - The recipient may not read the email: an approver who can no longer decide, a proposer who no longer sees
+///   the organisation, or a requester's email for another person.
 ///
 /// The language is that of the newest invitation that the recipient accepted and that named a language.
 ///
@@ -95,7 +95,7 @@ fn parse_mail(number: i32) -> Result<AccessRequestMail, Malformed> {
     }
 }
 
-/// Returns true if the mail fits the request's state.
+/// Returns true if the email fits the request's state.
 fn is_due(found: &Model, mail: AccessRequestMail, now: Time) -> bool {
     let is_pending = found.state_at(now) == State::Pending;
     match mail {
@@ -108,7 +108,7 @@ fn is_due(found: &Model, mail: AccessRequestMail, now: Time) -> bool {
     }
 }
 
-/// Returns true if this recipient may get the mail.
+/// Returns true if this recipient may get the email.
 async fn is_recipient(
     connection: &db::Connection,
     found: &Model,

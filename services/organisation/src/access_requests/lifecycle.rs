@@ -1,4 +1,4 @@
-//! Opens and settles access requests, with their events, audit records and mails.
+//! Opens and settles access requests, with their events, audit records and emails.
 
 use api::organisation::v1::{self as proto, AccessRequestChanged, AccessRequestMailDue};
 use kernel::{Time, Uuid};
@@ -86,7 +86,7 @@ impl NewAccessRequest {
     }
 }
 
-/// Creates a request, with its event, audit record, and mails to the requester and the approvers.
+/// Creates a request, with its event, audit record, and emails to the requester and the approvers.
 ///
 /// If the user already has a pending request for the same thing, nothing is created and `Err` contains that
 /// request's id.
@@ -123,10 +123,10 @@ pub(crate) async fn open(
     Ok(Ok(opened))
 }
 
-/// Settles a pending request, with its event, audit record and mails. Returns false if it is no longer
+/// Settles a pending request, with its event, audit record and emails. Returns false if it is no longer
 /// pending. If its time is over, it can only become `Expired`.
 ///
-/// The requester gets a mail unless they withdrew the request. The other possible approvers always get one,
+/// The requester gets an email unless they withdrew the request. The other possible approvers always get one,
 /// and so does the person who proposed it.
 pub(crate) async fn conclude(
     change: &Change<'_>,
@@ -167,7 +167,7 @@ pub(crate) async fn conclude(
 pub(crate) struct Decision<'a> {
     pub by: Option<Uuid>,
     pub reason: &'a str,
-    /// The cause for the history, if Usher withdraws the request: `membership_ended`.
+    /// The cause for the audit log, if Usher withdraws the request: `membership_ended`.
     pub cause: &'static str,
 }
 
@@ -193,7 +193,7 @@ pub(crate) async fn publish_mails(
             mail: mail.into(),
         };
         // The event's subject is the recipient. A slow mail server then delays only its own recipients, and
-        // each recipient gets the mails in order.
+        // each recipient gets the emails in order.
         change
             .publish([Event::required("organisation.access_request.mail.v1", *recipient, &event)])
             .await?;
@@ -239,7 +239,7 @@ async fn save_decision(
     Ok(settled.exec(&**tx).await?.rows_affected == 1)
 }
 
-/// The record about a request for the history.
+/// The record about a request for the audit log.
 pub(crate) fn record_of(request: &Model) -> Record {
     let record = Record::of("access_request", request.id, request.organisation_id);
     let record = record.access_request(request.id);

@@ -17,7 +17,7 @@ use crate::{
 /// Rejects an access request, with a reason.
 ///
 /// Needs the same rights as approving. The requested role or application need not exist any more. Event:
-/// `organisation.access_request.rejected.v1`. The requester and the other possible approvers get mails.
+/// `organisation.access_request.rejected.v1`. The requester and the other possible approvers get emails.
 pub(crate) async fn reject(
     service: &Organisations,
     call: &Call,

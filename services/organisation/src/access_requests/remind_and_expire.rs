@@ -19,7 +19,7 @@ use crate::{
     entity::access_request::{Column, Entity, Model, State},
 };
 
-/// The maximum of requests in one transaction. Each can cause a hundred mails.
+/// The maximum of requests in one transaction. Each can cause a hundred emails.
 const BATCH: usize = 10;
 
 /// Returns the timer for pending requests: it reminds approvers, marks requests as overdue and lets them
@@ -27,7 +27,7 @@ const BATCH: usize = 10;
 ///
 /// The reminder comes one day before a request is overdue. The approvers are looked up again each time.
 ///
-/// Events: `organisation.access_request.overdue.v1` and `….expired.v1`. Mails are sent with the reminder and
+/// Events: `organisation.access_request.overdue.v1` and `….expired.v1`. Emails are sent with the reminder and
 /// the expiry.
 pub(crate) fn timer(service: Organisations) -> Timer {
     Timer::new("organisation.access-requests", move || {

@@ -20,7 +20,7 @@ use crate::{
 ///
 /// Needs the same rights as rejecting. The requester must still be a member, unless the request comes from an
 /// invitation. Event: `organisation.access_request.reopened.v1`. The requester and the other possible approvers
-/// have heard of the rejection, so they get mails again.
+/// have heard of the rejection, so they get emails again.
 pub(crate) async fn reopen(
     service: &Organisations,
     call: &Call,

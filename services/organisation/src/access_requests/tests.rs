@@ -80,7 +80,7 @@ async fn row(fixture: &TestService, request: &str) -> access_request::Model {
     row.one(fixture.service.database.read()).await.unwrap().unwrap()
 }
 
-/// Returns all mails so far: their kind and their recipient. The recipient is an address if they are one of
+/// Returns all emails so far: their kind and their recipient. The recipient is an address if they are one of
 /// `people`, otherwise an id.
 async fn mails(fixture: &TestService, people: &[&Account]) -> Vec<(AccessRequestMail, String)> {
     let rows = db::outbox::Entity::find()

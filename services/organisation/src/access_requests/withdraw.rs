@@ -13,7 +13,7 @@ use crate::{
 /// Withdraws a pending request. Withdrawing twice has the same effect as withdrawing once.
 ///
 /// Only the requester and the person who proposed it can withdraw. The other one and the possible approvers
-/// get mails. Event: `organisation.access_request.withdrawn.v1`.
+/// get emails. Event: `organisation.access_request.withdrawn.v1`.
 pub(crate) async fn withdraw(
     service: &Organisations,
     call: &Call,

@@ -246,7 +246,7 @@ pub(super) fn parse_plain_url(text: &str) -> Option<Url> {
     (is_secure && !host.split('.').any(str::is_empty)).then_some(url)
 }
 
-/// Parses a URL that all programs understand in the same way.
+/// Parses a URL that all URL parsers understand in the same way.
 ///
 /// It is absolute. It has at most 2,000 visible ASCII characters, and no user information or fragment. It
 /// contains nothing that a browser would have to repair.

@@ -1,4 +1,4 @@
-//! The hash chain of the history, and its verification.
+//! The hash chain of the audit log, and its verification.
 //!
 //! Each record contains the hash of the record before it. Nobody can change, remove, move or insert a record
 //! without breaking the chain. The chain alone does not show that records are missing at the end, or that

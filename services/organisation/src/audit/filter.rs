@@ -14,7 +14,7 @@ use crate::{
     entity::{access_request, ancestor, audit_record::Column, invitation, organisation::PLATFORM},
 };
 
-/// The filter of a caller who reads the history.
+/// The filter of a caller who reads the audit log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Filter {
     organisation: Option<Uuid>,

@@ -20,7 +20,7 @@ use crate::{
 /// People that one search of the audit log returns.
 const MAX_PEOPLE: u64 = 20;
 
-/// Finds people in the history of an organisation and below it, also if they have left.
+/// Finds people in the audit log of an organisation and below it, also if they have left.
 ///
 /// Refused calls do not count: a stranger's attempt must not tell their name. Needs `audit.read` and
 /// `members.read` at the organisation.

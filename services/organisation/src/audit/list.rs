@@ -11,7 +11,7 @@ use crate::{
     error::Error,
 };
 
-/// Lists records of the history, the newest first unless the request says otherwise.
+/// Lists records of the audit log, the newest first unless the request says otherwise.
 ///
 /// If the filter names an organisation, the caller needs `audit.read` there, and the list covers that
 /// organisation and all below it. Otherwise the caller needs `audit.read` at the platform. Records that have

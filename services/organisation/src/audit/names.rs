@@ -22,7 +22,7 @@ use crate::{
 /// The caller whose rights decide which names are returned.
 pub(super) struct Reader<'a> {
     pub subject: Uuid,
-    /// The organisation whose history they read, with that of all organisations below it.
+    /// The organisation whose audit log they read, with that of all organisations below it.
     pub place: Uuid,
     /// Their rights at that organisation. These hold below it, too.
     pub rights: &'a Rights,

@@ -1,4 +1,4 @@
-//! Tests for the history, and their shared functions.
+//! Tests for the audit log, and their shared functions.
 
 mod chain;
 mod reading;

@@ -1,4 +1,4 @@
-//! Writes records into the history.
+//! Writes records into the audit log.
 
 use db::Transaction;
 use kernel::{Time, Uuid};
@@ -83,7 +83,7 @@ pub(crate) struct RemoteAction {
     pub details: Vec<String>,
 }
 
-/// Writes an action at another service into the history.
+/// Writes an action at another service into the audit log.
 pub(crate) async fn record_remote_action(
     service: &Organisations,
     tx: &Transaction,
@@ -152,7 +152,7 @@ pub(crate) fn usher_row(service: &Organisations, record: Record, now: Time) -> a
     }
 }
 
-/// Inserts rows into the history.
+/// Inserts rows into the audit log.
 pub(crate) async fn insert(
     connection: &db::Connection,
     rows: Vec<audit_record::Model>,

@@ -12,7 +12,7 @@ use crate::{
     entity::{application, removed_application},
 };
 
-/// Access calls have their own queue, so that a long comparison does not delay the callbacks of invitations.
+/// Access webhooks have their own queue, so that a long comparison does not delay the callbacks of invitations.
 const QUEUE: Queue = Queue {
     name: "organisation.access-callbacks",
     bindings: &["organisation.application.callback.v1"],

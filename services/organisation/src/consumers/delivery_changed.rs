@@ -24,10 +24,10 @@ const QUEUE: Queue = Queue {
     concurrency: 48,
 };
 
-/// Returns the consumer that stores the delivery state of an invitation's newest mail.
+/// Returns the consumer that stores the delivery state of an invitation's newest email.
 ///
 /// Events can come late, twice and in any order. Events about an earlier issue of the invitation, and events
-/// older than the stored state, change nothing. Events about other mails are ignored.
+/// older than the stored state, change nothing. Events about other emails are ignored.
 pub(crate) fn consumer(service: Organisations) -> Consumer {
     Consumer::new(QUEUE, move |message| {
         let service = service.clone();
@@ -38,7 +38,7 @@ pub(crate) fn consumer(service: Organisations) -> Consumer {
 async fn handle(service: &Organisations, message: Message) -> Result<(), HandlerError> {
     let event = DeliveryChanged::decode(message.payload.as_slice());
     let event = event.map_err(|_| HandlerError::unreadable())?;
-    // An early retry changes nothing: the mail has waited before, and still does.
+    // An early retry changes nothing: the email has waited before, and still does.
     if event.invitation_id.is_empty() || event.reason == "retried" {
         return Ok(());
     }
@@ -68,7 +68,7 @@ fn parse(event: DeliveryChanged) -> Option<DeliveryUpdate> {
     })
 }
 
-/// An event about the mail of an invitation. Events that wait together share a transaction.
+/// An event about the email of an invitation. Events that wait together share a transaction.
 #[derive(Clone)]
 pub(crate) struct DeliveryEvent {
     id: Uuid,
@@ -158,7 +158,7 @@ mod tests {
             Self { fixture, owner, root, invitation }
         }
 
-        /// Builds an event about the mail, with a time in seconds after noon.
+        /// Builds an event about the email, with a time in seconds after noon.
         fn change(&self, state: EventState, second: i64, version: i32) -> DeliveryChanged {
             let noon = self.fixture.now();
             DeliveryChanged {
@@ -245,7 +245,7 @@ mod tests {
         assert_eq!(unsent().await, (2, since));
         scene.deliver(&scene.change(EventState::Sent, 1, 1)).await.unwrap();
         assert_eq!(unsent().await, (1, since));
-        // Its mail is sent again.
+        // Its email is sent again.
         scene.deliver(&scene.change(EventState::Queued, 60, 2)).await.unwrap();
         assert_eq!(unsent().await, (2, since));
         let revoked = RevokeInvitationRequest { id: other, ..Default::default() };
@@ -294,7 +294,7 @@ mod tests {
     async fn the_newest_event_counts_in_any_order(test_infra: TestInfra) {
         let scene = Scene::set(test_infra).await;
         let noon = scene.fixture.now();
-        // The mail is sent, bounces and is sent again. Meanwhile a reminder is sent.
+        // The email is sent, bounces and is sent again. Meanwhile a reminder is sent.
         let story = [
             scene.change(EventState::Sent, 1, 2),
             scene.change(EventState::Bounced, 2, 3),
@@ -379,7 +379,7 @@ mod tests {
         };
         scene.deliver(&unread).await.unwrap();
         assert_eq!(scene.state().await, InvitationDeliveryState::Failed);
-        // An operator replays the message, and the mail is sent.
+        // An operator replays the message, and the email is sent.
         scene.deliver(&scene.change(EventState::Sent, 6, 1)).await.unwrap();
         assert_eq!(scene.state().await, InvitationDeliveryState::Sent);
         let late = DeliveryChanged {

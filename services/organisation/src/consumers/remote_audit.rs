@@ -39,10 +39,10 @@ const QUEUE: Queue = Queue {
     concurrency: 32,
 };
 
-/// Returns the consumer that writes changes at other services into the audit history: of mail templates, of
+/// Returns the consumer that writes changes at other services into the audit log: of email templates, of
 /// senders, of service accounts and of directories.
 ///
-/// Those services have no audit history of their own. The record has the time of the event.
+/// Those services have no audit log of their own. The record has the time of the event.
 pub(crate) fn consumer(service: Organisations) -> Consumer {
     Consumer::new(QUEUE, move |message| {
         let service = service.clone();

@@ -30,7 +30,7 @@ const CHANGE_CLAIMS: [&str; 4] =
 /// Returns the consumer that follows changes of accounts.
 ///
 /// It updates the copy of the name and the address, and deletes them with the account. The memberships of a
-/// suspended user give no rights, until the account is resumed. The change is written into the history of the
+/// suspended user give no rights, until the account is resumed. The change is written into the audit log of the
 /// platform.
 pub(crate) fn consumer(service: Organisations) -> Consumer {
     Consumer::new(QUEUE, move |message| {
@@ -49,7 +49,7 @@ async fn handle(service: &Organisations, message: Message) -> Result<(), Handler
     followed.map_err(|error| HandlerError::Retry(error.to_string()))
 }
 
-/// Returns the user, and the record for the history.
+/// Returns the user, and the record for the audit log.
 fn decode(event: &UserChanged, message: &Message) -> Option<(Uuid, RemoteAction)> {
     let user = parse_id(&event.user_id).ok()?;
     let action = match event.change() {
@@ -74,7 +74,7 @@ fn decode(event: &UserChanged, message: &Message) -> Option<(Uuid, RemoteAction)
         {
             (Uuid::nil(), ActorKind::Usher)
         }
-        // A person with a mailed link was not signed in, but is the user.
+        // A person with an emailed link was not signed in, but is the user.
         "" => (user, kind),
         actor => (parse_id(actor).ok()?, kind),
     };

@@ -79,7 +79,7 @@ impl fmt::Display for Target {
 /// The reason that a requester or a decider gives, in their own words.
 ///
 /// It has at most 1000 characters. Line feeds and tabs are allowed, but no other character that [`misleads`].
-/// Mails show it as a quotation.
+/// Emails show it as a quotation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Reason(String);
 

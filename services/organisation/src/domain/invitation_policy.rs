@@ -6,7 +6,7 @@ pub(crate) const REQUIRABLE_FIELDS: [&str; 3] = ["first_name", "last_name", "ins
 /// The settings of one organisation for invitations to it and below it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct NodePolicy {
-    /// The allowed mail domains. An empty list allows all.
+    /// The allowed email domains. An empty list allows all.
     pub allowed_domains: Vec<String>,
     pub approval_required: bool,
     /// Some of [`REQUIRABLE_FIELDS`].
@@ -43,7 +43,7 @@ impl InvitationPolicy {
             .is_some_and(|domains| !domains.iter().any(|it| it == email.domain()))
     }
 
-    /// Returns the mail domain of an address if it is not allowed.
+    /// Returns the email domain of an address if it is not allowed.
     ///
     /// Every list must contain the domain, so that no organisation can allow more than those above it. A
     /// domain does not include its subdomains.
@@ -52,7 +52,7 @@ impl InvitationPolicy {
         self.allowed_domains().filter(|allowed| !allowed.contains(&domain)).map(|_| domain)
     }
 
-    /// Returns the mail domains that every organisation allows. `None` means that all domains are allowed.
+    /// Returns the email domains that every organisation allows. `None` means that all domains are allowed.
     pub(crate) fn allowed_domains(&self) -> Option<Vec<&str>> {
         let mut lists =
             self.nodes.iter().map(|node| &node.allowed_domains).filter(|list| !list.is_empty());

@@ -3,7 +3,7 @@ use kernel::{Malformed, misleads, visible};
 /// Characters of a note, such as an invitation's personal message.
 const MAX_LENGTH: usize = 1_000;
 
-/// A personal message in a mail, as plain text.
+/// A personal message in an email, as plain text.
 ///
 /// It has at most 1000 characters and may be empty. Lines end with a line feed, and no other control
 /// character is allowed. Parsing removes invisible characters, white space at both ends, and a carriage

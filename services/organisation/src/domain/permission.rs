@@ -200,7 +200,7 @@ impl Permissions {
 }
 
 impl fmt::Display for Permissions {
-    /// Writes the keys separated by spaces, as the history stores them.
+    /// Writes the keys separated by spaces, as the audit log stores them.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let keys: Vec<_> = self.iter().map(Permission::as_str).collect();
         f.write_str(&keys.join(" "))

@@ -30,7 +30,7 @@ pub(crate) struct HeldRole {
     pub until: Option<Time>,
 }
 
-/// The kind of caller that gives a role.
+/// The kind of caller that grants a role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum GrantorKind {
     Person,
@@ -51,9 +51,9 @@ pub(crate) enum Denied {
     /// The grantor has the permissions of the role with this key, but would give them for longer than they
     /// last.
     TooLong(String),
-    /// Only a person may give the role with this key, or mark it as invitable.
+    /// Only a person may grant the role with this key, or mark it as invitable.
     NotInvitable(String),
-    /// The role of an application with this key can be given only at the organisation that runs it, or above.
+    /// The role of an application with this key can be granted only at the organisation that runs it, or above.
     NotGivenBelow(String),
 }
 
@@ -110,7 +110,7 @@ impl Rights {
         if self.allow_from(depth - 1, needed) { Ok(()) } else { Err(Denied::Missing(needed)) }
     }
 
-    /// Returns true if the subject may set a rule for sign-in that is looser than the inherited one.
+    /// Returns true if the subject may set a sign-in policy that is looser than the inherited one.
     pub(crate) fn allow_to_loosen(&self) -> bool {
         self.allow_from(1, Permission::OrganisationsUpdate)
     }

@@ -17,9 +17,9 @@ pub(crate) struct Role {
     /// The key as it was created. Compare keys by [`RoleKey::folded`], because case does not matter.
     pub key: String,
     pub permissions: Permissions,
-    /// True if service accounts may give the role.
+    /// True if service accounts may grant the role.
     pub invitable: bool,
-    /// Only for a role of an application: true if the organisations below can give it. `None` means that they
+    /// Only for a role of an application: true if the organisations below can grant it. `None` means that they
     /// can while it is the default role.
     pub given_below: Option<bool>,
 }
@@ -34,9 +34,9 @@ pub(crate) enum BuiltIn {
     Admin = 2,
     /// Decides access requests, grants access to applications, and removes members.
     Approver = 3,
-    /// Sees the organisation. The only built-in role that a service account may give.
+    /// Sees the organisation. The only built-in role that a service account may grant.
     User = 4,
-    /// Sees and decides the access requests of all organisations. It can be given only at the platform.
+    /// Sees and decides the access requests of all organisations. It can be granted only at the platform.
     Support = 5,
 }
 
@@ -70,7 +70,7 @@ impl BuiltIn {
         }
     }
 
-    /// Returns true if the role can be given: with `at_platform` at the platform, otherwise at organisations.
+    /// Returns true if the role can be granted: with `at_platform` at the platform, otherwise at organisations.
     ///
     /// At the platform, `user` would see all organisations, and `approver` is named `support`.
     pub(crate) fn can_be_given(self, at_platform: bool) -> bool {
@@ -261,7 +261,7 @@ impl From<BuiltIn> for Roles {
 }
 
 impl fmt::Display for Roles {
-    /// Writes the keys separated by spaces, as the database and the history store them.
+    /// Writes the keys separated by spaces, as the database and the audit log store them.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.keys().join(" "))
     }

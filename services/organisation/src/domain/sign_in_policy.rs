@@ -1,4 +1,4 @@
-//! The rules for sign-in, and how organisations inherit them.
+//! The sign-in policies, and how organisations inherit them.
 
 use kernel::Strength;
 
@@ -8,7 +8,7 @@ pub(crate) const INHERIT: i32 = 0;
 /// The level that asks for nothing: no second factor, an optional phone number, or any account. Higher is stricter.
 const LOOSEST: i32 = 1;
 
-/// One rule for sign-in, as one organisation has set it.
+/// One sign-in policy, as one organisation has set it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Setting {
     pub level: i32,

@@ -1,6 +1,6 @@
 use sea_orm::entity::prelude::*;
 
-/// The head of the history's chain. The table has one row, and a transaction locks it to append records.
+/// The head of the audit log's chain. The table has one row, and a transaction locks it to append records.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "audit_chain")]
 pub(crate) struct Model {

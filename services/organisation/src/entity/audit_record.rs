@@ -1,7 +1,7 @@
 use api::organisation::v1 as proto;
 use sea_orm::{ExprTrait as _, QueryOrder as _, entity::prelude::*};
 
-/// A record of the history: something that was done or refused. It names people only by identifier.
+/// A record of the audit log: something that was done or refused. It names people only by identifier.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "audit_records")]
 pub(crate) struct Model {

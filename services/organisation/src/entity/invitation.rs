@@ -20,18 +20,18 @@ pub(crate) use details::InvitationDetails;
 pub(crate) use filters::{in_delivery_states, in_state, is_in_state, of_source};
 pub(crate) use pending::{PendingInvitation, find_all_pending, find_pending, of_recipients};
 
-/// The events that ask for the mail with a new link.
+/// The events that ask for the email with a new link.
 pub(crate) const MAIL_EVENTS: [&str; 2] =
     ["organisation.invitation.created.v1", "organisation.invitation.reissued.v1"];
 
-/// An invitation: it offers roles in an organisation to a mail address.
+/// An invitation: it offers roles in an organisation to an email address.
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "invitations")]
 pub(crate) struct Model {
     #[sea_orm(primary_key, auto_increment = false)]
     pub id: Uuid,
     pub organisation_id: Uuid,
-    /// The normalised mail address.
+    /// The normalised email address.
     pub email: String,
     pub display_name: String,
     pub first_name: String,
@@ -68,18 +68,18 @@ pub(crate) struct Model {
     pub created_at: DateTimeUtc,
     pub updated_at: DateTimeUtc,
     pub deleted_at: Option<DateTimeUtc>,
-    /// The state of the newest mail for the current issue. A new issue begins with `Queued`.
+    /// The state of the newest email for the current issue. A new issue begins with `Queued`.
     pub delivery_state: Option<DeliveryState>,
     pub delivery_reason: String,
     /// The time of the latest delivery update. `None` before the first.
     pub delivery_changed_at: Option<DateTimeUtc>,
     /// The version of the latest delivery update.
     pub delivery_version: i32,
-    /// The event that asked for the mail with the link.
+    /// The event that asked for the email with the link.
     pub mail_event_id: Option<Uuid>,
     /// The issue of that event. Usher 0.2.0 reissues without storing its event, so it can be an earlier one.
     pub mail_event_issue: i32,
-    /// The next time to reconcile a mail that is still queued. `None` before the first time.
+    /// The next time to reconcile an email that is still queued. `None` before the first time.
     pub reconcile_at: Option<DateTimeUtc>,
 }
 
@@ -129,7 +129,7 @@ impl Model {
         self.state.at(now, self.expires_at)
     }
 
-    /// Returns the event that asks for the mail with the current link.
+    /// Returns the event that asks for the email with the current link.
     pub(crate) fn mail_event(&self) -> Event {
         let (invitation_id, organisation_id) =
             (self.id.to_string(), self.organisation_id.to_string());

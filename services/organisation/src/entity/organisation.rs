@@ -21,7 +21,7 @@ use crate::domain::{
 /// The platform: the node above all roots. Rights held there apply everywhere.
 ///
 /// Its members are the staff. They can read it like an organisation, but nobody can archive or move it. Only its
-/// help text and its rules for sign-in can be changed.
+/// help text and its sign-in policies can be changed.
 pub(crate) const PLATFORM: Uuid = Uuid::nil();
 
 /// An organisation: a node in the tree.
@@ -44,7 +44,7 @@ pub(crate) struct Model {
     pub external_id: String,
     /// The organisation whose archiving also archived this one: itself, or one above it.
     pub archived_by: Option<Uuid>,
-    /// The allowed mail domains, separated by spaces. Empty allows all.
+    /// The allowed email domains, separated by spaces. Empty allows all.
     pub allowed_domains: String,
     pub approval_required: bool,
     /// The key of the default role. Empty inherits it.
@@ -54,7 +54,7 @@ pub(crate) struct Model {
     pub life_hours: i32,
     /// The fields that invitations must have, separated by spaces.
     pub required_fields: String,
-    /// The rules for sign-in, see [`crate::domain::sign_in_policy::Setting`].
+    /// The sign-in policies, see [`crate::domain::sign_in_policy::Setting`].
     pub sign_in_factor: i32,
     pub is_factor_exception: bool,
     pub phone_number: i32,

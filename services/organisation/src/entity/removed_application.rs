@@ -4,7 +4,7 @@ use sea_orm::entity::prelude::*;
 /// Retention of a removed application whose last access webhook is neither delivered nor dead-lettered.
 const REMOVED_APPLICATION_RETENTION: Duration = Duration::days(30);
 
-/// A removed application, until its last access callback is delivered or dead-lettered.
+/// A removed application, until its last access webhook is delivered or dead-lettered.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "removed_applications")]
 pub(crate) struct Model {

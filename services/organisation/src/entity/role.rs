@@ -38,7 +38,7 @@ pub(crate) struct Model {
     /// no effect in Usher.
     pub application_permissions: String,
     pub invitable: bool,
-    /// Only for a role of an application: true if the organisations below can give it. `None` means that they
+    /// Only for a role of an application: true if the organisations below can grant it. `None` means that they
     /// can while it is the default role.
     pub given_below: Option<bool>,
     pub version: i32,
@@ -109,15 +109,15 @@ impl Model {
     }
 }
 
-/// Selects the roles that can be given at an organisation: the built-in ones and those of its root.
+/// Selects the roles that can be granted at an organisation: the built-in ones and those of its root.
 ///
-/// A root's own `user` or `approver` takes the place of the built-in one. The platform can give only some of
+/// A root's own `user` or `approver` takes the place of the built-in one. The platform can grant only some of
 /// the built-in roles ([`BuiltIn::can_be_given`]).
 pub(crate) fn assignable_at(organisation: Uuid) -> Select<Entity> {
     known_at(organisation, organisation == PLATFORM)
 }
 
-/// Selects the roles that can be given at a new child of an organisation. A child of the platform is a root.
+/// Selects the roles that can be granted at a new child of an organisation. A child of the platform is a root.
 pub(crate) fn assignable_below(parent: Uuid) -> Select<Entity> {
     known_at(parent, false)
 }

@@ -74,7 +74,7 @@ impl ApplicationService for Organisations {
     async fn get_client(&self, request: Request<GetClientRequest>) -> Answer<GetClientResponse> {
         let (call, request) = Call::read(request, "applications.get_client")?;
         match slices::get_client::get_client(self, &call, request).await {
-            // Anybody can open a sign-in page with an unknown client. That must not fill the history.
+            // Anybody can open a sign-in page with an unknown client. That must not fill the audit log.
             Err(Error::ApplicationNotFound) => Err(Error::ApplicationNotFound.into()),
             outcome => self.answer(&call, ready(outcome)).await,
         }
@@ -86,7 +86,7 @@ impl ApplicationService for Organisations {
     ) -> Answer<GetPersonAccessResponse> {
         let (call, request) = Call::read(request, "applications.get_person_access")?;
         match slices::get_person_access::get_person_access(self, &call, request).await {
-            // This is an answer to a caller with the permission, and no refusal for the history.
+            // This is an answer to a caller with the permission, and no refusal for the audit log.
             Err(Error::AccessNotFound) => Err(Error::AccessNotFound.into()),
             outcome => self.answer(&call, ready(outcome)).await,
         }

@@ -35,7 +35,7 @@ const BATCH: u64 = 100;
 /// The time after which another instance repeats a batch that has not been stored.
 const LEASE: Duration = Duration::seconds(60);
 
-/// The action of an import that stops by itself, as the history names it.
+/// The action of an import that stops by itself, as the audit log names it.
 const STOP: &str = "invitation_imports.stop";
 
 /// Returns the timer that checks and invites the people of all imports, one batch after another.

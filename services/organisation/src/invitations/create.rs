@@ -18,7 +18,7 @@ use crate::{Organisations, call::Call, error::Error, offers::limits::ExceededLim
 ///
 /// If the invitee has no account, one is created now with status `invited`. An address can have one pending
 /// invitation in an organisation. Nobody is invited to something that they already have. Event:
-/// `organisation.invitation.created.v1`. The mailer receives it and sends the mail.
+/// `organisation.invitation.created.v1`. The mailer receives it and sends the email.
 ///
 /// [`run_one`] has the steps. Concurrent calls take the same steps as a [`batch`], in one transaction.
 pub(crate) async fn create(

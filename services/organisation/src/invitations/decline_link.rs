@@ -52,7 +52,7 @@ mod tests {
 
     testkit::on_both_databases!(the_holder_of_a_link_can_decline_without_an_account);
 
-    /// Returns the token at the end of the link in the newest mail.
+    /// Returns the token at the end of the link in the newest email.
     async fn token(fixture: &TestService, id: &str, issue: i32) -> String {
         let mailer = fixture.account("mailer", "invitations.mail");
         let request =

@@ -16,12 +16,12 @@ use crate::{
     error::Error,
 };
 
-/// Returns the contents of an invitation's mail.
+/// Returns the contents of an invitation's email.
 ///
 /// The link is computed here, and is the same at every attempt. No event and no table contains it.
 ///
-/// The answer is `superseded`, and no mail must be sent, if there is a later issue or the invitation is no
-/// longer pending. The mail about an expired invitation has no link, and is superseded if the invitation has
+/// The answer is `superseded`, and no email must be sent, if there is a later issue or the invitation is no
+/// longer pending. The email about an expired invitation has no link, and is superseded if the invitation has
 /// not expired.
 ///
 /// Needs the scope `invitations.mail`.
@@ -35,7 +35,7 @@ pub(crate) async fn get_mail(
     batch::only(find_all(service, &[mail]).await?)
 }
 
-/// Returns the contents of up to 100 mails, each as [`get_mail`] does.
+/// Returns the contents of up to 100 emails, each as [`get_mail`] does.
 pub(crate) async fn get_mails(
     service: &Organisations,
     call: &Call,
@@ -49,7 +49,7 @@ pub(crate) async fn get_mails(
     Ok(BatchGetInvitationMailsResponse { responses: batch::responses(indices, outcomes) })
 }
 
-/// One issue of an invitation, and the state that its mail is about.
+/// One issue of an invitation, and the state that its email is about.
 struct InvitationMail {
     id: Uuid,
     issue: i32,
@@ -67,7 +67,7 @@ fn require_scope(call: &Call) -> Result<(), Error> {
     if call.has_scope(SCOPE) { Ok(()) } else { Err(Error::ScopeMissing(SCOPE)) }
 }
 
-/// Returns an outcome for each mail.
+/// Returns an outcome for each email.
 async fn find_all(
     service: &Organisations,
     mails: &[InvitationMail],

@@ -42,7 +42,7 @@ const ROW_TIMEOUT: Duration = Duration::from_secs(30);
 ///
 /// A dry run checks everything that this service can check. It invites nobody and calls no other service.
 /// Where the organisation refuses existing accounts, the results tell who has one. There is a limit for such
-/// results ([`Organisations::may_tell_account`]), and a record in the history.
+/// results ([`Organisations::may_tell_account`]), and a record in the audit log.
 ///
 /// A call has at most 10,000 rows, and ends when the caller's token expires. It also ends at a failure that
 /// no row has caused; then send the rows again. Events: as for `CreateInvitation`.

@@ -16,9 +16,9 @@ use crate::{
 ///
 /// With the answer a page can show if the invitation is pending, used, expired or revoked before the person
 /// types anything. It can also lead them to the application afterwards. The call changes nothing, because
-/// mail scanners open links.
+/// email scanners open links.
 ///
-/// Other people may read an old mail. So if the invitation is no longer pending, the answer does not say what was
+/// Other people may read an old email. So if the invitation is no longer pending, the answer does not say what was
 /// offered. It has only what the page needs when somebody sends its form twice. An expired link also names the
 /// organisation and the inviter, so that the person knows whom to ask.
 ///

@@ -214,7 +214,7 @@ impl Offer {
 
     /// Loads the roles and the application that the offer names.
     ///
-    /// Adds a violation to `fields` for each role that the organisation cannot give, and for an application
+    /// Adds a violation to `fields` for each role that the organisation cannot grant, and for an application
     /// that it cannot use.
     pub(crate) async fn resolve(
         &self,

@@ -1,7 +1,7 @@
-//! Reconciles invitations whose mail stays `queued` with their deliveries.
+//! Reconciles invitations whose email stays `queued` with their deliveries.
 //!
 //! An event is lost if RabbitMQ loses its data, or if a failover or a restore brings back older data. It may be the
-//! event that asks for the mail, or the one that reports it.
+//! event that asks for the email, or the one that reports it.
 
 use api::notification::v1::{
     Delivery, ListDeliveriesRequest, delivery_service_client::DeliveryServiceClient,
@@ -21,7 +21,7 @@ use crate::{
     entity::invitation::{self, ActiveModel, Column, DeliveryState, Entity, MAIL_EVENTS, Model},
 };
 
-/// How long a mail is queued before its first check. The alert about waiting invitations fires after five minutes.
+/// How long an email is queued before its first check. The alert about waiting invitations fires after five minutes.
 const GRACE: Duration = Duration::minutes(3);
 /// Time between two checks of an invitation whose email is still queued.
 const MAX_CHECK_INTERVAL: Duration = Duration::hours(6);
@@ -31,7 +31,7 @@ const POLL: std::time::Duration = std::time::Duration::from_secs(5);
 /// The number of invitations in one run. Each costs one call.
 const BATCH: usize = 100;
 
-/// What becomes of an invitation whose mail is queued.
+/// What becomes of an invitation whose email is queued.
 #[derive(Debug, PartialEq, Eq)]
 enum Verdict {
     /// The delivery has ended, in this state, for this reason and at this time.
@@ -40,9 +40,9 @@ enum Verdict {
     InProgress,
     /// The event may still be on its way to the mailer.
     InBacklog,
-    /// The event is published again under its first identifier, so a copy that turns up sends no second mail.
+    /// The event is published again under its first identifier, so a copy that turns up sends no second email.
     Republish,
-    /// The event's identifier is not known. The mail is shown as failed, and somebody can reissue the invitation.
+    /// The event's identifier is not known. The email is shown as failed, and somebody can reissue the invitation.
     Lost,
 }
 
@@ -154,7 +154,7 @@ fn judge(row: &Model, deliveries: &[Delivery], queue: Option<QueueDepth>) -> Ver
     }
     let has_event_id = row.mail_event_id.is_some() && row.mail_event_issue == row.issue;
     match queue {
-        // One delayed mail can wait for hours, and must not hold up the repair of others.
+        // One delayed email can wait for hours, and must not hold up the repair of others.
         Some(QueueDepth { ready: 0, consumers: 1.., .. }) if has_event_id => Verdict::Republish,
         Some(QueueDepth { messages: 0, consumers: 1.., .. }) => Verdict::Lost,
         _ => Verdict::InBacklog,

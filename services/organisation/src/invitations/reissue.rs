@@ -28,9 +28,9 @@ use crate::{
 ///
 /// The caller needs `invitations.reissue` at the organisation. The caller also becomes the inviter, and
 /// therefore needs every permission of the roles offered.
-/// Event: `organisation.invitation.reissued.v1`. The mailer receives it and sends the mail.
+/// Event: `organisation.invitation.reissued.v1`. The mailer receives it and sends the email.
 ///
-/// After an acceptance, the member gets a mail that leads to the invitation's application, if it has one.
+/// After an acceptance, the member gets an email that leads to the invitation's application, if it has one.
 pub(crate) async fn reissue(
     service: &Organisations,
     call: &Call,
@@ -60,7 +60,7 @@ pub(crate) async fn reissue(
     change.commit(ReissueInvitationResponse { invitation: Some(found.into_proto(now)) }).await
 }
 
-/// Asks for the mail to a member who has accepted already. The invitation stays as it is.
+/// Asks for the email to a member who has accepted already. The invitation stays as it is.
 ///
 /// Event: `organisation.membership.mail.v1`.
 async fn remind_member(

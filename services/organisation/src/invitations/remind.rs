@@ -14,7 +14,7 @@ use crate::{
 /// The reminder comes at the configured time before the invitation expires. Short invitations have none. A
 /// reissue or a new expiry plans another reminder.
 ///
-/// Event: `organisation.invitation.reminded.v1`. The mailer receives it and sends the mail.
+/// Event: `organisation.invitation.reminded.v1`. The mailer receives it and sends the email.
 pub(crate) fn timer(service: Organisations) -> Timer {
     Timer::new("organisation.invitations-remind", move || {
         let service = service.clone();

@@ -16,7 +16,7 @@ use crate::{
     error::Error,
 };
 
-/// Mails a new link for an expired invitation to the invited address. The old link stops working.
+/// Emails a new link for an expired invitation to the invited address. The old link stops working.
 ///
 /// No account is needed: the token of the expired link is the credential. It counts as a reissue by the inviter,
 /// who must still have the rights for it. Event: `organisation.invitation.reissued.v1`.
@@ -79,7 +79,7 @@ async fn authorise(
 }
 
 /// Returns true if the organisation has decided about the invitee since: by another invitation, or by a change of
-/// their membership. An old mail must not undo that.
+/// their membership. An old email must not undo that.
 async fn is_superseded(connection: &db::Connection, found: &Model) -> Result<bool, DbErr> {
     let later = Entity::find()
         .filter(Column::OrganisationId.eq(found.organisation_id))

@@ -24,7 +24,7 @@ pub(super) struct Inviter {
     pub rights: Rights,
 }
 
-/// Gives a locked invitation a new link, and asks for its mail. Returns the change and the invitation.
+/// Gives a locked invitation a new link, and asks for its email. Returns the change and the invitation.
 ///
 /// Errors: the invitation is neither pending nor expired, or nobody could accept it.
 /// Event: `organisation.invitation.reissued.v1`.
@@ -51,7 +51,7 @@ pub(super) async fn begin<'a>(
         .col_expr(Column::ExpiresAt, Expr::value(expires_at))
         .col_expr(Column::RemindAt, Expr::value(service.remind_at(now, expires_at)))
         .col_expr(Column::UpdatedAt, Expr::value(now))
-        // Forget the delivery of earlier mails: their link no longer works.
+        // Forget the delivery of earlier emails: their link no longer works.
         .col_expr(Column::DeliveryState, Expr::value(DeliveryState::Queued))
         .col_expr(Column::DeliveryReason, Expr::value(""))
         .col_expr(Column::DeliveryChangedAt, Expr::value(None::<Time>))
@@ -79,7 +79,7 @@ pub(super) async fn begin<'a>(
     if reissued == 0 {
         return Err(Error::NotPending(found.state_at(now)));
     }
-    // A link that nobody can use is not mailed.
+    // A link that nobody can use is not emailed.
     let inviters = InviterRights::from([((inviter.id, found.organisation_id), inviter.rights)]);
     let offer = std::slice::from_ref(&found);
     if let Some(Err(error)) = acceptance::evaluate(&change, offer, &inviters, now).await?.pop() {

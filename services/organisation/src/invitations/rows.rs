@@ -26,7 +26,7 @@ use crate::{
 /// A row and its outcome.
 pub(crate) struct Row {
     number: i32,
-    /// A call for this row alone. If the row is refused, the history names the row's organisation.
+    /// A call for this row alone. If the row is refused, the audit log names the row's organisation.
     call: Call,
     invitation: Invitation,
     life: Option<prost_types::Duration>,
@@ -54,7 +54,7 @@ const INVALID: &str = "INVALID";
 /// index of its row.
 ///
 /// Where the organisation refuses existing accounts, a dry run tells who has one. Such results are limited, and
-/// the history names their number. Nothing else is written.
+/// the audit log names their number. Nothing else is written.
 pub(crate) async fn check(
     service: &Organisations,
     dry_run: Option<&DryRunInvitations>,
@@ -107,7 +107,7 @@ pub(crate) async fn check(
     Ok(wanted)
 }
 
-/// Writes into the history how many results of a dry run have told the caller if an address has an account.
+/// Writes into the audit log how many results of a dry run have told the caller if an address has an account.
 async fn record_accounts_told(
     service: &Organisations,
     call: &Call,
@@ -182,7 +182,7 @@ impl Row {
         }
     }
 
-    /// Writes into the history that the inviter lacks a right for this row. Call it after
+    /// Writes into the audit log that the inviter lacks a right for this row. Call it after
     /// [`Row::take_result`].
     pub(crate) async fn note_refusal(&self, service: &Organisations) {
         if let Some(reason) = self.missing_right {

@@ -38,7 +38,7 @@ struct NewInvitation<'a> {
 /// their order.
 ///
 /// If one draft is refused, the others are still created. Event for each invitation:
-/// `organisation.invitation.created.v1`. The mailer receives it and sends the mail.
+/// `organisation.invitation.created.v1`. The mailer receives it and sends the email.
 ///
 /// The number of queries does not grow with the number of drafts, except for old invitations that must be marked
 /// as expired first.
@@ -146,7 +146,7 @@ async fn record_created(
     change: &Change<'_>,
     created: &[&NewInvitation<'_>],
 ) -> Result<(), DbErr> {
-    // The mail names the inviter.
+    // The email names the inviter.
     people::remember_callers(change, created.iter().map(|it| &**it.call).collect()).await?;
     let mut events = Vec::with_capacity(created.len());
     let mut records = Vec::with_capacity(created.len());

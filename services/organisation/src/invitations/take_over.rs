@@ -28,7 +28,7 @@ use crate::{
 /// Makes the caller the inviter of pending invitations whose inviter has left or lost the right to offer
 /// them.
 ///
-/// Nobody could accept these invitations any more. Their links stay the same, and no mail is sent.
+/// Nobody could accept these invitations any more. Their links stay the same, and no email is sent.
 ///
 /// Needs `invitations.update` at the organisation. An invitation that the caller may not offer is not
 /// changed, but counted. Event for each changed invitation: `organisation.invitation.updated.v1`.

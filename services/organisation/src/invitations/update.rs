@@ -17,7 +17,7 @@ use crate::{
 
 /// Changes the fields of a pending invitation that the mask names (AIP-134).
 ///
-/// A non-empty etag must be the current one (AIP-154). The link stays the same, and no mail is sent. A
+/// A non-empty etag must be the current one (AIP-154). The link stays the same, and no email is sent. A
 /// corrected name reaches an account that nobody has used ([`draft::rename_account`]).
 ///
 /// The caller becomes the inviter. Therefore they need `invitations.update` at the organisation, and every

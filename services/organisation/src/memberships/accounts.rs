@@ -1,4 +1,4 @@
-//! The accounts of people and programs that become members without an invitation.
+//! The accounts of people and service accounts that become members without an invitation.
 
 use api::identity::v1::{
     GetServiceAccountRequest, GetUserRequest, SignUp, UserStatus,

@@ -36,7 +36,7 @@ const MAX_SILENT_ADDITION_TIME: Duration = Duration::days(2);
 /// A person must be able to sign in, and must need no invitation ([`Addition::require_no_invitation`]).
 /// To change the roles of an existing member, update the membership.
 ///
-/// A pending invitation that offers nothing more is marked as accepted. A person gets a mail, which counts
+/// A pending invitation that offers nothing more is marked as accepted. A person gets an email, which counts
 /// towards the limits for invitations. Event: `organisation.membership.created.v1`, and for a person also
 /// `organisation.membership.mail.v1`.
 pub(crate) async fn create(
@@ -139,7 +139,7 @@ pub(crate) async fn create(
     change.commit(CreateMembershipResponse { membership }).await
 }
 
-/// Refuses a subject who is a member already, before a mail to them is counted. A repeated request gets its
+/// Refuses a subject who is a member already, before an email to them is counted. A repeated request gets its
 /// first answer.
 async fn require_no_membership(
     service: &Organisations,

@@ -27,7 +27,7 @@ const EXPIRY_EMAIL_TIMEOUT: Duration = Duration::days(7);
 /// invitation.
 ///
 /// The identity service removes the accounts of such users if they have never enrolled. A membership that has
-/// ended does not count. An invitation counts until the mail about its end is sent or given up, because the mail
+/// ended does not count. An invitation counts until the email about its end is sent or given up, because the email
 /// needs the account.
 pub(crate) async fn find_unused(
     service: &Organisations,
@@ -100,9 +100,9 @@ pub(crate) async fn find_unused(
     Ok(FindUnusedUsersResponse { users: users.collect() })
 }
 
-/// Returns the time at which the mail that an invitation has expired was sent or given up.
+/// Returns the time at which the email that an invitation has expired was sent or given up.
 fn mail_settled_at(expired: &invitation::Model) -> Option<Time> {
     let is_settled = expired.delivery_state.is_some_and(|it| it != DeliveryState::Queued);
-    // An earlier change belongs to an earlier mail.
+    // An earlier change belongs to an earlier email.
     expired.delivery_changed_at.filter(|at| is_settled && *at >= expired.updated_at)
 }

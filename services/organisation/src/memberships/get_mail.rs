@@ -11,10 +11,10 @@ use crate::{
     offers::target_application::find_target_application,
 };
 
-/// Returns the content of the mail to a person who was added to an organisation, or whose accepted invitation was
+/// Returns the content of the email to a person who was added to an organisation, or whose accepted invitation was
 /// sent again.
 ///
-/// If the membership has ended or is suspended, the answer is `superseded`, and the mailer sends no mail. The
+/// If the membership has ended or is suspended, the answer is `superseded`, and the mailer sends no email. The
 /// language is the one of the newest accepted invitation that names a language.
 ///
 /// Needs the scope `members.mail`.

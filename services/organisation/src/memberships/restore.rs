@@ -28,7 +28,7 @@ use crate::{
 /// Undoes a removal within a day, with the member's roles, dates and access to applications.
 ///
 /// This gives rights, so it is checked like adding the member: the caller needs `members.create` at the
-/// organisation, and the right to give all of it. If the organisation requires approvals, only the caller who has
+/// organisation, and the right to grant all of it. If the organisation requires approvals, only the caller who has
 /// removed the member can do it. A suspended member is suspended again.
 ///
 /// Revoked invitations and withdrawn requests stay so. Events: `organisation.membership.created.v1`, and

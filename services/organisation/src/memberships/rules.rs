@@ -55,7 +55,7 @@ impl Rules<'_> {
     pub fn resume(&self) -> Result<Grant, Denied> {
         self.rights.require(Permission::MembersSuspend)?;
         let held = self.member.holding();
-        // A repeated call changes nothing, but still needs the right to give the roles.
+        // A repeated call changes nothing, but still needs the right to grant the roles.
         self.rights.require_to_give(
             &held.roles,
             self.call.grantor_kind(),

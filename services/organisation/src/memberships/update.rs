@@ -24,7 +24,7 @@ use crate::{
 ///
 /// Needs `members.update` at the organisation and every permission of the roles, both before and after the
 /// change. A service account adds only invitable roles. Nobody can add permissions to their own membership or
-/// prolong it, and nobody can give rights for longer than they have them. A longer membership also needs the
+/// prolong it, and nobody can grant rights for longer than they have them. A longer membership also needs the
 /// right to grant the member's roles in applications.
 ///
 /// If the organisation requires approvals, a person must request additional rights instead. A longer

@@ -1,4 +1,4 @@
-//! Limits on the number of invitations: for each inviter, organisation and address.
+//! Rate limits on invitations and direct additions: for each inviter, organisation and address.
 
 use std::time::Duration;
 
@@ -14,18 +14,18 @@ use crate::{
     rate_limits::{ACCOUNT_LOOKUPS, LINK_RENEWALS},
 };
 
-/// The name of a limit, and the time until its period ends.
+/// The name of a rate limit, and the time until its period ends.
 pub(crate) type ExceededLimit = (&'static str, Duration);
 
 impl Organisations {
-    /// Counts an invitation or a reissue, and refuses it with [`Error::TooManyInvitations`] if a limit is
+    /// Counts an invitation or a reissue, and refuses it with [`Error::TooManyInvitations`] if a rate limit is
     /// reached.
     ///
     /// Call it after the authorisation and before anything is written. A period begins with the first
     /// invitation that is counted in it; the error says when it ends. Invitations that fail later and
     /// repeated requests stay counted: the limits are far above normal use.
     ///
-    /// Even above a limit, a repeated request gets its first answer, as [`Error::Repeated`].
+    /// Even above a rate limit, a repeated request gets its first answer, as [`Error::Repeated`].
     pub(crate) async fn count_invitation(
         &self,
         call: &Call,
@@ -36,7 +36,8 @@ impl Organisations {
         self.require_within_limits(call, exceeded).await
     }
 
-    /// Counts the renewal of an expired link like a reissue by its inviter. Returns the first limit that is exceeded.
+    /// Counts the renewal of an expired link like a reissue by its inviter. Returns the first rate limit that is
+    /// exceeded.
     ///
     /// Refused calls count too, and they need no account. So a link gets only a few of them in a day.
     pub(crate) async fn count_renewal(&self, found: &invitation::Model) -> Option<ExceededLimit> {
@@ -47,7 +48,7 @@ impl Organisations {
         self.count_against_limits(found.inviter_id, found.organisation_id, &found.email).await
     }
 
-    /// Does the counting of [`Self::count_invitation`]. Returns the first limit that is exceeded.
+    /// Does the counting of [`Self::count_invitation`]. Returns the first rate limit that is exceeded.
     pub(crate) async fn count_against_limits(
         &self,
         inviter: Uuid,
@@ -63,7 +64,7 @@ impl Organisations {
         Some((["inviter", "organisation", "recipient"][index], retry_after))
     }
 
-    /// Refuses a call that has exceeded a limit, unless it is a repetition.
+    /// Refuses a call that has exceeded a rate limit, unless it is a retry.
     pub(crate) async fn require_within_limits(
         &self,
         call: &Call,

@@ -119,7 +119,7 @@ async fn revoke_each(change: &Change<'_>, offers: Vec<Model>, reason: &str) -> R
 /// Marks a pending invitation as expired. Returns false if it is no longer pending, or its time is not over.
 ///
 /// The audit record names Usher as the actor. Events: those of [`publish_settled`], and
-/// `organisation.invitation.expired.v1`. The mailer receives it and sends the mail.
+/// `organisation.invitation.expired.v1`. The mailer receives it and sends the email.
 pub(crate) async fn expire(change: &Change<'_>, invitation: &Model) -> Result<bool, DbErr> {
     let expired = Entity::update_many()
         .col_expr(Column::State, Expr::value(State::Expired))

@@ -32,7 +32,7 @@ const POLICY: &str = "invitation_policy";
 ///
 /// Needs `organisations.create` at the parent. For a root, the caller needs it at the platform and without an
 /// end. The creator of a root becomes its owner. A sub-organisation needs no owner of its own, because rights
-/// are inherited from its parent. The default role in the invitation policy must be one that can be given at
+/// are inherited from its parent. The default role in the invitation policy must be one that can be granted at
 /// the new organisation. The external identifier must be unique in the tree, and for a sub-organisation it
 /// also needs `organisations.update` at the root. Event: `organisation.organisation.created.v1`.
 pub(crate) async fn create(

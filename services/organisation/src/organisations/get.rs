@@ -63,7 +63,7 @@ pub(crate) async fn get(
     Ok(GetOrganisationResponse { organisation: Some(organisation) })
 }
 
-/// Adds the rules for sign-in that an organisation inherits, and those that apply there.
+/// Adds the sign-in policies that an organisation inherits, and those that apply there.
 async fn add_sign_in_policy(
     connection: &db::Connection,
     to: &mut Organisation,
@@ -80,7 +80,7 @@ async fn add_sign_in_policy(
 }
 
 /// The allowed domain if the organisations have no allowed domain in common, because an empty list would
-/// allow all. No mail address has this domain (RFC 6761).
+/// allow all. No email address has this domain (RFC 6761).
 const NO_DOMAIN: &str = "invalid";
 
 /// Returns the rules of an organisation and of those above it, as invitations follow them.

@@ -14,7 +14,7 @@ use crate::{
     error::Error,
 };
 
-/// The changes to an organisation's rules for sign-in, as levels. A field is `None` if the request does not name it.
+/// The changes to an organisation's sign-in policies, as levels. A field is `None` if the request does not name it.
 pub(super) struct SignInChange {
     factor: Option<i32>,
     phone: Option<i32>,

@@ -47,10 +47,10 @@ const PATHS: &[&str] = &[
 ];
 
 /// Changes the fields of an organisation that the mask names ([`PATHS`], AIP-134). Of the platform, only the help text
-/// and the rules for sign-in can be changed.
+/// and the sign-in policies can be changed.
 /// A non-empty etag must be the current one (AIP-154).
 ///
-/// Needs `organisations.update` at the organisation. The default role must be one that can be given there. It
+/// Needs `organisations.update` at the organisation. The default role must be one that can be granted there. It
 /// does not weaken the grant ceiling: an inviter who names no role needs its permissions, too. Event:
 /// `organisation.organisation.updated.v1`.
 ///

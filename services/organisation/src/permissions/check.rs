@@ -23,7 +23,7 @@ pub(crate) async fn check(
     Ok(CheckPermissionResponse { allowed: question.decide(call, held) })
 }
 
-/// A subject whose rights at an organisation are wanted. One query serves all that wait.
+/// A lookup of a subject's rights at an organisation. One query serves all that wait.
 #[derive(Clone)]
 pub(crate) struct RightsQuery {
     pub subject: Uuid,

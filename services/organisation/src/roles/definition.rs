@@ -6,7 +6,7 @@ use crate::{
     entity::role,
 };
 
-/// Reads what a role allows and who can give it, for the request that creates it and the one that changes it.
+/// Reads what a role allows and who can grant it, for the request that creates it and the one that changes it.
 ///
 /// It sets the fields of `row` that the mask names. The permissions of an application's role are its own words,
 /// all others are Usher's. Violations have `prefix` before the name of their field.

@@ -52,7 +52,7 @@ pub(crate) async fn delete(
     let change = service.begin(call).await?;
     // Nobody can make it a default role now, and no organisation can move to or from this root.
     organisation::lock_tree(&change, true).await?;
-    // Nobody can give this role to a member now.
+    // Nobody can grant this role to a member now.
     let owner =
         role::Entity::find_by_id(id).one(change.connection()).await?.map(|role| role.owner_id);
     organisation::lock_roles(&change, owner.unwrap_or(PLATFORM), true).await?;

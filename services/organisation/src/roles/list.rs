@@ -16,13 +16,13 @@ use crate::{
     grants::{Grantor, Holding},
 };
 
-/// Lists the roles that can be given at an organisation, or the roles of an application, in order of
+/// Lists the roles that can be granted at an organisation, or the roles of an application, in order of
 /// creation.
 ///
-/// An organisation can give the built-in roles and those of its root. The index `roles_owner` serves each
+/// An organisation can grant the built-in roles and those of its root. The index `roles_owner` serves each
 /// page.
 ///
-/// `grantable` leaves only the roles that the caller may give at the organisation. If an application is named,
+/// `grantable` leaves only the roles that the caller may grant at the organisation. If an application is named,
 /// too, these are its roles.
 ///
 /// Needs `organisations.read` at the organisation. For an application alone, it is needed at the application's

@@ -20,7 +20,7 @@ use crate::{
 /// The paths that the mask can contain.
 const PATHS: &[&str] = &["display_name", "permissions", "invitable", "given_below"];
 
-/// Changes the fields of a role that the mask names: its name, its permissions, and who can give it.
+/// Changes the fields of a role that the mask names: its name, its permissions, and who can grant it.
 /// Its holders get the new permissions at once, without an approval.
 ///
 /// Needs `roles.manage` at its root, or `applications.manage` at the application's organisation. The caller

@@ -39,7 +39,7 @@ async fn an_approval_grants_the_role_and_sends_mails(test_infra: TestInfra) {
     assert_eq!(roles(&fixture, &ada, &root).await, ["approver", "user"]);
     assert!(fixture.allows(&ada, &root, "requests.decide").await);
     let sent = mails(&fixture, &[&owner, &first, &ada]).await.split_off(before);
-    // The approver gets no mail. Neither does the requester as an approver, although they could decide now.
+    // The approver gets no email. Neither does the requester as an approver, although they could decide now.
     assert_eq!(sent, [(Decided, ada.email.clone()), (Settled, owner.email.clone())]);
 }
 

@@ -47,7 +47,7 @@ async fn a_mail_fits_the_state_of_the_request_and_its_recipient(test_infra: Test
         ("ada".to_owned(), access_request.reason.clone())
     );
     assert!(sent(&owner, Reminded).await.is_some() && sent(&ada, Received).await.is_some());
-    // There is no outcome yet, and other people may not read these mails.
+    // There is no outcome yet, and other people may not read these emails.
     assert!(sent(&ada, Decided).await.is_none() && sent(&owner, Settled).await.is_none());
     assert!(sent(&bob, Asked).await.is_none() && sent(&bob, Received).await.is_none());
     assert!(sent(&ada, Asked).await.is_none() && sent(&owner, Received).await.is_none());
@@ -61,7 +61,7 @@ async fn a_mail_fits_the_state_of_the_request_and_its_recipient(test_infra: Test
         assert!(sent(&owner, stale).await.is_none(), "{stale:?}");
     }
     assert!(sent(&ada, Received).await.is_none() && sent(&bob, Decided).await.is_none());
-    // Approvers who were demoted get no more mails.
+    // Approvers who were demoted get no more emails.
     demote(&fixture, &owner, &root).await;
     assert!(sent(&owner, Settled).await.is_none());
 }
@@ -145,7 +145,7 @@ async fn the_mails_of_one_request_do_not_delay_each_other(test_infra: TestInfra)
     let events = rows.iter().map(|row| AccessRequestMailDue::decode(&*row.payload).unwrap());
     let about: HashSet<_> = events.map(|event| event.access_request_id).collect();
     assert_eq!(about, HashSet::from([request.id]));
-    // Mails with the same subject are sent one after the other.
+    // Emails with the same subject are sent one after the other.
     let subjects: HashSet<_> = rows.iter().map(|row| row.subject).collect();
     assert_eq!((rows.len(), subjects.len()), (2, 2));
 }

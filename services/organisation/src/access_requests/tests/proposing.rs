@@ -32,7 +32,7 @@ async fn propose(
     Ok(answer?.into_inner().access_request.unwrap())
 }
 
-/// Returns true if a person gets the mail about the end of a request.
+/// Returns true if a person gets the email about the end of a request.
 async fn is_told_the_end(fixture: &TestService, who: &Account, request: &str) -> bool {
     let mailer = fixture.account("mailer", "access_requests.mail");
     let request = GetAccessRequestMailRequest {

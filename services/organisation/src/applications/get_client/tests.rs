@@ -57,7 +57,7 @@ async fn only_the_identity_service_reads_clients(test_infra: TestInfra) {
     }
     let read = get_client(&fixture, request(&created.id)).await.unwrap();
     assert_eq!((read.application, read.access), (Some(created), Vec::new()));
-    // Anybody can send an unknown client to the sign-in page, so the history does not mention them.
+    // Anybody can send an unknown client to the sign-in page, so the audit log does not mention them.
     for unknown in ["", "nonsense", &root] {
         let refused = get_client(&fixture, request(unknown)).await;
         assert_eq!(reason(refused), "APPLICATION_NOT_FOUND", "{unknown:?}");

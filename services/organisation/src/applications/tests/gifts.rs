@@ -34,7 +34,7 @@ async fn t31_nobody_gives_roles_of_applications_above_their_own_on_postgres() {
 /// The roles of each application. The first one is the default role at the beginning.
 const ROLES: [&str; 4] = ["user", "clerk", "chief", "guest"];
 
-/// The ways to give somebody a role of an application.
+/// The ways to grant somebody a role of an application.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Path {
     /// These roles take the place of those that the member has.
@@ -125,7 +125,7 @@ impl Scene {
         Self { fixture, nodes, applications, givers, members }
     }
 
-    /// Stores the default role of the application, and who can give each role.
+    /// Stores the default role of the application, and who can grant each role.
     async fn apply(&self, gift: &Gift) {
         let database = self.fixture.service.database.write();
         let of = id(&self.applications[gift.run_by]);
@@ -155,7 +155,7 @@ impl Scene {
         held
     }
 
-    /// Tries to give the roles. Returns the roles that the person should have then if all is allowed.
+    /// Tries to grant the roles. Returns the roles that the person should have then if all is allowed.
     async fn give(
         &self,
         gift: &Gift,

@@ -227,7 +227,7 @@ async fn the_history_contains_no_text_that_people_typed(test_infra: TestInfra) {
     for who in [&owner, &stranger] {
         let _ = who.organisations().create_organisation(organisation.clone()).await;
         let created = who.invitations().create_invitation(invitation.clone()).await;
-        // A repetition, and an invitation with an unknown role, are refused.
+        // A retry, and an invitation with an unknown role, are refused.
         let _ = who.invitations().create_invitation(invitation.clone()).await;
         let mut odd = invitation.clone();
         odd.invitation.as_mut().unwrap().roles = vec![MARK.to_owned()];
@@ -271,7 +271,7 @@ async fn the_history_remains_after_organisations_and_people_are_deleted(test_inf
     let before = list(&owner, at(&root)).await.unwrap();
     let request = ArchiveOrganisationRequest { id: root.clone(), ..Default::default() };
     owner.organisations().archive_organisation(request).await.unwrap();
-    // A caller who could restore an archived organisation still reads its history.
+    // A caller who could restore an archived organisation still reads its audit log.
     assert_eq!(list(&owner, at(&root)).await.unwrap().len(), before.len() + 1);
     // Delete the organisation and its people from the database.
     let database = fixture.service.database.write();

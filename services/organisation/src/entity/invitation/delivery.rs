@@ -12,7 +12,7 @@ use sea_orm::{
 
 use super::{Column, Entity};
 
-/// The state of the newest mail about an invitation.
+/// The state of the newest email about an invitation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
 #[sea_orm(rs_type = "String", db_type = "String(StringLen::N(16))", rename_all = "snake_case")]
 pub(crate) enum DeliveryState {
@@ -23,10 +23,10 @@ pub(crate) enum DeliveryState {
     Suppressed,
 }
 
-/// A change in the delivery of a mail, from an event of the notification service.
+/// A change in the delivery of an email, from an event of the notification service.
 #[derive(Clone)]
 pub(crate) struct DeliveryUpdate {
-    /// The issue of the invitation that the mail belongs to. `None` if the mail failed before its event could
+    /// The issue of the invitation that the email belongs to. `None` if the email failed before its event could
     /// be decoded.
     pub issue: Option<i32>,
     pub state: DeliveryState,
@@ -75,7 +75,7 @@ pub(crate) async fn apply_delivery_updates(
     update.exec(&**tx).await.map(|_| ())
 }
 
-/// Selects the pending invitations whose newest mail has not gone out.
+/// Selects the pending invitations whose newest email has not gone out.
 ///
 /// The index `invitations_unsent` contains them. The conditions are constants, as in [`super::filters`].
 pub(crate) fn queued() -> Select<Entity> {
@@ -87,7 +87,7 @@ pub(crate) fn queued() -> Select<Entity> {
 
 /// Returns the number of [`queued`] invitations, and since when the first one waits.
 pub(crate) async fn unsent(connection: &db::Connection) -> Result<(i64, Option<Time>), DbErr> {
-    // A mail that is sent again has waited since then.
+    // An email that is sent again has waited since then.
     let since =
         [Column::DeliveryChangedAt, Column::UpdatedAt].map(|it| Expr::col(it.as_column_ref()));
     let since = Func::coalesce(since.map(SimpleExpr::from));

@@ -6,7 +6,7 @@ use sea_orm::entity::prelude::*;
 use super::{Column, Entity, Model};
 use crate::entity::{application, organisation, person};
 
-/// An invitation with the names that its mail and its page show.
+/// An invitation with the names that its email and its page show.
 pub(crate) struct InvitationDetails {
     pub invitation: Model,
     pub organisation_name: String,

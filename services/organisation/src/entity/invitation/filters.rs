@@ -50,10 +50,10 @@ pub(crate) fn of_source(source: String) -> Condition {
     Condition::all().add(Column::SourceId.eq(source)).add(has_one)
 }
 
-/// Returns the condition for invitations whose newest mail has one of these delivery states. An unspecified
+/// Returns the condition for invitations whose newest email has one of these delivery states. An unspecified
 /// state matches all.
 ///
-/// The index `invitations_undelivered` contains the invitations whose mail did not arrive.
+/// The index `invitations_undelivered` contains the invitations whose email did not arrive.
 pub(crate) fn in_delivery_states(states: &[proto::InvitationDeliveryState]) -> Condition {
     use proto::InvitationDeliveryState as ProtoState;
     let stored = |state: &ProtoState| match state {

@@ -9,7 +9,7 @@ use crate::{
     entity::ancestor,
 };
 
-/// The place that roles belong to, or where they can be given.
+/// The place that roles belong to, or where they can be granted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum RoleSource {
     Organisation(Uuid),

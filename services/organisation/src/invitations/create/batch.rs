@@ -98,7 +98,7 @@ async fn read_all(
 
 /// Stores invitations in one transaction. Returns an outcome for each, or `None` if it must run alone.
 ///
-/// The keys of the requests are written last, with their answers. So a repetition is either refused here, and
+/// The keys of the requests are written last, with their answers. So a retry is either refused here, and
 /// then gets its first answer alone, or its key makes the transaction fail.
 async fn store_all(
     service: &Organisations,

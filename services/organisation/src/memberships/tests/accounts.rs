@@ -116,7 +116,7 @@ async fn find_unused(fixture: &TestService, user: &str) -> Option<UnusedUser> {
     identity.find_unused_users(request).await.unwrap().into_inner().users.pop()
 }
 
-/// If Usher was off for days after the end of an invitation, the mail about it comes late.
+/// If Usher was off for days after the end of an invitation, the email about it comes late.
 async fn a_person_is_unused_only_after_the_mail_about_the_end(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (id, joe) = invite_and_expire(&fixture).await;
@@ -136,7 +136,7 @@ async fn a_person_is_unused_only_after_the_mail_about_the_end(test_infra: TestIn
     assert_eq!(unused.informed_at, Some(api::timestamp(fixture.now())));
 }
 
-/// The identity service then sends a mail of its own.
+/// The identity service then sends an email of its own.
 async fn a_person_was_not_told_if_nobody_knows_what_became_of_the_mail(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (_, joe) = invite_and_expire(&fixture).await;

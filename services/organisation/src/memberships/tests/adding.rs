@@ -121,7 +121,7 @@ async fn the_role_support_is_given_only_at_the_platform(test_infra: TestInfra) {
     let top = Uuid::nil().to_string();
     let ada = fixture.person("ada@example.com");
     assert_eq!(reason(create(&owner, &top, &ada, &["support"]).await), "ORGANISATION_NOT_FOUND");
-    // A root organisation cannot give this role.
+    // A root organisation cannot grant this role.
     let answer = create(&owner, &root, &ada, &["support"]).await;
     assert_eq!(violations(answer), ["roles[0]"]);
     create(&platform, &top, &ada, &["support"]).await.unwrap();

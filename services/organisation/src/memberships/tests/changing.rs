@@ -31,7 +31,7 @@ async fn an_update_replaces_roles_and_changes_the_etag(test_infra: TestInfra) {
     // A role from an invitation changes the etag, too.
     fixture.grant(&ada, root.parse().unwrap(), &["user"]).await;
     assert_ne!(get(&owner, &root, &ada).await.unwrap().etag, after.etag);
-    // A service account can take away a role that is not invitable, but it cannot give it.
+    // A service account can take away a role that is not invitable, but it cannot grant it.
     let robot = fixture.account("robot", "");
     create(&owner, &root, &robot, &["admin"]).await.unwrap();
     set_roles(&robot, &root, &ada, &["approver"]).await.unwrap();

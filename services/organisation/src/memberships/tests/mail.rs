@@ -1,4 +1,4 @@
-//! Tests for the mail to a person who was added.
+//! Tests for the email to a person who was added.
 
 use std::sync::Arc;
 
@@ -86,7 +86,7 @@ async fn mails_about_additions_count_towards_the_limits_of_invitations(mut test_
     let eve = fixture.neighbour("eve@example.com", &owner, &root).await;
     for _ in 0..2 {
         create(&owner, &root, &eve, &["user"]).await.unwrap();
-        // Nothing is counted if no mail is sent.
+        // Nothing is counted if no email is sent.
         assert_eq!(reason(create(&owner, &root, &eve, &["user"]).await), "ALREADY_MEMBER");
         remove(&owner, &root, &eve).await.unwrap();
     }

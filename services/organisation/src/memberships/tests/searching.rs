@@ -1,4 +1,4 @@
-//! Finding people: across organisations, and in the history.
+//! Finding people: across organisations, and in the audit log.
 
 use api::organisation::v1::*;
 use kernel::Duration;

@@ -71,7 +71,7 @@ async fn every_wrong_field_of_a_new_organisation_is_named_at_once(test_infra: Te
     let many: Vec<_> = many.iter().map(String::as_str).collect();
     let named = violations(create(&owner, &root, "Child", policy(&many, "")).await);
     assert_eq!(named, ["invitation_policy.allowed_domains"]);
-    // The role `support` can be given only at the platform.
+    // The role `support` can be granted only at the platform.
     let platform = fixture.platform_owner().await;
     let named = violations(create(&platform, "", "Root", policy(&[], "support")).await);
     assert_eq!(named, ["invitation_policy.default_role"]);

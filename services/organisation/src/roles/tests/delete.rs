@@ -165,7 +165,7 @@ async fn a_replacement_must_be_another_role_of_the_same_root(test_infra: TestInf
         let named = violations(delete(&owner, &role.id, wrong).await);
         assert_eq!(named, ["replacement"], "{wrong}");
     }
-    // A service account can give only invitable roles.
+    // A service account can grant only invitable roles.
     let account = fixture.account("provisioning", "");
     fixture.grant(&account, root.parse().unwrap(), &["owner"]).await;
     assert_eq!(reason(delete(&account, &role.id, "approver").await), "ROLE_NOT_INVITABLE");

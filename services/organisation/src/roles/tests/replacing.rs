@@ -191,7 +191,7 @@ async fn a_moved_organisation_gets_the_roles_of_its_new_root(test_infra: TestInf
     assert!(fixture.allows(&ada, &school, "audit.read").await);
     assert!(!fixture.allows(&ada, &school, "members.read").await);
 
-    // Nobody can use a move to give people more than they have themselves.
+    // Nobody can use a move to grant people more than they have themselves.
     create(&platform, &north, "mover", &["organisations.read", "organisations.move"])
         .await
         .unwrap();

@@ -73,7 +73,7 @@ impl Model {
             && !self.orphans(person, node, Some(after.clone()))
     }
 
-    /// To resume a member is to give their roles again, so nobody can resume themselves.
+    /// To resume a member is to grant their roles again, so nobody can resume themselves.
     pub(in crate::tests) fn can_suspend(
         &self,
         by: usize,

@@ -5,7 +5,7 @@ use crate::domain::{
 };
 
 impl Model {
-    /// Returns the roles that can be given at an organisation: the built-in ones and those of its root.
+    /// Returns the roles that can be granted at an organisation: the built-in ones and those of its root.
     pub(in crate::tests) fn given_at(&self, node: usize) -> Vec<Role> {
         let root = self.root_of(node);
         let built_in = [BuiltIn::Owner, BuiltIn::Admin, BuiltIn::Approver, BuiltIn::User];

@@ -121,7 +121,7 @@ async fn a_repetition_gets_its_first_answer_and_invites_nobody(test_infra: TestI
         |outcome| matches!(outcome, Err(Error::Repeated(it)) if it == first.encode_to_vec());
     assert!(is_repeated(ada().run_one(service).await));
 
-    // Now nothing but its key keeps the repetition from inviting her again.
+    // Now nothing but its key keeps the retry from inviting her again.
     revoke(&owner, &first.invitation.as_ref().unwrap().id).await.unwrap();
     let eve = create_call(&by_owner, &root, "eve", 2);
     assert!(CreateCall::run_batch(vec![ada(), eve.clone()], service).await.is_err());
