@@ -147,7 +147,7 @@ impl Bus {
     ///
     /// If `handler` returns an error, the dead letter is redelivered. The in-process bus sets the handler before this
     /// function returns, and keeps it after `stop`: consumers that stop may still dead-letter messages.
-    pub fn keep_dead_letters(
+    pub fn consume_dead_letters(
         &self,
         handler: DeadLetterHandler,
         stop: CancellationToken,
@@ -169,10 +169,10 @@ impl Bus {
     /// them. Returns `None` if no conflict is known.
     ///
     /// An operator must remove them: the bus cannot use them until then.
-    pub fn obstacle(&self) -> Option<String> {
+    pub fn declaration_conflict(&self) -> Option<String> {
         match self {
             Self::Memory(_) => None,
-            Self::RabbitMq(bus) => bus.obstacle(),
+            Self::RabbitMq(bus) => bus.declaration_conflict(),
         }
     }
 

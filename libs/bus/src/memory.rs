@@ -58,7 +58,7 @@ impl MemoryBus {
     async fn handle(&self, consumer: &Consumer, message: Message) -> Result<(), PublishError> {
         let Err(refusal) = consumer.handle(message.clone()).await else { return Ok(()) };
         let attempt = refusal.attempt(&message);
-        let min_pause = self.steps.at_least(refusal.min_pause());
+        let min_backoff = self.steps.at_least(refusal.min_backoff());
         let (reason, error) = match refusal {
             HandlerError::Defer(pause, why) => {
                 return Err(PublishError::Defer(self.steps.longest_within(pause), why));
@@ -66,7 +66,7 @@ impl MemoryBus {
             HandlerError::Reject(why) => (FailureReason::Rejected, why),
             HandlerError::Retry(why) | HandlerError::RetryAttempt(.., why) => {
                 match self.steps.after(attempt) {
-                    Some(_) => return Err(PublishError::Refused(min_pause, why)),
+                    Some(_) => return Err(PublishError::Refused(min_backoff, why)),
                     None => (FailureReason::Exhausted, why),
                 }
             }

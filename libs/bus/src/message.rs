@@ -75,15 +75,15 @@ impl HandlerError {
     }
 
     /// Asks for a retry, not before the delay that a server has asked for.
-    pub fn retry(message: &Message, min_pause: Option<Duration>, why: String) -> Self {
-        match min_pause {
+    pub fn retry(message: &Message, min_backoff: Option<Duration>, why: String) -> Self {
+        match min_backoff {
             Some(pause) => Self::RetryAttempt(message.attempt, pause, why),
             None => Self::Retry(why),
         }
     }
 
     /// Returns the shortest backoff before the next attempt.
-    pub fn min_pause(&self) -> Duration {
+    pub fn min_backoff(&self) -> Duration {
         if let Self::RetryAttempt(_, pause, _) = self { *pause } else { Duration::ZERO }
     }
 

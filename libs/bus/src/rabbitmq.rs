@@ -103,7 +103,7 @@ impl RabbitMq {
         Self { nodes, last_node, authorities, steps, events, refused, queries, obstacles }
     }
 
-    pub(crate) fn obstacle(&self) -> Option<String> {
+    pub(crate) fn declaration_conflict(&self) -> Option<String> {
         let obstacles = self.obstacles.lock().unwrap_or_else(PoisonError::into_inner);
         let names: BTreeSet<_> = obstacles.values().collect();
         let lines: Vec<_> =

@@ -332,7 +332,7 @@ async fn a_dead_letter_that_cannot_be_stored_comes_again(bus: Bus) {
         let first = count.fetch_add(1, Ordering::SeqCst) == 0;
         Box::pin(async move { if first { Err("the database is down".to_owned()) } else { Ok(()) } })
     });
-    tokio::spawn(bus.keep_dead_letters(keeper, CancellationToken::new()));
+    tokio::spawn(bus.consume_dead_letters(keeper, CancellationToken::new()));
     let handler: Handler =
         Arc::new(|_| Box::pin(async { Err(HandlerError::Reject("never".to_owned())) }));
     let _running = RunningConsumer::start(&bus, LEFT, handler);
@@ -448,7 +448,8 @@ async fn on_rabbitmq_a_queue_with_other_arguments_is_reported() {
     let bus = open(&BusUrl::RabbitMq(url));
     let received = ReceivedMessages::default();
     let _running = RunningConsumer::start(&bus, LEFT, received.handler());
-    let obstacle = eventually("the conflict is reported", async || bus.obstacle()).await;
+    let obstacle =
+        eventually("the conflict is reported", async || bus.declaration_conflict()).await;
     assert!(obstacle.contains(LEFT.name), "{obstacle}");
     channel.queue_delete(LEFT.name.into(), Default::default()).await.unwrap();
     eventually("the consumer gets messages", async || {
@@ -456,7 +457,7 @@ async fn on_rabbitmq_a_queue_with_other_arguments_is_reported() {
         (!received.ids().is_empty()).then_some(())
     })
     .await;
-    assert_eq!(bus.obstacle(), None);
+    assert_eq!(bus.declaration_conflict(), None);
 }
 
 #[tokio::test]

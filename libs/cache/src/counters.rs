@@ -49,10 +49,10 @@ impl Counters<'_> {
     }
 
     /// Subtracts one from a counter if it is above zero.
-    pub async fn lower(self, key: &str) {
+    pub async fn decrement(self, key: &str) {
         match self.0.fallback() {
-            Some(local) if local.value(key).await > 0 => local.lower(key).await,
-            _ => drop(self.0.lower(key).await),
+            Some(local) if local.value(key).await > 0 => local.decrement(key).await,
+            _ => drop(self.0.decrement(key).await),
         }
     }
 

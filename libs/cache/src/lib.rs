@@ -222,11 +222,11 @@ impl Cache {
     }
 
     /// Subtracts one from a counter if it is above zero. The expiry of the counter does not change.
-    pub async fn lower(&self, key: &str) -> Result<(), Unavailable> {
+    pub async fn decrement(&self, key: &str) -> Result<(), Unavailable> {
         const SCRIPT: &str = "if tonumber(redis.call('GET', KEYS[1]) or 0) > 0 then \
             redis.call('DECR', KEYS[1]) end";
         match self {
-            Self::Memory(cache) => cache.lower(key).await,
+            Self::Memory(cache) => cache.decrement(key).await,
             Self::Redis(server) => {
                 let mut call = redis::pipe();
                 server.connection.query(call.cmd("EVAL").arg(SCRIPT).arg(1).arg(key)).await?

@@ -53,7 +53,7 @@ impl MemoryCache {
         raised.into_entry().map_or(0, |entry| entry.into_value().count)
     }
 
-    pub(crate) async fn lower(&self, key: &str) {
+    pub(crate) async fn decrement(&self, key: &str) {
         let lowered = async |entry: Option<moka::Entry<String, Entry>>| match entry {
             Some(entry) => {
                 let entry = entry.into_value();

@@ -109,10 +109,10 @@ async fn counting_does_not_extend_the_lifetime_of_a_counter(cache: Cache) {
 }
 
 async fn a_counter_is_lowered_but_never_below_zero(cache: Cache) {
-    cache.lower("counter").await.unwrap();
+    cache.decrement("counter").await.unwrap();
     cache.count_each([("counter", LONG), ("counter", LONG)]).await.unwrap();
     for expected in [1, 0, 0] {
-        cache.lower("counter").await.unwrap();
+        cache.decrement("counter").await.unwrap();
         assert_eq!(cache.value("counter").await.unwrap(), expected);
     }
     assert_eq!(cache.count("counter", LONG).await.unwrap(), 1);

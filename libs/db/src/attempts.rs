@@ -51,7 +51,7 @@ pub struct FailedAttempt<'a> {
     /// The event's identifier.
     pub event_id: Uuid,
     /// True if the failure is permanent, so that no retry can help.
-    pub for_good: bool,
+    pub is_permanent: bool,
     /// True if an operator has replayed the event. Then the count of a dead-lettered event starts again.
     pub is_replayed: bool,
     /// The reason, in words for an operator.
@@ -70,7 +70,7 @@ pub async fn count(
     max_retries: usize,
     now: Time,
 ) -> Result<u32, DbErr> {
-    let FailedAttempt { consumer, event_id, for_good, is_replayed, why } = failed;
+    let FailedAttempt { consumer, event_id, is_permanent, is_replayed, why } = failed;
     let first = ActiveModel {
         consumer: Set(consumer.to_owned()),
         event_id: Set(event_id),
@@ -93,7 +93,7 @@ pub async fn count(
     row.attempts = row.attempts.saturating_add(1);
     let attempts = u32::try_from(row.attempts).unwrap_or(1);
     row.is_given_up =
-        for_good || usize::try_from(attempts).is_ok_and(|attempts| attempts > max_retries);
+        is_permanent || usize::try_from(attempts).is_ok_and(|attempts| attempts > max_retries);
     row.last_error =
         why.chars().map(|c| if c.is_control() { ' ' } else { c }).take(MAX_ERROR_CHARS).collect();
     row.updated_at = now;

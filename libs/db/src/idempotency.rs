@@ -14,7 +14,7 @@ use sea_orm::{
 use crate::{Database, Transaction};
 
 /// Retention of an idempotency key. After that, the key counts as new.
-pub const REMEMBERED: Duration = Duration::hours(24);
+pub const KEY_RETENTION: Duration = Duration::hours(24);
 /// The number of rows that one statement removes. It locks these rows, and on SQLite the whole database.
 const BATCH_SIZE: u64 = 1_000;
 
@@ -78,7 +78,7 @@ pub async fn begin(tx: &Transaction, key: &Key, now: Time) -> Result<RequestStat
     // change, so that nobody prunes the row before it is read.
     let known = OnConflict::columns([Column::Caller, Column::RequestId])
         .update_columns([Column::Method, Column::Fingerprint, Column::Answer, Column::CreatedAt])
-        .action_and_where(Expr::col((Entity, Column::CreatedAt)).lte(now - REMEMBERED))
+        .action_and_where(Expr::col((Entity, Column::CreatedAt)).lte(now - KEY_RETENTION))
         .to_owned();
     if Entity::insert(row).on_conflict(known).exec_without_returning(&**tx).await? == 1 {
         return Ok(RequestStatus::First);
@@ -128,7 +128,7 @@ fn row(key: &Key, answer: Option<Vec<u8>>, now: Time) -> ActiveModel {
     }
 }
 
-/// Prunes requests that were executed before `until`, which must be at least [`REMEMBERED`] ago.
+/// Prunes requests that were executed before `until`, which must be at least [`KEY_RETENTION`] ago.
 ///
 /// Several instances may do so at once: on PostgreSQL they skip each other's rows.
 pub async fn prune(database: &Database, until: Time) -> Result<(), DbErr> {

@@ -29,7 +29,7 @@ use std::pin::Pin;
 use sea_orm::DbErr;
 
 use crate::Engine;
-pub use outcome::{Kept, Migration, MigrationError, Plan};
+pub use outcome::{BackupLocation, Migration, MigrationError, Plan};
 pub use run::{check, has_rows, migrate, plan};
 
 /// The SQL of the tables that every service has in format 1: `outbox`, `inbox`, `attempts` and `requests`.

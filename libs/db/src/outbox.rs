@@ -269,7 +269,7 @@ pub async fn refuse(database: &Database, id: Uuid, at: Time, why: &str) -> Resul
 }
 
 /// Dead-letters an event. Its row stays, with the reason, for an operator.
-pub async fn bury(database: &Database, id: Uuid, why: &str) -> Result<(), DbErr> {
+pub async fn dead_letter(database: &Database, id: Uuid, why: &str) -> Result<(), DbErr> {
     Entity::update_many()
         .col_expr(Column::Dead, Expr::value(why))
         .filter(Column::Id.eq(id))

@@ -123,7 +123,7 @@ impl Mail {
     }
 
     /// Sends a test email.
-    pub async fn send_trial(
+    pub async fn send_test_email(
         &self,
         from: &EmailAddress,
         to: &EmailAddress,

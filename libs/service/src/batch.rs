@@ -27,7 +27,7 @@ pub trait Batched: Clone + Send + 'static {
     /// The answer or the error of one call.
     type Answer: Send + 'static;
     /// The number of calls in a full batch.
-    const MAX_CALLS: usize = MAX_REQUESTS;
+    const BATCH_SIZE: usize = MAX_REQUESTS;
 
     /// Runs one call.
     fn run_one(self, context: &Self::Context) -> impl Future<Output = Self::Answer> + Send;
@@ -59,7 +59,7 @@ struct Waiter<A> {
 }
 
 /// The longest wait for the previous batch, which may hang on a lock or a dead connection.
-pub const MAX_WAIT: Duration = Duration::from_millis(100);
+pub const BATCH_WAIT: Duration = Duration::from_millis(100);
 
 impl<T: Batched> Default for Batches<T> {
     fn default() -> Self {
@@ -91,10 +91,10 @@ impl<T: Batched> Batches<T> {
     /// Starts one batch after the other, until no call waits. A full batch does not hold up the next one.
     async fn start_batches(self, context: Arc<T::Context>) {
         while let Some(batch) = self.next_batch() {
-            let is_full = batch.len() == T::MAX_CALLS;
+            let is_full = batch.len() == T::BATCH_SIZE;
             let running = tokio::spawn(execute(batch, context.clone()));
             if !is_full {
-                let _ = timeout(MAX_WAIT, running).await;
+                let _ = timeout(BATCH_WAIT, running).await;
             }
         }
     }
@@ -103,7 +103,7 @@ impl<T: Batched> Batches<T> {
         let mut queue = self.lock();
         let waiting = std::iter::from_fn(|| queue.waiting.pop_front());
         let waiting = waiting.filter(|(_, waiter)| !waiter.answer.is_closed());
-        let batch: Vec<_> = waiting.take(T::MAX_CALLS).collect();
+        let batch: Vec<_> = waiting.take(T::BATCH_SIZE).collect();
         queue.is_running = !batch.is_empty();
         queue.is_running.then_some(batch)
     }

@@ -19,7 +19,7 @@ mod tls;
 
 pub use auth::caller::{Caller, CallerKind};
 pub use auth::keys::Keys;
-pub use auth::token::{Claims, LIFETIME_SECONDS, Signer, VerifyingKey};
+pub use auth::token::{ACCESS_TOKEN_SECONDS, Claims, Signer, VerifyingKey};
 pub use events::publish::{Event, publish, republish};
 pub use events::root_slots::{RootSlot, RootSlots};
 pub use events::timer::Timer;
@@ -35,6 +35,6 @@ pub use settings::{Environment, LogFormat, ProcessKind, RawSettings, SETTINGS, S
 pub use telemetry::dependency_metrics::{MAIL_QUEUES, measure_mail_queues};
 pub use telemetry::metrics::{Counter, Gauge, Seconds};
 pub use telemetry::{Telemetry, current_traceparent};
-pub use tls::{TlsFiles, certificate_end, endpoint, tls_client};
+pub use tls::{TlsFiles, certificate_expiry, endpoint, tls_client};
 
 pub use bus::{HandlerError, Message};

@@ -108,7 +108,7 @@ fn certificates(pem: &[u8]) -> anyhow::Result<Vec<CertificateDer<'static>>> {
 }
 
 /// Returns the earliest expiry of the certificates in a PEM text.
-pub fn certificate_end(pem: &[u8]) -> anyhow::Result<Time> {
+pub fn certificate_expiry(pem: &[u8]) -> anyhow::Result<Time> {
     validities(pem)?.iter().map(|validity| *validity.end()).min().context("it has no certificate")
 }
 
@@ -384,10 +384,10 @@ mod tests {
     #[test]
     fn the_certificate_that_expires_first_counts() {
         let pem = [FIRST.authority, FIRST.certificate].concat();
-        let end = certificate_end(pem.as_bytes()).unwrap();
+        let end = certificate_expiry(pem.as_bytes()).unwrap();
         assert_eq!(end.format("%Y-%m-%d").to_string(), "2126-11-30");
         for wrong in [FIRST.key, "hunter2", ""] {
-            let error = certificate_end(wrong.as_bytes()).unwrap_err().to_string();
+            let error = certificate_expiry(wrong.as_bytes()).unwrap_err().to_string();
             assert!(error.len() < 40, "{error}");
         }
     }

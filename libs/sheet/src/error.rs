@@ -65,7 +65,7 @@ pub enum SheetError {
 
 /// A row with errors.
 #[derive(Debug)]
-pub struct WrongRow {
+pub struct InvalidRow {
     /// The line in the file, from 1.
     pub line: u64,
     /// The text in the column of the email addresses.
@@ -75,12 +75,12 @@ pub struct WrongRow {
     /// All errors of the row, at least one.
     pub errors: Vec<RowError>,
     /// The earlier row with this address, if that is the error.
-    pub repeats: Option<Repetition>,
+    pub repeats: Option<Duplicate>,
 }
 
 /// An earlier row with the same address and organisation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Repetition {
+pub struct Duplicate {
     /// The line of the earlier row.
     pub line: u64,
     /// True if both rows have a name, and the names differ.
@@ -98,7 +98,7 @@ pub struct RowError {
     pub what: String,
 }
 
-impl WrongRow {
+impl InvalidRow {
     /// Returns the reason for clients: `REPEATED` or `INVALID`.
     pub fn reason(&self) -> &'static str {
         if self.repeats.is_some() { "REPEATED" } else { "INVALID" }

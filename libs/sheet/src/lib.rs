@@ -25,7 +25,7 @@ pub use cancellation::{CancelOnDrop, Cancellation};
 pub use columns::column_names;
 pub use directory::Directory;
 pub use encoding::Encoding;
-pub use error::{Repetition, RowError, SheetError, WrongRow};
+pub use error::{Duplicate, InvalidRow, RowError, SheetError};
 pub use header::Heading;
 pub use rows::{Row, Rows};
 pub use summary::{RoleCount, SkippedLine, Summary};

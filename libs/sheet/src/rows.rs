@@ -6,7 +6,7 @@ use api::organisation::v1::Invitation;
 use kernel::{EmailAddress, fold};
 
 use crate::{
-    Encoding, Repetition, RowError, Sheet, Summary, WrongRow,
+    Duplicate, Encoding, InvalidRow, RowError, Sheet, Summary,
     cells::{excerpt, one_line},
     columns::Column,
     directory::DirectoryIndex,
@@ -105,7 +105,7 @@ impl Rows {
         self.columns.iter().find(|(_, column)| column.name == name).map(|(index, _)| *index)
     }
 
-    fn read(&mut self, record: &Record, email: &str) -> Result<Row, WrongRow> {
+    fn read(&mut self, record: &Record, email: &str) -> Result<Row, InvalidRow> {
         let mut row =
             Row { line: i32::try_from(record.line).unwrap_or(i32::MAX), ..Row::default() };
         row.invitation.organisation_id.clone_from(&self.organisation);
@@ -125,7 +125,7 @@ impl Rows {
         let repeats = errors.is_empty().then(|| self.remember(&row.invitation, record.line, &name));
         let repeats =
             repeats.flatten().filter(|it| it.is_other_person || !self.keeps_repeated_people);
-        if let Some(Repetition { line, is_other_person }) = repeats {
+        if let Some(Duplicate { line, is_other_person }) = repeats {
             let mut what = format!("line {line} has the same address");
             if is_other_person {
                 what.push_str(" for another person. Each person needs their own address");
@@ -134,7 +134,7 @@ impl Rows {
         }
         if !errors.is_empty() {
             let email = one_line(&email[..email.floor_char_boundary(254)]);
-            return Err(WrongRow { line: record.line, email, name, errors, repeats });
+            return Err(InvalidRow { line: record.line, email, name, errors, repeats });
         }
         self.summary.count(&row);
         Ok(row)
@@ -206,18 +206,18 @@ impl Rows {
     }
 
     /// Notes the address of a good row. Returns the earlier row that has it.
-    fn remember(&mut self, person: &Invitation, line: u64, name: &str) -> Option<Repetition> {
+    fn remember(&mut self, person: &Invitation, line: u64, name: &str) -> Option<Duplicate> {
         let key = (person.organisation_id.clone(), EmailAddress::parse(&person.email).ok()?);
         let name = Some(fold(name)).filter(|it| !it.is_empty());
         let name = name.map(|it| self.people.hasher().hash_one(it));
         let (earlier_line, earlier_name) = self.people.entry(key).or_insert((line, name));
         let is_other_person = name.is_some() && earlier_name.is_some() && name != *earlier_name;
-        (*earlier_line != line).then_some(Repetition { line: *earlier_line, is_other_person })
+        (*earlier_line != line).then_some(Duplicate { line: *earlier_line, is_other_person })
     }
 }
 
 impl Iterator for Rows {
-    type Item = Result<Row, WrongRow>;
+    type Item = Result<Row, InvalidRow>;
 
     fn next(&mut self) -> Option<Self::Item> {
         let email_index = self.column_index("email")?;

@@ -16,7 +16,7 @@ impl DeadLetters {
             kept.0.lock().unwrap_or_else(PoisonError::into_inner).push(dead);
             Box::pin(async { Ok(()) })
         });
-        tokio::spawn(bus.keep_dead_letters(handler, CancellationToken::new()));
+        tokio::spawn(bus.consume_dead_letters(handler, CancellationToken::new()));
         this
     }
 

@@ -53,7 +53,7 @@ async fn find(
     let login = found.ok_or(Error::CodeWrong)?;
     // A right code is no guess. The earlier guesses still count, because everybody can get a right code.
     let (limits, lockout) = (identity.cache.counters(), guesses.lockout_key());
-    tokio::join!(limits.lower(&guesses.key), limits.clear(&lockout));
+    tokio::join!(limits.decrement(&guesses.key), limits.clear(&lockout));
     Ok((login, code))
 }
 

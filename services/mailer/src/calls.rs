@@ -82,7 +82,7 @@ pub(crate) struct Call<R> {
 impl<R: Request> Batched for Call<R> {
     type Context = Services;
     type Answer = Result<R::Response, Status>;
-    const MAX_CALLS: usize = R::BATCH_SIZE;
+    const BATCH_SIZE: usize = R::BATCH_SIZE;
 
     async fn run_one(self, services: &Services) -> Self::Answer {
         self.request.send(&services.peers, self.auth).await

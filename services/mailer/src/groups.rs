@@ -2,7 +2,7 @@
 //!
 //! The broker delivers messages one by one. Without groups, each few of them would make their own five calls.
 
-use service::batch::MAX_WAIT;
+use service::batch::BATCH_WAIT;
 use tokio::{
     sync::{Mutex, watch},
     time::{Instant, timeout},
@@ -32,12 +32,12 @@ impl Groups {
         Self { last: Mutex::new(Group::begin()) }
     }
 
-    /// Joins the next group. It begins when the last group has no members left, or after [`MAX_WAIT`].
+    /// Joins the next group. It begins when the last group has no members left, or after [`BATCH_WAIT`].
     pub(crate) async fn join(&self) -> Member {
         let arrived_at = Instant::now();
         let mut last = self.last.lock().await;
         if last.begun_at < arrived_at {
-            let _ = timeout(MAX_WAIT, last.members.closed()).await;
+            let _ = timeout(BATCH_WAIT, last.members.closed()).await;
             *last = Group::begin();
         }
         last.members.subscribe()
@@ -78,7 +78,7 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_mail_that_hangs_holds_up_only_the_next_group_for_a_moment() {
         let (groups, _hanging) = one_member().await;
-        drop(timeout(MAX_WAIT + MOMENT, groups.join()).await.unwrap());
+        drop(timeout(BATCH_WAIT + MOMENT, groups.join()).await.unwrap());
         advance(MOMENT).await;
         timeout(MOMENT, groups.join()).await.unwrap();
     }

@@ -215,7 +215,7 @@ fn prune_expired(database: Database, clock: Clock) -> PeriodicJob {
         Box::pin(async move {
             entity::removal::prune(database.write(), now).await?;
             entity::removed_application::prune(database.write(), now).await?;
-            db::idempotency::prune(&database, now - db::idempotency::REMEMBERED).await
+            db::idempotency::prune(&database, now - db::idempotency::KEY_RETENTION).await
         })
     })
 }

@@ -224,9 +224,9 @@ impl RabbitMq {
         let attempt = refusal.attempt(&message);
         let (step, reason) = match refusal {
             HandlerError::Retry(_) | HandlerError::RetryAttempt(..) => {
-                let min_pause = self.steps.at_least(refusal.min_pause());
+                let min_backoff = self.steps.at_least(refusal.min_backoff());
                 (
-                    self.steps.after(attempt).map(|step| step.max(min_pause)),
+                    self.steps.after(attempt).map(|step| step.max(min_backoff)),
                     FailureReason::Exhausted,
                 )
             }

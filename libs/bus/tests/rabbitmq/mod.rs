@@ -329,7 +329,7 @@ async fn a_dead_letter_is_held_while_it_cannot_be_stored() {
             })
         })
     };
-    tokio::spawn(bus.keep_dead_letters(keeper, CancellationToken::new()));
+    tokio::spawn(bus.consume_dead_letters(keeper, CancellationToken::new()));
     let handler: Handler =
         Arc::new(|_| Box::pin(async { Err(HandlerError::Reject("never".to_owned())) }));
     let _running = RunningConsumer::start(&bus, LEFT, handler);
@@ -375,7 +375,7 @@ async fn a_dead_letter_outlives_the_delivery_limit_of_its_queue() {
                 Box::pin(async { Err("the database is down".to_owned()) })
             })
         };
-        let keeping = tokio::spawn(bus.keep_dead_letters(keeper, stop.clone()));
+        let keeping = tokio::spawn(bus.consume_dead_letters(keeper, stop.clone()));
         eventually("the dead letter comes", async || seen.is_cancelled().then_some(())).await;
         stop.cancel();
         keeping.await.unwrap();
@@ -425,7 +425,8 @@ async fn every_exchange_and_queue_with_other_arguments_is_reported() {
         }
         let bus = bus(&url);
         let _running = RunningConsumer::start(&bus, LEFT, ReceivedMessages::default().handler());
-        let obstacle = eventually("the conflict is reported", async || bus.obstacle()).await;
+        let obstacle =
+            eventually("the conflict is reported", async || bus.declaration_conflict()).await;
         assert!(obstacle.starts_with(&format!("{name}: ")), "{obstacle}");
         assert!(!obstacle.contains("test.left:"), "{obstacle}");
         if name == "usher.events" {
@@ -434,7 +435,7 @@ async fn every_exchange_and_queue_with_other_arguments_is_reported() {
             channel.queue_delete(name.into(), Default::default()).await.unwrap();
         }
         eventually("the conflict is no longer reported", async || {
-            bus.obstacle().is_none().then_some(())
+            bus.declaration_conflict().is_none().then_some(())
         })
         .await;
     }

@@ -40,7 +40,7 @@ async fn only_rate_limits_count_in_memory_while_redis_refuses_writes() {
 
     redis.ask("CONFIG SET maxmemory 0").await;
     assert_eq!(limits.count("during", LONG).await, 3, "the outage gives nobody more attempts");
-    limits.lower("during").await;
+    limits.decrement("during").await;
     assert_eq!(limits.value("during").await, 2);
     limits.clear("during").await;
     assert_eq!(limits.value("during").await, 0);

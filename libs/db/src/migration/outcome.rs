@@ -25,12 +25,12 @@ pub struct Migration {
     /// The format after the migration.
     pub to: i32,
     /// The backup from before the migration, if there is one.
-    pub kept: Option<Kept>,
+    pub kept: Option<BackupLocation>,
 }
 
 /// The location of the backup from before a migration.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Kept {
+pub enum BackupLocation {
     /// A copy of the SQLite file.
     File(PathBuf),
     /// A PostgreSQL schema.
@@ -160,10 +160,10 @@ impl fmt::Display for Migration {
         }
         match kept {
             None => Ok(()),
-            Some(Kept::File(path)) => {
+            Some(BackupLocation::File(path)) => {
                 write!(f, "; the old data are in {}", path.display())
             }
-            Some(Kept::Schema(name)) => write!(
+            Some(BackupLocation::Schema(name)) => write!(
                 f,
                 "; the old data are in the schema {name}. To delete them, execute: \
                  `DROP SCHEMA \"{name}\" CASCADE`"

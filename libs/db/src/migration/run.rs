@@ -5,7 +5,7 @@ use std::time::Duration;
 use sea_orm::{ConnectionTrait, DbErr, Statement};
 
 use super::{
-    Kept, Migration, MigrationError, Plan, Tables,
+    BackupLocation, Migration, MigrationError, Plan, Tables,
     backup::Backup,
     format_0, login,
     stored::{self, Stored},
@@ -148,12 +148,14 @@ async fn migrate_once(
     // Another process may have migrated in the meantime.
     let is_changed = matches!(changed, Ok(Some(from)) if from < tables.newest());
     let kept = match backup {
-        Some(backup) if is_changed => Some(Kept::File(backup.keep_only())),
+        Some(backup) if is_changed => Some(BackupLocation::File(backup.keep_only())),
         Some(backup) => {
             backup.remove();
             None
         }
-        None if before == Some(0) && is_changed => Some(Kept::Schema(tables.schema_of_format_0())),
+        None if before == Some(0) && is_changed => {
+            Some(BackupLocation::Schema(tables.schema_of_format_0()))
+        }
         None => None,
     };
     Ok(Migration { service, from: changed?, to: tables.newest(), kept })

@@ -148,7 +148,7 @@ async fn all_old_requests_are_pruned(test_infra: TestInfra) {
     // More rows than two statements remove.
     idempotency::Entity::insert_many((0..2_100).map(old)).exec(database.write()).await.unwrap();
     execute(&database, key(), now, b"answer").await;
-    idempotency::prune(&database, now - idempotency::REMEMBERED).await.unwrap();
+    idempotency::prune(&database, now - idempotency::KEY_RETENTION).await.unwrap();
     assert_eq!(idempotency::Entity::find().count(database.read()).await.unwrap(), 1);
     let again = execute(&database, key(), now, b"again").await;
     assert_eq!(again, RequestStatus::Repeated(b"answer".to_vec()));

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use db::{
     Database, DatabaseUrl,
     migration::{
-        Fill, Format0, Kept, MigrationError, Step, Tables, check, has_rows, migrate, plan,
+        BackupLocation, Fill, Format0, MigrationError, Step, Tables, check, has_rows, migrate, plan,
     },
 };
 use sea_orm::{ConnectionTrait as _, DbBackend, Statement};
@@ -129,7 +129,7 @@ async fn one_of_many_simultaneous_migrations_takes_a_step(test_infra: TestInfra)
     let upgraded: Vec<_> = made.iter().filter(|migration| migration.from == Some(1)).collect();
     assert_eq!(upgraded.len(), 1);
     // The others do not take its copy of the old data away.
-    if let Some(Kept::File(copy)) = &upgraded[0].kept {
+    if let Some(BackupLocation::File(copy)) = &upgraded[0].kept {
         assert!(copy.exists());
     }
 }
@@ -252,7 +252,7 @@ async fn an_embedded_database_is_copied_before_a_step() {
     let test_infra = TestInfra::sqlite().await;
     let database = with_a_note(&test_infra).await;
     let first = test_infra.infra.migrate(&NEW).await.unwrap().kept;
-    let Some(Kept::File(first)) = first else { panic!("{first:?}") };
+    let Some(BackupLocation::File(first)) = first else { panic!("{first:?}") };
     assert_eq!(std::fs::metadata(&first).unwrap().permissions().mode() & 0o777, 0o600);
     // It works like the original.
     let elsewhere = test_infra.folder().join("elsewhere");
@@ -273,7 +273,7 @@ async fn an_embedded_database_is_copied_before_a_step() {
         std::fs::read_dir(test_infra.folder()).unwrap().flatten().map(|entry| entry.path());
     let copies: Vec<_> =
         copies.filter(|path| path.to_string_lossy().contains("-format-")).collect();
-    assert_eq!(second, Some(Kept::File(copies[0].clone())));
+    assert_eq!(second, Some(BackupLocation::File(copies[0].clone())));
     assert_eq!(copies.len(), 1);
 }
 

@@ -95,7 +95,7 @@ async fn a_refused_or_dead_event_does_not_hold_up_later_ones(test_infra: TestInf
     let later = clock.now() + Duration::seconds(5);
     outbox::refuse(&database, Uuid::from_u128(1), later, "nobody listens").await.unwrap();
     assert_eq!(claim(&database, clock.now()).await, [2]);
-    outbox::bury(&database, Uuid::from_u128(2), "it cannot be published").await.unwrap();
+    outbox::dead_letter(&database, Uuid::from_u128(2), "it cannot be published").await.unwrap();
     assert_eq!(claim(&database, clock.now()).await, [3]);
     let backlog = outbox::backlog(&database).await.unwrap();
     assert_eq!((backlog.waiting, backlog.refused, backlog.dead), (2, 1, 1));
@@ -113,7 +113,9 @@ async fn a_stuck_event_leaves_at_once_when_it_is_retried(test_infra: TestInfra) 
     let tomorrow = clock.now() + Duration::days(1);
     outbox::refuse(&database, Uuid::from_u128(1), tomorrow, "nobody listens").await.unwrap();
     for id in [2, 3] {
-        outbox::bury(&database, Uuid::from_u128(id), "it cannot be published").await.unwrap();
+        outbox::dead_letter(&database, Uuid::from_u128(id), "it cannot be published")
+            .await
+            .unwrap();
     }
     test_infra.clock.advance(LEASE);
     assert_eq!(claim(&database, clock.now()).await, [0_u128; 0]);

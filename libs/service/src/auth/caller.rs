@@ -77,7 +77,7 @@ impl Caller {
     ///
     /// The caller has no token, so no other service can be called in their name. `as_of` is the time at which the data
     /// in `kind` was read.
-    pub fn absent(subject: Uuid, kind: CallerKind, as_of: Time) -> Self {
+    pub fn background(subject: Uuid, kind: CallerKind, as_of: Time) -> Self {
         let expires_at = as_of + ACCESS_TOKEN_LIFETIME;
         Self {
             subject,

@@ -187,7 +187,7 @@ mod tests {
     use kernel::{ManualClock, Uuid};
 
     use super::*;
-    use crate::{LIFETIME_SECONDS, Signer};
+    use crate::{ACCESS_TOKEN_SECONDS, Signer};
 
     fn token_of(signer: &Signer, clock: &Clock) -> String {
         let claims = Claims::service(Uuid::nil(), "a".into(), String::new(), None, clock.new_id());
@@ -204,7 +204,7 @@ mod tests {
 
         let token = token_of(&signer, &clock);
         assert!(is_valid(&token).await);
-        time.advance(kernel::Duration::seconds(LIFETIME_SECONDS));
+        time.advance(kernel::Duration::seconds(ACCESS_TOKEN_SECONDS));
         assert!(!is_valid(&token).await);
 
         let token = token_of(&signer, &clock);

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 /// Lifetime of an access token.
 pub(crate) const ACCESS_TOKEN_LIFETIME: kernel::Duration = kernel::Duration::minutes(10);
 /// The lifetime of an access token, in seconds.
-pub const LIFETIME_SECONDS: i64 = ACCESS_TOKEN_LIFETIME.num_seconds();
+pub const ACCESS_TOKEN_SECONDS: i64 = ACCESS_TOKEN_LIFETIME.num_seconds();
 
 /// The issuer and the audience of every access token.
 pub(crate) const ISSUER: &str = "usher";
@@ -100,7 +100,7 @@ impl Signer {
         &self.verifying
     }
 
-    /// Signs claims that are valid from `now` for [`LIFETIME_SECONDS`]. It sets the issuer, the audience and
+    /// Signs claims that are valid from `now` for [`ACCESS_TOKEN_SECONDS`]. It sets the issuer, the audience and
     /// the times.
     pub fn sign(
         &self,
@@ -111,7 +111,7 @@ impl Signer {
         claims.aud = ISSUER.to_owned();
         claims.iat = now.timestamp();
         claims.nbf = claims.iat;
-        claims.exp = claims.iat + LIFETIME_SECONDS;
+        claims.exp = claims.iat + ACCESS_TOKEN_SECONDS;
         let mut header = Header::new(Algorithm::EdDSA);
         header.typ = Some(TOKEN_TYPE.to_owned());
         header.kid = Some(self.verifying.key_id.clone());

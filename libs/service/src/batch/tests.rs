@@ -45,7 +45,7 @@ impl Gate {
 impl Batched for Double {
     type Context = Gate;
     type Answer = u32;
-    const MAX_CALLS: usize = 3;
+    const BATCH_SIZE: usize = 3;
 
     async fn run_one(self, gate: &Gate) -> u32 {
         gate.pass(vec![self.0]).await;
@@ -114,7 +114,7 @@ async fn a_batch_that_hangs_holds_up_the_next_one_for_a_moment() {
     let batches = Batches::default();
     gate.start(&batches, 1).await;
     let next = gate.start(&batches, 2).await;
-    assert!(timeout(MAX_WAIT * 2, next).await.is_err());
+    assert!(timeout(BATCH_WAIT * 2, next).await.is_err());
     assert_eq!(gate.batches(), [[1], [2]]);
 }
 

@@ -47,20 +47,21 @@ impl Attempts {
         is_replayed: bool,
         failure: HandlerError,
     ) -> HandlerError {
-        let (why, for_good) = match &failure {
+        let (why, is_permanent) = match &failure {
             HandlerError::Retry(why) | HandlerError::RetryAttempt(.., why) => (why, false),
             HandlerError::Defer(..) => return failure,
             HandlerError::Reject(why) => (why, true),
         };
-        let refused = FailedAttempt { consumer: queue.name, event_id, for_good, is_replayed, why };
+        let refused =
+            FailedAttempt { consumer: queue.name, event_id, is_permanent, is_replayed, why };
         let counting =
             attempts::count(&self.database, refused, self.steps.0.len(), self.clock.now());
         let late = || Err(DbErr::Custom("counting the attempt timed out after 15 s".to_owned()));
         let counted = deadline::within(COUNT_DEADLINE, counting).await.unwrap_or_else(late);
-        let min_pause = failure.min_pause();
+        let min_backoff = failure.min_backoff();
         match (counted, failure) {
             (Ok(attempt), HandlerError::Retry(why) | HandlerError::RetryAttempt(.., why)) => {
-                HandlerError::RetryAttempt(attempt, min_pause, why)
+                HandlerError::RetryAttempt(attempt, min_backoff, why)
             }
             (Ok(_), failure @ (HandlerError::Defer(..) | HandlerError::Reject(_))) => failure,
             (Err(error), failure) => {

@@ -229,8 +229,8 @@ impl Relay {
         for (row, answer) in answers {
             let outcome = match answer {
                 Ok(()) => "confirmed",
-                Err(PublishError::Refused(min_pause, why)) => {
-                    let pause = self.steps.after_or_last(attempt_of(row)).max(min_pause);
+                Err(PublishError::Refused(min_backoff, why)) => {
+                    let pause = self.steps.after_or_last(attempt_of(row)).max(min_backoff);
                     self.keep_refused(row, pause, &why).await;
                     "refused"
                 }
@@ -247,7 +247,7 @@ impl Relay {
                 Err(error @ PublishError::Unpublishable(_)) => {
                     tracing::error!(service = self.service, event_id = %row.id, %error, "dead-lettered");
                     let why = error.to_string();
-                    self.write_outcome(|| outbox::bury(&self.database, row.id, &why)).await;
+                    self.write_outcome(|| outbox::dead_letter(&self.database, row.id, &why)).await;
                     "buried"
                 }
                 Err(error @ PublishError::Unavailable(_)) => {

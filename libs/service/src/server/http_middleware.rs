@@ -27,7 +27,7 @@ impl HttpMiddleware {
             [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0];
         let meter = global::meter("usher");
         let histogram = meter.f64_histogram("usher_http_server_duration");
-        let histogram = histogram.with_description("Duration of REST calls and pages");
+        let histogram = histogram.with_description("Duration of HTTP requests");
         Self { duration: histogram.with_unit("s").with_boundaries(seconds.to_vec()).build() }
     }
 

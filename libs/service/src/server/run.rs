@@ -117,7 +117,9 @@ pub async fn run(
         };
         edges.spawn(dependency_metrics.watch(stop.clone()));
         if let Some(handler) = module.dead_letters {
-            edges.spawn(infra.bus.keep_dead_letters(counting_dead_letters(handler), stop.clone()));
+            edges.spawn(
+                infra.bus.consume_dead_letters(counting_dead_letters(handler), stop.clone()),
+            );
         }
         if let Some(mut routes) = grpc {
             let listener = take(&mut listeners, name)?;
@@ -249,7 +251,7 @@ fn checks(module: &Module, bus: &Bus) -> Vec<(&'static str, Check)> {
     if !module.consumers.is_empty() || module.database.is_some() {
         let bus = bus.clone();
         checks.push(Arc::new(move || {
-            let obstacle = bus.obstacle();
+            let obstacle = bus.declaration_conflict();
             Box::pin(async move { obstacle.map_or(Ok(()), Err) })
         }));
     }

@@ -8,7 +8,7 @@ use db::Database;
 use opentelemetry::global;
 use tokio_util::sync::CancellationToken;
 
-use crate::{Gauge, PeriodicJob, Settings, certificate_end, telemetry::label};
+use crate::{Gauge, PeriodicJob, Settings, certificate_expiry, telemetry::label};
 
 /// The interval between two measurements.
 const INTERVAL: Duration = Duration::from_secs(10);
@@ -113,7 +113,7 @@ pub(crate) fn watch_certificates(settings: &Settings) {
         .with_description("Expiry of a TLS certificate between services, as Unix time")
         .with_callback(move |gauge| {
             for file in files.iter().flatten() {
-                let end = fs::read(file).ok().and_then(|pem| certificate_end(&pem).ok());
+                let end = fs::read(file).ok().and_then(|pem| certificate_expiry(&pem).ok());
                 if let Some(end) = end {
                     gauge.observe(end.timestamp(), &[label("file", file.display().to_string())]);
                 }

@@ -1,7 +1,7 @@
 use db::{Database, Transaction};
 use kernel::{Duration, Time};
 use sea_orm::{ExprTrait as _, QuerySelect as _, entity::prelude::*, sea_query::Expr};
-use service::LIFETIME_SECONDS;
+use service::ACCESS_TOKEN_SECONDS;
 
 use super::session;
 use crate::domain::client_scope;
@@ -87,7 +87,7 @@ impl ActiveModelBehavior for ActiveModel {}
 impl Model {
     /// Returns the end of an access token or an ID token that is issued now.
     pub(crate) fn token_end(&self, now: Time) -> Time {
-        let usual = now + Duration::seconds(LIFETIME_SECONDS);
+        let usual = now + Duration::seconds(ACCESS_TOKEN_SECONDS);
         self.ends_at.map_or(usual, |end| std::cmp::min(end, usual))
     }
 

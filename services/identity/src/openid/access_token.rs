@@ -2,7 +2,7 @@
 
 use kernel::{Sealed, Time, Uuid, parse_id};
 use serde_json::json;
-use service::LIFETIME_SECONDS;
+use service::ACCESS_TOKEN_SECONDS;
 
 use super::{client::Client, grant::Grant, jwt, keys::Key};
 use crate::{
@@ -77,7 +77,7 @@ pub(super) async fn find_valid(
 
 /// Returns the generation of an access token that is issued now.
 fn generation(session: &client_session::Model, now: Time) -> i32 {
-    let seconds = (now - session.created_at).num_seconds() + LIFETIME_SECONDS;
+    let seconds = (now - session.created_at).num_seconds() + ACCESS_TOKEN_SECONDS;
     // An i32 lasts for 68 years.
     i32::try_from(seconds).unwrap_or(i32::MAX)
 }

@@ -3,7 +3,7 @@ use api::{
     organisation::v1::GetClientRequest,
 };
 use kernel::{Duration, parse_id};
-use service::LIFETIME_SECONDS;
+use service::ACCESS_TOKEN_SECONDS;
 
 use super::{access_token, client, grant::Grant};
 use crate::{Identity, error::Error};
@@ -46,7 +46,7 @@ pub(crate) async fn introspect(
     } else {
         let end = grant.access_expires_at();
         (
-            Some(end - Duration::seconds(LIFETIME_SECONDS)),
+            Some(end - Duration::seconds(ACCESS_TOKEN_SECONDS)),
             grant.session.ends_at.map_or(end, |last| last.min(end)),
             identity.clock.now() < end,
         )

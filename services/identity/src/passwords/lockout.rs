@@ -141,9 +141,9 @@ impl<'a> Attempt<'a> {
     /// Refunds the attempt: the password was not checked, so this was no guess.
     pub(crate) async fn refund(self) {
         let limits = self.cache.counters();
-        limits.lower(&self.own.key).await;
+        limits.decrement(&self.own.key).await;
         if let Some([account, _]) = &self.others {
-            limits.lower(&account.key).await;
+            limits.decrement(&account.key).await;
         }
     }
 
@@ -155,9 +155,9 @@ impl<'a> Attempt<'a> {
         tokio::join!(self.own.clear(self.cache), self.become_familiar());
         let Some([account, network]) = &self.others else { return };
         let limits = self.cache.counters();
-        limits.lower(&account.key).await;
+        limits.decrement(&account.key).await;
         if self.count > 1 {
-            limits.lower(&network.key).await;
+            limits.decrement(&network.key).await;
         }
     }
 

@@ -1,5 +1,5 @@
 use api::identity::v1::{IssueServiceTokenRequest, IssueServiceTokenResponse};
-use service::{Claims, LIFETIME_SECONDS};
+use service::{ACCESS_TOKEN_SECONDS, Claims};
 
 use super::hash;
 use crate::{Identity, domain::scope, entity::service_account, error::Error};
@@ -21,7 +21,7 @@ pub(crate) async fn issue_token(
     let access_token = identity.signer.sign(claims, now);
     Ok(IssueServiceTokenResponse {
         access_token: access_token.map_err(|error| Error::Internal(error.to_string()))?,
-        expires_in: Some(prost_types::Duration { seconds: LIFETIME_SECONDS, nanos: 0 }),
+        expires_in: Some(prost_types::Duration { seconds: ACCESS_TOKEN_SECONDS, nanos: 0 }),
     })
 }
 

@@ -13,7 +13,7 @@ use cache::{Cache, Unavailable};
 use db::{Database, DbErr};
 use kernel::{Time, Uuid};
 use sea_orm::{EntityTrait as _, QuerySelect as _};
-use service::{ENDED_SESSIONS_KNOWN, LIFETIME_SECONDS, SessionCheck, Timer, ended_session};
+use service::{ACCESS_TOKEN_SECONDS, ENDED_SESSIONS_KNOWN, SessionCheck, Timer, ended_session};
 
 use crate::{Identity, entity::session};
 
@@ -24,7 +24,7 @@ const OVERLAP: kernel::Duration = kernel::Duration::seconds(20);
 
 /// Marks sessions as ended, for as long as one of their access tokens can live.
 pub(crate) async fn mark(cache: &Cache, sessions: &[Uuid]) -> Result<(), Unavailable> {
-    let lifetime = Duration::from_secs(LIFETIME_SECONDS.unsigned_abs());
+    let lifetime = Duration::from_secs(ACCESS_TOKEN_SECONDS.unsigned_abs());
     let keys: Vec<_> = sessions.iter().map(|session| ended_session(*session)).collect();
     cache.mark_each(&keys, lifetime).await
 }
@@ -48,7 +48,7 @@ async fn complete(identity: &Identity, until: &Mutex<Option<Time>>) -> Result<()
     let last = *until.lock().unwrap_or_else(PoisonError::into_inner);
     let since = match (cache.value(ENDED_SESSIONS_KNOWN).await, last) {
         (Ok(1..), Some(last)) => last - OVERLAP,
-        (Ok(_), _) => now - kernel::Duration::seconds(LIFETIME_SECONDS),
+        (Ok(_), _) => now - kernel::Duration::seconds(ACCESS_TOKEN_SECONDS),
         // The cache is down. The services ask for each session until the next successful run.
         (Err(_), _) => return Ok(()),
     };

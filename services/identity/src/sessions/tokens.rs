@@ -2,7 +2,7 @@ use api::identity::v1::SessionTokens;
 use db::DbErr;
 use kernel::{Duration, SealKey, Sealed, Time, Uuid};
 use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::Expr};
-use service::{Claims, LIFETIME_SECONDS};
+use service::{ACCESS_TOKEN_SECONDS, Claims};
 
 use super::{ended, methods::Methods};
 use crate::{
@@ -43,7 +43,7 @@ impl Identity {
         let acr = Methods::read(&session.methods).strength().acr().to_owned();
         // Every token has the same lifetime. So the last ones of a session with a fixed end are dated back.
         let now = self.clock.now();
-        let lifetime = Duration::seconds(LIFETIME_SECONDS);
+        let lifetime = Duration::seconds(ACCESS_TOKEN_SECONDS);
         let end = session.limit(now + lifetime);
         let access_token = self.signer.sign(Claims { acr, ..claims }, end - lifetime);
         let sealed = Sealed { id: session.id, generation: session.generation };

@@ -11,7 +11,7 @@ use service::{Consumer, HandlerError, Message};
 use crate::{
     Organisations, access_webhooks,
     audit::write::{RemoteAction, record_remote_action},
-    entity::{audit_record::ActorKind, organisation::PLATFORM, person},
+    entity::{audit_record::ActorKind, organisation::PLATFORM},
     memberships::changes,
     offers::settlement,
     people,
@@ -271,7 +271,8 @@ mod tests {
         fixture.delete_account(&ada);
         set_status(&fixture, &ada, UserStatus::Disposed, UserChange::Erased).await;
         assert!(!fixture.allows(&ada, &root, "members.read").await);
-        let known = person::of(fixture.service.database.read(), &[ada.id]).await.unwrap();
+        let known =
+            crate::entity::person::of(fixture.service.database.read(), &[ada.id]).await.unwrap();
         assert_eq!((&*known[&ada.id].email, &*known[&ada.id].display_name), ("", ""));
         let request = GetInvitationRequest { id };
         let left = owner.invitations().get_invitation(request).await.unwrap().into_inner();

@@ -10,61 +10,33 @@ use kernel::{Fields, Malformed};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub(crate) enum Permission {
-    /// See the organisation, its roles and its applications.
     OrganisationsRead = 0,
-    /// Create sub-organisations. At the platform, create root organisations.
     OrganisationsCreate = 1,
-    /// Change the organisation's name, branding, invitation policy and sign-in policy.
     OrganisationsUpdate = 2,
-    /// See the members, their roles and their access to applications.
     MembersRead = 3,
-    /// See and count invitations.
     InvitationsRead = 4,
-    /// Invite people, singly or by import, within the grant ceiling.
     InvitationsCreate = 5,
-    /// Resend an invitation with a new link, within the grant ceiling.
     InvitationsReissue = 6,
-    /// Revoke pending and expired invitations.
     InvitationsRevoke = 7,
-    /// See the organisation's email deliveries and their attempts.
     DeliveriesRead = 8,
-    /// Grant and remove the role `owner`. No call needs it: the grant ceiling does, as `admin` lacks it.
     OwnersManage = 9,
-    /// Archive and restore the organisation, and see it while it is archived.
     OrganisationsArchive = 10,
-    /// Move an organisation. It is needed at both the old and the new parent.
     OrganisationsMove = 11,
-    /// Add members without an invitation, and restore removed ones, within the grant ceiling.
     MembersCreate = 12,
-    /// Change the roles and validity of memberships within the grant ceiling, and propose roles for members.
     MembersUpdate = 13,
-    /// Suspend and resume memberships, within the grant ceiling.
     MembersSuspend = 14,
-    /// Remove members, within the grant ceiling.
     MembersRemove = 15,
-    /// Change pending invitations and take over those of another inviter, within the grant ceiling.
     InvitationsUpdate = 16,
-    /// Create, change and delete the custom roles of a root organisation, within the grant ceiling.
     RolesManage = 17,
-    /// See and count the access requests of others.
     RequestsRead = 18,
-    /// Approve, reject and reopen the access requests of others, within the grant ceiling.
     RequestsDecide = 19,
-    /// Create, change and remove applications and their roles, and rotate their secrets.
     ApplicationsManage = 20,
-    /// Grant and withdraw access to applications.
     ApplicationsGrant = 21,
-    /// Read and export the audit log.
     AuditRead = 22,
-    /// See and preview email templates, and see the sender.
     TemplatesRead = 23,
-    /// Change email templates and the sender. A new sender address needs it at the platform.
     TemplatesUpdate = 24,
-    /// Resend an email.
     DeliveriesResend = 25,
-    /// Manage dead letters, outboxes, delivery retries and the suppression list. Applies only at the platform.
     OperationsManage = 26,
-    /// See, change, suspend and erase all accounts, and reset their MFA. Applies only at the platform.
     UsersManage = 27,
 }
 
@@ -74,33 +46,33 @@ use Permission::*;
 #[rustfmt::skip]
 pub(crate) const CATALOGUE: &[(Permission, &str, &str)] = &[
     (OrganisationsRead, "organisations.read", "See the organisation, its roles and its applications."),
-    (OrganisationsCreate, "organisations.create", "Create sub-organisations (at the platform: roots)."),
-    (OrganisationsUpdate, "organisations.update", "Rename the organisation and set its invitation policy."),
-    (OrganisationsArchive, "organisations.archive", "Archive and restore the organisation."),
-    (OrganisationsMove, "organisations.move", "Move organisations away from here, or to here."),
-    (MembersRead, "members.read", "See the members."),
-    (MembersCreate, "members.create", "Add members, within the grant ceiling."),
-    (MembersUpdate, "members.update", "Change the roles of members, and when their memberships begin and end, within the grant ceiling."),
-    (MembersSuspend, "members.suspend", "Suspend and resume members, within the grant ceiling."),
+    (OrganisationsCreate, "organisations.create", "Create sub-organisations. At the platform, create root organisations."),
+    (OrganisationsUpdate, "organisations.update", "Change the organisation's name, branding, invitation policy and sign-in policy."),
+    (OrganisationsArchive, "organisations.archive", "Archive and restore the organisation, and see it while it is archived."),
+    (OrganisationsMove, "organisations.move", "Move an organisation. It is needed at both the old and the new parent."),
+    (MembersRead, "members.read", "See the members, their roles and their access to applications."),
+    (MembersCreate, "members.create", "Add members without an invitation, and restore removed ones, within the grant ceiling."),
+    (MembersUpdate, "members.update", "Change the roles and validity of memberships within the grant ceiling, and propose roles for members."),
+    (MembersSuspend, "members.suspend", "Suspend and resume memberships, within the grant ceiling."),
     (MembersRemove, "members.remove", "Remove members, within the grant ceiling."),
-    (InvitationsRead, "invitations.read", "See invitations."),
-    (InvitationsCreate, "invitations.create", "Invite people, within the grant ceiling."),
-    (InvitationsUpdate, "invitations.update", "Change pending invitations, within the grant ceiling."),
-    (InvitationsReissue, "invitations.reissue", "Send a new link for an invitation."),
-    (InvitationsRevoke, "invitations.revoke", "Revoke invitations."),
-    (RequestsRead, "requests.read", "See access requests."),
-    (RequestsDecide, "requests.decide", "Approve and reject access requests of others, within the grant ceiling."),
+    (InvitationsRead, "invitations.read", "See and count invitations."),
+    (InvitationsCreate, "invitations.create", "Invite people, singly or by import, within the grant ceiling."),
+    (InvitationsUpdate, "invitations.update", "Change pending invitations and take over those of another inviter, within the grant ceiling."),
+    (InvitationsReissue, "invitations.reissue", "Resend an invitation with a new link, within the grant ceiling."),
+    (InvitationsRevoke, "invitations.revoke", "Revoke pending and expired invitations."),
+    (RequestsRead, "requests.read", "See and count the access requests of others."),
+    (RequestsDecide, "requests.decide", "Approve, reject and reopen the access requests of others, within the grant ceiling."),
     (RolesManage, "roles.manage", "Create, change and delete the custom roles of a root organisation, within the grant ceiling."),
-    (ApplicationsManage, "applications.manage", "Create, change and remove applications."),
-    (ApplicationsGrant, "applications.grant", "Grant members access to applications, and withdraw it."),
-    (DeliveriesRead, "deliveries.read", "See which emails were sent, and whether they arrived."),
+    (ApplicationsManage, "applications.manage", "Create, change and remove applications and their roles, and rotate their secrets."),
+    (ApplicationsGrant, "applications.grant", "Grant and withdraw access to applications."),
+    (DeliveriesRead, "deliveries.read", "See the organisation's email deliveries and their attempts."),
     (DeliveriesResend, "deliveries.resend", "Resend an email."),
-    (TemplatesRead, "templates.read", "See the templates and the sender of emails."),
-    (TemplatesUpdate, "templates.update", "Change the templates and the sender of emails."),
-    (AuditRead, "audit.read", "Read the audit log."),
-    (OperationsManage, "operations.manage", "Operate the platform, for example its list of suppressed addresses."),
-    (UsersManage, "users.manage", "Manage the accounts of all people (only at the platform)."),
-    (OwnersManage, "owners.manage", "Make people owners."),
+    (TemplatesRead, "templates.read", "See and preview email templates, and see the sender."),
+    (TemplatesUpdate, "templates.update", "Change email templates and the sender. A new sender address needs it at the platform."),
+    (AuditRead, "audit.read", "Read and export the audit log."),
+    (OperationsManage, "operations.manage", "Manage dead letters, outboxes, delivery retries and the suppression list. Applies only at the platform."),
+    (UsersManage, "users.manage", "See, change, suspend and erase all accounts, and reset their MFA. Applies only at the platform."),
+    (OwnersManage, "owners.manage", "Grant and remove the role owner."),
 ];
 
 impl Permission {

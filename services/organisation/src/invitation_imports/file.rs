@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use api::organisation::v1::{ImportInvitationsRequest, Invitation};
 use kernel::{Clock, Fields, Malformed, Uuid, misleads, visible};
 use prost::Message as _;
-use sheet::{Row, RowError, Sheet, SheetError, WrongRow};
+use sheet::{InvalidRow, Row, RowError, Sheet, SheetError};
 
 use crate::{
     entity::invitation_import_row::{Model, State},
@@ -142,7 +142,7 @@ fn invitable(row: Row, defaults: &Invitation) -> Model {
     Model { line, email, display_name, content, needs_confirmation, ..empty(State::Unchecked) }
 }
 
-fn refused(wrong: &WrongRow) -> Model {
+fn refused(wrong: &InvalidRow) -> Model {
     let column = |error: &RowError| match error.column {
         // The same name as when the check of the invitation refuses a role.
         Some((_, "role")) => "roles",

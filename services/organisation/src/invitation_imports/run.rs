@@ -205,7 +205,7 @@ pub(crate) async fn call_of_inviter(
             (CallerKind::Person { email, display_name: person.display_name }, person.as_of)
         }
     };
-    let caller = Caller::absent(import.inviter_id, kind, as_of);
+    let caller = Caller::background(import.inviter_id, kind, as_of);
     Ok(Some(Call::in_background(caller, "invitations.import")))
 }
 

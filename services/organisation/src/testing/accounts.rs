@@ -7,7 +7,7 @@ use api::identity::v1::{
     service_account_service_server::ServiceAccountService, user_service_server::UserService, *,
 };
 use kernel::{Clock, Uuid};
-use service::{Claims, LIFETIME_SECONDS, Signer};
+use service::{ACCESS_TOKEN_SECONDS, Claims, Signer};
 use tonic::{Request, Response, Status};
 
 /// A small identity service with the RPCs that this service calls.
@@ -88,7 +88,7 @@ impl ServiceAccountService for Accounts {
         let scopes = "users.read users.invite".to_owned();
         let claims = Claims::service(id, name, scopes, None, self.clock.new_id());
         let access_token = self.signer.sign(claims, self.clock.now()).unwrap();
-        let expires_in = Some(prost_types::Duration { seconds: LIFETIME_SECONDS, nanos: 0 });
+        let expires_in = Some(prost_types::Duration { seconds: ACCESS_TOKEN_SECONDS, nanos: 0 });
         Ok(Response::new(IssueServiceTokenResponse { access_token, expires_in }))
     }
 

@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, fs, io};
 
 use kernel::{Clock, Duration, Time};
-use service::{RawSettings, Settings, certificate_end};
+use service::{RawSettings, Settings, certificate_expiry};
 
 use super::finding::Finding;
 
@@ -22,7 +22,7 @@ pub(super) fn check(raw: &RawSettings, settings: &Settings) -> Vec<Finding> {
     let texts = texts.into_iter().filter(|(_, text)| !text.is_empty());
     let texts = texts.map(|(name, text)| (name, Ok(text.as_bytes().to_vec())));
     let assess = |(name, pem): (String, io::Result<Vec<u8>>)| {
-        let end = pem.map_err(anyhow::Error::from).and_then(|pem| certificate_end(&pem));
+        let end = pem.map_err(anyhow::Error::from).and_then(|pem| certificate_expiry(&pem));
         assess(&name, end, Clock::System.now())
     };
     files.chain(texts).map(assess).collect()

@@ -75,7 +75,7 @@ async fn queues(bus: &Bus) -> Finding {
         (idle, messages)
     };
     const MAILER: &str = "start the mailer; `usher doctor mailer` on its host shows what it needs";
-    match (with_timeout(ask).await, bus.obstacle()) {
+    match (with_timeout(ask).await, bus.declaration_conflict()) {
         (_, Some(obstacle)) => Finding::of_error("mail queues", obstacle),
         (Ok((idle, _)), None) if idle.is_empty() => {
             Finding::good("mail queues", "a mailer is consuming them")
@@ -126,7 +126,7 @@ pub(super) async fn mail(infra: &Infra, to: Option<&EmailAddress>) -> Vec<Findin
         findings.push(Finding::good("mail", "stays in the mailbox; to send it, set smtp_url"));
     }
     if let Some(to) = to {
-        let sent = with_timeout(mail.send_trial(&infra.settings.mail_from, to)).await;
+        let sent = with_timeout(mail.send_test_email(&infra.settings.mail_from, to)).await;
         findings.push(match sent.map(|it| it.map_err(refusal)) {
             Ok(Ok(())) => Finding::good("test mail", format!("sent to {}", to.as_str())),
             Ok(Err((_, error))) => Finding::bad("test mail", error, REFUSED_MAIL),

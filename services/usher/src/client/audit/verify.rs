@@ -10,7 +10,7 @@ use api::organisation::v1::{
     AuditRecord, ExportAuditRecordsRequest, audit_service_client::AuditServiceClient,
 };
 use indicatif::ProgressBar;
-use organisation::audit::chain::{Broken, Head, Verifier, hexadecimal};
+use organisation::audit::chain::{ChainError, Head, Verifier, hexadecimal};
 use serde_json::json;
 
 use super::{
@@ -87,7 +87,7 @@ impl Verification {
         self.progress.set_message(format!("{} records verified", self.verifier.head().sequence));
     }
 
-    fn end(self) -> Result<Head, Broken> {
+    fn end(self) -> Result<Head, ChainError> {
         self.progress.finish_and_clear();
         self.verifier.finish()
     }
@@ -98,7 +98,7 @@ impl Verification {
 /// # Errors
 ///
 /// A record is wrong or missing.
-fn report(verified: Result<Head, Broken>, output: Output, out: Out<'_>) -> anyhow::Result<()> {
+fn report(verified: Result<Head, ChainError>, output: Output, out: Out<'_>) -> anyhow::Result<()> {
     match (&verified, output) {
         (Ok(head), Output::Table) => {
             writeln!(out, "The audit log is intact: {} records.", head.sequence)?;

@@ -11,7 +11,7 @@ use api::organisation::v1::{
 };
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::json;
-use sheet::{Row, Sheet, WrongRow};
+use sheet::{InvalidRow, Row, Sheet};
 use tonic::{Code, Status};
 
 pub use arguments::ImportArguments;
@@ -141,7 +141,7 @@ impl Import {
         Ok(())
     }
 
-    fn pending(&self, row: Result<Row, WrongRow>) -> PendingRow {
+    fn pending(&self, row: Result<Row, InvalidRow>) -> PendingRow {
         let refusal = |row, reason: &str, message| ImportInvitationsResponse {
             row,
             outcome: ImportOutcome::Refused.into(),

@@ -24,7 +24,7 @@ testkit::on_both_databases!(
 fn caller(fixture: &TestService, who: &Account) -> Caller {
     let email = EmailAddress::parse(&who.email).unwrap();
     let kind = CallerKind::Person { email, display_name: format!("Dr {}", who.email) };
-    Caller::absent(who.id, kind, fixture.now())
+    Caller::background(who.id, kind, fixture.now())
 }
 
 /// Returns a call that invites a person. The key 0 stands for none.

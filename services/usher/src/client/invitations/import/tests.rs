@@ -328,11 +328,11 @@ async fn wrong_rows_are_reported_once_in_their_place_and_the_others_are_invited(
         import(&test_infra, &Double::default(), text, Output::Table, false).await;
     assert_eq!(outcome, Err("rows refused: 3 of 5".to_owned()));
     let expected = "line,email,outcome,invitation_id,reason,message\n\
-        2,'=1+1,refused,,INVALID,email: expected a mail address such as ada@example.com\n\
+        2,'=1+1,refused,,INVALID,email: expected an email address such as ada@example.com\n\
         3,ada@example.com,created,,,\n\
         4,ada@example.com,refused,,REPEATED,line 3 has the same address for another person. \
         Each person needs their own address\n\
         5,slow@example.com,created,,,\n\
-        6,,refused,,INVALID,email: the mail address is missing\n";
+        6,,refused,,INVALID,email: the email address is missing\n";
     assert_eq!(results, expected);
 }
