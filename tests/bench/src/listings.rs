@@ -8,7 +8,7 @@ use api::organisation::v1::{
 use crate::{
     list_request::ListRequest,
     population::{APPLICATION, INVITER, Population, SOURCE},
-    stage::Caller,
+    test_service::Caller,
 };
 
 /// A list to measure, and the user who calls it.

@@ -13,7 +13,7 @@ mod report;
 mod rounds;
 mod scale;
 mod sign_in;
-mod stage;
+mod test_service;
 mod timing;
 mod tokens;
 

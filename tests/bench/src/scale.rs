@@ -16,7 +16,7 @@ use crate::{
     plans::{Plans, Query},
     population::Population,
     report::{Baseline, CheckTimes, ListingTimes, Report},
-    stage::Stage,
+    test_service::TestService,
     timing::Times,
 };
 
@@ -45,22 +45,22 @@ const MANY: &str = "of 64 members at depth 8 in one query";
 
 /// Runs all measurements, and prints the report.
 pub async fn measure(members: u32) -> Result<()> {
-    let (stage, plans) = Stage::start(true).await?;
-    let small = stage.populate(1, SMALL).await?;
+    let (fixture, plans) = TestService::start(true).await?;
+    let small = fixture.populate(1, SMALL).await?;
     progress(&format!("{SMALL} members"));
-    let baseline = stage.baseline(&small).await?;
-    let alone = stage.times(&small).await?;
-    let large = stage.populate(2, members).await?;
+    let baseline = fixture.baseline(&small).await?;
+    let alone = fixture.times(&small).await?;
+    let large = fixture.populate(2, members).await?;
     // A third, younger population: its invitations come after all others in the indexes.
-    stage.populate(3, members / 5).await?;
+    fixture.populate(3, members / 5).await?;
     progress(&format!("{members} members"));
-    let large_times = stage.times(&large).await?;
+    let large_times = fixture.times(&large).await?;
     progress(&format!("{SMALL} members beside them"));
-    let beside = stage.times(&small).await?;
+    let beside = fixture.times(&small).await?;
     let mut report = Report::new(baseline, [&small, &large], [alone, large_times, beside]);
     if let Some(mut plans) = plans {
         progress("plans");
-        stage.explain(&large, &mut plans, &mut report).await?;
+        fixture.explain(&large, &mut plans, &mut report).await?;
     }
     print!("{report}");
     Ok(())
@@ -76,7 +76,7 @@ pub struct Measurements {
     pub listings: Vec<ListingTimes>,
 }
 
-impl Stage {
+impl TestService {
     /// Measures the best possible speed of the machine.
     async fn baseline(&self, population: &Population) -> Result<Baseline> {
         let statement = Times::of(CHECKS, async |_| Ok(self.database.ping().await?)).await?;
@@ -225,8 +225,8 @@ mod tests {
     /// The population is written with SQL, which no compiler compares with the tables.
     #[tokio::test(flavor = "multi_thread")]
     async fn a_population_fits_the_tables() {
-        let (stage, _) = Stage::start(false).await.unwrap();
-        let population = stage.populate(1, 100).await.unwrap();
-        stage.check_many(&stage.checker().await, &population, 0).await.unwrap();
+        let (fixture, _) = TestService::start(false).await.unwrap();
+        let population = fixture.populate(1, 100).await.unwrap();
+        fixture.check_many(&fixture.checker().await, &population, 0).await.unwrap();
     }
 }

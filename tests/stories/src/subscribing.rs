@@ -10,7 +10,7 @@ use tonic::transport::Channel;
 
 use crate::{Client, Platform};
 
-/// A platform with the service of source 001, which people subscribe to, and its application.
+/// A platform with a service that people subscribe to, and its application.
 pub struct Subscribing {
     pub platform: Platform,
     pub owner: Client,

@@ -14,7 +14,7 @@ pub(crate) struct Caller {
     pub name: String,
     organisations: Vec<Access>,
     #[serde(skip)]
-    hee: String,
+    root: String,
 }
 
 #[derive(Deserialize)]
@@ -45,7 +45,7 @@ impl Caller {
 
     /// Returns where the caller has a permission. A permission at one trust never counts at another.
     pub(crate) fn reach(&self, permission: &str) -> Reach {
-        if self.with(permission).any(|at| at.id == self.hee) {
+        if self.with(permission).any(|at| at.id == self.root) {
             return Reach::Everything;
         }
         Reach::Trusts(self.with(permission).filter_map(|at| at.external_id.clone()).collect())
@@ -65,6 +65,6 @@ impl FromRequestParts<Arc<Service>> for Caller {
         if answer.status() == StatusCode::UNAUTHORIZED {
             return Err(Refusal::SignIn);
         }
-        Ok(Self { hee: service.settings.hee.clone(), ..answer.error_for_status()?.json().await? })
+        Ok(Self { root: service.settings.root.clone(), ..answer.error_for_status()?.json().await? })
     }
 }

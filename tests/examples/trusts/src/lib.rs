@@ -38,9 +38,9 @@ pub struct Settings {
     /// Client secret of the application.
     #[arg(long, env = "CLIENT_SECRET", hide_env_values = true)]
     pub client_secret: String,
-    /// Identifier of HEE, the organisation above all trusts.
+    /// Identifier of the organisation above all trusts.
     #[arg(long)]
-    pub hee: String,
+    pub root: String,
 }
 
 struct Service {

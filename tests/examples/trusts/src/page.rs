@@ -53,11 +53,11 @@ struct Frame<'a> {
 
 /// Draws a page with the menu, which follows the permissions.
 pub(crate) fn page(settings: &Settings, caller: &Caller, content: String) -> Page {
-    let Settings { usher, hee, client_id, .. } = settings;
+    let Settings { usher, root, client_id, .. } = settings;
     let entries = [
         ("people.read", "People", "/people".to_owned()),
         ("posts.read", "Posts", "/posts".to_owned()),
-        ("users.manage", "Users", format!("{usher}/organisations/{hee}/applications/{client_id}")),
+        ("users.manage", "Users", format!("{usher}/organisations/{root}/applications/{client_id}")),
     ];
     let menu = entries.into_iter().filter(|(permission, ..)| caller.has(permission));
     let menu = menu.map(|(_, words, url)| (words, url)).collect();
@@ -66,7 +66,7 @@ pub(crate) fn page(settings: &Settings, caller: &Caller, content: String) -> Pag
 
 /// `GET /`: shows the menu.
 pub(crate) async fn home(State(service): Shared, caller: Caller) -> Page {
-    page(&service.settings, &caller, "<h1>Welcome to TIS</h1>".to_owned())
+    page(&service.settings, &caller, "<h1>Welcome to Staffbook</h1>".to_owned())
 }
 
 /// The query of a list. Pages count from 0.

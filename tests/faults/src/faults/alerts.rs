@@ -10,7 +10,7 @@ use stories::{Prometheus, panel_queries};
 use tokio::time::{Instant, interval};
 
 use crate::scene::Scene;
-use causes::Stage;
+use causes::Fixture;
 pub use causes::{CAUSES, Cause};
 
 const RULES: &str = include_str!("../../../../deploy/alerts/usher.yaml");
@@ -67,19 +67,19 @@ impl fmt::Display for AlertOutcome {
 ///
 /// An alert or the panel tells of a fault before there is one.
 pub async fn raise_alerts(cause: Cause) -> AlertOutcome {
-    let mut stage = Stage::start().await;
-    let prometheus = Prometheus::start(&stage.scene.platform, &hasty_rules());
+    let mut fixture = Fixture::start().await;
+    let prometheus = Prometheus::start(&fixture.scene.platform, &hasty_rules());
     let queries = panel_queries();
     let (_, query) = queries.iter().find(|(title, _)| title == cause.panel.title).expect("a panel");
     let symptom = format!("({query}) {}", cause.panel.symptom);
-    let load = stage.scene.load(2);
+    let load = fixture.scene.load(2);
     prometheus.wait_for("count(count_over_time(usher_build_info[1m]) > 5) == 5").await;
     for query in [&symptom, "ALERTS{alertstate='firing'}"] {
         assert_eq!(prometheus.ask(query).await, Some(Vec::new()), "{query}");
     }
 
     let start = Instant::now();
-    let _fault = cause.begin(&mut stage).await;
+    let _fault = cause.begin(&mut fixture).await;
     let mut outcome =
         AlertOutcome { cause, dashboard: None, alerts: BTreeMap::new(), status: String::new() };
     let mut pace = interval(Duration::from_millis(500));
@@ -94,7 +94,7 @@ pub async fn raise_alerts(cause: Cause) -> AlertOutcome {
             outcome.alerts.entry(name.replace("Usher", "")).or_insert(seconds);
         }
     }
-    outcome.status = status(&stage.scene).await;
+    outcome.status = status(&fixture.scene).await;
     load.abort();
     outcome
 }

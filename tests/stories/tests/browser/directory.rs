@@ -1,4 +1,4 @@
-//! Source 001, flow 2: an administrator finds staff in the directory, and they sign in there.
+//! SSO: an administrator finds staff in the directory, and they sign in there.
 
 use serde_json::json;
 use stories::{OWNER, PASSWORD, Platform};
@@ -76,12 +76,12 @@ async fn connect(
         ("ldap_bind_name", LdapServer::BIND_NAME),
         ("ldap_password", LdapServer::PASSWORD),
         ("ldap_base", LdapServer::BASE),
-        ("organisation", "CAFRE"),
+        ("organisation", "Larkfield"),
     ] {
         owner.fill(field, text).await;
     }
     owner.press("Create").await;
-    owner.fill("organisation", "RSPB Portal").await;
+    owner.fill("organisation", "Wetlands Portal").await;
     owner.press("Save").await;
     provider
         .register(
@@ -92,7 +92,7 @@ async fn connect(
                 .expect("a URL"),
         )
         .await;
-    owner.sees("RSPB Portal").await;
+    owner.sees("Wetlands Portal").await;
     owner.press("Test the directory").await;
     owner.sees("finds people").await;
     assert!(!owner.text().await.contains("Fails"), "{}", owner.text().await);
@@ -109,17 +109,17 @@ async fn set_rule(owner: &Browser, platform: &Platform, organisation: &str, rule
     owner.press("Save").await;
 }
 
-/// Source 001, "User Flow 2 - Registering an AD User", from its first line to its last.
+/// Connects a directory, invites staff from it, and lets them sign in there.
 pub async fn flow_2(platform: &Platform, provider: &impl Provider, ldap: &LdapServer) {
     let [grace, alan, katherine] = staff();
     let api = platform.owner().await;
-    let root = api.create_organisation("CAFRE", None).await;
-    let portal = api.create_organisation("RSPB Portal", Some(&root)).await;
-    let rspb = Application::start(
+    let root = api.create_organisation("Larkfield", None).await;
+    let portal = api.create_organisation("Wetlands Portal", Some(&root)).await;
+    let wetlands = Application::start(
         Library::OpenidClient,
         &api,
         &portal,
-        json!({"display_name": "RSPB", "assign_on_invite": true}),
+        json!({"display_name": "Wetlands", "assign_on_invite": true}),
     )
     .await;
     platform.member(&api, &root, ADMINISTRATOR, "admin").await;
@@ -157,7 +157,7 @@ pub async fn flow_2(platform: &Platform, provider: &impl Provider, ldap: &LdapSe
     person.sees("Welcome").await;
     person.open(&api.url("/account")).await;
     person.sees("You sign in with your work account").await;
-    person.sees("CAFRE").await;
+    person.sees("Larkfield").await;
     person.check("account-directory").await;
 
     // The directory still knows her, so the address is all that she types.
@@ -169,7 +169,7 @@ pub async fn flow_2(platform: &Platform, provider: &impl Provider, ldap: &LdapSe
     drop(person);
 
     // "allowRegisterPasswordUsers=true, therefore 2 options will be displayed": here, one field takes both.
-    admin.open(&api.url(&format!("/invite/{portal}?application={}", rspb.id))).await;
+    admin.open(&api.url(&format!("/invite/{portal}?application={}", wetlands.id))).await;
     admin.fill("email", "turing").await;
     admin.press("Invite").await;
     admin.choose_option("Alan Turing").await;
@@ -197,10 +197,10 @@ pub async fn flow_2(platform: &Platform, provider: &impl Provider, ldap: &LdapSe
     drop(person);
 
     // "Public registration of ADUsers … The default for this will be false."
-    let path = format!("/api/applications/{}", rspb.id);
+    let path = format!("/api/applications/{}", wetlands.id);
     platform.owner().await.patch(&path, &json!({"open": true})).await.expect(200);
     let person = Browser::start("de").await;
-    person.open(&format!("{}sign-in", rspb.url)).await;
+    person.open(&format!("{}sign-in", wetlands.url)).await;
     go_on(&person, KATHERINE, "Weiter").await;
     provider.sign_in(&person, &katherine).await;
     person.sees("Sie haben hier kein Konto").await;
@@ -208,14 +208,14 @@ pub async fn flow_2(platform: &Platform, provider: &impl Provider, ldap: &LdapSe
     admin.press("Sign out").await;
     sign_in_with_password(&admin, platform, OWNER).await;
     admin
-        .open(&api.url(&format!("/organisations/{portal}/applications/{}/settings", rspb.id)))
+        .open(&api.url(&format!("/organisations/{portal}/applications/{}/settings", wetlands.id)))
         .await;
     admin.press("More").await;
     admin.choose("registration", "People of a directory, at their first sign-in").await;
     admin.press("Save").await;
     person.press("Neu beginnen").await;
     go_on(&person, KATHERINE, "Weiter").await;
-    person.sees("RSPB").await;
+    person.sees("Wetlands").await;
     let is_active = async || {
         platform.owner().await.get("/api/users?query=katherine").await.expect(200)["users"][0]["status"]
             == "active"
@@ -292,7 +292,7 @@ impl Provider for OtherUsher {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_001_flow_2_with_a_second_usher_as_the_directory() {
+async fn staff_sign_in_with_a_second_usher_as_identity_provider() {
     let ldap = LdapServer::start(&staff()).await;
     flow_2(&Platform::on_real_servers_with(DEVELOPMENT).await, &OtherUsher::start().await, &ldap)
         .await;

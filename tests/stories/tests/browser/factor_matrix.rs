@@ -1,4 +1,4 @@
-//! Source 001: the table of phone number and second factor, for admin, portal and subscriber users.
+//! Each combination of the policies for phone number and MFA, for admin, portal and subscriber users.
 
 use serde_json::json;
 use stories::{Client, OWNER, PASSWORD, Platform};
@@ -107,7 +107,7 @@ impl Case<'_> {
     }
 }
 
-/// Returns the organisation of a kind of people in the tree of source 001. The admin users belong to its root.
+/// Returns the organisation of a kind of people. The admin users belong to its root.
 async fn node(owner: &Client, kind: &str) -> String {
     let service = owner.create_organisation("Service", None).await;
     if kind == "admin" { service } else { owner.create_organisation(kind, Some(&service)).await }
@@ -157,16 +157,16 @@ const GERMAN: Words = Words {
 };
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_001_the_table_holds_for_admin_users() {
+async fn the_mfa_policy_holds_for_admin_users() {
     run_table("admin", ENGLISH).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_001_the_table_holds_for_portal_users() {
+async fn the_mfa_policy_holds_for_portal_users() {
     run_table("portal", GERMAN).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_001_the_table_holds_for_subscriber_users() {
+async fn the_mfa_policy_holds_for_subscriber_users() {
     run_table("subscriber", ENGLISH).await;
 }

@@ -1,5 +1,4 @@
-//! Source 004, "Specification User Invitation", in the browser: a form, the mail, the enrolment, and the
-//! application.
+//! An invitation in the browser: a form, the email, the enrolment, and the application.
 
 use axum::{Router, response::Html, routing::get};
 use serde_json::json;
@@ -18,7 +17,7 @@ pub async fn start_application() -> String {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_004_a_person_is_invited_by_a_form_and_reaches_the_application() {
+async fn a_person_is_invited_by_a_form_and_reaches_the_application() {
     let platform = Platform::on_real_servers().await;
     let owner = platform.owner().await;
     let university = owner.create_organisation("University", None).await;

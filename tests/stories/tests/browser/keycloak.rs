@@ -20,7 +20,7 @@ use crate::{
     directory::{DEVELOPMENT, GRACE, Provider, flow_2, go_on, staff},
 };
 
-mod in_step;
+mod sync;
 
 const SECRET: &str = "the secret of Usher at this Keycloak";
 
@@ -110,7 +110,7 @@ impl Provider for Keycloak {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_001_flow_2_with_keycloak_in_front_of_slapd() {
+async fn staff_sign_in_with_keycloak_in_front_of_slapd() {
     let ldap = LdapServer::start(&staff()).await;
     let platform = Platform::on_real_servers_with(DEVELOPMENT).await;
     let keycloak =

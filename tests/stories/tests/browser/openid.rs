@@ -10,10 +10,9 @@ use crate::{
     members::id_of,
 };
 
-/// Source 000, "Manage School Experience": its users "invite users to the schools they are signed in to", and
-/// ask approvers "to give them access to the service".
+/// Users invite others to the school that they are signed in for, and ask approvers for access.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_000_people_of_schools_sign_in_to_an_application() {
+async fn people_of_schools_sign_in_to_an_application() {
     let platform = Platform::on_real_servers().await;
     let owner = platform.owner().await;
     let department = owner.create_organisation("Department for Education", None).await;
@@ -125,10 +124,9 @@ async fn source_000_people_of_schools_sign_in_to_an_application() {
     approver.arrives_at(&format!("{}callback", application.url)).await;
 }
 
-/// Source 004: "On successful password update the user automatically logged in", and is "redirected to the
-/// defined application's redirect url".
+/// After choosing a password, the person is signed in and redirected to the application.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_004_an_invited_person_is_signed_in_at_the_application() {
+async fn an_invited_person_is_signed_in_at_the_application() {
     let platform = Platform::on_real_servers().await;
     let owner = platform.owner().await;
     let university = owner.create_organisation("University", None).await;

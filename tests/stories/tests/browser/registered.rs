@@ -1,4 +1,4 @@
-//! Source 001, "Service Manager", in the browser: an anonymous person registers with an application.
+//! An anonymous person registers with an application.
 
 use api::identity::v1::CreateRegistrationRequest;
 use stories::{Platform, Subscribing};
@@ -7,7 +7,7 @@ use testkit::with_token;
 use crate::{browser::Browser, invited::start_application};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_001_an_anonymous_person_registers() {
+async fn an_anonymous_person_registers() {
     let platform = Platform::on_real_servers().await;
     let scene = Subscribing::at(platform, &start_application().await).await;
     let request = CreateRegistrationRequest {

@@ -1,4 +1,4 @@
-//! Source 000, steps 3 and 4, with a browser alone: members ask for more, and others decide.
+//! Access requests with a browser alone: members ask for more, and others decide.
 
 use serde_json::json;
 use stories::{PASSWORD, Platform};
@@ -18,7 +18,7 @@ async fn sign_in(browser: &Browser, platform: &Platform, email: &str, path: &str
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_000_an_approver_decides_about_a_role_and_a_service() {
+async fn an_approver_decides_about_a_role_and_a_service() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
     let school = owner.create_organisation("Springfield School", None).await;

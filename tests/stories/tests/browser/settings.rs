@@ -1,5 +1,5 @@
 //! An owner arranges an organisation: the organisations below it, the rights of its users, its rules and its
-//! mails. This is source 002, "Two-tier organisations", by clicking.
+//! mails.
 
 use stories::Platform;
 
@@ -12,7 +12,7 @@ async fn sign_in(browser: &Browser, platform: &Platform, email: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_002_users_of_a_root_invite_and_see_people_below() {
+async fn users_of_a_root_invite_and_see_people_below() {
     let platform = Platform::on_sqlite().await;
     let owner = platform.owner().await;
     let root = owner.create_organisation("ABC Holdings", None).await;

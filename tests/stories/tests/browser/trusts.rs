@@ -1,4 +1,4 @@
-//! Source 003: trust administrators see only the people and posts of their trusts.
+//! Trust administrators see only the people and posts of their trusts.
 
 use api::organisation::v1::{
     CreateMembershipRequest, membership_service_client::MembershipServiceClient,
@@ -19,8 +19,8 @@ mod records;
 pub const TESS: &str = "tess@example.com";
 const HELEN: &str = "helen@example.com";
 
-/// HEE with three trusts and the application TIS, as `tests/examples/trusts/README.md` sets them up.
-pub struct Hee {
+/// Northcare with three trusts and the application Staffbook, as `tests/examples/trusts/README.md` sets them up.
+pub struct Trusts {
     pub platform: Platform,
     pub owner: Client,
     pub root: String,
@@ -31,17 +31,17 @@ pub struct Hee {
     pub created: Value,
 }
 
-impl Hee {
+impl Trusts {
     /// `settings` are the URLs of the application.
     pub async fn set(platform: Platform, mut settings: Value) -> Self {
         let owner = platform.owner().await;
-        let root = owner.create_organisation("HEE", None).await;
+        let root = owner.create_organisation("Northcare", None).await;
         let mut trusts = Vec::new();
         for code in ["T1", "T2", "T3"] {
             let trust = json!({"display_name": format!("Trust {code}"), "parent_id": root, "external_id": code});
             trusts.push(id_of(&owner.post("/api/organisations", &trust).await.expect(201)));
         }
-        settings["display_name"] = "TIS".into();
+        settings["display_name"] = "Staffbook".into();
         settings["assign_on_invite"] = true.into();
         let created = owner
             .post(&format!("/api/organisations/{root}/applications"), &settings)
@@ -50,8 +50,8 @@ impl Hee {
         let application = id_of(&created["application"]);
         let records = ["people.read", "people.write", "posts.read", "posts.write"];
         for (key, name, permissions) in [
-            ("trust-admin", "HEE Trust Admin", records.to_vec()),
-            ("hee-admin", "HEE Admin", [&records[..], &["users.manage"]].concat()),
+            ("trust-admin", "Trust Admin", records.to_vec()),
+            ("national-admin", "National Admin", [&records[..], &["users.manage"]].concat()),
             ("sensitive", "Sensitive data", vec!["people.sensitive"]),
         ] {
             let role = json!({"key": key, "display_name": name, "permissions": permissions, "given_below": key == "trust-admin"});
@@ -71,7 +71,7 @@ impl Hee {
             .expect(200);
     }
 
-    /// Makes a new person a member with roles in TIS. Returns their identifier.
+    /// Makes a new person a member with roles in Staffbook. Returns their identifier.
     pub async fn person(&self, organisation: &str, email: &str, roles: &[&str]) -> String {
         let person = self.platform.member(&self.owner, organisation, email, "admin").await;
         let id = id_of(&person.get("/api/me").await.expect(200));
@@ -106,33 +106,36 @@ fn id_of(resource: &Value) -> String {
 }
 
 /// The example with 3,000 people at 30 trusts.
-struct Tis {
-    hee: Hee,
+struct Staffbook {
+    northcare: Trusts,
     url: String,
     database: DatabaseConnection,
     _postgres: PostgresDatabase,
 }
 
-impl Tis {
+impl Staffbook {
     async fn start(platform: Platform) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let url = format!("http://localhost:{}", listener.local_addr().expect("a port").port());
         let urls = json!({"redirect_urls": [format!("{url}/callback")], "initiate_login_url": format!("{url}/sign-in")});
-        let hee = Hee::set(platform, urls).await;
+        let northcare = Trusts::set(platform, urls).await;
         let postgres = Servers::of_this_run().empty_postgres().await;
         let database = Database::connect(postgres.url()).await.expect("a database");
         trusts::fill(&database, 3_000, 20_000).await.expect("the data");
         let settings = trusts::Settings {
-            usher: hee.owner.url(""),
+            usher: northcare.owner.url(""),
             url: url.clone(),
-            client_id: hee.application.clone(),
-            client_secret: hee.created["client_secret"].as_str().expect("a secret").to_owned(),
-            hee: hee.root.clone(),
+            client_id: northcare.application.clone(),
+            client_secret: northcare.created["client_secret"]
+                .as_str()
+                .expect("a secret")
+                .to_owned(),
+            root: northcare.root.clone(),
         };
         tokio::spawn(
             axum::serve(listener, trusts::routes(settings, database.clone())).into_future(),
         );
-        Self { hee, url, database, _postgres: postgres }
+        Self { northcare, url, database, _postgres: postgres }
     }
 
     /// Returns the numbers that a query selects.
@@ -164,34 +167,35 @@ async fn menu(browser: &Browser) -> Value {
     browser.value("document.querySelector('nav').innerText.trim()").await
 }
 
-/// Source 003, from its first line to its last. `keycloak/in_step.rs` has the lines about Keycloak.
+/// `keycloak/sync.rs` tests the same set-up with Keycloak.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_003_trust_administrators_see_their_trusts() {
-    let tis = Tis::start(Platform::on_real_servers().await).await;
-    let hee = &tis.hee;
+async fn trust_administrators_see_their_trusts() {
+    let staffbook = Staffbook::start(Platform::on_real_servers().await).await;
+    let northcare = &staffbook.northcare;
     // "Initially we will create the table and populate manually using scripts."
-    let helens_id = hee.person(&hee.root, HELEN, &["hee-admin"]).await;
+    let helens_id = northcare.person(&northcare.root, HELEN, &["national-admin"]).await;
     let helen = Browser::start("en").await;
-    helen.open(&tis.url).await;
+    helen.open(&staffbook.url).await;
     helen.sign_in(HELEN).await;
-    helen.sees("Welcome to TIS").await;
+    helen.sees("Welcome to Staffbook").await;
     assert_eq!(menu(&helen).await, "People Posts Users");
 
     // "Develop a Trust Admin page", "a User creation page".
     helen.press("Users").await;
     helen.sees(HELEN).await;
-    let trust_page = hee
-        .owner
-        .url(&format!("/organisations/{}/applications/{}", hee.trusts[0], hee.application));
+    let trust_page = northcare.owner.url(&format!(
+        "/organisations/{}/applications/{}",
+        northcare.trusts[0], northcare.application
+    ));
     helen.open(&trust_page).await;
     helen.press("Invite somebody").await;
     helen.fill("email", "Tess Trust <tess@example.com>").await;
     helen.tick("trust-admin").await;
     helen.press("Invite").await;
 
-    // "This removes the need for the Trust Admin to login a first time … before the TIS Admin can link them."
+    // A trust administrator gets their rights before their first sign-in.
     let tess = Browser::start("en").await;
-    tess.open(&hee.platform.link_mailed_to(TESS).await).await;
+    tess.open(&northcare.platform.link_mailed_to(TESS).await).await;
     tess.fill("password", PASSWORD).await;
     tess.fill("password_again", PASSWORD).await;
     tess.press("Accept and join").await;
@@ -200,65 +204,72 @@ async fn source_003_trust_administrators_see_their_trusts() {
     assert_eq!(menu(&tess).await, "People Posts");
 
     // "The People List endpoint would … filter the returned People."
-    let own = tis.person_at("T1", "T2").await;
-    let foreign = tis.person_at("T2", "T1").await;
+    let own = staffbook.person_at("T1", "T2").await;
+    let foreign = staffbook.person_at("T2", "T1").await;
     tess.press("People").await;
     tess.press("Next page").await;
     let links =
         "[...document.querySelectorAll('li a')].map(it => Number(it.href.split('/').pop()))";
     let second_page = "SELECT id FROM people JOIN ways ON person_id = id WHERE trust = 'T1' ORDER BY name, id LIMIT 50 OFFSET 50";
-    assert_eq!(tess.value(links).await, json!(tis.numbers(second_page).await));
+    assert_eq!(tess.value(links).await, json!(staffbook.numbers(second_page).await));
     let rename =
         format!("UPDATE people SET name = 'Fay Foreign' WHERE id = {foreign} RETURNING id");
-    tis.numbers(&rename).await;
+    staffbook.numbers(&rename).await;
     tess.fill("search", "Foreign").await;
     tess.press("Find").await;
     tess.sees("Nothing was found").await;
-    tis.open(&helen, "/people?search=foreign", "Fay Foreign").await;
+    staffbook.open(&helen, "/people?search=foreign", "Fay Foreign").await;
 
     // "… if not return a permission error", "to not see the 4 Sensitive Data fields".
-    tis.open(&tess, &format!("/people/{foreign}"), REFUSED).await;
+    staffbook.open(&tess, &format!("/people/{foreign}"), REFUSED).await;
     let record = format!("/people/{own}");
     for browser in [&helen, &tess] {
-        tis.open(browser, &record, "Placements").await;
+        staffbook.open(browser, &record, "Placements").await;
         assert!(!browser.text().await.contains("Disability"));
     }
     tess.fill("name", "Olive Own").await;
     tess.press("Save").await;
-    hee.grant(&hee.root, &helens_id, &["hee-admin", "sensitive"]).await;
-    tis.open(&helen, &record, "Olive Own").await;
+    northcare.grant(&northcare.root, &helens_id, &["national-admin", "sensitive"]).await;
+    staffbook.open(&helen, &record, "Olive Own").await;
     assert_eq!(
         helen.value("document.forms[0].disability.value").await,
         format!("Disability {own}")
     );
 
     // "For the Post List we need to limit the results", "deny … access to posts they don't have a link to".
-    let posts = tis.posts_at("T1").await;
+    let posts = staffbook.posts_at("T1").await;
     tess.press("Posts").await;
     let mut listed: Vec<i32> = serde_json::from_value(tess.value(links).await).expect("numbers");
     listed.sort_unstable();
     assert_eq!(listed, posts);
-    tis.open(&tess, &format!("/posts/{}", posts[0]), "Title").await;
+    staffbook.open(&tess, &format!("/posts/{}", posts[0]), "Title").await;
     tess.fill("title", "Registrar").await;
     tess.press("Save").await;
     tess.sees("Registrar").await;
-    tis.open(&tess, &format!("/posts/{}", tis.posts_at("T2").await[0]), REFUSED).await;
+    staffbook.open(&tess, &format!("/posts/{}", staffbook.posts_at("T2").await[0]), REFUSED).await;
 
     // "Each Person can have multiple placements": the next request sees a new one.
-    tis.open(&helen, &format!("/people/{foreign}"), "Fay Foreign").await;
+    staffbook.open(&helen, &format!("/people/{foreign}"), "Fay Foreign").await;
     helen.fill("post", &posts[0].to_string()).await;
     helen.press("Place").await;
-    tis.open(&tess, &format!("/people/{foreign}"), "Registrar").await;
+    staffbook.open(&tess, &format!("/people/{foreign}"), "Registrar").await;
     tess.press("End").await;
-    tis.open(&tess, &format!("/people/{foreign}"), REFUSED).await;
+    staffbook.open(&tess, &format!("/people/{foreign}"), REFUSED).await;
 
     // A second trust, and the loss of the first, count at the next request.
     let id = id_of(
-        &hee.platform.anonymous().sign_in(TESS, PASSWORD).await.get("/api/me").await.expect(200),
+        &northcare
+            .platform
+            .anonymous()
+            .sign_in(TESS, PASSWORD)
+            .await
+            .get("/api/me")
+            .await
+            .expect(200),
     );
-    hee.add_member(&hee.trusts[1], &id, "user", false).await;
-    hee.grant(&hee.trusts[1], &id, &["trust-admin"]).await;
-    tis.open(&tess, &format!("/people/{foreign}"), "Fay Foreign").await;
-    hee.owner.delete(&hee.access(&hee.trusts[0], &id)).await.expect(204);
-    tis.open(&tess, &record, REFUSED).await;
+    northcare.add_member(&northcare.trusts[1], &id, "user", false).await;
+    northcare.grant(&northcare.trusts[1], &id, &["trust-admin"]).await;
+    staffbook.open(&tess, &format!("/people/{foreign}"), "Fay Foreign").await;
+    northcare.owner.delete(&northcare.access(&northcare.trusts[0], &id)).await.expect(204);
+    staffbook.open(&tess, &record, REFUSED).await;
 }

@@ -223,7 +223,7 @@ async fn a_press_on_a_role_of_an_expired_invitation_says_what_to_do() {
     assert!(refused.page.contains("Send it again, and then change its roles"), "{}", refused.page);
 }
 
-/// Source 001: "If the user has previously confirmed their password, they will be issued the ExistingUserTemplate."
+/// A person who already has a password gets the template for existing users.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_accepted_invitation_is_sent_again_with_the_application() {
     let scene = Scene::set().await;

@@ -167,7 +167,7 @@ async fn the_history_is_verified_from_the_command_line() {
 
     let (code, verified, stderr) = usher("audit verify").await;
     assert_eq!((code, stderr.as_str()), (Some(0), ""), "{verified}");
-    assert!(verified.contains("The history is intact: 2 records."), "{verified}");
+    assert!(verified.contains("The audit log is intact: 2 records."), "{verified}");
     let head = word_after(&verified, "next verification:");
     assert_eq!(usher(&format!("audit verify --head {head}")).await.0, Some(0));
     let other = format!("9:{}", head.split_once(':').expect("a hash").1);

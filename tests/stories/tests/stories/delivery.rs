@@ -177,7 +177,7 @@ async fn an_invitation_shows_when_its_mail_failed_was_resent_and_bounced() {
     let request = ResendDeliveryRequest { id, force: true };
     let refused = client.resend_delivery(with_token(owner.token(), request)).await;
     let refused = refused.expect_err("nothing to send");
-    assert!(refused.message().contains("no longer needs this mail"), "{refused}");
+    assert!(refused.message().contains("no longer needs this email"), "{refused}");
 }
 
 /// Waits until the invitation shows this delivery state and reason.

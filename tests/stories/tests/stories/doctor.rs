@@ -141,7 +141,7 @@ async fn the_doctor_changes_nothing_in_the_data_of_usher_up() {
     let replica = testkit::OwnRedis::start("replicaof 127.0.0.1 1").await;
     let on_replica = Variables::from([("USHER_CACHE_URL".to_owned(), replica.url())]);
     let (_, hints) = doctor(&words, &on_replica).await;
-    assert!(hints["cache"].contains("lead to the primary"), "{hints:?}");
+    assert!(hints["cache"].contains("point cache_url at the primary"), "{hints:?}");
 
     platform.process("usher").terminate();
     platform.process("usher").exit().await;

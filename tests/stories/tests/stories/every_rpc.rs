@@ -17,7 +17,7 @@ use tonic::{
 use tonic_types::StatusExt as _;
 
 /// RPCs that need no token: the credential is in the request.
-const PUBLIC: &[&str] = &[
+pub const PUBLIC: &[&str] = &[
     "usher.identity.v1.ChallengeService/CompleteSignUp",
     "usher.identity.v1.ChallengeService/InspectChallengeLink",
     "usher.identity.v1.ChallengeService/RequestPasswordReset",

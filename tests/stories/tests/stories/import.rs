@@ -198,7 +198,7 @@ async fn repeating_an_interrupted_import_invites_each_person_once() {
     operator.platform.process("organisation").kill();
     assert_eq!(broken.exit().await.code(), Some(1));
     let why = broken.stderr();
-    assert!(why.contains("rows were answered; you can run the import again"), "{why}");
+    assert!(why.contains("rows were processed; you can run the import again"), "{why}");
     let created = |rows: &[Value]| rows.iter().filter(|row| row["outcome"] == "created").count();
     let before = created(&printed) + created(&lines(&broken));
     operator.platform.process("organisation").start_again();

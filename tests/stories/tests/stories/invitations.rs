@@ -228,7 +228,7 @@ async fn a_hidden_resource_answers_like_a_missing_one(platform: Platform) {
     let child = owner.create_organisation("Child 1", Some(&root)).await;
     let sibling = owner.create_organisation("Child 2", Some(&root)).await;
     let hidden = owner.invite(&sibling, "zoe@example.com", "user").await;
-    // Scenario B of source 002: an admin of a child organisation sees only that organisation.
+    // An admin of a child organisation sees only that organisation.
     let ada = platform.member(&owner, &child, "ada@example.com", "admin").await;
     let unknown = "00000000-0000-7000-8000-000000000000";
     for hidden_organisation in [&root, &sibling] {
@@ -259,7 +259,7 @@ async fn a_hidden_resource_answers_like_a_missing_one(platform: Platform) {
     assert_eq!(seen.len(), 1);
     assert_eq!(seen[0]["id"], json!(child));
     assert!(!seen[0].to_string().contains(&root), "the parent's id is not shown: {}", seen[0]);
-    // Scenario A of source 002: an admin of the root also reaches every organisation below it.
+    // An admin of the root also reaches every organisation below it.
     let cleo = platform.member(&owner, &root, "cleo@example.com", "admin").await;
     cleo.invite(&root, "eve@example.com", "user").await;
     cleo.invite(&child, "eve@example.com", "user").await;

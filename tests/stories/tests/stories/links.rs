@@ -16,7 +16,7 @@ use service::RawSettings;
 use stories::{Client, PASSWORD, Platform, stopped_clock};
 use testkit::{SmtpSink, eventually, with_token};
 
-/// The templates without a link, and those whose links `source_001`, `sign_up`, `directories` and the browser open.
+/// The templates without a link, and those whose links `acceptance`, `sign_up`, `directories` and the browser open.
 const WITHOUT_LINKS: [&str; 12] = [
     "directory-joined",
     "code-lockout",

@@ -1,5 +1,6 @@
-//! End-to-end tests. Each tells a story that Usher promises, as its users experience it.
+//! End-to-end tests. Each follows a workflow as its users experience it.
 
+mod acceptance;
 mod application_people;
 mod backup;
 mod certificates;
@@ -8,6 +9,7 @@ mod crawl;
 mod dashboards;
 mod delivery;
 mod directories;
+mod docs;
 mod doctor;
 mod every_rpc;
 mod import;
@@ -21,10 +23,6 @@ mod second_factors;
 mod sessions;
 mod sign_up;
 mod slow_tenants;
-mod source_000;
-mod source_001;
-mod source_002;
-mod source_004;
 mod status;
 mod t09_mails;
 mod telemetry;

@@ -106,7 +106,7 @@ async fn one_invitation_is_one_trace(platform: &Platform) {
     // The mailer also receives events that need no mail.
     let mailed = eventually("two mails, two traces", async || {
         let log = platform.logs_of("mailer");
-        let mailed = traces_in(log.lines().filter(|line| line.contains("the mail was sent")));
+        let mailed = traces_in(log.lines().filter(|line| line.contains("the email was sent")));
         (mailed.len() >= 2).then_some(mailed)
     })
     .await;

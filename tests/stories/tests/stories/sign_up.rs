@@ -150,7 +150,7 @@ async fn an_invited_person_becomes_active_in_their_own_row() {
     scene.owner.sign_in(EVE, PASSWORD).await;
 }
 
-/// Source 001: subscribers "register via public service", which then creates their organisation.
+/// Subscribers register at a public application, which then creates their organisation.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_new_subscriber_gets_one_mail() {
     let mut scene = Scene::set().await;

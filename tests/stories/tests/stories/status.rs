@@ -26,15 +26,15 @@ async fn the_status_follows_an_invitation_and_misses_a_stopped_mailer() {
     owner.invite(&root, "eve@example.com", "user").await;
     let screen = [
         "Do invitations go out? No",
-        "✗ no process of the mailer service answers: start one, or name its management port",
+        "✗ the mailer service is not responding: start it, or pass its management address",
         "2 ? 1 0 0 1",
-        "mails in mailer.invitations 1",
+        "queue mailer.invitations 1",
     ];
     assert_eq!(until_shown(&platform, &screen).await, Some(1));
     let [mailer, gateway] =
         ["mailer", "gateway"].map(|name| platform.management_of(name).to_string());
     let output = Process::run(&["status", &mailer, &gateway], &[], "").await;
-    let warning = mailer.replace("http://", "no process answers at ");
+    let warning = mailer.replace("http://", "no process responds at ");
     assert!(String::from_utf8_lossy(&output.stderr).contains(&warning));
 }
 
@@ -57,5 +57,5 @@ async fn the_status_says_no_until_the_mail_server_accepts_a_mail_again() {
 async fn without_a_process_the_status_says_where_to_look() {
     let output = Process::run(&["status", &free_address()], &[], "").await;
     assert_eq!(output.status.code(), Some(1));
-    assert!(String::from_utf8_lossy(&output.stderr).contains("Name their management ports"));
+    assert!(String::from_utf8_lossy(&output.stderr).contains("Pass their management addresses"));
 }

@@ -262,7 +262,7 @@ async fn the_command_retries_a_delayed_mail_at_once() {
     owner.invite(&root, "ada@example.com", "user").await;
     eventually("the mail is sent", async || {
         let (_, printed) = run(&platform, "deliveries retry").await;
-        assert!(printed.starts_with("Delayed mails that are tried now: "), "{printed}");
+        assert!(printed.starts_with("Delayed emails retried: "), "{printed}");
         sink.mails().pop()
     })
     .await;

@@ -12,7 +12,7 @@ fn texts(list: &Value, field: &str) -> Vec<String> {
     list.as_array().expect("a list").iter().map(|it| text(&it[field])).collect()
 }
 
-/// Source 001, appendix B: "Text can be configured for this page."
+/// The page of a link that does not work shows a configured text.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_nearest_text_helps_with_a_link_that_does_not_work() {
     let mut scene = Scene::set().await;
@@ -105,7 +105,7 @@ async fn one_press_accepts_the_invitations_of_one_root() {
     }
 }
 
-/// Source 002: "They have visibility into users across both root and sub-organisations."
+/// Users of a root can see the people of its sub-organisations.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn two_ticks_let_people_see_their_colleagues_and_invite() {
     let scene = Scene::set().await;
@@ -142,7 +142,7 @@ async fn two_ticks_let_people_see_their_colleagues_and_invite() {
     assert_eq!(ada.get(&everybody).await.status, 403);
 }
 
-/// Source 004: "email, first and last name, role, institution are required".
+/// Email address, first and last name, role and institution can all be required.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_organisation_requires_fields_of_invitations() {
     let scene = Scene::set().await;

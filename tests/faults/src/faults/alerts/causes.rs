@@ -58,7 +58,7 @@ pub const CAUSES: [Cause; 11] = [
 ];
 
 /// A healthy platform, and the means to disturb it. The fields are dropped in this order.
-pub(super) struct Stage {
+pub(super) struct Fixture {
     pub scene: Scene,
     smtp: Proxy,
     database: Database,
@@ -66,7 +66,7 @@ pub(super) struct Stage {
     disk: SmallDisk,
 }
 
-impl Stage {
+impl Fixture {
     pub(super) async fn start() -> Self {
         let servers = OwnServers::start(&Kind::ALL).await;
         let mut scene = Scene::start_on(servers.urls().clone()).await;
@@ -86,8 +86,8 @@ impl Cause {
     }
 
     /// Begins the fault. It lasts at least until the result is dropped.
-    pub(super) async fn begin(self, stage: &mut Stage) -> Box<dyn Any> {
-        let Stage { scene, smtp, database, servers, disk } = stage;
+    pub(super) async fn begin(self, fixture: &mut Fixture) -> Box<dyn Any> {
+        let Fixture { scene, smtp, database, servers, disk } = fixture;
         let visitor = scene.platform.anonymous();
         match self.name {
             "mailer stopped" => {

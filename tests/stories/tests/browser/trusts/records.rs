@@ -7,7 +7,7 @@ use reqwest::{Response, redirect::Policy};
 use serde_json::json;
 use stories::{PASSWORD, Platform};
 
-use super::{HELEN, TESS, Tis};
+use super::{HELEN, Staffbook, TESS};
 
 /// A person who is signed in at the example.
 struct Visitor {
@@ -22,7 +22,7 @@ fn header(answer: &Response, name: &str) -> String {
 }
 
 impl Visitor {
-    async fn sign_in(tis: &Tis, email: &str) -> Self {
+    async fn sign_in(staffbook: &Staffbook, email: &str) -> Self {
         let http = testkit::http::builder().redirect(Policy::none()).build().expect("a client");
         let open = async |url: String, cookie: &str| {
             http.get(url).header("cookie", cookie).send().await.expect("an answer")
@@ -30,12 +30,13 @@ impl Visitor {
         let cookie_of = |answer: &Response| {
             header(answer, "set-cookie").split(';').next().expect("a cookie").to_owned()
         };
-        let session = tis.hee.platform.anonymous().sign_in_at_the_page(email, PASSWORD).await;
-        let begun = open(format!("{}/sign-in", tis.url), "").await;
+        let session =
+            staffbook.northcare.platform.anonymous().sign_in_at_the_page(email, PASSWORD).await;
+        let begun = open(format!("{}/sign-in", staffbook.url), "").await;
         let callback = header(&open(header(&begun, "location"), &session).await, "location");
         assert_eq!(open(callback.clone(), "verifier=of-another-browser").await.status(), 403);
         let cookie = cookie_of(&open(callback, &cookie_of(&begun)).await);
-        Self { http, url: tis.url.clone(), cookie }
+        Self { http, url: staffbook.url.clone(), cookie }
     }
 
     async fn get(&self, path: &str) -> Response {
@@ -82,20 +83,22 @@ impl Visitor {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn lists_and_single_records_agree_for_a_thousand_people() {
-    let tis = Tis::start(Platform::on_sqlite().await).await;
-    let hee = &tis.hee;
-    let id = hee.person(&hee.trusts[0], TESS, &["trust-admin"]).await;
-    hee.add_member(&hee.trusts[1], &id, "user", false).await;
-    hee.grant(&hee.trusts[1], &id, &["trust-admin"]).await;
+    let staffbook = Staffbook::start(Platform::on_sqlite().await).await;
+    let northcare = &staffbook.northcare;
+    let id = northcare.person(&northcare.trusts[0], TESS, &["trust-admin"]).await;
+    northcare.add_member(&northcare.trusts[1], &id, "user", false).await;
+    northcare.grant(&northcare.trusts[1], &id, &["trust-admin"]).await;
     // At the third trust, she has access without the permission.
-    hee.add_member(&hee.trusts[2], &id, "user", false).await;
-    hee.grant(&hee.trusts[2], &id, &["user"]).await;
-    let tess = &Visitor::sign_in(&tis, TESS).await;
+    northcare.add_member(&northcare.trusts[2], &id, "user", false).await;
+    northcare.grant(&northcare.trusts[2], &id, &["user"]).await;
+    let tess = &Visitor::sign_in(&staffbook, TESS).await;
     let listed = tess.listed().await;
-    let expected = tis.numbers("SELECT person_id FROM ways WHERE trust IN ('T1', 'T2')").await;
+    let expected =
+        staffbook.numbers("SELECT person_id FROM ways WHERE trust IN ('T1', 'T2')").await;
     assert_eq!(listed, BTreeSet::from_iter(expected));
 
-    let chosen = tis.numbers("SELECT id FROM people ORDER BY md5('seed' || id) LIMIT 1000").await;
+    let chosen =
+        staffbook.numbers("SELECT id FROM people ORDER BY md5('seed' || id) LIMIT 1000").await;
     let answers = stream::iter(chosen).map(|id| async move { (id, tess.sees(id).await) });
     let answers: Vec<_> = answers.buffer_unordered(4).collect().await;
     let disagreements: Vec<_> =
@@ -110,39 +113,41 @@ async fn lists_and_single_records_agree_for_a_thousand_people() {
     assert!(answers.len() == 1000 && (100..900).contains(&seen));
 
     // The last person has no placement.
-    hee.person(&hee.root, HELEN, &["hee-admin"]).await;
+    northcare.person(&northcare.root, HELEN, &["national-admin"]).await;
     assert!(!tess.sees(3000).await);
-    assert!(Visitor::sign_in(&tis, HELEN).await.sees(3000).await);
+    assert!(Visitor::sign_in(&staffbook, HELEN).await.sees(3000).await);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn changes_stay_inside_the_trusts_and_permissions_of_the_caller() {
-    let tis = Tis::start(Platform::on_sqlite().await).await;
-    let hee = &tis.hee;
-    let id = hee.person(&hee.trusts[0], TESS, &["trust-admin"]).await;
-    hee.add_member(&hee.trusts[1], &id, "user", false).await;
-    hee.grant(&hee.trusts[1], &id, &["trust-admin", "sensitive"]).await;
-    let tess = Visitor::sign_in(&tis, TESS).await;
+    let staffbook = Staffbook::start(Platform::on_sqlite().await).await;
+    let northcare = &staffbook.northcare;
+    let id = northcare.person(&northcare.trusts[0], TESS, &["trust-admin"]).await;
+    northcare.add_member(&northcare.trusts[1], &id, "user", false).await;
+    northcare.grant(&northcare.trusts[1], &id, &["trust-admin", "sensitive"]).await;
+    let tess = Visitor::sign_in(&staffbook, TESS).await;
 
     // The permission at T2 does not count for a person at T1.
-    for (person, has_permission) in
-        [(tis.person_at("T1", "T2").await, false), (tis.person_at("T2", "T1").await, true)]
-    {
+    for (person, has_permission) in [
+        (staffbook.person_at("T1", "T2").await, false),
+        (staffbook.person_at("T2", "T1").await, true),
+    ] {
         let path = format!("/people/{person}");
         assert_eq!(tess.page(&path).await.contains("Belief"), has_permission);
         assert_eq!(tess.post(&path, &[("name", "<b>New"), ("disability", "changed")]).await, 303);
         assert!(!tess.page(&path).await.contains("<b>"));
         let changed =
             format!("SELECT id FROM people WHERE id = {person} AND disability = 'changed'");
-        assert_eq!(tis.numbers(&changed).await.len(), usize::from(has_permission));
+        assert_eq!(staffbook.numbers(&changed).await.len(), usize::from(has_permission));
     }
 
-    let own = tis.person_at("T1", "T2").await;
-    let sensitive_post = tis.posts_at("T2").await[0].to_string();
-    let own_post = tis.posts_at("T1").await[0].to_string();
-    let foreign_post = tis.posts_at("T3").await[0].to_string();
-    let placement =
-        tis.numbers(&format!("SELECT id FROM placements WHERE post_id = {foreign_post}")).await[0];
+    let own = staffbook.person_at("T1", "T2").await;
+    let sensitive_post = staffbook.posts_at("T2").await[0].to_string();
+    let own_post = staffbook.posts_at("T1").await[0].to_string();
+    let foreign_post = staffbook.posts_at("T3").await[0].to_string();
+    let placement = staffbook
+        .numbers(&format!("SELECT id FROM placements WHERE post_id = {foreign_post}"))
+        .await[0];
     for (path, field) in [
         ("/people/3000".to_owned(), ("name", "Mine")),
         ("/people/3000/placements".to_owned(), ("post", &own_post)),
@@ -160,26 +165,26 @@ async fn changes_stay_inside_the_trusts_and_permissions_of_the_caller() {
     assert_eq!(header(&forger.get("/people").await, "location"), "/sign-in");
 
     // An administrator of a trust cannot give the sensitive role.
-    let other = hee.person(&hee.trusts[0], "other@example.com", &["user"]).await;
-    let at_usher = hee.platform.anonymous().sign_in(TESS, PASSWORD).await;
-    let access = hee.access(&hee.trusts[0], &other);
+    let other = northcare.person(&northcare.trusts[0], "other@example.com", &["user"]).await;
+    let at_usher = northcare.platform.anonymous().sign_in(TESS, PASSWORD).await;
+    let access = northcare.access(&northcare.trusts[0], &other);
     at_usher.put(&access, &json!({"roles": ["sensitive"]})).await.expect(403);
     at_usher.put(&access, &json!({"roles": ["trust-admin"]})).await.expect(200);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn trusts_follow_simultaneous_placements_and_moved_posts() {
-    let tis = Tis::start(Platform::on_sqlite().await).await;
+    let staffbook = Staffbook::start(Platform::on_sqlite().await).await;
     let changes = (1..=200).map(|post| match post % 3 {
         0 => format!("UPDATE placements SET post_id = {post} WHERE id = {post} RETURNING id"),
         _ => format!(
             "INSERT INTO placements (person_id, post_id) VALUES (3000, {post}) RETURNING id"
         ),
     });
-    join_all(changes.map(async |change| tis.numbers(&change).await)).await;
-    tis.numbers("UPDATE posts SET site_id = 100 WHERE id <= 3 RETURNING id").await;
-    tis.numbers("UPDATE sites SET trust = 'T9' WHERE id = 1 RETURNING id").await;
+    join_all(changes.map(async |change| staffbook.numbers(&change).await)).await;
+    staffbook.numbers("UPDATE posts SET site_id = 100 WHERE id <= 3 RETURNING id").await;
+    staffbook.numbers("UPDATE sites SET trust = 'T9' WHERE id = 1 RETURNING id").await;
     let differences = "SELECT person_id FROM ways FULL JOIN person_trusts USING (person_id, trust) \
                        WHERE ways.trust IS NULL OR person_trusts.trust IS NULL";
-    assert_eq!(tis.numbers(differences).await, [0; 0]);
+    assert_eq!(staffbook.numbers(differences).await, [0; 0]);
 }

@@ -138,7 +138,7 @@ async fn all_tokens_of_an_application_end_after_twelve_hours() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_001_people_of_a_directory_register_only_where_that_is_on() {
+async fn people_of_a_directory_register_only_where_that_is_on() {
     let staff = Staff::set().await;
     let Scene { owner, platform, trust, .. } = &staff.scene;
     let wiki = staff.scene.register(json!({"open": true})).await;

@@ -1,4 +1,4 @@
-//! Organisations that take only people of a directory: `adminRegisterPasswordUser` of source 001.
+//! Organisations that take only people of a directory.
 
 use super::*;
 use crate::openid::scene::ADA;

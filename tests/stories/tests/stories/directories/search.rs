@@ -51,7 +51,7 @@ async fn search(by: &Client, organisation: &str, query: &str) -> stories::Answer
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_001_staff_are_found_by_a_part_of_name_user_name_or_address() {
+async fn staff_are_found_by_a_part_of_name_user_name_or_address() {
     let staff = Staff::set().await;
     let _server = staff.with_search().await;
     for (query, found) in [

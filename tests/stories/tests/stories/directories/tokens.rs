@@ -178,5 +178,5 @@ async fn the_doctor_tests_each_directory() {
         assert!(printed.contains(text), "{printed}");
     }
     staff.entra.go_away();
-    assert!(failed().await.contains("start the directory"));
+    assert!(failed().await.contains("start the identity provider"));
 }

@@ -1,4 +1,4 @@
-//! Source 004, "Specification User Invitation", on real servers. Each command of the document is a step here.
+//! A university invites a person, who enrols and is redirected to an application.
 
 use api::organisation::v1::{
     application_service_client::ApplicationServiceClient,
@@ -14,7 +14,7 @@ use tonic_types::StatusExt as _;
 /// The redirect URL of the application.
 const REDIRECT: &str = "https://studio.example/welcome";
 
-/// A university with the roles, the policy and the application of the document.
+/// A university with its roles, its policy and its application.
 struct Scene {
     platform: Platform,
     owner: Client,
@@ -23,7 +23,7 @@ struct Scene {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_004_user_invitation() {
+async fn an_invited_person_enrols_and_is_redirected() {
     let scene = Scene::start().await;
     let dean = scene
         .platform

@@ -1,4 +1,4 @@
-//! Source 001, "Service Manager": a service with portals and subscribers is a tree of organisations.
+//! A service with portals and subscribers is a tree of organisations.
 
 use kernel::Duration;
 use serde_json::json;
@@ -19,31 +19,34 @@ struct Service {
     root: String,
     portal: String,
     schools: String,
-    antrim: String,
-    rspb: Application,
+    hillside: String,
+    wetlands: Application,
 }
 
 impl Service {
     async fn set(platform: Platform) -> Self {
         let owner = platform.owner().await;
-        let root = owner.create_organisation("CAFRE", None).await;
-        let portal = owner.create_organisation("RSPB Portal", Some(&root)).await;
+        let root = owner.create_organisation("Larkfield", None).await;
+        let portal = owner.create_organisation("Wetlands Portal", Some(&root)).await;
         owner.create_organisation("Farm Portal", Some(&root)).await;
         let schools = owner.create_organisation("Schools", Some(&root)).await;
-        let antrim = owner.create_organisation("Antrim School", Some(&schools)).await;
-        let rspb = Application::start(
+        let hillside = owner.create_organisation("Hillside School", Some(&schools)).await;
+        let wetlands = Application::start(
             Library::OpenidClient,
             &owner,
             &portal,
-            json!({ "display_name": "RSPB" }),
+            json!({ "display_name": "Wetlands" }),
         )
         .await;
         for (key, name) in [("reviewer", "Reviewer"), ("chair", "Chair")] {
             let role = json!({ "key": key, "display_name": name });
-            owner.post(&format!("/api/applications/{}/roles", rspb.id), &role).await.expect(201);
+            owner
+                .post(&format!("/api/applications/{}/roles", wetlands.id), &role)
+                .await
+                .expect(201);
         }
         platform.member(&owner, &root, ADMINISTRATOR, "admin").await;
-        Self { platform, root, portal, schools, antrim, rspb }
+        Self { platform, root, portal, schools, hillside, wetlands }
     }
 
     fn url(&self, path: &str) -> String {
@@ -67,11 +70,14 @@ impl Service {
     }
 
     async fn go_to_people(&self, browser: &Browser) {
-        self.go_to(browser, &["RSPB Portal"]).await;
+        self.go_to(browser, &["Wetlands Portal"]).await;
         browser.press("Applications").await;
         browser
             .open(
-                &self.url(&format!("/organisations/{}/applications/{}", self.portal, self.rspb.id)),
+                &self.url(&format!(
+                    "/organisations/{}/applications/{}",
+                    self.portal, self.wetlands.id
+                )),
             )
             .await;
     }
@@ -93,9 +99,8 @@ async fn choose_password(browser: &Browser, button: &str) {
     browser.press(button).await;
 }
 
-/// Source 001, flow by flow: an external user of a portal, and a subscriber who registers.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_001_service_manager_on_the_tree() {
+async fn a_portal_invites_an_external_user_and_a_subscriber_registers() {
     let service =
         Service::set(Platform::on_real_servers_with(&[("USHER_ORGANISATION_DEPTH", "4")]).await)
             .await;
@@ -113,7 +118,7 @@ async fn source_001_service_manager_on_the_tree() {
     let person = Browser::start("en").await;
     let link = service.platform.link_mailed_to(VET).await;
     person.open(&link).await;
-    person.sees("RSPB (Chair, Reviewer, user)").await;
+    person.sees("Wetlands (Chair, Reviewer, user)").await;
     choose_password(&person, "Accept and join").await;
     assert_eq!(claims(&person).await["userinfo"]["roles"], json!(["chair", "reviewer", "user"]));
     // An external person sees their portal, and nothing else.
@@ -122,14 +127,14 @@ async fn source_001_service_manager_on_the_tree() {
     person.check("home-applications").await;
     let text = person.text().await;
     assert!(
-        text.contains("RSPB Portal") && !text.contains("CAFRE") && !text.contains("Farm"),
+        text.contains("Wetlands Portal") && !text.contains("Larkfield") && !text.contains("Farm"),
         "{text}"
     );
     person.press("Sign out").await;
 
     // "Job Seekers do not have any domain service roles, just authenticated users."
     let owner = service.platform.owner().await;
-    let settings = json!({ "display_name": "CAFRE Public", "open": true });
+    let settings = json!({ "display_name": "Larkfield Public", "open": true });
     let public =
         Application::start(Library::OpenidClient, &owner, &service.schools, settings).await;
     administrator.press("Sign out").await;
@@ -176,7 +181,7 @@ async fn source_001_service_manager_on_the_tree() {
 
 async fn service_account(service: &Service) -> Client {
     let owner = service.platform.owner().await;
-    let (id, token) = service.platform.service_account("cafre-public", &[]).await;
+    let (id, token) = service.platform.service_account("larkfield-public", &[]).await;
     let member = json!({ "user_id": id, "is_service_account": true, "roles": ["admin"] });
     owner
         .post(&format!("/api/organisations/{}/members", service.schools), &member)
@@ -194,7 +199,7 @@ async fn the_day_of_an_administrator_of_a_service() {
     )
     .await;
     let owner = service.platform.owner().await;
-    service.platform.member(&owner, &service.antrim, "head@example.com", "admin").await;
+    service.platform.member(&owner, &service.hillside, "head@example.com", "admin").await;
     let browser = Browser::start("en").await;
     service.sign_in(&browser, ADMINISTRATOR).await;
     browser.open(&service.url(&format!("/organisations/{}/settings", service.root))).await;
@@ -223,7 +228,7 @@ async fn the_day_of_an_administrator_of_a_service() {
     assert_eq!(service.platform.anonymous().submit_form(&link, "Vera Vet").await.status, 303);
 
     // A head teacher leaves, and the successor is invited.
-    service.go_to(&browser, &["Schools", "Antrim School"]).await;
+    service.go_to(&browser, &["Schools", "Hillside School"]).await;
     browser.tick("Choose everybody on this page").await;
     browser.press("Remove").await;
     browser.sees("removed.").await;
@@ -232,11 +237,11 @@ async fn the_day_of_an_administrator_of_a_service() {
     browser.choose_option("Administrator").await;
     browser.press("Invite").await;
     service.platform.link_mailed_to("successor@example.com").await;
-    service.go_to(&browser, &["Schools", "Antrim School"]).await;
+    service.go_to(&browser, &["Schools", "Hillside School"]).await;
     let text = browser.text().await;
     assert!(text.contains("successor@example.com") && !text.contains("head@example.com"), "{text}");
 
-    // "Who can use RSPB?" is one list.
+    // "Who can use Wetlands?" is one list.
     service.go_to_people(&browser).await;
     let pressed =
         "[...document.querySelectorAll('[aria-pressed=true]')].map(it => it.ariaLabel).sort()";

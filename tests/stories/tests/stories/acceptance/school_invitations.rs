@@ -1,9 +1,7 @@
-//! Source 000, "Invite users to schools' DfE Sign-in via Manage School Dashboard", on real servers. Each
-//! section of the document is a step here.
+//! An application invites staff to schools through the API, and approvers decide about more.
 //!
-//! "Manage School Experience" is a service account that invites people through the API. The "security
-//! protocol" of the document is Usher's grant ceiling for service accounts. They can only give roles that are
-//! marked as invitable. The default role of a new application is not, so they cannot give access to it.
+//! The application is a service account, so it can grant only roles that are marked as invitable. The default role
+//! of a new application is not, so it cannot grant access to it.
 
 use api::organisation::v1::{
     access_request_service_client::AccessRequestServiceClient,
@@ -30,7 +28,7 @@ struct Scene {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_000_invite_users_to_schools() {
+async fn an_application_invites_users_to_schools() {
     let scene = Scene::start().await;
     let teacher = users_invite_new_users_as_end_users(&scene).await;
     the_api_grants_neither_approver_nor_a_service(&scene).await;

@@ -39,7 +39,7 @@ pub enum Caller {
 }
 
 /// A running platform on PostgreSQL, with a direct connection to its database.
-pub struct Stage {
+pub struct TestService {
     pub platform: Platform,
     pub channel: Channel,
     pub database: Database,
@@ -48,7 +48,7 @@ pub struct Stage {
     _own: PostgresDatabase,
 }
 
-impl Stage {
+impl TestService {
     /// Starts the platform on a new database.
     ///
     /// `with_plans` also returns access to the query plans, if the log of the database server is known. That changes

@@ -1,11 +1,10 @@
-//! Source 002, "Two-tier organisations", on real servers. Each section of the document is a step here, with
-//! the requests as the document gives them.
+//! Invitations into a root and its sub-organisations, with the exact REST requests that existing clients send.
 
 use serde_json::{Value, json};
 use stories::{Client, PASSWORD, Platform};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_002_two_tier_organisations() {
+async fn two_tier_organisations() {
     let platform = Platform::on_real_servers().await;
     let owner = platform.owner().await;
     let holdings = owner.create_organisation("ABC Holdings", None).await;
@@ -28,7 +27,7 @@ async fn source_002_two_tier_organisations() {
     scenario_b(&child_admin, &child, &[&holdings, &sibling]).await;
 }
 
-/// "Creating an Invitation": the endpoint, the payload and the response are as in the document.
+/// Existing clients rely on exactly this endpoint, payload and response.
 async fn creating_an_invitation(inviter: &Client, organisation: &str) -> String {
     let answer = inviter
         .post(

@@ -1,4 +1,4 @@
-//! Source 003: `usher serve keycloak` keeps a realm in step.
+//! `usher serve keycloak` keeps a realm in sync.
 
 use api::identity::v1::{
     CreateServiceAccountRequest, service_account_service_client::ServiceAccountServiceClient,
@@ -13,29 +13,29 @@ use crate::{
     browser::Browser,
     directory::DEVELOPMENT,
     invited::start_application,
-    trusts::{Hee, TESS},
+    trusts::{TESS, Trusts},
 };
 
 const ROLE_CLIENT: &str = "7c1f1d5e-0b7a-4c55-9d5e-2f4f1b0c6a11";
 
 /// Returns the realm as `docs/integrate/keycloak-sync.md` describes it, with a privileged group and two users of its own.
-fn realm(hee: &Hee, tis: &str, linked: &str) -> Value {
-    let usher = hee.owner.url("");
+fn realm(northcare: &Trusts, staffbook: &str, linked: &str) -> Value {
+    let usher = northcare.owner.url("");
     let writer = |name: &str| json!({"clientId": name, "secret": SECRET, "serviceAccountsEnabled": true, "standardFlowEnabled": false});
     let account = |name: &str, role: &str| json!({"username": format!("service-account-{name}"), "enabled": true, "serviceAccountClientId": name, "clientRoles": {"realm-management": [role]}});
     let groups = json!({"name": "groups", "protocol": "openid-connect", "protocolMapper": "oidc-group-membership-mapper", "config": {"claim.name": "groups", "full.path": "true", "access.token.claim": "true"}});
     let roles =
-        ["user", "trust-admin", "hee-admin", "sensitive"].map(|name| json!({ "name": name }));
+        ["user", "trust-admin", "national-admin", "sensitive"].map(|name| json!({ "name": name }));
     json!({
         "realm": "staff",
         "enabled": true,
         "groups": [{"name": "trusts"}, {"name": "T3", "clientRoles": {"realm-management": ["realm-admin"]}}],
-        "clients": [writer("usher"), writer("operator"), {"id": ROLE_CLIENT, "clientId": "tis", "secret": SECRET, "redirectUris": [tis], "protocolMappers": [groups]}],
-        "roles": {"client": {"tis": roles}},
+        "clients": [writer("usher"), writer("operator"), {"id": ROLE_CLIENT, "clientId": "staffbook", "secret": SECRET, "redirectUris": [staffbook], "protocolMappers": [groups]}],
+        "roles": {"client": {"staffbook": roles}},
         "identityProviders": [{"alias": "usher", "providerId": "oidc", "trustEmail": true, "config": {
             "issuer": usher, "authorizationUrl": format!("{usher}/oauth2/authorize"), "tokenUrl": format!("{usher}/oauth2/token"),
-            "userInfoUrl": format!("{usher}/oauth2/userinfo"), "clientAuthMethod": "client_secret_basic", "clientId": hee.application,
-            "clientSecret": hee.created["client_secret"], "defaultScope": "openid profile email", "pkceEnabled": "true", "pkceMethod": "S256",
+            "userInfoUrl": format!("{usher}/oauth2/userinfo"), "clientAuthMethod": "client_secret_basic", "clientId": northcare.application,
+            "clientSecret": northcare.created["client_secret"], "defaultScope": "openid profile email", "pkceEnabled": "true", "pkceMethod": "S256",
         }}],
         "identityProviderMappers": [{"name": "username", "identityProviderAlias": "usher", "identityProviderMapper": "oidc-username-idp-mapper", "config": {"template": "usher-${CLAIM.sub}"}}],
         "users": [
@@ -48,25 +48,35 @@ fn realm(hee: &Hee, tis: &str, linked: &str) -> Value {
 }
 
 /// Creates the service account, and returns its secret.
-async fn create_account(hee: &Hee) -> String {
+async fn create_account(northcare: &Trusts) -> String {
     let request = CreateServiceAccountRequest { name: "keycloak".to_owned(), ..Default::default() };
-    let mut accounts = ServiceAccountServiceClient::new(hee.platform.identity());
+    let mut accounts = ServiceAccountServiceClient::new(northcare.platform.identity());
     let created = accounts
-        .create_service_account(with_token(hee.owner.token(), request))
+        .create_service_account(with_token(northcare.owner.token(), request))
         .await
         .expect("an account")
         .into_inner();
     let reader = json!({"key": "reader", "permissions": ["organisations.read", "members.read"]});
-    hee.owner.post(&format!("/api/organisations/{}/roles", hee.root), &reader).await.expect(201);
-    hee.add_member(&hee.root, &created.service_account.expect("an account").id, "reader", true)
+    northcare
+        .owner
+        .post(&format!("/api/organisations/{}/roles", northcare.root), &reader)
+        .await
+        .expect(201);
+    northcare
+        .add_member(
+            &northcare.root,
+            &created.service_account.expect("an account").id,
+            "reader",
+            true,
+        )
         .await;
     created.secret
 }
 
-async fn start_service(hee: &Hee, keycloak: &Keycloak, listen: &str) -> Process {
-    let [identity, organisation] = hee.platform.identity_and_organisation_urls();
+async fn start_service(northcare: &Trusts, keycloak: &Keycloak, listen: &str) -> Process {
+    let [identity, organisation] = northcare.platform.identity_and_organisation_urls();
     Process::start(
-        &hee.platform.folder(),
+        &northcare.platform.folder(),
         "keycloak",
         &["serve", "keycloak"],
         &[
@@ -74,15 +84,15 @@ async fn start_service(hee: &Hee, keycloak: &Keycloak, listen: &str) -> Process 
             ("USHER_MANAGEMENT_LISTEN", &free_address()),
             ("USHER_IDENTITY_URL", &identity),
             ("USHER_ORGANISATION_URL", &organisation),
-            ("USHER_SERVICE_SECRET", &create_account(hee).await),
+            ("USHER_SERVICE_SECRET", &create_account(northcare).await),
             ("USHER_KEYCLOAK_URL", &keycloak.issuer),
             ("USHER_KEYCLOAK_CLIENT_SECRET", SECRET),
             ("USHER_KEYCLOAK_GROUP", "/trusts"),
             ("USHER_KEYCLOAK_ROLE_CLIENT", ROLE_CLIENT),
-            ("USHER_KEYCLOAK_APPLICATION", &hee.application),
+            ("USHER_KEYCLOAK_APPLICATION", &northcare.application),
             (
                 "USHER_KEYCLOAK_CALLBACK_SECRET",
-                hee.created["callback_secret"].as_str().expect("a secret"),
+                northcare.created["callback_secret"].as_str().expect("a secret"),
             ),
         ],
     )
@@ -148,13 +158,13 @@ async fn logs(service: &Process, words: &str) {
 }
 
 /// Signs Tess in at Keycloak through Usher, and returns the claims of Keycloak's token.
-async fn sign_in(keycloak: &Keycloak, tis: &str) -> Value {
+async fn sign_in(keycloak: &Keycloak, staffbook: &str) -> Value {
     let query = [
-        ("client_id", "tis"),
+        ("client_id", "staffbook"),
         ("response_type", "code"),
         ("scope", "openid"),
         ("kc_idp_hint", "usher"),
-        ("redirect_uri", tis),
+        ("redirect_uri", staffbook),
     ];
     let url = url::Url::parse_with_params(
         &format!("{}/protocol/openid-connect/auth", keycloak.issuer),
@@ -166,14 +176,14 @@ async fn sign_in(keycloak: &Keycloak, tis: &str) -> Value {
     browser.sign_in(TESS).await;
     let code = "new URLSearchParams(location.search).get('code')";
     let code = eventually("the code", async || {
-        let is_back = browser.value("location.href").await.as_str()?.starts_with(tis);
+        let is_back = browser.value("location.href").await.as_str()?.starts_with(staffbook);
         browser.value(code).await.as_str().filter(|_| is_back).map(str::to_owned)
     })
     .await;
     let token = keycloak
         .token(
-            "tis",
-            &[("grant_type", "authorization_code"), ("code", &code), ("redirect_uri", tis)],
+            "staffbook",
+            &[("grant_type", "authorization_code"), ("code", &code), ("redirect_uri", staffbook)],
         )
         .await;
     let claims = URL_SAFE_NO_PAD.decode(token.split('.').nth(1).expect("claims")).expect("Base64");
@@ -181,7 +191,7 @@ async fn sign_in(keycloak: &Keycloak, tis: &str) -> Value {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn source_003_keycloak_follows_usher_and_is_mended() {
+async fn keycloak_follows_usher_and_is_reconciled() {
     let [listen, address] = [free_address(), free_address()];
     let broker = format!(
         "http://{}/realms/staff/broker/usher/endpoint",
@@ -189,36 +199,36 @@ async fn source_003_keycloak_follows_usher_and_is_mended() {
     );
     let urls = json!({"redirect_urls": [broker], "callback_hosts": [listen], "access_url": format!("http://{listen}/access")});
     let settings = [DEVELOPMENT, &[("USHER_RETRY_STEPS", "1s,2s,3s,4s,5s,6s,7s,8s")]].concat();
-    let hee = Hee::set(Platform::on_real_servers_with(&settings).await, urls).await;
-    let application = format!("/api/applications/{}", hee.application);
-    hee.owner.patch(&application, &json!({"default_role": "trust-admin"})).await.expect(200);
-    let linked = hee.person(&hee.trusts[0], "linked@example.com", &["user"]).await;
-    hee.owner.delete(&hee.access(&hee.trusts[0], &linked)).await.expect(204);
-    let tis = start_application().await;
-    let keycloak = Keycloak::start(&address, &realm(&hee, &tis, &linked)).await;
-    let mut service = start_service(&hee, &keycloak, &listen).await;
-    logs(&service, "everybody was compared").await;
+    let northcare = Trusts::set(Platform::on_real_servers_with(&settings).await, urls).await;
+    let application = format!("/api/applications/{}", northcare.application);
+    northcare.owner.patch(&application, &json!({"default_role": "trust-admin"})).await.expect(200);
+    let linked = northcare.person(&northcare.trusts[0], "linked@example.com", &["user"]).await;
+    northcare.owner.delete(&northcare.access(&northcare.trusts[0], &linked)).await.expect(204);
+    let staffbook = start_application().await;
+    let keycloak = Keycloak::start(&address, &realm(&northcare, &staffbook, &linked)).await;
+    let mut service = start_service(&northcare, &keycloak, &listen).await;
+    logs(&service, "the full sync with Keycloak has finished").await;
 
     // "Pushes a new user and their Groups and Roles to Keycloak", before their first sign-in.
-    let tess = hee.person(&hee.trusts[0], TESS, &["trust-admin"]).await;
+    let tess = northcare.person(&northcare.trusts[0], TESS, &["trust-admin"]).await;
     let user = keycloak.has(&tess, "/trusts/T1 tess@example.com trust-admin").await;
     // The realm has a privileged group with the name of this trust.
-    hee.add_member(&hee.trusts[2], &tess, "user", false).await;
+    northcare.add_member(&northcare.trusts[2], &tess, "user", false).await;
     // A role at one trust must not count at all of them.
-    hee.grant(&hee.trusts[2], &tess, &["sensitive"]).await;
+    northcare.grant(&northcare.trusts[2], &tess, &["sensitive"]).await;
     keycloak.has(&tess, "/trusts/T1 /trusts/T3 tess@example.com trust-admin").await;
 
-    let claims = sign_in(&keycloak, &tis).await;
+    let claims = sign_in(&keycloak, &staffbook).await;
     assert_eq!(format!("/users/{}", claims["sub"].as_str().expect("a subject")), user);
     assert_eq!(claims["groups"].as_array().map(Vec::len), Some(2), "{claims}");
     assert!(
-        claims["resource_access"]["tis"]["roles"].to_string().contains("trust-admin"),
+        claims["resource_access"]["staffbook"]["roles"].to_string().contains("trust-admin"),
         "{claims}"
     );
     assert_eq!(claims["resource_access"]["realm-management"], Value::Null);
     assert_eq!(keycloak.read(&format!("{user}/sessions")).await.len(), 1);
 
-    hee.owner.delete(&hee.access(&hee.trusts[2], &tess)).await.expect(204);
+    northcare.owner.delete(&northcare.access(&northcare.trusts[2], &tess)).await.expect(204);
     keycloak.has(&tess, "/trusts/T1 tess@example.com trust-admin").await;
     assert_eq!(
         keycloak.read(&format!("{user}/sessions")).await.len(),
@@ -248,7 +258,7 @@ async fn source_003_keycloak_follows_usher_and_is_mended() {
     logs(&service, "-group /trusts/T3, -role sensitive, +group /trusts/T1").await;
     keycloak.has(&tess, "/T3 /trusts/T1 tess@example.com trust-admin").await;
 
-    let folder = hee.platform.folder();
+    let folder = northcare.platform.folder();
     for (group, is_right) in [("/trusts", true), ("/typo", false)] {
         let names = [
             "IDENTITY_URL",
@@ -272,13 +282,17 @@ async fn source_003_keycloak_follows_usher_and_is_mended() {
     }
 
     // A changed code asks for a comparison.
-    let trust = format!("/api/organisations/{}", hee.trusts[0]);
-    hee.owner.patch(&trust, &json!({"external_id": "RF4"})).await.expect(200);
+    let trust = format!("/api/organisations/{}", northcare.trusts[0]);
+    northcare.owner.patch(&trust, &json!({"external_id": "RF4"})).await.expect(200);
     keycloak.has(&tess, "/T3 /trusts/RF4 tess@example.com trust-admin").await;
 
     // Without its permission, the service gets no answer, and removes nothing.
     hand.delete(&group("/T3").await).await.expect(204);
-    let reader = hee.owner.get(&format!("/api/organisations/{}/roles", hee.root)).await.expect(200);
+    let reader = northcare
+        .owner
+        .get(&format!("/api/organisations/{}/roles", northcare.root))
+        .await
+        .expect(200);
     let reader = reader["roles"]
         .as_array()
         .expect("roles")
@@ -286,54 +300,60 @@ async fn source_003_keycloak_follows_usher_and_is_mended() {
         .find(|it| it["key"] == "reader")
         .expect("the role");
     let reader = format!("/api/roles/{}", reader["id"].as_str().expect("an id"));
-    hee.owner.patch(&reader, &json!({"permissions": []})).await.expect(200);
-    hee.owner.delete(&hee.access(&hee.trusts[0], &tess)).await.expect(204);
-    logs(&service, "Usher answers").await;
+    northcare.owner.patch(&reader, &json!({"permissions": []})).await.expect(200);
+    northcare.owner.delete(&northcare.access(&northcare.trusts[0], &tess)).await.expect(204);
+    logs(&service, "Usher returned an error").await;
     keycloak.has(&tess, "/trusts/RF4 tess@example.com trust-admin").await;
     // Usher repeats the call.
-    hee.owner
+    northcare
+        .owner
         .patch(&reader, &json!({"permissions": ["organisations.read", "members.read"]}))
         .await
         .expect(200);
     keycloak.has(&tess, "disabled").await;
 
-    // A role at HEE counts everywhere. A user that loses its link loses its rights.
-    let helen = hee.person(&hee.root, "helen@example.com", &["hee-admin"]).await;
-    let user = keycloak.has(&helen, "hee-admin helen@example.com trust-admin").await;
+    // A role at Northcare counts everywhere. A user that loses its link loses its rights.
+    let helen = northcare.person(&northcare.root, "helen@example.com", &["national-admin"]).await;
+    let user = keycloak.has(&helen, "national-admin helen@example.com trust-admin").await;
     hand.delete(&format!("{user}/federated-identity/usher")).await.expect(204);
-    hee.owner.delete(&hee.access(&hee.root, &helen)).await.expect(204);
+    northcare.owner.delete(&northcare.access(&northcare.root, &helen)).await.expect(204);
     keycloak.has(&helen, "disabled").await;
 
     // Users that the service has not made stay as they are.
-    hee.person(&hee.trusts[1], "local@example.com", &["trust-admin"]).await;
-    logs(&service, "has not made has the address").await;
-    hee.grant(&hee.trusts[0], &linked, &["trust-admin"]).await;
-    logs(&service, "has not made is linked").await;
+    northcare.person(&northcare.trusts[1], "local@example.com", &["trust-admin"]).await;
+    logs(&service, "unmanaged Keycloak user has the email address").await;
+    northcare.grant(&northcare.trusts[0], &linked, &["trust-admin"]).await;
+    logs(&service, "unmanaged Keycloak user is linked").await;
     for (name, line) in [("local", "/trusts local@example.com"), ("linked", "")] {
         assert_eq!(keycloak.user(name).await.expect("a user").1, line);
     }
-    let ada = hee.person(&hee.trusts[1], "ada@example.com", &["trust-admin"]).await;
+    let ada = northcare.person(&northcare.trusts[1], "ada@example.com", &["trust-admin"]).await;
     keycloak.has(&ada, "/trusts/T2 ada@example.com trust-admin").await;
-    hee.owner
-        .patch(&format!("/api/organisations/{}", hee.root), &json!({"archived": true}))
+    northcare
+        .owner
+        .patch(&format!("/api/organisations/{}", northcare.root), &json!({"archived": true}))
         .await
         .expect(200);
     keycloak.has(&ada, "disabled").await;
-    let root = format!("/api/organisations/{}", hee.root);
-    hee.owner.patch(&root, &json!({"archived": false})).await.expect(200);
+    let root = format!("/api/organisations/{}", northcare.root);
+    northcare.owner.patch(&root, &json!({"archived": false})).await.expect(200);
     keycloak.has(&ada, "/trusts/T2 ada@example.com trust-admin").await;
 
     // Without the application, nobody has access. The comparison succeeds, so Usher forgets the application.
-    hee.owner.delete(&format!("/api/applications/{}", hee.application)).await.expect(204);
+    northcare
+        .owner
+        .delete(&format!("/api/applications/{}", northcare.application))
+        .await
+        .expect(204);
     keycloak.has(&ada, "disabled").await;
-    let access = format!("/api/applications/{}/access/{ada}", hee.application);
+    let access = format!("/api/applications/{}/access/{ada}", northcare.application);
     eventually("the end of the last call", async || {
-        (hee.owner.get(&access).await.reason() == "APPLICATION_NOT_FOUND").then_some(())
+        (northcare.owner.get(&access).await.reason() == "APPLICATION_NOT_FOUND").then_some(())
     })
     .await;
 
     let unsigned = Client::anonymous(&format!("http://{listen}"))
-        .post("/access", &json!({"data": {"application_id": hee.application}}))
+        .post("/access", &json!({"data": {"application_id": northcare.application}}))
         .await;
     assert_eq!(unsigned.status, 401);
 }
