@@ -8,7 +8,7 @@ pub mod domain;
 pub mod engines;
 pub mod frozen;
 pub mod grants;
-pub mod rooms;
+pub mod layers;
 pub mod sizes;
 pub mod sleeps;
 pub mod slices;

@@ -5,7 +5,7 @@
 use std::{panic::catch_unwind, sync::LazyLock};
 
 use architecture::{
-    dependencies, domain, engines, frozen, grants, rooms, sizes, sleeps, slices,
+    dependencies, domain, engines, frozen, grants, layers, sizes, sleeps, slices,
     workspace::{Member, Workspace},
 };
 
@@ -24,7 +24,7 @@ fn the_workspace_follows_every_rule() {
         ring_is_the_only_provider_of_cryptography_for_tls,
         slices_never_call_slices,
         only_grants_writes_rights,
-        the_rooms_of_the_gateway_form_no_circle,
+        each_layer_uses_only_earlier_ones,
         files_can_be_read_in_one_go,
         released_tables_stay_as_they_are,
         tests_do_not_sleep,
@@ -118,10 +118,10 @@ fn only_grants_writes_rights() {
     );
 }
 
-fn the_rooms_of_the_gateway_form_no_circle() {
+fn each_layer_uses_only_earlier_ones() {
     assert_rule(
-        "A room of the gateway may use only those before it: http, web, api, openid, mailbox, pages. Move what two rooms share to the earlier one.",
-        &rooms::out_of_order(&WORKSPACE.sources),
+        "A module may use only those before it in `tests/architecture/src/layers.rs`. Move shared code to the earlier one.",
+        &layers::out_of_order(&WORKSPACE.sources),
     );
 }
 
