@@ -89,6 +89,8 @@ tests:
     input_series:
       - { series: 'usher_http_server_duration_seconds_count{status="200"}', values: 0+1x15 }
       - { series: 'usher_http_server_duration_seconds_count{status="503"}', values: 0x5 1x10 }
+      # Keycloak is down, and the gateway works.
+      - { series: 'usher_http_server_duration_seconds_count{route="/access",status="503"}', values: 0+60x15 }
       - { series: 'usher_rpc_server_duration_seconds_count{method="identity.v1.A/B", code="Ok"}', values: 0+1x15 }
       - { series: 'usher_rpc_server_duration_seconds_count{method="identity.v1.A/B", code="Internal"}', values: 0x5 1x10 }
       - { series: 'usher_database_writes_refused_total{reason="read-only"}', values: 0x5 1x10 }

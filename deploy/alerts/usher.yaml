@@ -42,10 +42,11 @@ groups:
           description: In half an hour, {{ printf "%.0f" $value }} emails failed or bounced, which is more than a tenth of all emails.
           runbook_url: https://example.com/usher/runbooks.md#ushermailsfail
 
+      # The route /access belongs to the Keycloak service.
       - alert: UsherPagesFail
         expr: |
-          sum(rate(usher_http_server_duration_seconds_count{status=~"5.."}[3m]))
-            / sum(rate(usher_http_server_duration_seconds_count[3m])) > 0.05
+          sum(rate(usher_http_server_duration_seconds_count{route!="/access", status=~"5.."}[3m]))
+            / sum(rate(usher_http_server_duration_seconds_count{route!="/access"}[3m])) > 0.05
         for: 4m
         labels: { severity: critical }
         annotations:
