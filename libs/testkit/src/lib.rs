@@ -5,6 +5,7 @@
 mod authenticator;
 pub mod certificates;
 mod dead_letters;
+pub mod docs;
 pub mod http;
 mod http_sink;
 mod infra;

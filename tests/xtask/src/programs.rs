@@ -99,9 +99,8 @@ fn missing() -> Vec<&'static str> {
     if on_path("redis-server").is_none() {
         packages.push("redis-server");
     }
-    if on_path("prometheus").is_none() {
-        packages.push("prometheus");
-    }
+    // The tutorial needs curl and jq.
+    packages.extend(["prometheus", "curl", "jq"].into_iter().filter(|it| on_path(it).is_none()));
     if !Path::new("/usr/sbin/slapd").is_file() {
         packages.push("slapd");
     }
@@ -113,7 +112,7 @@ pub(crate) fn install(packages: &[&str]) -> Result<()> {
         bail!(
             "some programs are missing, and there is no apt-get to install them. The tests need PostgreSQL \
              (initdb, postgres and pg_isready), RabbitMQ 3.10 or later (rabbitmq-server, and Erlang's \
-             epmd), Redis (redis-server), Prometheus (prometheus) and Chromium (chromium and chromedriver) on the path. Install: {}",
+             epmd), Redis (redis-server), Prometheus (prometheus), curl, jq and Chromium (chromium and chromedriver) on the path. Install: {}",
             packages.join(", ")
         );
     }

@@ -126,6 +126,9 @@ async fn decide(
     Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response())
 }
 
+/// Invitations that a person accepts with one click.
+const MAX_ACCEPTED: usize = 100;
+
 /// `POST /own-invitations`: accepts the invitations that the form names, and leads to the start page (303).
 ///
 /// Errors: a page that says why one of them cannot be accepted any more. The others are accepted.
@@ -136,7 +139,7 @@ async fn accept_all(
     let mut invitations = gateway.invitations(person.clone());
     let accept = async {
         let mut outcome = Ok(());
-        for id in form.texts("id").take(100) {
+        for id in form.texts("id").take(MAX_ACCEPTED) {
             let request = AcceptInvitationRequest { id: id.to_owned(), ..Default::default() };
             outcome = outcome.and(invitations.accept_invitation(request).await.map(drop));
         }

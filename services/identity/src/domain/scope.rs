@@ -29,9 +29,12 @@ pub(crate) fn parse(text: &str) -> Result<&'static str, Malformed> {
         .ok_or(Malformed("a scope such as verifications.create; the documentation lists them"))
 }
 
+/// Characters in the name of a service account.
+const MAX_NAME_LENGTH: usize = 64;
+
 /// Parses the name of a service account: 3 to 64 lower-case letters, digits and hyphens.
 pub(crate) fn parse_account_name(text: &str) -> Result<String, Malformed> {
-    let fits = (3..=64).contains(&text.len())
+    let fits = (3..=MAX_NAME_LENGTH).contains(&text.len())
         && text.bytes().all(|b| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-');
     if fits {
         Ok(text.to_owned())

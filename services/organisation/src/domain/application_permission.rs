@@ -23,6 +23,9 @@ pub(crate) fn read_all(fields: &mut Fields, field: &str, texts: &[String]) -> Op
     Some(Vec::from_iter(keys).join(" "))
 }
 
+/// Characters in the key of an application's permission.
+const MAX_KEY_LENGTH: usize = 64;
+
 fn parse(text: &str) -> Result<&str, Malformed> {
     let is_word = |word: &str| {
         let fits = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-' || b == b'_';
@@ -33,7 +36,7 @@ fn parse(text: &str) -> Result<&str, Malformed> {
         "a noun, a dot and a verb, such as people.read: at most 64 lower-case letters, digits, \
          hyphens and underscores",
     );
-    if text.len() <= 64 && is_key { Ok(text) } else { Err(expected) }
+    if text.len() <= MAX_KEY_LENGTH && is_key { Ok(text) } else { Err(expected) }
 }
 
 #[cfg(test)]

@@ -106,8 +106,11 @@ pub(crate) async fn list(
     })
 }
 
+/// Characters in a search for organisations.
+const MAX_QUERY_LENGTH: usize = 200;
+
 fn read_query(text: &str) -> Result<Vec<String>, Malformed> {
-    if text.chars().count() > 200 {
+    if text.chars().count() > MAX_QUERY_LENGTH {
         return Err(Malformed("at most 200 characters"));
     }
     Ok(words(text))

@@ -7,7 +7,7 @@ use testkit::docs::assert_generated;
 use crate::cli::{Cli, readers};
 
 const GENERATED: &str =
-    "This page is generated. `USHER_UPDATE_DOCS=1 cargo xtask test -- reference` rewrites it.";
+    "This page is generated. `UPDATE_DOCS=1 cargo xtask test -- reference` rewrites it.";
 
 const SETTINGS_INTRODUCTION: &str = "\
 ## Environment variables and the settings file
