@@ -1,0 +1,45 @@
+//! Runs the commands of the tutorial as they stand.
+
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
+use stories::Platform;
+use tokio::process::Command;
+
+/// Returns the language and the text of each code block.
+fn code_blocks(page: &str) -> Vec<(String, String)> {
+    let events: Vec<_> = Parser::new(page).collect();
+    let blocks = events.windows(2).filter_map(|pair| match pair {
+        [Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))), Event::Text(text)] => {
+            Some((language.to_string(), text.to_string()))
+        }
+        _ => None,
+    });
+    blocks.collect()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_tutorial_prints_what_it_shows_and_ends_at_the_application() {
+    let blocks = code_blocks(&super::read("docs/tutorial.md"));
+    let ((_, start), blocks) = blocks.split_first().unwrap();
+    assert!(super::read("README.md").contains(start), "the README starts Usher in another way");
+    // The test starts the same program itself, on free ports.
+    let (_, password) =
+        start.split_once("USHER_OWNER_EMAIL=owner@example.com USHER_OWNER_PASSWORD='").unwrap();
+    let password = password.strip_suffix("' cargo run -- up\n").unwrap();
+    let platform =
+        Platform::up(&[("USHER_OWNER_PASSWORD", password), ("USHER_SMTP_URL", "mailbox:mailbox")])
+            .await;
+    let client = platform.anonymous();
+
+    let text_of = |is_command: bool| -> String {
+        let chosen = blocks.iter().filter(|(language, _)| (language == "sh") == is_command);
+        chosen.map(|(_, text)| text.replace("http://127.0.0.1:8080", &client.url(""))).collect()
+    };
+    let mut bash = Command::new("bash");
+    let ran = bash.args(["-euo", "pipefail", "-c", &text_of(true)]).output().await.unwrap();
+    assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
+    let printed = String::from_utf8(ran.stdout).unwrap();
+    let (shown, example) = printed.trim_end().rsplit_once('\n').unwrap();
+    assert_eq!(shown, text_of(false).trim_end());
+    let (status, page) = client.open(example).await;
+    assert!(status == 200 && page.contains("Sign in with Usher"), "{page}");
+}
