@@ -22,7 +22,7 @@ use url::{Host, Url};
 
 use crate::{Environment, Settings, tls::tls_client};
 
-/// Time to connect to a webhook, an identity provider or an SMS gateway.
+/// Time to connect to a webhook, an identity provider or an SMS gateway, with the TLS handshake.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// Time for a whole request to a webhook or an SMS gateway. Standard Webhooks recommends 15 to 30 seconds.
 const TOTAL_TIMEOUT: Duration = Duration::from_secs(30);

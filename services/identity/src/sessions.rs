@@ -1,4 +1,4 @@
-//! Sessions: their tokens, and sign-out. [`crate::sign_in`] creates and refreshes them.
+//! Sessions: their tokens, and sign-out. [`crate::sign_in`] creates them, and rotates their refresh tokens.
 
 pub(crate) mod check;
 pub(crate) mod ended;

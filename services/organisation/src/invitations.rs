@@ -1,4 +1,4 @@
-//! Invitations: from their creation to their answer or their end.
+//! Invitations: from their creation to their answer or their end. [`crate::offers`] enforces their rate limits.
 
 pub(crate) mod accept;
 pub(crate) mod acceptance;
