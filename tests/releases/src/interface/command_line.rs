@@ -41,7 +41,9 @@ pub(super) fn list(program: &Path, command: &str) -> anyhow::Result<BTreeSet<Str
             }
             6 if first.starts_with("--") => {
                 name = format!("{command} {first}");
-                facts.insert(format!("{command} {text}"));
+                // A short help page has the description on the same line.
+                let option = text.split("  ").next().unwrap_or_default();
+                facts.insert(format!("{command} {option}"));
             }
             10 => facts.extend(details(text).into_iter().map(|detail| format!("{name} {detail}"))),
             _ => {}
