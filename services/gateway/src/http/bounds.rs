@@ -87,9 +87,7 @@ mod tests {
             .route("/page", get(async || page(StatusCode::OK, Panicking)))
             .route("/api/left", get(async || format!("{:?}", deadline::remaining().is_some())))
             .route("/api/stuck", get(future::pending::<()>));
-        let infra = service::Infra::open(tests::settings(&[]), kernel::Clock::System, "test");
-        let peers = infra.unwrap().peers("gateway").unwrap();
-        crate::surround(routes, &settings, kernel::Clock::System, peers)
+        crate::surround(routes, &settings, kernel::Clock::System)
     }
 
     async fn get_from(router: Router, path: &str) -> Answer {

@@ -2,7 +2,7 @@
 
 use super::{
     template::Template,
-    variable::{Kind, PLATFORM_NAME, Variable},
+    variable::{Kind, Variable},
 };
 
 const fn required(name: &'static str, kind: Kind) -> Variable {
@@ -12,10 +12,6 @@ const fn required(name: &'static str, kind: Kind) -> Variable {
 const fn optional(name: &'static str, kind: Kind) -> Variable {
     Variable { name, kind, is_required: false }
 }
-
-/// Every security email names the platform and the account.
-const PLATFORM: Variable = optional(PLATFORM_NAME, Kind::Line);
-const ACCOUNT: Variable = optional("account_email", Kind::Line);
 
 const INVITATION: &[Variable] = &[
     required("organisation_name", Kind::Line),
@@ -133,16 +129,12 @@ const RESET: &[Variable] = &[
     required("link", Kind::Link),
     required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
-    PLATFORM,
-    ACCOUNT,
 ];
 
 const CHANGED: &[Variable] = &[
     required("changed_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
     optional("link", Kind::Link),
-    PLATFORM,
-    ACCOUNT,
 ];
 
 const MOVED: &[Variable] = &[
@@ -150,8 +142,6 @@ const MOVED: &[Variable] = &[
     required("link", Kind::Link),
     required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
-    PLATFORM,
-    ACCOUNT,
 ];
 
 const REPLACED: &[Variable] = &[
@@ -160,8 +150,6 @@ const REPLACED: &[Variable] = &[
     required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
     optional("changed_at", Kind::Timestamp),
-    PLATFORM,
-    ACCOUNT,
 ];
 
 const RECLAIMED: &[Variable] = &[
@@ -169,16 +157,12 @@ const RECLAIMED: &[Variable] = &[
     required("link", Kind::Link),
     required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
-    PLATFORM,
-    ACCOUNT,
 ];
 
 const DISPUTED: &[Variable] = &[
     required("other_address", Kind::Line),
     optional("recipient_name", Kind::Line),
     optional("settled_at", Kind::Timestamp),
-    PLATFORM,
-    ACCOUNT,
 ];
 
 const DEVICE: &[Variable] = &[
@@ -186,16 +170,12 @@ const DEVICE: &[Variable] = &[
     required("link", Kind::Link),
     optional("recipient_name", Kind::Line),
     optional("device", Kind::Line),
-    PLATFORM,
-    ACCOUNT,
 ];
 
 const SIGN_IN: &[Variable] = &[
     required("code", Kind::Code),
     required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
-    PLATFORM,
-    ACCOUNT,
 ];
 
 const FACTORS: &[Variable] = &[
@@ -209,8 +189,6 @@ const FACTORS: &[Variable] = &[
     optional("codes_renewed", Kind::Flag),
     optional("code_used", Kind::Flag),
     optional("all_removed", Kind::Flag),
-    PLATFORM,
-    ACCOUNT,
 ];
 
 const KNOWN: &[Variable] =

@@ -3,7 +3,6 @@
 mod asking;
 mod decidable;
 mod deciding;
-mod granted;
 mod lists;
 mod mails;
 mod proposing;

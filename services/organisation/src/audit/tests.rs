@@ -1,7 +1,6 @@
 //! Tests for the audit log, and their shared functions.
 
 mod chain;
-mod naming;
 mod reading;
 mod recording;
 

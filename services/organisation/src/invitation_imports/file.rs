@@ -189,8 +189,6 @@ fn empty(state: State) -> Model {
         roles: String::new(),
         needs_confirmation: false,
         organisation_name: String::new(),
-        reserved_role: String::new(),
-        reserved_for: String::new(),
     }
 }
 

@@ -10,7 +10,6 @@ use super::{
 };
 use crate::{
     Organisations,
-    access_requests::granted,
     announcements::announce,
     audit::write::Record,
     call::Call,
@@ -136,7 +135,6 @@ pub(crate) async fn create(
     }
     let record = Record::of("membership", subject, organisation);
     change.record(record.detail(format!("roles={}", grant.holding().roles))).await?;
-    granted::close_all(&change, subject, organisation).await?;
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(CreateMembershipResponse { membership }).await
 }

@@ -6,7 +6,6 @@ mod external_id;
 mod list;
 mod moves;
 pub(crate) use moves::stage_application;
-mod overview;
 mod policy;
 mod races;
 mod scenarios;

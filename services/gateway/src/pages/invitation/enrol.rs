@@ -14,7 +14,10 @@ use super::{
 };
 use crate::{
     http::{clients::Gateway, problem::Problem, visitor::Visitor},
-    pages::{password, second_factor::lead},
+    pages::{
+        password,
+        second_factor::{ReturnTo, lead},
+    },
     translate,
     web::{
         Form, FormErrors,
@@ -71,7 +74,7 @@ pub(super) async fn enrol(
                 }
                 "DIRECTORY_REQUIRED" => Ok(offer_directory(&link)),
                 _ if let Some(token) = challenge_of(&problem) => {
-                    Ok(lead(&gateway, &token, link.return_to("enrol")).await?)
+                    Ok(lead(&gateway, &token, back_to_form(&link)).await?)
                 }
                 _ => refused(&link, display_name, problem),
             };
@@ -101,7 +104,7 @@ async fn begin_challenge(gateway: &Gateway, link: &Link) -> Result<Response, Lin
         Err(problem) if problem.reason == "DIRECTORY_REQUIRED" => return Ok(offer_directory(link)),
         begun => begun?,
     };
-    let return_to = link.return_to("enrol");
+    let return_to = back_to_form(link);
     // Without an SMS gateway, no step is left.
     if challenge.step() == FactorStep::Done {
         return Ok(keep(gateway, &challenge.token, Redirect::to(&return_to.next).into_response()));
@@ -112,6 +115,10 @@ async fn begin_challenge(gateway: &Gateway, link: &Link) -> Result<Response, Lin
 /// Answers a form that was opened before the organisation refused password accounts.
 fn offer_directory(link: &Link) -> Response {
     (StatusCode::CONFLICT, forms::directory(link)).into_response()
+}
+
+fn back_to_form(link: &Link) -> ReturnTo {
+    ReturnTo::page(&format!("/invitations/{}/enrol", link.token))
 }
 
 fn check_phone(link: &Link, errors: &mut FormErrors) {

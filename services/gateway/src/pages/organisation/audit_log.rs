@@ -3,11 +3,12 @@
 mod export;
 mod filter;
 mod names;
-mod note;
 mod part;
 mod sentence;
 
-use api::organisation::v1::{AuditPerson, AuditRecord, ListAuditRecordsRequest};
+use std::collections::HashMap;
+
+use api::organisation::v1::{AuditPerson, AuditRecord, ListAuditRecordsRequest, ListRolesRequest};
 use askama::Template;
 use axum::{
     Router,
@@ -16,6 +17,7 @@ use axum::{
     response::Response,
     routing::get,
 };
+use service::Auth;
 
 use self::{filter::Choice, names::Names, part::Part};
 use crate::{
@@ -25,7 +27,10 @@ use crate::{
         problem::Problem,
         timestamp::moment,
     },
-    pages::tabs::{Tabs, name_or_address},
+    pages::{
+        rights::list_roles,
+        tabs::{Tabs, name_or_address},
+    },
     web::{FormErrors, SignedIn, language, page},
 };
 
@@ -86,8 +91,12 @@ async fn list(
     if content.choice.who.is_empty() {
         let request =
             ListAuditRecordsRequest { filter: Some(filter), page_token, ..Default::default() };
-        let listed = gateway.audit(person).list_audit_records(request).await?.into_inner();
-        let names = Names { names: listed.names, members: listed.members };
+        let mut audit = gateway.audit(person.clone());
+        let (listed, roles) = tokio::try_join!(
+            async { Ok(audit.list_audit_records(request).await?.into_inner()) },
+            role_names(&gateway, &person, &id),
+        )?;
+        let names = Names { names: listed.names, members: listed.members, roles };
         if let Some(name) = names.names.get(content.choice.chosen()) {
             content.choice.name = name.clone();
         }
@@ -95,6 +104,18 @@ async fn list(
         content.next_page_token = listed.next_page_token;
     }
     Ok(page(StatusCode::OK, content))
+}
+
+/// Returns the names of the roles of an organisation by their keys.
+async fn role_names(
+    gateway: &Gateway,
+    person: &Auth,
+    organisation: &str,
+) -> Result<HashMap<String, String>, Problem> {
+    let request =
+        ListRolesRequest { organisation_id: organisation.to_owned(), ..Default::default() };
+    let roles = list_roles(gateway, person, request).await?;
+    Ok(roles.into_iter().map(|role| (role.key, role.display_name)).collect())
 }
 
 fn by_day(names: &Names, organisation: &str, records: &[AuditRecord]) -> Vec<Day> {
