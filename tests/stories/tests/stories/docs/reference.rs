@@ -87,7 +87,8 @@ fn permission_rows(permissions: &Value, roles: &Value) -> String {
             |role: &&Value| role["permissions"].as_array().unwrap().contains(&permission["key"]);
         let holders = roles.as_array().unwrap().iter().filter(has);
         let holders: Vec<_> = holders.map(|role| format!("`{}`", text(&role["key"]))).collect();
-        let (key, description) = (text(&permission["key"]), text(&permission["description"]));
+        let key = text(&permission["key"]);
+        let description = text(&permission["description"]);
         format!("| `{key}` | {description} | {} |\n", holders.join(", "))
     });
     rows.collect()
