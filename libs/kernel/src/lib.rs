@@ -39,7 +39,9 @@ pub use search::{fold, words};
 pub use strength::Strength;
 pub use time_zone::TimeZone;
 pub use uuid::Uuid;
-pub use wording::{role_name, role_names, write_date, write_date_and_time, write_time};
+pub use wording::{
+    application_role_name, role_name, role_names, write_date, write_date_and_time, write_time,
+};
 
 /// A duration, of the type that arithmetic with [`Time`] uses.
 pub use chrono::Duration;

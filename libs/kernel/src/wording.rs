@@ -2,23 +2,32 @@
 
 use crate::{Time, TimeZone};
 
-/// The key of each built-in role, with its English and its German name.
-const ROLE_NAMES: [(&str, [&str; 2]); 5] = [
-    ("owner", ["Owner", "Inhaber"]),
-    ("admin", ["Administrator", "Administrator"]),
-    ("approver", ["Approver", "Genehmiger"]),
-    ("user", ["User", "Benutzer"]),
-    ("support", ["Support", "Support"]),
+/// The key of each built-in role, with its English and its German name. Files may also use the names after these.
+const ROLE_NAMES: [(&str, &[&str]); 5] = [
+    ("owner", &["Owner", "Inhaber"]),
+    ("admin", &["Administrator", "Administrator"]),
+    ("approver", &["Approver", "Genehmiger"]),
+    ("user", &["Member", "Mitglied", "User", "Benutzer"]),
+    ("support", &["Support", "Support"]),
 ];
 
 /// Returns the names of a built-in role in all languages. Its display name is its key. Other roles have none.
 pub fn role_names(display_name: &str) -> &'static [&'static str] {
-    ROLE_NAMES.iter().find(|(key, _)| *key == display_name).map_or(&[], |(_, names)| names)
+    ROLE_NAMES.iter().find(|(key, _)| *key == display_name).map_or(&[], |(_, names)| *names)
 }
 
 /// Returns the name of a role for people who read this language. English serves for unknown languages.
 pub fn role_name<'a>(display_name: &'a str, locale: &str) -> &'a str {
     role_names(display_name).get(usize::from(is_in(locale, "de"))).unwrap_or(&display_name)
+}
+
+/// Returns the name of an application's role. Its default role has the key `user`, but makes nobody a member.
+pub fn application_role_name<'a>(display_name: &'a str, locale: &str) -> &'a str {
+    match display_name {
+        "user" if is_in(locale, "de") => "Benutzer",
+        "user" => "User",
+        _ => role_name(display_name, locale),
+    }
 }
 
 /// Writes a date: `28 May 2026` in English, `28.05.2026` in German, and otherwise `2026-05-28`.

@@ -46,7 +46,15 @@ impl DirectoryIndex {
         let usual = default.min_by_key(|it| it.built_in).map_or(&[][..], |it| &it.permissions);
         for role in &directory.roles {
             index.keys.insert(fold(&role.key), role.key.clone());
-            let names = kernel::role_names(&role.display_name).iter();
+            // A root can have a role of its own that is called Member. The word then means that role.
+            let is_taken = |name: &&str| {
+                role.key == "user"
+                    && directory
+                        .roles
+                        .iter()
+                        .any(|it| it.key != "user" && fold(&it.display_name) == fold(name))
+            };
+            let names = kernel::role_names(&role.display_name).iter().filter(|it| !is_taken(it));
             for name in names.chain([&role.display_name.as_str()]) {
                 index.role_names.entry(fold(name)).or_default().insert(role.key.clone());
             }

@@ -30,7 +30,7 @@ use axum::{
 };
 use kernel::Clock;
 use mail::Mail;
-use service::{Environment, HttpMiddleware, Infra, Module, Settings};
+use service::{Environment, HttpMiddleware, Infra, Module, Peers, Settings};
 
 use crate::{
     http::{bounds, clients::Gateway, fallback, headers},
@@ -54,20 +54,21 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
         help_contact: infra.settings.help_contact.as_deref().map(Into::into),
         trusted_proxies: infra.settings.trusted_proxies.as_slice().into(),
     };
+    let peers = gateway.peers.clone();
     let operators =
         (infra.settings.environment == Environment::Production).then(|| gateway.clone());
     let mut routes = api::routes()
         .merge(openid::routes())
-        .map(|router| router.merge(pages::routes()).with_state(gateway));
+        .map(|router| router.merge(pages::routes()).with_state(gateway.clone()));
     if let Some(Mail::Mailbox(mailbox)) = &infra.mail {
         routes =
             routes.merge(mailbox::routes(mailbox.clone(), &infra.settings.public_url, operators));
     }
     let routes = api::openapi::serve(routes)
-        .fallback(fallback::unknown_path)
+        .fallback(move |request: axum::extract::Request| web::unknown_path(gateway, request))
         .method_not_allowed_fallback(fallback::wrong_method);
     Ok(Module {
-        http: Some(surround(routes, &infra.settings, infra.clock.clone())),
+        http: Some(surround(routes, &infra.settings, infra.clock.clone(), peers)),
         ..Module::new("gateway")
     })
 }
@@ -76,8 +77,8 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
 ///
 /// The layer that is added last is the outermost. So every response is measured and has the common headers,
 /// and a browser gets an error as a page.
-fn surround(routes: Router, settings: &Settings, clock: Clock) -> Router {
-    let routes =
-        web::apply(bounds::apply(routes, settings), clock).layer(from_fn(openid::allow_every_site));
+fn surround(routes: Router, settings: &Settings, clock: Clock, peers: Peers) -> Router {
+    let routes = web::apply(bounds::apply(routes, settings), clock, peers)
+        .layer(from_fn(openid::allow_every_site));
     headers::apply(routes).layer(from_fn_with_state(HttpMiddleware::new(), HttpMiddleware::observe))
 }

@@ -32,7 +32,7 @@ mod user_info;
 
 use axum::routing::{get, post};
 
-pub(crate) use application::{Application, application_of, follow_appearance};
+pub(crate) use application::{Application, application_of, follow_appearance, invitations_for};
 pub(crate) use authorise::{asks_again, demands_on_directory, suggested_address};
 pub(crate) use sites::allow_every_site;
 

@@ -12,6 +12,7 @@ mod invitation;
 mod invite;
 mod keep_factors;
 mod language_switch;
+mod lists;
 mod organisation;
 mod organisations;
 mod overlap;

@@ -15,6 +15,7 @@ mod openapi;
 mod openid;
 mod openid_clients;
 mod organisation;
+mod overview;
 mod pages;
 mod password;
 mod platform;
@@ -102,11 +103,12 @@ impl Answer {
         assert_eq!(self.header("x-content-type-options"), "nosniff");
         assert_eq!(self.header("x-frame-options"), "DENY");
         assert!(self.text.contains("<html lang=\""));
-        // Only the editor for emails has a script, which it works without.
+        // Only the editor for emails has an inline script, which it works without.
         let others = self
             .text
             .replace(include_str!("../assets/insert.js"), "")
-            .replace("<script></script>", "");
+            .replace("<script></script>", "")
+            .replace("<script src=\"/assets/enhance.js\"", "");
         assert!(!others.contains("<script"), "{}", self.text);
     }
 

@@ -49,7 +49,8 @@ impl TestService {
     async fn set_with(mut test_infra: TestInfra, change: impl FnOnce(&mut Module)) -> Self {
         let organisations = FakeOrganisations::default();
         let routes = organisations.routes();
-        let organisation = Module { grpc: Some(routes), ..Module::new("organisation") };
+        let public = &["/usher.organisation.v1.OrganisationService/GetAppearance"];
+        let organisation = Module { grpc: Some(routes), public, ..Module::new("organisation") };
         let organisation = test_infra.serve(organisation).await;
         Arc::make_mut(&mut test_infra.infra.settings).organisation_url = organisation.url.clone();
         if !test_infra.has_tables() {

@@ -33,6 +33,8 @@ pub(crate) struct MailRequest<'a> {
     pub recipient: EmailAddress,
     /// The recipient's name; may be empty.
     pub name: String,
+    /// The address for replies. Empty means the sender's.
+    pub reply_to: String,
     pub template: &'a str,
     /// Empty means the platform's default.
     pub locale: String,
@@ -61,6 +63,7 @@ struct Attempt {
     unsubscribe_url: String,
     recipient: EmailAddress,
     name: String,
+    reply_to: String,
     organisation_path: Vec<String>,
     application_id: String,
     variables: HashMap<String, String>,
@@ -107,6 +110,7 @@ pub(crate) async fn deliver(
         about,
         recipient,
         name,
+        reply_to,
         template,
         locale,
         variables,
@@ -153,6 +157,7 @@ pub(crate) async fn deliver(
         unsubscribe_url: claim.unsubscribe_url,
         recipient,
         name,
+        reply_to,
         organisation_path,
         application_id,
         variables,
@@ -255,6 +260,7 @@ async fn send(mailer: &Mailer, auth: Auth, attempt: &mut Attempt) -> Result<(), 
         unsubscribe_url,
         recipient,
         name,
+        reply_to,
         organisation_path,
         application_id,
         variables,
@@ -270,9 +276,10 @@ async fn send(mailer: &Mailer, auth: Auth, attempt: &mut Attempt) -> Result<(), 
         application_id: application_id.clone(),
     };
     let mut answer = mailer.call(auth.clone(), request.clone()).await;
-    // During an upgrade, a notification service before 0.2.0 refuses the variables that it does not know.
+    // During an upgrade, a notification service of an earlier version refuses the variables that it does not know.
     if answer.as_ref().is_err_and(|status| status.code() == tonic::Code::InvalidArgument) {
-        request.variables.retain(|name, _| !["invited_by", "undecidable"].contains(&&**name));
+        let newer = ["invited_by", "undecidable", "account_email"];
+        request.variables.retain(|name, _| !newer.contains(&&**name));
         if request.variables.len() < variables.len() {
             answer = mailer.call(auth.clone(), request).await;
         }
@@ -287,8 +294,12 @@ async fn send(mailer: &Mailer, auth: Auth, attempt: &mut Attempt) -> Result<(), 
         }
     };
     let RenderMailResponse { subject, text, html, sender, logo } = answer;
+    let mut sender = sender.unwrap_or_default();
+    if !reply_to.is_empty() {
+        sender.reply_to.clone_from(reply_to);
+    }
     let envelope = Envelope {
-        from: &Author::new(sender.unwrap_or_default(), &mailer.from),
+        from: &Author::new(sender, &mailer.from),
         to: recipient,
         name,
         message_id: &delivery.message_id,

@@ -142,9 +142,9 @@ mod tests {
     #[test]
     fn a_mail_names_roles_in_its_language() {
         let names = ["owner", "user", "Prüfer"].map(str::to_owned);
-        assert_eq!(role_names(&names, "de-AT"), "Inhaber, Benutzer, Prüfer");
+        assert_eq!(role_names(&names, "de-AT"), "Inhaber, Mitglied, Prüfer");
         for locale in ["en", "fr", ""] {
-            assert_eq!(role_names(&names, locale), "Owner, User, Prüfer", "{locale}");
+            assert_eq!(role_names(&names, locale), "Owner, Member, Prüfer", "{locale}");
         }
     }
 

@@ -142,6 +142,7 @@ impl Default for World {
                 recipient_email: "ada@example.com".to_owned(),
                 recipient_display_name: "Ada Lovelace".to_owned(),
                 locale: "de".to_owned(),
+                account_email: "ada@work.example".to_owned(),
                 template: "password-reset".to_owned(),
                 variables: HashMap::from([(
                     "link".to_owned(),

@@ -1,22 +1,38 @@
-//! The branding (colour and logo) of organisations, for their emails. The organisation service has them.
+//! The branding of organisations and the name of the platform, for emails. The organisation service has them.
 
 use std::time::Duration;
 
 use api::organisation::v1::{
     GetAppearanceRequest, GetLogoRequest, organisation_service_client::OrganisationServiceClient,
 };
-use kernel::{Colour, Uuid};
+use kernel::{Colour, TimeZone, Uuid};
 use service::{Auth, Peers, deadline};
 use tonic::Status;
 
-use crate::rights::PLATFORM;
+use crate::entity::sender::SenderSettings;
 
-/// The colour and the logo of an organisation. The default is Usher's own branding.
+/// The name of the platform if the organisation service does not tell it.
+const DEFAULT_PLATFORM_NAME: &str = "Usher";
+
+/// The branding of an organisation. The default is Usher's own.
 #[derive(Clone, Default)]
 pub(crate) struct Branding {
     pub colour: Option<Colour>,
     /// A PNG file.
     pub logo: Option<Vec<u8>>,
+    pub time_zone: TimeZone,
+    platform_name: Option<String>,
+}
+
+impl Branding {
+    pub(crate) fn platform_name(&self) -> &str {
+        self.platform_name.as_deref().unwrap_or(DEFAULT_PLATFORM_NAME)
+    }
+
+    /// Returns the sender of emails if nobody has set one.
+    pub(crate) fn default_sender(&self) -> SenderSettings {
+        SenderSettings { display_name: self.platform_name().to_owned(), ..Default::default() }
+    }
 }
 
 /// The branding of the organisations that have just sent emails. Many emails at once then need only one call.
@@ -45,9 +61,6 @@ impl BrandingCache {
 
 /// Returns the branding of an organisation. Without an answer it is Usher's own: that is better than no email.
 pub(crate) async fn read(peers: &Peers, organisation: Uuid) -> Branding {
-    if organisation == PLATFORM {
-        return Branding::default();
-    }
     let answer = deadline::within(BRANDING_TIMEOUT, fetch(peers, organisation)).await;
     answer.and_then(Result::ok).unwrap_or_default()
 }
@@ -56,11 +69,16 @@ async fn fetch(peers: &Peers, organisation: Uuid) -> Result<Branding, Status> {
     let mut client = OrganisationServiceClient::new(peers.organisation(Auth::Anonymous));
     let request =
         GetAppearanceRequest { organisation_id: organisation.to_string(), ..Default::default() };
-    let appearance =
-        client.get_appearance(request).await?.into_inner().appearance.unwrap_or_default();
+    let answer = client.get_appearance(request).await?.into_inner();
+    let appearance = answer.appearance.unwrap_or_default();
     let logo = match appearance.logo_id {
         id if id.is_empty() => None,
         id => Some(client.get_logo(GetLogoRequest { id }).await?.into_inner().png),
     };
-    Ok(Branding { colour: Colour::parse(&appearance.colour).ok(), logo })
+    Ok(Branding {
+        colour: Colour::parse(&appearance.colour).ok(),
+        logo,
+        time_zone: TimeZone::parse(&appearance.time_zone).unwrap_or_default(),
+        platform_name: Some(answer.platform_name).filter(|name| !name.is_empty()),
+    })
 }

@@ -5,12 +5,13 @@
 //! end. The filled Markdown is then rendered twice, as HTML and as text.
 //!
 //! - [`source`]: the parts of a template. [`sandbox`]: fills them. [`escape`]: keeps values from becoming
-//!   markup.
+//!   markup. [`greeting`]: keeps a greeting whole without a name.
 //! - [`html`] and [`text`]: render the email.
 //! - [`check`]: checks a template before it is saved, with [`piece`], [`markup`] and [`sample`].
 
 mod check;
 mod escape;
+mod greeting;
 mod html;
 mod markup;
 mod piece;
@@ -136,7 +137,7 @@ impl Engine {
     ) -> Result<Rendered, Error> {
         let Source { subject, body, body_line: _ } = Source::parse(source).map_err(Error::Form)?;
         let subject = self.0.subject(subject, language, variables)?;
-        let body = self.0.body(body, language, variables)?;
+        let body = greeting::complete(self.0.body(body, language, variables)?, variables);
         let events = markup::parse(&body)?;
         check(&subject, &events)?;
         let content = html::render(&events, language.copy_hint())?;

@@ -63,9 +63,6 @@ pub const TABLES: Tables = Tables {
 /// The RPC that needs no access token: the token in the unsubscribe link is the credential.
 const PUBLIC: &[&str] = &["/usher.notification.v1.SuppressionService/Unsubscribe"];
 
-/// The sender name of emails, unless an organisation has set another.
-const DEFAULT_SENDER_NAME: &str = "Usher";
-
 /// The parts that every use case works with.
 struct Notification {
     database: Database,
@@ -110,16 +107,12 @@ impl Notification {
 
     /// Returns the sender of an email. If the domain of its address is no longer configured, the platform's
     /// address is used.
-    fn sender(&self, settings: Option<SenderSettings>) -> Sender {
-        let SenderSettings { display_name, reply_to, from_address } = settings.unwrap_or_default();
+    fn sender(&self, settings: SenderSettings) -> Sender {
+        let SenderSettings { display_name, reply_to, from_address } = settings;
         let domain = from_address.rsplit('@').next().unwrap_or_default();
         let is_ours = self.sender_domains.iter().any(|ours| ours.as_str() == domain);
         Sender {
-            display_name: if display_name.is_empty() {
-                DEFAULT_SENDER_NAME.to_owned()
-            } else {
-                display_name
-            },
+            display_name,
             reply_to,
             from_address: if is_ours { from_address } else { String::new() },
         }

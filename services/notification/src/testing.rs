@@ -89,6 +89,11 @@ impl TestService {
         self.peers.settle(invitation);
     }
 
+    /// Names the platform, and gives every organisation a time zone.
+    pub(crate) fn brand(&self, platform_name: &str, time_zone: &str) {
+        self.peers.brand(platform_name, time_zone);
+    }
+
     /// Returns a new identifier.
     pub(crate) fn id(&self) -> Uuid {
         self.test_infra.infra.clock.new_id()

@@ -8,6 +8,7 @@ pub(crate) mod create;
 mod decider;
 pub(crate) mod get;
 pub(crate) mod get_mail;
+pub(crate) mod granted;
 pub(crate) mod leaving;
 pub(crate) mod lifecycle;
 pub(crate) mod list;

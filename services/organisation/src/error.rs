@@ -1,5 +1,6 @@
 use std::time::Duration;
 
+use api::organisation::v1::ReservedRole;
 use db::DbErr;
 use kernel::{Fields, Uuid};
 use sea_orm::SqlErr;
@@ -125,12 +126,12 @@ struct Refusal {
     code: Code,
     reason: &'static str,
     message: &'static str,
-    metadata: Option<(&'static str, String)>,
+    metadata: Vec<(&'static str, String)>,
     retry_after: Option<Duration>,
 }
 
 fn plain(code: Code, reason: &'static str, message: &'static str) -> Option<Refusal> {
-    Some(Refusal { code, reason, message, metadata: None, retry_after: None })
+    Some(Refusal { code, reason, message, metadata: Vec::new(), retry_after: None })
 }
 
 fn with(
@@ -140,7 +141,7 @@ fn with(
     key: &'static str,
     value: impl ToString,
 ) -> Option<Refusal> {
-    let metadata = Some((key, value.to_string()));
+    let metadata = vec![(key, value.to_string())];
     Some(Refusal { code, reason, message, metadata, retry_after: None })
 }
 
@@ -174,11 +175,22 @@ impl Error {
     /// failures.
     pub(crate) fn reason_and_message(&self) -> Option<(&'static str, String)> {
         let Refusal { code: _, reason, message, metadata, retry_after } = self.refusal()?;
-        let about = metadata.map(|(name, value)| format!("{name}={value}"));
+        let about = metadata.iter().map(|(name, value)| format!("{name}={value}"));
         let wait = retry_after.map(|wait| format!("in {} s", wait.as_secs().max(1)));
-        let more: Vec<_> = about.into_iter().chain(wait).collect();
+        let more: Vec<_> = about.chain(wait).collect();
         let more = if more.is_empty() { String::new() } else { format!(" ({})", more.join(", ")) };
         Some((reason, format!("{message}{more}")))
+    }
+
+    /// The role that only the organisation of its application can grant, if that is the cause.
+    pub(crate) fn reserved_role(&self) -> Option<ReservedRole> {
+        let Self::Denied(Denied::NotGivenBelow { name, reserved_for, .. }) = self else {
+            return None;
+        };
+        Some(ReservedRole {
+            display_name: name.clone(),
+            organisation_display_name: reserved_for.clone(),
+        })
     }
 
     /// The table of all refusals: code, reason, message and metadata.
@@ -260,7 +272,11 @@ fn of_denied(denied: &Denied) -> Option<Refusal> {
         Denied::Archived => plain(FailedPrecondition, "ORGANISATION_ARCHIVED", "the organisation is archived; it must be restored first"),
         Denied::AboveCeiling(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "you cannot grant, change or remove permissions that you do not have at this organisation, or raise your own rights", "role", role),
         Denied::TooLong(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "your own rights at this organisation are limited in time; you cannot grant rights for longer than you have them", "role", role),
-        Denied::NotGivenBelow(role) => with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "only somebody who can grant access at the organisation that runs the application, or above it, can grant this role", "role", role),
+        Denied::NotGivenBelow { key, name, reserved_for } => {
+            let mut refusal = with(PermissionDenied, "GRANT_CEILING_EXCEEDED", "only somebody who can grant access at the organisation that runs the application, or above it, can grant this role", "role", key)?;
+            refusal.metadata.extend([("role_display_name", name.clone()), ("reserved_for", reserved_for.clone())]);
+            Some(refusal)
+        }
         Denied::NotInvitable(role) => with(PermissionDenied, "ROLE_NOT_INVITABLE", "a service account can grant only roles that a person has marked as invitable", "role", role),
     }
 }
@@ -280,7 +296,7 @@ fn of_state(state: State) -> Option<Refusal> {
 impl From<Error> for Status {
     fn from(error: Error) -> Self {
         if let Some(Refusal { code, reason, message, metadata, retry_after }) = error.refusal() {
-            return refusal(DOMAIN, code, reason, message, metadata.as_slice(), retry_after);
+            return refusal(DOMAIN, code, reason, message, &metadata, retry_after);
         }
         match error {
             Error::Invalid(fields) => invalid(&fields),

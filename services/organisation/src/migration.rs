@@ -40,13 +40,14 @@ pub const TABLES: Tables = Tables {
     ..Tables::new("organisation", include_str!("migration/tables.sql"))
 };
 
-/// The name of the platform in invitations to its staff, and on its pages.
+/// The name of the platform until somebody changes it.
 const NAME: &str = "Usher";
 
 /// Inserts the platform, the built-in roles and the head of the audit log's chain, unless they exist.
 pub(crate) async fn insert_initial_rows(database: &Database, now: Time) -> Result<(), DbErr> {
     let platform = organisation::Model {
         required_fields: String::new(),
+        reply_to_inviter: false,
         help_text: String::new(),
         sign_in_factor: INHERIT,
         is_factor_exception: false,

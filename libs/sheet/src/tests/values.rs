@@ -76,6 +76,23 @@ fn each_name_of_a_role_on_the_pages_is_read() {
 }
 
 #[test]
+fn the_role_member_keeps_its_earlier_names_and_yields_to_a_custom_role() {
+    let role = |key: &str, name: &str| Role {
+        key: key.into(),
+        display_name: name.into(),
+        ..Role::default()
+    };
+    let roles = vec![role("user", "user"), role("club", "Member")];
+    for (name, key) in
+        [("User", "user"), ("Benutzer", "user"), ("Mitglied", "user"), ("Member", "club")]
+    {
+        let directory = Directory { roles: roles.clone(), ..Directory::default() }.into();
+        let read = row(&Sheet { directory, ..with_cell("role", name) }).expect(name);
+        assert_eq!(read.invitation.roles, [key]);
+    }
+}
+
+#[test]
 fn an_unreadable_role_refuses_its_row_unless_the_column_is_left_out() {
     for text in ["Standard Benutzer", "User Administrator", "Coach", ","] {
         let sheet = with_cell("[Rolle]", text);

@@ -3,6 +3,7 @@
 //! Every route for API clients is added together with its description, so neither can exist without the other.
 //! Fields and schemas come from the proto, except where an endpoint has a shape of its own.
 
+mod docs;
 mod document;
 mod example;
 mod field;
@@ -126,7 +127,8 @@ impl<S: Clone + Send + Sync + 'static> Routes<S> {
     }
 }
 
-/// Builds the router, and adds the OpenAPI document of all its routes at `/api/openapi.json`.
+/// Builds the router, and adds the OpenAPI document of all its routes at `/api/openapi.json`, and as pages
+/// at `/api/docs`.
 pub(crate) fn serve(routes: Routes) -> Router {
     let Routes { router, mut operations } = routes;
     let mut operation = Operation::new("getOpenApiDocument", "Read this document", 200)
@@ -136,6 +138,8 @@ pub(crate) fn serve(routes: Routes) -> Router {
     operations.push(Endpoint { method: HttpMethod::Get, tag: "about", operation });
     // Most processes are never asked for it.
     let document = Arc::new(LazyLock::new(move || document::to_json(operations)));
+    let json = document.clone();
+    let pages = docs::routes(move || serde_json::from_slice(&json).unwrap_or_default());
     let answer = async move || ([(CONTENT_TYPE, JSON)], (**document).clone());
-    router.route("/api/openapi.json", get(answer).layer(from_extractor::<NoQuery>()))
+    router.route("/api/openapi.json", get(answer).layer(from_extractor::<NoQuery>())).merge(pages)
 }

@@ -87,7 +87,9 @@ mod tests {
             .route("/page", get(async || page(StatusCode::OK, Panicking)))
             .route("/api/left", get(async || format!("{:?}", deadline::remaining().is_some())))
             .route("/api/stuck", get(future::pending::<()>));
-        crate::surround(routes, &settings, kernel::Clock::System)
+        let infra = service::Infra::open(tests::settings(&[]), kernel::Clock::System, "test");
+        let peers = infra.unwrap().peers("gateway").unwrap();
+        crate::surround(routes, &settings, kernel::Clock::System, peers)
     }
 
     async fn get_from(router: Router, path: &str) -> Answer {

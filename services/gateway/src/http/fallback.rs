@@ -2,11 +2,6 @@ use axum::http::StatusCode;
 
 use super::problem::Problem;
 
-/// Answers a request for a path that has no route.
-pub(crate) async fn unknown_path() -> Problem {
-    Problem::path_unknown()
-}
-
 /// Answers a request whose path exists, but not with this method. Axum adds the `Allow` header (RFC 9110,
 /// section 15.5.6).
 pub(crate) async fn wrong_method() -> Problem {

@@ -14,11 +14,12 @@ use axum::{
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use tower_http::set_header::SetResponseHeaderLayer;
 
-/// The content security policy of pages: no scripts, no frames, nothing from other sites.
+/// The content security policy of pages: no inline scripts, no frames, nothing from other sites.
 ///
-/// If markup got into a page through a name or a template, the browser would run none of it.
-pub(crate) const POLICY: &str = "default-src 'none'; style-src 'self'; img-src 'self'; form-action 'self'; \
-                                 base-uri 'none'; frame-ancestors 'none'";
+/// If markup got into a page through a name or a template, the browser would run none of it. With `nosniff`, the only
+/// script of this site is `/assets/enhance.js`.
+pub(crate) const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
+                                 form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
 
 /// The headers and their values. A header that a handler has set itself stays as it is.
 const HEADERS: [(HeaderName, &str); 5] = [
@@ -40,10 +41,10 @@ pub(crate) fn allow_redirects(page: Response) -> Response {
     change_policy(page, "form-action 'self'; ", "")
 }
 
-/// Lets a page run one script, which it contains exactly as given. All other scripts stay forbidden.
+/// Lets a page run one inline script, which it contains exactly as given. All others stay forbidden.
 pub(crate) fn allow_script(page: Response, script: &str) -> Response {
     let hash = STANDARD.encode(kernel::sha256(script.as_bytes()));
-    change_policy(page, "style-src", &format!("script-src 'sha256-{hash}'; style-src"))
+    change_policy(page, "script-src", &format!("script-src 'sha256-{hash}'"))
 }
 
 /// Lets the script of a page call this site.

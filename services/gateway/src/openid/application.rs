@@ -1,6 +1,8 @@
 //! The application behind a sign-in, for the pages that a person sees on the way.
 
-use api::organisation::v1::GetAppearanceRequest;
+use api::organisation::v1::{
+    GetAppearanceRequest, InvitationState, ListOwnInvitationsRequest, OwnInvitation,
+};
 use service::{Auth, deadline};
 
 use super::{
@@ -41,6 +43,32 @@ pub(crate) async fn application_of(gateway: &Gateway, next: &str) -> Option<Appl
         url,
         has_registration: answer.has_registration,
     })
+}
+
+/// Returns the invitations that could help a person on with the request `next`: those that they can accept, to
+/// organisations that can use the application. Empty without an answer in time.
+pub(crate) async fn invitations_for(
+    gateway: &Gateway,
+    person: &Auth,
+    next: &str,
+) -> Vec<OwnInvitation> {
+    let Some(parameters) = Parameters::of_path(next, PATH) else { return Vec::new() };
+    let request = ListOwnInvitationsRequest {
+        state: InvitationState::Pending.into(),
+        application_id: parameters.text("client_id").to_owned(),
+        page_size: 100,
+        ..Default::default()
+    };
+    let mut service = gateway.invitations(person.clone());
+    let answer = deadline::within(OPTIONAL_CALL_TIMEOUT, service.list_own_invitations(request));
+    let Some(Ok(answer)) = answer.await else { return Vec::new() };
+    let named = parameters.text("organisation");
+    let mut own = answer.into_inner().invitations;
+    own.retain(|own| {
+        let acceptable = own.invitation.as_ref().filter(|it| it.acceptable);
+        acceptable.is_some_and(|it| named.is_empty() || it.organisation_id == named)
+    });
+    own
 }
 
 /// Gives the page the branding and the help text of an application. Returns the page at which people enter it.

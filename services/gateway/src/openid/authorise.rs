@@ -3,8 +3,13 @@ use api::identity::v1::{
     SignInNeeded, authorise_response::Next,
 };
 use askama::Template;
-use axum::{extract::State, http::StatusCode, response::Response};
+use axum::{
+    extract::State,
+    http::StatusCode,
+    response::{IntoResponse as _, Redirect, Response},
+};
 use kernel::EmailAddress;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use prost_types::Timestamp;
 use service::Auth;
 
@@ -12,6 +17,7 @@ use super::{
     client_error_page::explain,
     follow_appearance,
     front_channel::FrontChannelRequest,
+    invitations_for,
     parameters::Parameters,
     reply::{ClientRedirect, Reply},
 };
@@ -41,8 +47,8 @@ struct NoAccess {
     application: String,
     /// The path of the sign-in page, for people with another account.
     sign_in: String,
-    /// The path of the request, to which asking for access leads back.
-    path: String,
+    /// The path of the form that asks for access.
+    ask: String,
     redirect: ClientRedirect,
 }
 
@@ -72,7 +78,7 @@ struct Confirm {
 /// 3.1.2).
 ///
 /// It leads back to the application with a code or an error (303, or a form with `response_mode=form_post`).
-/// Before that, it may lead to the sign-in page, or ask the person something.
+/// Before that, it may lead to the sign-in page or to an invitation, or ask the person something.
 ///
 /// Errors: those of [`FrontChannelRequest`]; a page, and never a redirect, if the application or its URL is
 /// unknown.
@@ -86,7 +92,7 @@ pub(super) async fn authorise(
     // After a client error, and before the person has chosen an account, the call must not create a code.
     let is_ready = client_error.is_none() && !prompts(&parameters, SELECT_ACCOUNT);
     let caller = person.filter(|_| is_ready).unwrap_or(Auth::Anonymous);
-    let answer = match gateway.open_id(caller).authorise(request).await {
+    let answer = match gateway.open_id(caller.clone()).authorise(request).await {
         Ok(answer) => answer.into_inner(),
         Err(status) => return refuse(status.into(), &parameters),
     };
@@ -115,10 +121,17 @@ pub(super) async fn authorise(
             return Ok(second_factor::redirect(&gateway, &token, &parameters.to_path(PATH)));
         }
         Next::Access(_) => {
-            let redirect = reply.deny();
             let path = parameters.to_path(PATH);
+            let next = utf8_percent_encode(&path, NON_ALPHANUMERIC);
+            let ask = format!("/requests/application?next={next}");
+            if path.len() <= MAX_RETURN_PATH_BYTES
+                && !invitations_for(&gateway, &caller, &path).await.is_empty()
+            {
+                return Ok(Redirect::to(&ask).into_response());
+            }
+            let redirect = reply.deny();
             let sign_in = sign_in_path(&path);
-            page(StatusCode::FORBIDDEN, NoAccess { application, sign_in, path, redirect })
+            page(StatusCode::FORBIDDEN, NoAccess { application, sign_in, ask, redirect })
         }
         Next::Organisation(needed) => {
             let choice = |id: &str| parameters.with("organisation", id).to_path(PATH);

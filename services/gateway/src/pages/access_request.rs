@@ -17,7 +17,7 @@ use service::{Auth, deadline};
 
 use super::{
     requests::{self, DecisionButtons},
-    rights::{list_roles, role_in_words, role_name},
+    rights::{application_role_name, list_roles, role_in_words, role_name},
 };
 use crate::{
     http::{
@@ -151,6 +151,9 @@ impl Page {
     /// Says why the person cannot decide on the request. Empty if they can, and for people who do not expect
     /// to decide.
     fn obstacle(&self) -> String {
+        if let Some(role) = &self.request.reserved_role {
+            return super::rights::reserved_in_words(role);
+        }
         match &*self.request.obstacle {
             "" => String::new(),
             "OWN_REQUEST" if self.decides_on_others => translate("request-obstacle-own"),
@@ -182,7 +185,9 @@ async fn about_roles(
         Some(role) if role.application_id.is_empty() => role_in_words(role),
         Some(_) => translate("access-ask-about-application"),
     };
-    let names = request.role_display_names.iter().map(|it| role_name(it));
+    let is_access = !request.application_id.is_empty() && request.invitation_id.is_empty();
+    let name = if is_access { application_role_name } else { role_name };
+    let names = request.role_display_names.iter().map(|it| name(it));
     names.zip(request.roles.iter().map(about)).collect()
 }
 

@@ -215,7 +215,6 @@ async fn show(
     mut query: Query,
 ) -> Result<Response, Problem> {
     let mut account = Account::read(&gateway, &person, FormErrors::default()).await?;
-    account.notice = (!query.text("saved").is_empty()).then(|| translate("account-saved"));
     if !query.text("erase").is_empty() {
         account.notice = Some(translate("erase-once-more"));
     }

@@ -16,6 +16,24 @@ const MAX_SELECTED_ROWS: usize = 100;
 /// The calls that one form makes at the same time.
 pub(super) const CONCURRENT_CALLS: usize = 8;
 
+/// The results of the form that was just sent.
+#[derive(Default)]
+pub(super) struct FormResults {
+    pub answers: Vec<Answer>,
+    /// True if the answers are about removals, which can be undone.
+    pub is_removal: bool,
+    pub errors: FormErrors,
+}
+
+impl FormResults {
+    pub fn of(outcome: Result<Vec<Answer>, FormRejection>) -> Result<Self, Problem> {
+        Ok(match outcome {
+            Ok(answers) => Self { answers, ..Self::default() },
+            Err(rejection) => Self { errors: rejection.explain(&[])?, ..Self::default() },
+        })
+    }
+}
+
 /// The outcome of an action for one person.
 pub(super) struct Answer {
     /// The value of their tick.
@@ -43,15 +61,26 @@ impl Answer {
     }
 }
 
-/// Does something for each ticked row. A refusal for one does not stop the others.
+/// Returns the action of the pressed button. One in the bar is called `action`. One in the menu of a row is called
+/// `row`, and has the key of the row after its action.
+pub(super) fn action(form: &Form) -> &str {
+    form.text("row").split_once(' ').map_or(form.text("action"), |(action, _)| action)
+}
+
+/// Does something for each ticked row, or for the one whose button was pressed. A refusal for one does not stop the
+/// others. The key of a row is one identifier, or several with spaces between them.
 pub(super) async fn for_each_ticked<F: Future<Output = Answer>>(
     form: &Form,
     act: impl Fn(String) -> F,
 ) -> Result<Vec<Answer>, FormRejection> {
     let field = if form.text("all").is_empty() { "ticked" } else { "shown" };
+    let given: Vec<_> = match form.text("row").split_once(' ') {
+        Some((_, key)) => vec![key.to_owned()],
+        None => form.texts(field).take(MAX_SELECTED_ROWS).map(str::to_owned).collect(),
+    };
     let mut keys = Vec::new();
-    for key in form.texts(field).take(MAX_SELECTED_ROWS).map(str::to_owned) {
-        if kernel::parse_id(&key).is_ok() && !keys.contains(&key) {
+    for key in given {
+        if key.split(' ').all(|id| kernel::parse_id(id).is_ok()) && !keys.contains(&key) {
             keys.push(key);
         }
     }

@@ -1,3 +1,5 @@
+mod checklist;
+
 use api::organisation::v1::{
     AccessRequest, AccessRequestState, ListOrganisationsRequest, ListOwnAccessRequestsRequest,
     ListOwnApplicationsRequest, ListSubjectMembershipsRequest, Membership, MembershipState,
@@ -8,9 +10,11 @@ use axum::{Router, extract::State, http::StatusCode, response::Response, routing
 use service::Auth;
 use tonic::Status;
 
+use self::checklist::Step;
 use super::{
     own_invitations::{self, Offer},
     requests::{self, DecisionButtons},
+    sign_in,
 };
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, input::Query, problem::Problem},
@@ -19,13 +23,6 @@ use crate::{
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new().route("/", get(home))
-}
-
-/// The start page for people who are not signed in.
-#[derive(Template)]
-#[template(path = "welcome.html")]
-struct Welcome {
-    has_mailbox: bool,
 }
 
 /// The start page of a signed-in person.
@@ -49,13 +46,15 @@ struct Home {
     has_more_organisations: bool,
     /// The path of the page where the person invites people. `None` if they may not invite anywhere.
     invite: Option<String>,
-    /// True if the person may create the first organisation.
-    may_begin: bool,
+    /// The first steps of a new owner. Empty for everybody else.
+    checklist: Vec<Step>,
     /// True if the person belongs to the staff of the platform.
     is_staff: bool,
 }
 
 /// `GET /`: the start page. It shows what waits for the person, and their organisations.
+///
+/// Without a session, it shows the sign-in form.
 async fn home(
     State(gateway): State<Gateway>,
     Session(session): Session,
@@ -63,7 +62,7 @@ async fn home(
 ) -> Result<Response, Problem> {
     let has_mailbox = gateway.has_mailbox;
     let Some(person) = session else {
-        return Ok(page(StatusCode::OK, Welcome { has_mailbox }));
+        return Ok(sign_in::form_for(&gateway, "/").await);
     };
     let own = ListOrganisationsRequest {
         order_by: "display_name".to_owned(),
@@ -85,10 +84,10 @@ async fn home(
         )?;
     requests.truncate(5);
     let own = own.into_inner();
-    let has_none = own.organisations.is_empty();
     let decision_buttons =
         DecisionButtons::read(&gateway, &person, "/".to_owned(), parameters.text("decided")).await;
-    let may_begin = has_none && gateway.allows_at_platform(person, "organisations.create").await?;
+    let checklist =
+        checklist::read(&gateway, &person, &own.organisations, invite.is_some()).await?;
     let home = Home {
         has_mailbox,
         invitations,
@@ -100,7 +99,7 @@ async fn home(
         organisations: own.organisations,
         has_more_organisations: !own.next_page_token.is_empty(),
         invite,
-        may_begin,
+        checklist,
         is_staff,
     };
     Ok(allow_redirects(page(StatusCode::OK, home)))

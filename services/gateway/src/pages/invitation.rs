@@ -14,6 +14,7 @@ pub(super) mod link;
 mod open;
 mod renew;
 mod sign_in;
+pub(super) mod steps;
 pub(super) mod terms;
 
 use axum::{Router, routing::get};

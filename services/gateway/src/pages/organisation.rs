@@ -9,6 +9,7 @@ mod invitations;
 mod invite;
 mod member;
 mod members;
+mod overview;
 mod own;
 mod requests;
 mod settings;
@@ -20,7 +21,8 @@ use crate::http::clients::Gateway;
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
-        .route("/organisations/{id}", get(members::list).post(members::change::change))
+        .route("/organisations/{id}", get(overview::open).post(members::change::change))
+        .route("/organisations/{id}/members", get(members::list).post(members::change::change))
         .route("/organisations/{id}/members.csv", get(members::export::export))
         .route("/organisations/{id}/members/{user_id}", get(member::show).post(member::change))
         .route("/organisations/{id}/organisations", get(below::list).post(below::create))
@@ -28,6 +30,7 @@ pub(super) fn routes() -> Router<Gateway> {
         .route("/organisations/{id}/settings/organisations", get(below::list).post(below::create))
         .route("/invite/{organisation_id}", get(invite::show).post(invite::create))
         .route("/organisations/{id}/invitations", get(invitations::list).post(invitations::change))
+        .route("/organisations/{id}/invitations.csv", get(invitations::export::export))
         .route(
             "/organisations/{id}/invitations/{invitation_id}",
             get(invitation::show).post(invitation::change),

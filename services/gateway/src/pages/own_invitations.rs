@@ -12,6 +12,7 @@ use axum::{
     routing::get,
 };
 use kernel::Time;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use service::Auth;
 use tonic::Status;
 
@@ -26,7 +27,7 @@ use super::{
 use crate::{
     http::{clients::Gateway, problem::Problem},
     markup_with,
-    web::{FormRejection, Submitted},
+    web::{FormRejection, Submitted, session::local_path},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
@@ -41,6 +42,8 @@ pub(super) fn routes() -> Router<Gateway> {
 pub(super) struct Offer {
     pub id: String,
     organisation: String,
+    /// The name of the offered application. Empty if there is none.
+    pub application: String,
     /// The root of the organisation.
     root: String,
     /// The display names of the offered roles.
@@ -50,14 +53,16 @@ pub(super) struct Offer {
 }
 
 impl Offer {
-    fn of(invitation: OwnInvitation, now: Time) -> Option<Self> {
+    pub fn of(invitation: OwnInvitation, now: Time) -> Option<Self> {
         let organisation = invitation.organisation_display_name;
+        let application = invitation.application_display_name;
         let root = invitation.root_id;
         let invitation = invitation.invitation.filter(|invitation| invitation.acceptable)?;
         let terms = terms(&invitation, now);
         Some(Self {
             id: invitation.id,
             organisation,
+            application,
             root,
             roles: invitation.role_display_names,
             terms,
@@ -93,8 +98,8 @@ pub(super) async fn waiting(gateway: &Gateway, person: &Auth) -> Result<Vec<Offe
 
 /// `POST /own-invitations/{id}`: accepts or declines an invitation of the signed-in person (303).
 ///
-/// It leads on to the application that the invitation offers, or to the access request if somebody must
-/// approve it, or else to the start page.
+/// It leads on to the access request if somebody must approve it. Otherwise it leads to the page `next` of the form,
+/// to the application that the invitation offers, or to the start page.
 ///
 /// Errors: a page that says why the invitation cannot be answered any more.
 async fn decide(
@@ -102,7 +107,8 @@ async fn decide(
     Path(id): Path<String>,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Response> {
-    let mut next = "/".to_owned();
+    let back = local_path(form.text("next"));
+    let mut next = back.to_owned();
     let mut invitations = gateway.invitations(person.clone());
     let decide = async {
         if form.text("decision") == "decline" {
@@ -114,14 +120,17 @@ async fn decide(
         let access_request = answer.invitation.unwrap_or_default().access_request_id;
         if !access_request.is_empty() {
             next = format!("/access-requests/{access_request}");
-        } else if !answer.redirect_url.is_empty() {
+            if back != "/" {
+                next = format!("{next}?next={}", utf8_percent_encode(back, NON_ALPHANUMERIC));
+            }
+        } else if back == "/" && !answer.redirect_url.is_empty() {
             next = answer.redirect_url;
         }
         Ok(())
     };
-    // A person who has just signed in again sees the invitation on the start page.
+    // A person who has just signed in again sees the invitation once more.
     if let Err(problem) = form.submit(decide).await.or_else(FormRejection::fail_unless_kept) {
-        return step_up(&gateway, &person, problem, ReturnTo::page("/")).await.map_err(refused);
+        return step_up(&gateway, &person, problem, ReturnTo::page(back)).await.map_err(refused);
     }
     Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response())
 }

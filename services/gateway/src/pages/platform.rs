@@ -33,7 +33,8 @@ use crate::{
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
         .route("/platform", get(open))
-        .route("/platform/users", get(users::list))
+        .route("/platform/users", get(users::list).post(users::change))
+        .route("/platform/users.csv", get(users::export))
         .route("/platform/users/{id}", get(user::show).post(user::change))
         .route("/platform/service-accounts", get(service_accounts::list))
         .route(
@@ -46,7 +47,8 @@ pub(super) fn routes() -> Router<Gateway> {
         )
         .route("/platform/directories", get(directories::list))
         .route("/platform/directories/{id}", get(directory::show).post(directory::change))
-        .route("/platform/deliveries", get(deliveries::list))
+        .route("/platform/deliveries", get(deliveries::list).post(deliveries::resend))
+        .route("/platform/deliveries.csv", get(deliveries::export))
         .route("/platform/deliveries/{id}", get(delivery::show).post(delivery::resend))
         .route("/platform/suppressions", get(suppressions::list).post(suppressions::remove))
         .route(

@@ -1,6 +1,6 @@
 //! Roles and permissions, and the words for them.
 
-use api::organisation::v1::{ListRolesRequest, Role};
+use api::organisation::v1::{ListRolesRequest, ReservedRole, Role};
 use service::Auth;
 use tonic::Status;
 
@@ -19,7 +19,8 @@ pub(super) async fn list_roles(
     let request = ListRolesRequest { page_size: 100, ..request };
     let mut roles = gateway.roles(person.clone()).list_roles(request).await?.into_inner().roles;
     for role in &mut roles {
-        role.display_name = role_name(&role.display_name);
+        let name = if role.application_id.is_empty() { role_name } else { application_role_name };
+        role.display_name = name(&role.display_name);
     }
     Ok(roles)
 }
@@ -35,6 +36,15 @@ pub(super) fn role_name(display_name: &str) -> String {
     kernel::role_name(display_name, language::tag()).to_owned()
 }
 
+pub(super) fn application_role_name(display_name: &str) -> String {
+    kernel::application_role_name(display_name, language::tag()).to_owned()
+}
+
+/// Returns the names of an application's roles with these display names, as a list.
+pub(super) fn application_role_list(display_names: &[String]) -> String {
+    role_list(&display_names.iter().map(|it| application_role_name(it)).collect::<Vec<_>>())
+}
+
 /// Returns the names of the roles with these display names, as a list.
 pub(super) fn role_list(display_names: &[String]) -> String {
     let names = display_names.iter().map(|it| kernel::isolate(&role_name(it)).into_owned());
@@ -48,6 +58,15 @@ pub(super) fn role_names(roles: &[Role], keys: &[String]) -> String {
         role.map_or_else(|| key.clone(), |role| role.display_name.clone())
     };
     role_list(&keys.iter().map(display_name).collect::<Vec<_>>())
+}
+
+/// Says which organisation alone can grant a role.
+pub(super) fn reserved_in_words(role: &ReservedRole) -> String {
+    let values = [
+        ("role".to_owned(), application_role_name(&role.display_name)),
+        ("reserved_for".to_owned(), role.organisation_display_name.clone()),
+    ];
+    language::translate_with_all("role-reserved", &values.into())
 }
 
 /// Says in one sentence what a role allows.
@@ -76,7 +95,7 @@ mod tests {
         };
         let roles = [role("user", "user"), role("prufer", "Prüfer"), role("approver", "Lead")];
         let keys = ["owner", "user", "prufer", "approver", "gone"].map(str::to_owned);
-        assert_eq!(role_names(&roles, &keys), "Owner, User, Prüfer, Lead, gone");
+        assert_eq!(role_names(&roles, &keys), "Owner, Member, Prüfer, Lead, gone");
     }
 
     #[test]

@@ -19,7 +19,7 @@ use axum::{
 use serde_json::{Value, json};
 use service::Auth;
 
-use super::form_messages;
+use super::{form_messages, invitation::link::Link};
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, visitor::Visitor},
     openid::application_of,
@@ -33,6 +33,7 @@ use crate::{
 };
 
 mod answer;
+mod download;
 mod question;
 
 pub(super) use answer::sign_in_with_passkey;
@@ -42,6 +43,7 @@ pub(super) fn routes() -> Router<Gateway> {
     Router::new()
         .route(PATH, get(show).post(answer::answer))
         .route("/second-factor/passkey", post(prepare_passkey))
+        .route("/second-factor/recovery-codes", post(download::download))
 }
 
 /// The place to which a challenge leads on.
@@ -51,16 +53,24 @@ pub(super) struct ReturnTo {
     pub next: String,
     /// The fields of a form that is sent to that page afterwards. Without any, the page is only opened.
     pub kept: Vec<(String, String)>,
+    /// The invitation to which that page belongs, if it is known.
+    pub link: Option<Box<Link>>,
 }
 
 impl ReturnTo {
     pub(super) fn page(next: &str) -> Self {
-        Self { next: local_path(next).to_owned(), kept: Vec::new() }
+        Self { next: local_path(next).to_owned(), ..Self::default() }
     }
 
     /// Reads the hidden fields of the sign-in page, or of the page of a challenge.
     pub(super) fn of(form: &Form) -> Self {
         Self { kept: form.kept(), ..Self::page(form.text("next")) }
+    }
+
+    /// Gives the present page the branding of the application or the invitation that this leads to.
+    async fn branded(self, gateway: &Gateway) -> Self {
+        application_of(gateway, &self.next).await;
+        Self { link: Link::behind(gateway, &self.next).await.map(Box::new), ..self }
     }
 
     /// Adds a field to the form that is sent afterwards.
@@ -113,7 +123,7 @@ pub(super) async fn step_up(
     begin(gateway, person, FactorGoal::Strengthen, factor, return_to).await
 }
 
-/// `GET /second-factor?next=`: shows the next step of this browser's challenge. No code is sent.
+/// `GET /second-factor?next=&method=`: shows the next step of this browser's challenge. No code is sent.
 ///
 /// Errors: 410 with a page if the challenge is over.
 async fn show(
@@ -122,10 +132,12 @@ async fn show(
     _: Session,
     mut query: Query,
 ) -> Result<Response, Problem> {
-    let return_to = ReturnTo::page(&query.text("next"));
-    application_of(&gateway, &return_to.next).await;
+    let return_to = ReturnTo::page(&query.text("next")).branded(&gateway).await;
     match read(&gateway, &visitor.challenge_token).await {
-        Ok(challenge) => Ok(Question::new(challenge, return_to).show()),
+        Ok(challenge) => {
+            let method = query.text("method");
+            Ok(Question { method, ..Question::new(challenge, return_to) }.show())
+        }
         Err(problem) => over(problem, &return_to),
     }
 }

@@ -49,8 +49,13 @@ async fn show(
     if let Some(Extension(WeakSession(token))) = weak.filter(|_| !asks_again(next)) {
         return redirect(&gateway, &token, next);
     }
+    form_for(&gateway, next).await
+}
+
+/// Shows the empty form, which leads to the page `next`.
+pub(super) async fn form_for(gateway: &Gateway, next: &str) -> Response {
     let (application, directories) =
-        tokio::join!(application_of(&gateway, next), gateway.find_directory(""));
+        tokio::join!(application_of(gateway, next), gateway.find_directory(""));
     SignInForm {
         has_directories: directories.has_directories,
         email: suggested_address(next).unwrap_or_default(),
@@ -59,6 +64,7 @@ async fn show(
         application: application.map(|it| it.name).unwrap_or_default(),
         has_passkeys: gateway.has_passkeys,
         is_needed: asks_again(next),
+        has_mailbox: gateway.has_mailbox && next == "/",
         ..Default::default()
     }
     .show(StatusCode::OK)
@@ -210,6 +216,7 @@ fn read_form(gateway: &Gateway, typed: &Form) -> SignInForm {
     // The name comes from our own page, because forms of other sites are refused.
     let application = typed.text("application");
     SignInForm {
+        has_mailbox: false,
         email: email.to_owned(),
         next: next.to_owned(),
         application: application.to_owned(),

@@ -1,4 +1,4 @@
-//! The header of each page of an organisation or of the platform. People see only the tabs that they may use.
+//! The sections (tabs) of an organisation and of the platform: their links in the sidebar, and their page headers.
 
 use api::organisation::v1::{
     GetOrganisationRequest, ListSubjectPermissionsRequest, Organisation, SubjectPermission,
@@ -12,24 +12,47 @@ use crate::{
     http::{clients::Gateway, problem::Problem},
     translate,
     web::{
-        navbar,
+        navbar::{self, Link, Place},
         request_context::{set_appearance, user},
     },
 };
 
 /// The tabs of an organisation. People see a tab if they have one of its permissions.
-static TABS: [Tab; 7] = [
-    Tab { name: "members", path: "", permissions: &["members.read"] },
-    Tab { name: "invitations", path: "/invitations", permissions: &["invitations.read"] },
-    Tab { name: "requests", path: "/requests", permissions: &["organisations.read"] },
-    Tab { name: "organisations", path: "/organisations", permissions: &["organisations.read"] },
+static TABS: [Tab; 8] = [
+    Tab {
+        name: "overview",
+        icon: "home",
+        path: "",
+        permissions: &["organisations.read", "members.read"],
+    },
+    Tab { name: "members", icon: "people", path: "/members", permissions: &["members.read"] },
+    Tab {
+        name: "invitations",
+        icon: "mail",
+        path: "/invitations",
+        permissions: &["invitations.read"],
+    },
+    Tab {
+        name: "requests",
+        icon: "inbox",
+        path: "/requests",
+        permissions: &["organisations.read"],
+    },
+    Tab {
+        name: "organisations",
+        icon: "tree",
+        path: "/organisations",
+        permissions: &["organisations.read"],
+    },
     Tab {
         name: "applications",
+        icon: "apps",
         path: "/applications",
         permissions: &["applications.manage", "applications.grant"],
     },
     Tab {
         name: "settings",
+        icon: "settings",
         path: "/settings",
         permissions: &[
             "organisations.update",
@@ -40,7 +63,7 @@ static TABS: [Tab; 7] = [
             "templates.read",
         ],
     },
-    Tab { name: "history", path: "/history", permissions: &["audit.read"] },
+    Tab { name: "history", icon: "log", path: "/history", permissions: &["audit.read"] },
 ];
 
 /// A permission that only the platform owner has. The identity service knows it by the account.
@@ -48,37 +71,58 @@ pub(super) const OWNER_ALONE: &str = "service_accounts.manage";
 
 /// The tabs of the platform. The first one that a person may use is where they begin.
 static PLATFORM_TABS: [Tab; 10] = [
-    Tab { name: "users", path: "/platform/users", permissions: &["users.manage"] },
+    Tab { name: "users", icon: "people", path: "/platform/users", permissions: &["users.manage"] },
     Tab {
         name: "requests",
+        icon: "inbox",
         path: "/organisations/00000000-0000-0000-0000-000000000000/requests",
         permissions: &["requests.read"],
     },
-    Tab { name: "organisations", path: "/organisations", permissions: &["organisations.read"] },
+    Tab {
+        name: "organisations",
+        icon: "tree",
+        path: "/organisations",
+        permissions: &["organisations.read"],
+    },
     Tab {
         name: "members",
+        icon: "people",
         path: "/organisations/00000000-0000-0000-0000-000000000000",
         permissions: &["members.read"],
     },
     Tab {
         name: "invitations",
+        icon: "mail",
         path: "/organisations/00000000-0000-0000-0000-000000000000/invitations",
         permissions: &["invitations.read"],
     },
     Tab {
         name: "service-accounts",
+        icon: "key",
         path: "/platform/service-accounts",
         permissions: &[OWNER_ALONE],
     },
-    Tab { name: "directories", path: "/platform/directories", permissions: &[OWNER_ALONE] },
-    Tab { name: "deliveries", path: "/platform/deliveries", permissions: &["operations.manage"] },
+    Tab {
+        name: "directories",
+        icon: "shield",
+        path: "/platform/directories",
+        permissions: &[OWNER_ALONE],
+    },
+    Tab {
+        name: "deliveries",
+        icon: "mail",
+        path: "/platform/deliveries",
+        permissions: &["operations.manage"],
+    },
     Tab {
         name: "settings",
+        icon: "settings",
         path: "/organisations/00000000-0000-0000-0000-000000000000/settings/help",
         permissions: &["organisations.update"],
     },
     Tab {
         name: "history",
+        icon: "log",
         path: "/organisations/00000000-0000-0000-0000-000000000000/history",
         permissions: &["audit.read"],
     },
@@ -87,6 +131,7 @@ static PLATFORM_TABS: [Tab; 10] = [
 pub(super) struct Tab {
     /// The name, which is also the identifier of its message.
     pub name: &'static str,
+    pub icon: &'static str,
     /// The end of the path, after that of the organisation. The tabs of the platform have whole paths.
     pub path: &'static str,
     pub permissions: &'static [&'static str],
@@ -109,18 +154,84 @@ pub(super) struct Tabs {
     pub is_platform: bool,
 }
 
-/// A [`Tabs`] as the page shows it.
+/// The header of a page. That of a page inside a tab has only the links to the pages above it.
 #[derive(Template)]
 #[template(path = "parts/organisation_header.html")]
 struct OrganisationHeader<'a> {
     tabs: &'a Tabs,
-    action: Option<Action>,
+    is_inside: bool,
+}
+
+/// The menu beside each page of the settings.
+#[derive(Template)]
+#[template(path = "parts/settings_menu.html")]
+struct SettingsMenu<'a> {
+    tabs: &'a Tabs,
+    /// The end of the current page's path.
+    current: &'a str,
 }
 
 impl Tabs {
-    /// Renders the name and the tabs. With `has_action`, the main button of the tab stands beside the name.
-    pub fn header(&self, has_action: bool) -> impl Template {
-        OrganisationHeader { tabs: self, action: has_action.then(|| self.action()).flatten() }
+    /// Renders the title of the tab, and its main buttons.
+    pub fn header(&self) -> impl Template {
+        OrganisationHeader { tabs: self, is_inside: false }
+    }
+
+    /// Renders the links to the organisation and the tab, above a page that has its own title.
+    pub fn breadcrumbs(&self) -> impl Template {
+        OrganisationHeader { tabs: self, is_inside: true }
+    }
+
+    pub fn settings_menu<'a>(&'a self, current: &'a str) -> impl Template {
+        SettingsMenu { tabs: self, current }
+    }
+
+    /// Returns the settings that the person may use: the end of each page's path, and the message of its title.
+    fn settings(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
+        let (may_update, is_tenant) = (self.may("organisations.update"), !self.is_platform);
+        // Only roots have roles of their own.
+        let manages_roles = is_tenant && self.organisation.root && self.may("roles.manage");
+        let pages = [
+            ("", "settings-general", is_tenant),
+            ("/invitations", "settings-rules", is_tenant && may_update),
+            ("/sign-in", "settings-sign-in", may_update),
+            ("/look", "settings-look", may_update),
+            ("/help", "settings-help", may_update),
+            ("/colleagues", "settings-colleagues", manages_roles),
+            ("/roles", "settings-roles", manages_roles),
+            ("/mails", "settings-mails", is_tenant && self.may("templates.read")),
+            ("/move", "settings-move", self.organisation.may_move),
+        ];
+        pages.into_iter().filter_map(|(path, title, is_shown)| is_shown.then_some((path, title)))
+    }
+
+    /// Returns the message with the title of a tab.
+    fn title(&self, name: &'static str) -> &'static str {
+        if self.is_platform && name == "members" { "staff" } else { name }
+    }
+
+    /// Returns the path of the current tab, if the person may use it.
+    fn tab_path(&self) -> Option<String> {
+        self.visible().find(|tab| tab.name == self.tab).map(|tab| self.href(tab))
+    }
+
+    fn place(&self) -> Place {
+        let link = |tab: &Tab| Link {
+            path: self.href(tab),
+            message: self.title(tab.name),
+            icon: tab.icon,
+            is_current: tab.name == self.tab,
+            count: 0,
+        };
+        let organisation = &self.organisation;
+        Place {
+            id: organisation.id.clone(),
+            parent_id: organisation.parent_id.clone(),
+            name: organisation.display_name.clone(),
+            may_create_below: organisation.can_have_sub_organisations
+                && self.may("organisations.create"),
+            links: self.visible().map(link).collect(),
+        }
     }
 
     pub async fn read(
@@ -153,10 +264,13 @@ impl Tabs {
             let permission = OWNER_ALONE.to_owned();
             permissions.push(SubjectPermission { permission, grounds: None });
         }
-        let tabs = Self { organisation, tab, permissions, is_platform };
-        let may_create =
-            tabs.organisation.can_have_sub_organisations && tabs.may("organisations.create");
-        navbar::change(|calls| calls.list_beside(&tabs.organisation, may_create));
+        let mut tabs = Self { organisation, tab, permissions, is_platform };
+        // People who may not see the members get their own roles at that path.
+        if tab == "members" && !is_platform && !tabs.may("members.read") {
+            tabs.tab = "overview";
+        }
+        let may_decide = tabs.may("requests.read") && tabs.may("requests.decide");
+        navbar::change(|calls| calls.enter(tabs.place(), may_decide));
         Ok(tabs)
     }
 
@@ -165,7 +279,7 @@ impl Tabs {
         let id = &self.organisation.id;
         let action = |path, message| Some(Action { path, words: translate(message) });
         match self.tab {
-            "members" | "invitations" if self.may("invitations.create") => {
+            "overview" | "members" | "invitations" if self.may("invitations.create") => {
                 action(format!("/invite/{id}"), "invite-people")
             }
             "applications" if self.may("applications.manage") => {

@@ -174,7 +174,7 @@ async fn both_addresses_see_how_their_dispute_stands() {
     double.refuse("CreateSession", disputed);
     let page = submit(&double.gateway, "/sign-in", "email=ada%40example.com&password=x").await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
-    page.says("Read the mail that we have sent you about it.");
+    page.says("Read the email that we have sent you about it.");
 }
 
 #[tokio::test]

@@ -46,6 +46,7 @@ async fn an_organisation_is_created_changed_archived_and_moved() {
     let policy = InvitationPolicy {
         required_fields: Vec::new(),
         life_hours: 0,
+        reply_to_inviter: false,
         allowed_domains: vec!["example.com".to_owned()],
         approval_required: true,
         default_role: "user".to_owned(),

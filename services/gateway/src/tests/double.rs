@@ -100,6 +100,9 @@ struct State {
     /// True if a check of one permission answers that the caller lacks it, and resources allow nothing.
     denies: bool,
     is_archived: bool,
+    /// The name and the branding of the platform.
+    appearance: organisation::GetAppearanceResponse,
+    overview: organisation::GetOrganisationOverviewResponse,
     calls: Vec<String>,
     /// The last request of each type that was kept whole, for tests that look at all its fields.
     asked: HashMap<TypeId, Box<dyn Any + Send>>,
@@ -248,6 +251,10 @@ impl Double {
         self.world.0.lock().unwrap().permissions = permissions.to_vec();
     }
 
+    pub fn platform_is(&self, appearance: organisation::GetAppearanceResponse) {
+        self.world.0.lock().unwrap().appearance = appearance;
+    }
+
     pub fn requests_wait(&self, number: i32) {
         self.world.0.lock().unwrap().waiting = number;
     }
@@ -301,6 +308,10 @@ impl Double {
 
     pub fn logout_is(&self, logout: identity::CheckLogoutResponse) {
         self.world.0.lock().unwrap().logout = logout;
+    }
+
+    pub fn overview_is(&self, overview: organisation::GetOrganisationOverviewResponse) {
+        self.world.0.lock().unwrap().overview = overview;
     }
 
     pub fn history_is(&self, history: organisation::ListAuditRecordsResponse) {
@@ -405,13 +416,22 @@ impl FakeServices {
     }
 }
 
-/// Returns true for the calls of the navbar. They run beside the calls of the page, so tests
+/// Returns true for the calls of the navbar and the branding. They run beside the calls of the page, so tests
 /// would find them at random places.
 fn is_for_bar(request: &dyn Any) -> bool {
     let lists = request.downcast_ref::<organisation::ListOrganisationsRequest>();
     let counts = request.downcast_ref::<organisation::ListAccessRequestsRequest>();
     let checks = request.downcast_ref::<organisation::CheckPermissionRequest>();
-    checks.is_some_and(|it| it.permission == "organisations.create")
+    let invited = request.downcast_ref::<organisation::ListInvitationsRequest>();
+    checks
+        .is_some_and(|it| ["organisations.create", "organisations.read"].contains(&&*it.permission))
+        || invited.is_some_and(|it| {
+            it.page_size == 1
+                && it.states == [i32::from(organisation::InvitationState::Pending)]
+                && it.delivery_states.is_empty()
+                && it.order_by.is_empty()
+        })
+        || request.is::<organisation::GetAppearanceRequest>()
         || lists.is_some_and(|it| it.page_size == 7)
         || counts.is_some_and(|it| it.decidable && it.page_size == 1)
 }

@@ -44,7 +44,7 @@ async fn one_person_is_invited_with_everything_that_was_typed() {
     let next = "/organisations/o1/invitations?done=invite&invitation=i1&people=1";
     assert_eq!((answer.status, answer.header("location")), (StatusCode::SEE_OTHER, next));
     let page = browse_signed_in(&double.gateway, next).await;
-    page.says("ada@example.com is invited. The link in the mail works until 28 May 2026.");
+    page.says("ada@example.com is invited. The link in the email works until 28 May 2026.");
     let many = next.replace("people=1", "people=10");
     browse_signed_in(&double.gateway, &many).await.says("10 people are invited.");
 
@@ -117,8 +117,8 @@ async fn everybody_gets_an_answer_and_the_form_keeps_those_not_invited() {
     page.says("2 people are invited");
     // The test double knows one pending invitation.
     page.says("name=\"reissue\" value=\"i1\"");
-    page.says("href=\"/organisations/o1?query=cyd%40x.org\"");
-    page.says("dan: Enter a mail address");
+    page.says("href=\"/organisations/o1/members?query=cyd%40x.org\"");
+    page.says("dan: Enter an email address");
     page.says(">dan</textarea>");
     page.says(">Hello</textarea>");
     page.does_not_say("000000000001");
@@ -133,7 +133,7 @@ async fn an_error_is_shown_at_its_field_and_the_typed_text_stays() {
     let path = "/invite/o1";
     let page = submit_signed_in(&double.gateway, path, "email=+&institution=University").await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
-    for said in ["Enter at least one mail address.", "Choose a role.", "value=\"University\""] {
+    for said in ["Enter at least one email address.", "Choose a role.", "value=\"University\""] {
         page.says(said);
     }
     let names = format!("{MANY}&first_name=Ada");
@@ -207,15 +207,15 @@ async fn invitations_are_listed_in_groups_and_sent_again_from_the_list() {
     for group in ["Waiting", "Not delivered", "Expired", "Settled"] {
         page.says(&format!(">{group} <span class=\"mark\">7</span>"));
     }
-    page.says("query=ada%20l&#38;page_token=next");
+    page.says("query=ada%20l&#38;application=&#38;order=&amp;page_token=next");
     let answer = submit_signed_in(&double.gateway, path, "reissue=i1&request_id=x").await;
     let request = double.last_request::<ReissueInvitationRequest>();
     assert_eq!((&*request.id, request.request_id.len()), ("i1", 36));
-    let list = "/organisations/o1/invitations?state=undelivered&query=ada%20l";
+    let list = "/organisations/o1/invitations?state=undelivered&query=ada%20l&application=&order=";
     let next = format!("{list}&done=reissue&invitation=i1");
     assert_eq!((answer.status, answer.header("location")), (StatusCode::SEE_OTHER, &*next));
     let page = browse_signed_in(&double.gateway, &next).await;
-    page.says("A new mail to ada@example.com is on its way.");
+    page.says("A new email to ada@example.com is on its way.");
     page.says("title=\"28 May 2026, ");
 
     for (rpc, form, reason, told) in [
@@ -241,18 +241,18 @@ async fn taking_back_an_invitation_takes_a_second_click() {
             .split_once(if path == list {
                 "id=\"revoke-i1\" popover>"
             } else {
-                ">Take back</summary>"
+                ">Revoke</summary>"
             })
             .unwrap();
-        assert!(hidden.contains("Take back now</button>\n</d"), "{path}: {hidden}");
+        assert!(hidden.contains("Revoke now</button>\n</d"), "{path}: {hidden}");
         let questions = page.text.matches("class=\"question\"").count()
-            + page.text.matches(">Take back</summary>").count();
-        assert_eq!(page.text.matches("Take back now").count(), questions, "{path}");
-        assert!(!page.text.contains("value=\"revoke\">Take back<"), "{path}");
+            + page.text.matches(">Revoke</summary>").count();
+        assert_eq!(page.text.matches("Revoke now").count(), questions, "{path}");
+        assert!(!page.text.contains("value=\"revoke\">Revoke<"), "{path}");
     }
     // Nobody can make the page say that it has happened.
     let done = format!("{list}?done=revoke&invitation=i1");
-    let told = "The invitation of ada@example.com is taken back.";
+    let told = "The invitation of ada@example.com is revoked.";
     browse_signed_in(&double.gateway, &done).await.does_not_say(told);
     double.invitation_is(InvitationState::Revoked);
     browse_signed_in(&double.gateway, &done).await.says(told);
@@ -267,7 +267,7 @@ async fn an_invitation_is_sent_again_or_taken_back() {
     let answer = submit_signed_in(&double.gateway, path, "action=reissue").await;
     assert_eq!(double.last_request::<ReissueInvitationRequest>().id, "i1");
     let page = browse_signed_in(&double.gateway, answer.header("location")).await;
-    page.says("A new mail to ada@example.com is on its way.");
+    page.says("A new email to ada@example.com is on its way.");
     submit_signed_in(&double.gateway, path, "action=revoke").await;
     assert_eq!(double.last_request::<RevokeInvitationRequest>().id, "i1");
     double.deny_permissions();

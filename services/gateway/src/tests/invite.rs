@@ -46,7 +46,7 @@ async fn a_failed_sign_in_shows_the_form_again() {
     let double = Double::start().await;
     let answer = submit(&double.gateway, "/sign-in", "email=+&password=").await;
     answer.is_page(StatusCode::UNPROCESSABLE_ENTITY);
-    answer.says("Enter your mail address.");
+    answer.says("Enter your email address.");
     answer.says("Enter your password.");
     assert!(double.calls().is_empty());
     let form = "email=ada%40example.com&password=secret";

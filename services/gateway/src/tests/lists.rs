@@ -49,7 +49,6 @@ async fn a_list_passes_on_every_filter() {
     assert_eq!(listed["members"][0]["status"], "suspended");
     assert_eq!(listed["total_size"], 12);
     let expected = ListMembershipsRequest {
-        recursive: false,
         organisation_id: "o1".to_owned(),
         page_size,
         page_token: page_token.clone(),
@@ -58,6 +57,7 @@ async fn a_list_passes_on_every_filter() {
         query: "ada".to_owned(),
         order_by: order_by.clone(),
         show_total: true,
+        ..Default::default()
     };
     assert_eq!(double.last_request::<ListMembershipsRequest>(), expected);
 

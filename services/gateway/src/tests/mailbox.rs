@@ -54,8 +54,8 @@ async fn a_mail_can_be_read_and_its_html_cannot_run_scripts() {
     list.is_page(StatusCode::OK);
     list.says(&format!("/mailbox/{id}"));
     list.does_not_say("<b>Join");
-    list.says("Everybody who can open this address can read these mails.");
-    list.says("<a href=\"/\">Go to the start page</a>");
+    list.says("Everybody who can open this address can read these emails.");
+    list.says("<a href=\"/\">Go to the home page</a>");
     let mail = browse(&gateway, &format!("/mailbox/{id}")).await;
     mail.is_page(StatusCode::OK);
     mail.says("<a href=\"https://usher.example/invitations/abc\"");
@@ -104,9 +104,9 @@ async fn pages_about_invitations_say_where_mails_are_and_how_to_send_them() {
     for path in ["/", "/organisations/o1/invitations", "/organisations/o1/invitations/i1"] {
         let page = browse_signed_in(&gateway, path).await;
         page.is_page(StatusCode::OK);
-        page.says("Mail stays on this machine. <a href=\"/mailbox\">");
+        page.says("Email stays on this machine. <a href=\"/mailbox\">");
         page.says("<code>USHER_SMTP_URL</code>");
-        browse_signed_in(&double.gateway, path).await.does_not_say("Mail stays");
+        browse_signed_in(&double.gateway, path).await.does_not_say("Email stays");
     }
 }
 

@@ -21,7 +21,25 @@ async fn the_list_counts_people_and_keeps_its_filter_on_the_next_page() {
     page.is_page(StatusCode::OK);
     page.says("12 people");
     page.says("<option value=\"invited\" selected>");
-    page.says("?query=ada&amp;role=teacher&amp;state=invited&amp;page_token=next");
+    page.says(
+        "role=teacher&#38;application=&#38;state=invited&#38;below=&#38;order=&amp;page_token=next",
+    );
+}
+
+#[tokio::test]
+async fn the_heads_of_the_columns_sort_the_list() {
+    let double = Double::start().await;
+    for (order, sent, marked, link) in [
+        ("", "display_name", "ascending", "order=display_name%20desc\">Name<"),
+        ("rubbish", "display_name", "ascending", "order=created_at%20desc\">Date<"),
+        ("created_at+desc", "created_at desc", "descending", "order=created_at\">Date<"),
+    ] {
+        let path = format!("/organisations/o1/members?order={order}");
+        let page = browse_signed_in(&double.gateway, &path).await;
+        assert_eq!(double.last_request::<ListMembershipsRequest>().order_by, sent);
+        page.says(&format!("aria-sort=\"{marked}\""));
+        page.says(link);
+    }
 }
 
 #[tokio::test]
@@ -31,7 +49,7 @@ async fn a_person_who_may_not_see_the_members_sees_their_own_roles() {
     double.permissions_are(&["organisations.read"]);
     let page = browse_signed_in(&double.gateway, "/organisations/o1").await;
     page.is_page(StatusCode::OK);
-    page.says("<strong>User</strong>");
+    page.says("<strong>Member</strong>");
     page.does_not_say("teacher");
     page.says("see the organisation");
     page.says("href=\"/organisations/o1/requests/new\">Ask for another role or application</a>");
@@ -75,7 +93,7 @@ async fn a_notice_names_the_person_and_what_has_changed() {
     double.roles_are(&["user", "teacher"]);
     // The member has the role `user`, and is suspended.
     for (query, said) in [
-        ("saved=role&role=user", "Grace &#60;H&#62; now has the role User."),
+        ("saved=role&role=user", "Grace &#60;H&#62; now has the role Member."),
         ("saved=role&role=teacher", "Grace &#60;H&#62; no longer has the role teacher."),
         ("saved=state", "Grace &#60;H&#62; is suspended."),
         (
@@ -101,9 +119,9 @@ async fn the_role_owner_is_given_only_after_a_question() {
     let double = Double::start().await;
     double.roles_are(&["user", "owner"]);
     let page = browse_signed_in(&double.gateway, ADA).await;
-    page.says("<summary>Give the role Owner</summary>");
+    page.says("<summary>Grant the role Owner</summary>");
     page.says("An owner can do everything here");
-    page.says("name=\"give\" value=\"owner\">Give it now</button>");
+    page.says("name=\"give\" value=\"owner\">Grant it now</button>");
 }
 
 #[tokio::test]

@@ -265,7 +265,8 @@ fn every_route_for_programs_is_in_the_document() {
                 let first = route.trim_start();
                 let is_for_programs =
                     ["\"/api", "\"/.well-known"].iter().any(|p| first.starts_with(p));
-                let is_the_document = first.starts_with("\"/api/openapi.json\"");
+                let is_the_document =
+                    ["\"/api/openapi.json\"", "\"/api/docs"].iter().any(|p| first.starts_with(p));
                 assert!(!is_for_programs || is_the_document, "{}: {first:.60}", path.display());
             }
         }
@@ -381,5 +382,48 @@ async fn each_field_of_a_request_is_declared_once() {
                 assert!(body[name].is_null(), "{path}: {name}");
             }
         }
+    }
+}
+
+#[tokio::test]
+async fn api_docs_show_every_operation_and_schema_on_small_pages() {
+    let (router, document) = document().await;
+    let open = async |path: &str| {
+        let page = super::browse(&router, path).await;
+        page.is_page(StatusCode::OK);
+        assert!(page.text.len() < 100_000, "{path} has {} bytes", page.text.len());
+        page
+    };
+    let index = open("/api/docs").await;
+    let mut tags = std::collections::BTreeMap::new();
+    for (method, path, operation) in operations(&document) {
+        let id = operation["operationId"].as_str().unwrap();
+        let url = format!("/api/docs/{}", operation["tags"][0].as_str().unwrap().replace(' ', "-"));
+        index.says(&format!("href=\"{url}#{id}\""));
+        if !tags.contains_key(&url) {
+            tags.insert(url.clone(), open(&url).await);
+        }
+        tags[&url].says(&format!("id=\"{id}\""));
+        tags[&url].says(&format!("{method} {path}<"));
+    }
+    for name in document["components"]["schemas"].as_object().unwrap().keys() {
+        open(&format!("/api/docs/schemas/{name}")).await;
+    }
+
+    for told in [
+        "<code>Idempotency-Key</code>",
+        "as in <code>If-Match</code>",
+        "string[] | null",
+        "<a href=\"/api/docs/schemas/Role\">Role</a>",
+        "ETAG_MISMATCH",
+        "Example response",
+    ] {
+        tags["/api/docs/roles"].says(told);
+    }
+    tags["/api/docs/organisations"].says("<code>invitation_policy.allowed_domains</code>");
+    tags["/api/docs/about"].says("Needs no access token");
+    open("/api/docs/schemas/Role?language=de").await.says("<code>given_below</code>");
+    for unknown in ["/api/docs/nothing", "/api/docs/schemas/Nothing"] {
+        super::browse(&router, unknown).await.is_page(StatusCode::NOT_FOUND);
     }
 }

@@ -74,11 +74,11 @@ async fn an_answer_can_come_as_a_form() {
         page.says(&format!("name=\"iss\" value=\"{ISSUER}\""));
         page.says("name=\"state\" value=\"-._~!$");
         page.says("<button type=\"submit\">");
-        // Nothing but this script may run.
+        // No other inline script may run.
         let script = page.text.split("<script>").nth(1).unwrap().split("</script>").next().unwrap();
         let hash = STANDARD.encode(kernel::sha256(script.as_bytes()));
         let policy = page.header("content-security-policy");
-        assert!(policy.contains(&format!("; script-src 'sha256-{hash}';")), "{policy}");
+        assert!(policy.contains(&format!("; script-src 'sha256-{hash}' 'self';")), "{policy}");
         assert!(!policy.contains("form-action"), "{policy}");
         assert_eq!(page.header("referrer-policy"), "strict-origin");
     }

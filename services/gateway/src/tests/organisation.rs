@@ -34,8 +34,8 @@ async fn the_bar_shows_the_person_organisations_and_the_number_of_requests() {
     double.requests_wait(3);
     for path in ["/account", "/organisations/o1"] {
         let page = browse_signed_in(&double.gateway, path).await;
-        page.says("<span>ada@example.com</span></button>");
-        page.says("<a href=\"/requests\">Requests <span class=\"count\">3</span></a>");
+        page.says("<strong>ada@example.com</strong><svg");
+        page.says("equests</span> <span class=\"count todo\">3</span></a>");
         let current = if path == "/organisations/o1" { " aria-current=\"true\"" } else { "" };
         page.says(&format!("<li><a href=\"/organisations/o1\"{current}>ABC Holdings</a></li>"));
     }
@@ -44,15 +44,15 @@ async fn the_bar_shows_the_person_organisations_and_the_number_of_requests() {
     fields.reject("display_name", "expected another");
     double.refuse("create_organisation", service::invalid(&fields));
     let page = submit_signed_in(&double.gateway, "/organisations/new", "display_name=").await;
-    page.says("<span class=\"count\">3</span>");
+    page.says("<span class=\"count todo\">3</span>");
     browse(&double.gateway, "/").await.does_not_say("/account");
 
     double.requests_wait(0);
-    browse_signed_in(&double.gateway, "/account").await.does_not_say("class=\"count\"");
+    browse_signed_in(&double.gateway, "/account").await.does_not_say("class=\"count todo\"");
     // Without an answer for the navbar, the page is still there.
     double.refuse("list_access_requests", tonic::Status::unavailable("away"));
     double.refuse("list_organisations", tonic::Status::unavailable("away"));
-    let page = browse_signed_in(&double.gateway, "/organisations/o1").await;
+    let page = browse_signed_in(&double.gateway, "/organisations/o1/members").await;
     page.is_page(StatusCode::OK);
     page.says("<a href=\"/organisations\">All organisations</a>");
 }
@@ -84,8 +84,34 @@ async fn people_see_only_the_tabs_that_they_may_use() {
     let double = Double::start().await;
     double.permissions_are(&["organisations.read", "invitations.read"]);
     let page = browse_signed_in(&double.gateway, "/organisations/o1/invitations").await;
-    page.says("<a href=\"/organisations/o1/invitations\" aria-current=\"page\">Invitations</a>");
+    page.says("<a href=\"/organisations/o1/invitations\" aria-current=\"page\"><svg");
+    page.says("<h1>Invitations</h1>");
+    page.says("<span>Invitations</span> <span class=\"count\">7</span>");
     page.says("<a href=\"/organisations/o1/requests\">");
     page.does_not_say("/organisations/o1/settings");
     page.does_not_say("/organisations/o1/history");
+}
+
+#[tokio::test]
+async fn a_page_that_does_not_exist_has_the_sidebar_for_a_signed_in_person() {
+    let double = Double::start().await;
+    let page = browse_signed_in(&double.gateway, "/nothing").await;
+    page.is_page(StatusCode::NOT_FOUND);
+    page.says("class=\"sidebar\"");
+    browse(&double.gateway, "/nothing").await.does_not_say("class=\"sidebar\"");
+}
+
+#[tokio::test]
+async fn every_page_confirms_a_save_once() {
+    let double = Double::start().await;
+    for path in ["/account", "/organisations/o1/settings", "/organisations/o1/settings/roles"] {
+        for (query, times) in [("", 0), ("?saved=1", 1)] {
+            let page = browse_signed_in(&double.gateway, &format!("{path}{query}")).await;
+            assert_eq!(
+                page.text.matches("Your changes are saved.").count(),
+                times,
+                "{path}{query}"
+            );
+        }
+    }
 }

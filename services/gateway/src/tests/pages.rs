@@ -26,7 +26,7 @@ async fn opening_a_link_shows_the_offer_and_changes_nothing() {
     let page = browse(&double.gateway, "/invitations/t1").await;
     page.is_page(StatusCode::OK);
     assert_eq!(page.header("content-security-policy"), POLICY);
-    for told in ["ABC Holdings", "Approver, User", "ada@example.com", "28 May 2026, 16:12 UTC"] {
+    for told in ["ABC Holdings", "Approver, Member", "ada@example.com", "28 May 2026, 16:12 UTC"] {
         page.says(told);
     }
     page.says("<title>Join ABC Holdings");
@@ -58,7 +58,7 @@ async fn a_link_that_cannot_be_used_shows_the_reason_and_no_form() {
     double.calls();
     for (state, told) in [
         (InvitationState::Expired, "This invitation has expired"),
-        (InvitationState::Revoked, "This invitation was taken back"),
+        (InvitationState::Revoked, "This invitation was revoked"),
         (InvitationState::Declined, "This invitation was declined"),
     ] {
         double.invitation_is(state);
@@ -261,7 +261,7 @@ async fn a_person_who_has_enrolled_before_gets_the_sign_in_form() {
 async fn the_session_ends_if_the_invitation_can_no_longer_be_accepted() {
     let double = Double::start().await;
     for (reason, told) in [
-        ("INVITATION_REVOKED", "This invitation was taken back"),
+        ("INVITATION_REVOKED", "This invitation was revoked"),
         ("INVITATION_EXPIRED", "This invitation has expired"),
         ("INVITER_LOST_RIGHT", "This invitation can no longer be accepted"),
         ("ORGANISATION_ARCHIVED", "The organisation has closed"),
@@ -380,7 +380,8 @@ async fn the_link_is_enough_to_decline() {
         double.invitee_is(status);
         let page = browse(&double.gateway, "/invitations/t1").await;
         let (_, form) = page.text.split_once("action=\"/invitations/t1/decline\"").unwrap();
-        assert!(form.trim_start_matches('>').trim_start().starts_with("<details>"), "{form}");
+        let (before_button, _) = form.split_once("type=\"submit\"").unwrap();
+        assert!(before_button.contains("role=\"dialog\" popover"), "{form}");
         double.calls();
         let page = submit(&double.gateway, "/invitations/t1/decline", "password=").await;
         page.is_page(StatusCode::OK);
@@ -461,4 +462,27 @@ async fn the_start_page_and_the_style_are_there() {
     let style = browse(&gateway, "/assets/usher.css").await;
     assert_eq!(style.header("content-type"), "text/css; charset=utf-8");
     assert_eq!(style.header("cache-control"), "public, max-age=3600");
+}
+
+#[tokio::test]
+async fn every_page_may_load_the_script_for_copy_and_show() {
+    let double = Double::start().await;
+    let page = browse(&double.gateway, "/invitations/t1?language=de").await;
+    page.says("<script src=\"/assets/enhance.js\" defer data-show=\"Anzeigen\"");
+    assert!(page.header("content-security-policy").contains("; script-src 'self';"));
+    let script = browse(&double.gateway, "/assets/enhance.js").await;
+    assert_eq!(script.header("content-type"), "text/javascript; charset=utf-8");
+}
+
+#[tokio::test]
+async fn recovery_codes_are_downloaded_through_a_form() {
+    let (gateway, path) = (gateway(&[]), "/second-factor/recovery-codes");
+    let file = submit(&gateway, path, "codes=abcd-2345+efgh-6789").await;
+    assert_eq!(file.header("content-disposition"), "attachment; filename=\"recovery-codes.txt\"");
+    assert_eq!(file.header("content-type"), "text/plain; charset=utf-8");
+    assert_eq!(file.header("cache-control"), "no-store");
+    file.says("Each works once.\n\nabcd-2345\nefgh-6789\n");
+    for wrong in ["", "%3Cb%3E", &"a".repeat(401)] {
+        submit(&gateway, path, &format!("codes={wrong}")).await.is_page(StatusCode::BAD_REQUEST);
+    }
 }

@@ -27,7 +27,7 @@ async fn a_link_is_requested_and_the_answer_reveals_nothing() {
     page.does_not_say("/mailbox");
     assert_eq!(double.calls(), ["RequestPasswordReset ada@example.com en / as own"]);
 
-    let wrong = service::invalid(&kernel::Fields::rejected("email", "expected a mail address"));
+    let wrong = service::invalid(&kernel::Fields::rejected("email", "expected an email address"));
     double.refuse("RequestPasswordReset", wrong);
     let page = submit(&double.gateway, "/forgotten-password", "email=ada").await;
     page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
@@ -110,7 +110,7 @@ async fn pages_are_in_the_language_of_the_browser() {
             .header("accept-language", "de-AT, en;q=0.5")
     };
     for (path, said) in [
-        ("/", "Wurden Sie eingeladen?"),
+        ("/", "Anmelden"),
         ("/sign-in", "Ihre E-Mail-Adresse"),
         ("/invitations/t1", "ABC Holdings beitreten"),
         ("/nothing", "Diese Seite gibt es nicht"),

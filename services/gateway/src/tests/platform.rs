@@ -33,11 +33,33 @@ async fn staff_see_only_the_tabs_that_they_may_use() {
 }
 
 #[tokio::test]
+async fn the_lists_of_the_platform_count_and_answer_for_each_ticked_row() {
+    let double = Double::start().await;
+    let id = kernel::Uuid::from_u128(7).to_string();
+    let users = "/platform/users";
+    let page =
+        submit_signed_in(&double.gateway, users, &format!("action=suspend&ticked={id}")).await;
+    page.says("ada@example.com:</strong> is suspended.");
+    page.says("12 people");
+    // The list erases nobody.
+    let page = submit_signed_in(&double.gateway, users, &format!("row=erase+{id}")).await;
+    page.says("Not done");
+    assert!(!double.calls().iter().any(|call| call.starts_with("EraseUser")));
+
+    let form = format!("row=resend+{id}");
+    let page = submit_signed_in(&double.gateway, "/platform/deliveries", &form).await;
+    page.says("ada@example.com:</strong> a new email is on its way.");
+    page.says("12 emails");
+    let request = double.last_request::<ResendDeliveryRequest>();
+    assert_eq!((request.id, request.force), (id, false));
+}
+
+#[tokio::test]
 async fn a_manager_finds_a_person_and_signs_them_out() {
     let double = Double::start().await;
     let page = browse_signed_in(&double.gateway, "/platform/users?query=ada&status=invited").await;
     page.says("<a href=\"/platform/users/u1\">ada@example.com</a>");
-    page.says("?query=ada&amp;status=invited&amp;page_token=next");
+    page.says("?query=ada&#38;status=invited&#38;order=&amp;page_token=next");
     assert_eq!(double.last_request::<ListUsersRequest>().status(), UserStatus::Invited);
     let path = "/platform/users/u1";
     browse_signed_in(&double.gateway, path).await.says("ABC Holdings</a>");
@@ -160,7 +182,7 @@ async fn an_address_is_blocked_and_allowed_again() {
     let (path, new) = ("/platform/suppressions", "/platform/suppressions/new");
     browse_signed_in(&double.gateway, "/platform/deliveries").await.says(path);
     let page = browse_signed_in(&double.gateway, path).await;
-    page.says("Reported a mail as unwanted");
+    page.says("Reported an email as unwanted");
     page.says(new);
     browse_signed_in(&double.gateway, new).await.says("name=\"note\"");
     let form = "email=eve@example.com&note=x";

@@ -150,8 +150,14 @@ async fn the_secret_of_a_new_application_is_shown_once() {
     assert_eq!(request.for_organisations_below, None);
     // The form proposes that organisations below cannot use the application.
     let new = browse_signed_in(&double.gateway, path).await;
-    new.says("<option value=\"no\">Only this one</option>");
-    new.says("<option value=\"yes\">This one and all below it</option>");
+    new.says("name=\"used_below\" value=\"no\" checked");
+    for (answer, is_below) in [("yes", true), ("no", false)] {
+        submit_signed_in(&double.gateway, path, &format!("{form}&used_below={answer}")).await;
+        let request = double.last_request::<CreateApplicationRequest>();
+        assert_eq!(request.for_organisations_below, Some(is_below));
+        assert_eq!(request.organisation_needed, is_below);
+    }
+    // The form of an earlier version has a field for each setting.
     let more = "&public=1&open=1&organisation_needed=1&for_organisations_below=no\
                 &logout_urls=https://a.example/bye\
                 &initiate_login_url=https://a.example/login\
@@ -200,10 +206,11 @@ async fn changed_settings_keep_the_typed_text_and_name_the_difference() {
     let path = "/organisations/o1/applications/a1/settings";
     let page = browse_signed_in(&double.gateway, path).await;
     page.says("name=\"etag\" value=\"3\"");
+    page.says("class=\"danger-zone\"");
     page.says("id=\"client_id\" type=\"text\" value=\"a1\" readonly");
     let form = "display_name=Wages&etag=2&default_role=teacher";
     let answer = submit_signed_in(&double.gateway, path, form).await;
-    assert_eq!(answer.header("location"), "/organisations/o1/applications/a1");
+    assert_eq!(answer.header("location"), format!("{path}?saved=1"));
     let request = double.last_request::<UpdateApplicationRequest>();
     assert_eq!(request.application.unwrap().etag, "2");
     double.refuse("update_application", refusal(Code::Aborted, "ETAG_MISMATCH", &[]));
@@ -262,6 +269,12 @@ async fn access_is_given_with_the_ticked_roles_and_taken_away() {
     let page = submit_signed_in(&double.gateway, path, "give=u2").await;
     page.says("Only the organisation that runs the application can give this role.");
 
+    let names = [("role_display_name", "Teacher"), ("reserved_for", "Northfield Trust")];
+    let reserved = refusal(Code::PermissionDenied, "GRANT_CEILING_EXCEEDED", &names);
+    double.refuse("grant_application_access", reserved);
+    let page = submit_signed_in(&double.gateway, path, "give=u2").await;
+    page.says("Only Northfield Trust can grant Teacher.");
+
     // A person who may grant no role sees no form.
     double.roles_are(&[]);
     let page = browse_signed_in(&double.gateway, &member).await;
@@ -276,8 +289,10 @@ async fn roles_of_an_application_are_added_renamed_and_replaced() {
     let path = "/organisations/o1/applications/a1/roles";
     browse_signed_in(&double.gateway, path).await.says("name=\"key\"");
     let form = "display_name=Editor&key=editor&permissions=people.read%0D%0Apeople.update+pay.read";
-    submit_signed_in(&double.gateway, path, form).await;
+    let answer = submit_signed_in(&double.gateway, path, form).await;
+    assert_eq!(answer.header("location"), format!("{path}?saved=1"));
     let request = double.last_request::<CreateRoleRequest>();
+    assert_eq!(request.given_below, None);
     assert_eq!(request.permissions, ["people.read", "people.update", "pay.read"]);
     assert_eq!(
         (&*request.application_id, &*request.key, &*request.display_name),

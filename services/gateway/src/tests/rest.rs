@@ -203,7 +203,7 @@ async fn an_invitation_is_created_as_the_caller_and_returned_as_in_the_source() 
 async fn a_refusal_keeps_its_reason_and_its_fields() {
     let double = Double::start().await;
     let mut fields = kernel::Fields::default();
-    fields.reject("email", "expected a mail address");
+    fields.reject("email", "expected an email address");
     fields.reject("roles[0]", "unknown");
     double.refuse("CreateInvitation", service::invalid(&fields));
     double.refuse("UpdateInvitation", service::invalid(&fields));
@@ -214,7 +214,7 @@ async fn a_refusal_keeps_its_reason_and_its_fields() {
             let answer = call(&double.gateway, method, &path, body).await;
             answer.is_problem(StatusCode::BAD_REQUEST, "INVALID_ARGUMENT");
             let expected = serde_json::json!([
-                {"field": "email", "message": "expected a mail address", "reason": "MALFORMED"},
+                {"field": "email", "message": "expected an email address", "reason": "MALFORMED"},
                 {"field": name, "message": "unknown", "reason": "MALFORMED"},
             ]);
             assert_eq!(answer.json()["errors"], expected, "{method} {body}");

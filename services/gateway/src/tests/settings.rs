@@ -93,7 +93,7 @@ async fn rules_for_invitations_are_read_as_people_write_them() {
     let double = Double::start().await;
     let path = format!("{SETTINGS}/invitations");
     let form = "etag=3&allowed_domains=%40b.example%2C+A.example%0D%0A%0D%0Ab.example\
-                &default_role=teacher&existing_account=refuse";
+                &default_role=teacher&existing_account=refuse&reply_to_inviter=on";
     let answer = submit_signed_in(&double.gateway, &path, form).await;
     assert_eq!(answer.header("location"), format!("{path}?saved=1"));
     let asked = double.last_request::<UpdateOrganisationRequest>();
@@ -101,6 +101,7 @@ async fn rules_for_invitations_are_read_as_people_write_them() {
     let expected = InvitationPolicy {
         required_fields: Vec::new(),
         life_hours: 0,
+        reply_to_inviter: true,
         allowed_domains: vec!["a.example".to_owned(), "b.example".to_owned()],
         approval_required: false,
         default_role: "teacher".to_owned(),
@@ -169,7 +170,7 @@ async fn the_text_of_a_mail_is_previewed_saved_and_given_up() {
     double.permissions_are(&["organisations.read", "templates.read", "templates.update"]);
     let list = browse_signed_in(&double.gateway, &format!("{SETTINGS}/mails")).await;
     list.says("Invitation to somebody without an account");
-    list.says("own text");
+    list.says("customised");
     let path = format!("{SETTINGS}/mails/invitation-new-user");
     let page = browse_signed_in(&double.gateway, &format!("{path}?mail_language=en")).await;
     page.is_page(StatusCode::OK);
@@ -304,7 +305,7 @@ async fn the_second_of_two_editors_sees_each_change_of_an_application() {
     page.says("<a href=\"#scopes\">");
     page.says("<a href=\"#open\">“Everybody can sign in” is now ticked.");
     page.says("<a href=\"#assign_on_invite\">“An invitation gives access” is not ticked now.");
-    page.says("<a href=\"#for_organisations_below\">This is now: This one and all below it");
+    page.says("<a href=\"#for_organisations_below\">This is now: Sub-organisations too");
 
     // The order of the scopes has no meaning.
     let same = "display_name=Payroll&etag=2&default_role=teacher&open=1&scopes=email\
@@ -322,7 +323,7 @@ async fn an_application_without_the_choice_is_for_all_organisations_below() {
     double.permissions_are(&["organisations.read", "applications.manage"]);
     let path = "/organisations/o1/applications/a1/settings";
     let page = browse_signed_in(&double.gateway, path).await;
-    page.says("<option value=\"yes\" selected>This one and all below it</option>");
+    page.says("name=\"for_organisations_below\" value=\"yes\" checked");
 }
 
 #[tokio::test]
@@ -331,7 +332,7 @@ async fn each_scope_of_an_application_has_its_name() {
     double.permissions_are(&["organisations.read", "applications.manage"]);
     let path = "/organisations/o1/applications/a1/settings";
     let page = browse_signed_in(&double.gateway, path).await;
-    for name in ["Name and language", "Mail address", "Phone number", "Organisations"] {
+    for name in ["Name and language", "Email address", "Phone number", "Organisations"] {
         page.says(&format!("<span>{name} <small"));
     }
 }
@@ -389,7 +390,7 @@ async fn a_root_says_what_its_users_may_do() {
     let page = browse_signed_in(&double.gateway, &path).await;
     page.says("gets exactly these rights, here and in the organisations below.");
     page.does_not_say("value=\"delete\"");
-    page.says("name=\"display_name\" type=\"text\" value=\"User\"");
+    page.says("name=\"display_name\" type=\"text\" value=\"Member\"");
     let form = "name=User&display_name=User&permissions=organisations.read\
                 &permissions=members.read";
     submit_signed_in(&double.gateway, &path, form).await;
@@ -401,4 +402,44 @@ async fn a_root_says_what_its_users_may_do() {
 
     double.permissions_are(&["organisations.read"]);
     browse_signed_in(&double.gateway, &roles).await.does_not_say(&path);
+}
+
+#[tokio::test]
+async fn the_platform_name_is_edited_with_its_branding_and_shown_on_every_page() {
+    let double = Double::start().await;
+    double.permissions_are(&["organisations.update"]);
+    browse(&double.gateway, "/sign-in").await.says("– Usher</title>");
+    let path = format!("/organisations/{}/settings/look", kernel::Uuid::nil());
+    let save = async |name: &str| {
+        let part = "--b\r\nContent-Disposition: form-data; name=\"display_name\"";
+        let request = Request::post(&path)
+            .header("accept", "text/html")
+            .header("cookie", "usher_session=dean")
+            .header("sec-fetch-site", "same-origin")
+            .header(CONTENT_TYPE, "multipart/form-data; boundary=b");
+        let body = Body::from(format!("{part}\r\n\r\n{name}\r\n--b--\r\n"));
+        send(&double.gateway, request.body(body).unwrap()).await
+    };
+    save(" ").await.says("Enter a name of at most 200 characters.");
+
+    let logo_id = kernel::Uuid::from_u128(7).to_string();
+    let logo = format!("/assets/logos/{logo_id}.png");
+    let appearance = Appearance { colour: "#004400".to_owned(), logo_id, ..Default::default() };
+    double.platform_is(GetAppearanceResponse {
+        appearance: Some(appearance),
+        platform_name: "Northfield ID".to_owned(),
+        ..Default::default()
+    });
+    assert_eq!(save("Northfield ID").await.status, StatusCode::SEE_OTHER);
+    let asked = double.last_request::<UpdateOrganisationRequest>();
+    assert!(asked.update_mask.unwrap().paths.contains(&"display_name".to_owned()));
+    assert_eq!(asked.organisation.unwrap().display_name, "Northfield ID");
+
+    let page = browse(&double.gateway, "/sign-in").await;
+    for shown in ["– Northfield ID</title>", "/assets/colours/004400.css", &logo] {
+        page.says(shown);
+    }
+    browse_signed_in(&double.gateway, &path).await.says("value=\"Northfield ID\"");
+    let of_organisation = browse_signed_in(&double.gateway, &format!("{SETTINGS}/look")).await;
+    of_organisation.does_not_say("name=\"display_name\"");
 }

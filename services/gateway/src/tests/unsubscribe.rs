@@ -16,7 +16,7 @@ async fn opening_the_link_changes_nothing_and_the_button_stops_reminders() {
     page.is_page(StatusCode::OK);
     page.says("<h1>Stop reminders</h1>");
     page.says("<form method=\"post\">");
-    page.says("Every other mail still reaches you");
+    page.says("Every other email still reaches you");
     page.does_not_say("@");
     assert_eq!(double.calls(), ["Unsubscribe t1 may"]);
 

@@ -1,6 +1,6 @@
 use askama::Template;
 use axum::{
-    extract::Request,
+    extract::{FromRequestParts as _, Request},
     http::{StatusCode, header::ACCEPT},
     middleware::Next,
     response::Response,
@@ -10,9 +10,12 @@ use super::{
     language,
     layout::page,
     request_context::person,
-    session::{redirect_to_sign_in, sign_in_path},
+    session::{Session, redirect_to_sign_in, sign_in_path},
 };
-use crate::{http::problem::Problem, translate};
+use crate::{
+    http::{clients::Gateway, problem::Problem},
+    translate,
+};
 
 #[derive(Template)]
 #[template(path = "error_page.html")]
@@ -41,6 +44,14 @@ pub(crate) async fn show_problems_as_pages(request: Request, next: Next) -> Resp
     }
 }
 
+/// Answers a request for a path that has no route. A signed-in person gets the page with their sidebar.
+pub(crate) async fn unknown_path(gateway: Gateway, request: Request) -> Problem {
+    if is_for_people(request.uri().path()) && accepts_html(&request) {
+        let _ = Session::from_request_parts(&mut request.into_parts().0, &gateway).await;
+    }
+    Problem::path_unknown()
+}
+
 /// The beginnings of the paths for API clients.
 const FOR_PROGRAMS: [&str; 8] = [
     "/api",
@@ -54,9 +65,10 @@ const FOR_PROGRAMS: [&str; 8] = [
 ];
 
 fn is_for_people(path: &str) -> bool {
-    !FOR_PROGRAMS.iter().any(|programs| {
-        path.strip_prefix(programs).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-    })
+    path.starts_with("/api/docs")
+        || !FOR_PROGRAMS.iter().any(|programs| {
+            path.strip_prefix(programs).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+        })
 }
 
 fn accepts_html(request: &Request) -> bool {

@@ -76,7 +76,10 @@ impl FormRejection {
 pub(crate) fn sentences(problem: &Problem, rows: &[Row]) -> FormErrors {
     let mut values = problem.metadata.clone();
     values.insert("wait".to_owned(), waiting_time(problem.retry_after_seconds().unwrap_or(1)));
-    if let Some(role) = values.get_mut("role") {
+    if let Some(name) = problem.metadata.get("role_display_name") {
+        let name = kernel::application_role_name(name, language::tag());
+        values.insert("role".to_owned(), name.to_owned());
+    } else if let Some(role) = values.get_mut("role") {
         *role = kernel::role_name(role, language::tag()).to_owned();
     }
     let is_reason = |(cause, ..): &&Row| match cause.split_once(' ') {
@@ -92,6 +95,8 @@ pub(crate) fn sentences(problem: &Problem, rows: &[Row]) -> FormErrors {
     }
     let mut errors = FormErrors::default();
     for (_, field, message) in found {
+        // This cause of `GRANT_CEILING_EXCEEDED` has the same sentence in every form.
+        let message = if values.contains_key("reserved_for") { "role-reserved" } else { *message };
         errors.add(field, translate_with_all(message, &values));
     }
     errors

@@ -11,10 +11,10 @@ use axum::{
 };
 use kernel::Clock;
 
-use super::{navbar, request_context};
+use super::{navbar, platform_branding::PlatformBranding, request_context};
 use crate::http::problem::Problem;
 
-/// A page that is not rendered yet, because it waits for the navbar at its top.
+/// A page that is not rendered yet, because it waits for the navbar.
 #[derive(Clone)]
 struct Page(Arc<dyn DynTemplate + Send + Sync>);
 
@@ -28,14 +28,15 @@ pub(crate) fn page(
 
 /// A middleware that gives each request its context, and renders its page with the navbar.
 pub(super) async fn render_pages(
-    State(clock): State<Clock>,
+    State((clock, platform)): State<(Clock, Arc<PlatformBranding>)>,
     request: Request,
     next: Next,
 ) -> Response {
+    let uri = request.uri().clone();
     let answer = async {
         let mut response = next.run(request).await;
         let Some(Page(template)) = response.extensions_mut().remove() else { return response };
-        let navbar = navbar::finish().await;
+        let (navbar, ()) = tokio::join!(navbar::finish(&uri), platform.refresh(clock.now()));
         // Askama escapes every value in a template.
         match template.dyn_render_with_values(&("navbar", &navbar as &dyn std::any::Any)) {
             Ok(html) => {
@@ -48,5 +49,5 @@ pub(super) async fn render_pages(
             }
         }
     };
-    request_context::scope(clock.now(), navbar::scope(answer)).await
+    request_context::scope(clock.now(), platform.clone(), navbar::scope(answer)).await
 }

@@ -1,17 +1,21 @@
-//! The navigation bar at the top of every page of a signed-in person.
+//! The navigation of a signed-in person: a sidebar, which a top bar opens on phones.
 //!
 //! Its calls run at the same time as those of the page. Without an answer in time the navbar shows less, and the
 //! page is as usual.
 
 use std::cell::RefCell;
 
-use api::organisation::v1::{ListAccessRequestsRequest, ListOrganisationsRequest, Organisation};
+use api::organisation::v1::{
+    InvitationState, ListAccessRequestsRequest, ListInvitationsRequest, ListOrganisationsRequest,
+    Organisation,
+};
 use askama::Template;
+use axum::http::Uri;
 use service::{Auth, deadline};
 use tokio::task::JoinHandle;
 use tracing::Instrument as _;
 
-use super::request_context;
+use super::{request_context, theme::platform_name};
 use crate::http::clients::{Gateway, OPTIONAL_CALL_TIMEOUT};
 
 tokio::task_local! {
@@ -24,13 +28,39 @@ tokio::task_local! {
 pub(crate) struct Navbar {
     person: String,
     user_id: String,
-    /// The identifier of the organisation whose page this is. Empty on other pages.
-    current: String,
-    /// The name of that organisation, if the person may create another one below it.
-    parent: Option<String>,
+    place: Place,
     menu: Menu,
-    /// The number of access requests that wait for a decision of the person.
-    waiting: i32,
+    /// The links of the place, and then the person's own.
+    links: Vec<Link>,
+    /// True if a form has led to this page with `?saved=1`. The page then begins with a confirmation.
+    pub is_saved: bool,
+}
+
+impl Navbar {
+    fn name(&self) -> String {
+        if self.place.id.is_empty() { platform_name() } else { self.place.name.clone() }
+    }
+}
+
+/// The organisation or the platform whose page this is. Empty on other pages.
+#[derive(Default)]
+pub(crate) struct Place {
+    pub id: String,
+    pub parent_id: String,
+    pub name: String,
+    pub may_create_below: bool,
+    pub links: Vec<Link>,
+}
+
+#[derive(Clone)]
+pub(crate) struct Link {
+    pub path: String,
+    /// The identifier of the message with its words.
+    pub message: &'static str,
+    pub icon: &'static str,
+    pub is_current: bool,
+    /// The number of things that wait there.
+    pub count: i32,
 }
 
 /// The menu of organisations.
@@ -40,6 +70,8 @@ struct Menu {
     organisations: Vec<Organisation>,
     /// True if the person may create an organisation that is below no other.
     may_create: bool,
+    /// True if the person may see the pages of the platform.
+    is_staff: bool,
 }
 
 /// The calls for the navbar of one page.
@@ -49,8 +81,9 @@ struct Menu {
 pub(crate) struct Calls {
     gateway: Gateway,
     person: Auth,
-    current: String,
-    parent: Option<String>,
+    place: Place,
+    /// The counts of the place's links, each with the link's message.
+    counts: Vec<(&'static str, JoinHandle<i32>)>,
     organisations: Option<JoinHandle<Menu>>,
     waiting: Option<JoinHandle<i32>>,
 }
@@ -71,9 +104,9 @@ pub(crate) fn change(change: impl FnOnce(&mut Calls)) {
 }
 
 /// Returns the navbar of the current request. `None` if nobody is signed in.
-pub(super) async fn finish() -> Option<Navbar> {
+pub(super) async fn finish(uri: &Uri) -> Option<Navbar> {
     let (person, calls) = request_context::person().zip(CALLS.with(RefCell::take))?;
-    Some(calls.finish(person).await)
+    Some(calls.finish(person, uri).await)
 }
 
 impl Calls {
@@ -83,8 +116,8 @@ impl Calls {
         Self {
             gateway,
             person,
-            current: String::new(),
-            parent: None,
+            place: Place::default(),
+            counts: Vec::new(),
             organisations: None,
             waiting: None,
         }
@@ -92,7 +125,7 @@ impl Calls {
 
     /// Begins to count the access requests.
     pub fn count_requests(&mut self) {
-        let calls = waiting(self.gateway.clone(), self.person.clone());
+        let calls = waiting(self.gateway.clone(), self.person.clone(), String::new());
         self.waiting = Some(tokio::spawn(calls.in_current_span()));
     }
 
@@ -101,11 +134,20 @@ impl Calls {
         self.list(String::new());
     }
 
-    /// Begins to list the organisations beside the one whose page this is.
-    pub fn list_beside(&mut self, organisation: &Organisation, may_create_below: bool) {
-        self.parent = may_create_below.then(|| organisation.display_name.clone());
-        self.current.clone_from(&organisation.id);
-        self.list(organisation.parent_id.clone());
+    /// Begins to list the organisations beside a place, and to count what waits there.
+    pub fn enter(&mut self, place: Place, may_decide: bool) {
+        let (gateway, person) = (&self.gateway, &self.person);
+        self.counts.clear();
+        if place.links.iter().any(|link| link.message == "invitations") {
+            let calls = pending(gateway.clone(), person.clone(), place.id.clone());
+            self.counts.push(("invitations", tokio::spawn(calls.in_current_span())));
+        }
+        if may_decide {
+            let calls = waiting(gateway.clone(), person.clone(), place.id.clone());
+            self.counts.push(("requests", tokio::spawn(calls.in_current_span())));
+        }
+        self.list(place.parent_id.clone());
+        self.place = place;
     }
 
     fn list(&mut self, parent_id: String) {
@@ -114,28 +156,46 @@ impl Calls {
     }
 
     /// Waits for all answers, and begins the calls that have not begun.
-    async fn finish(mut self, person: String) -> Navbar {
+    async fn finish(mut self, person: String, uri: &Uri) -> Navbar {
         if self.organisations.is_none() {
             self.list_own();
         }
         if self.waiting.is_none() {
             self.count_requests();
         }
-        let mut navbar = Navbar {
+        let (mut menu, mut waiting) = Default::default();
+        if let Some((listed, counted)) = self.organisations.zip(self.waiting) {
+            (menu, waiting) = (listed.await.unwrap_or_default(), counted.await.unwrap_or_default());
+        }
+        let mut links = self.place.links.clone();
+        for (message, calls) in self.counts {
+            if let Some(link) = links.iter_mut().find(|link| link.message == message) {
+                link.count = calls.await.unwrap_or_default();
+            }
+        }
+        let own = |path: &str, message, icon, count| Link {
+            path: path.to_owned(),
+            message,
+            icon,
+            is_current: uri.path() == path,
+            count,
+        };
+        if links.is_empty() {
+            links.push(own("/", "home-title", "home", 0));
+            links.push(own("/requests", "requests", "inbox", waiting));
+            links.push(own("/organisations", "organisations", "tree", 0));
+        } else {
+            links.push(own("/", "home-title", "user", 0));
+            links.push(own("/requests", "home-requests-all", "inbox", waiting));
+        }
+        Navbar {
             person,
             user_id: request_context::user().unwrap_or_default().id,
-            current: self.current,
-            parent: self.parent,
-            menu: Menu::default(),
-            waiting: 0,
-        };
-        if let Some(calls) = self.organisations {
-            navbar.menu = calls.await.unwrap_or_default();
+            place: self.place,
+            menu,
+            links,
+            is_saved: uri.query().is_some_and(|it| it.split('&').any(|it| it == "saved=1")),
         }
-        if let Some(calls) = self.waiting {
-            navbar.waiting = calls.await.unwrap_or_default();
-        }
-        navbar
     }
 }
 
@@ -147,24 +207,44 @@ async fn menu(gateway: Gateway, person: Auth, parent_id: String) -> Menu {
         ..Default::default()
     };
     let mut organisations = gateway.organisations(person.clone());
-    let (listed, may_create) = tokio::join!(
+    let allows = async |permission: &'static str| {
+        let check = gateway.allows_at_platform(person.clone(), permission);
+        matches!(deadline::within(OPTIONAL_CALL_TIMEOUT, check).await, Some(Ok(true)))
+    };
+    let (listed, may_create, is_staff) = tokio::join!(
         deadline::within(OPTIONAL_CALL_TIMEOUT, organisations.list_organisations(request)),
-        deadline::within(
-            OPTIONAL_CALL_TIMEOUT,
-            gateway.allows_at_platform(person, "organisations.create")
-        ),
+        allows("organisations.create"),
+        allows("organisations.read"),
     );
     Menu {
         organisations: listed
             .and_then(Result::ok)
             .map(|it| it.into_inner().organisations)
             .unwrap_or_default(),
-        may_create: matches!(may_create, Some(Ok(true))),
+        may_create,
+        is_staff,
     }
 }
 
-async fn waiting(gateway: Gateway, person: Auth) -> i32 {
+/// Counts the pending invitations of an organisation.
+async fn pending(gateway: Gateway, person: Auth, organisation_id: String) -> i32 {
+    let request = ListInvitationsRequest {
+        organisation_id,
+        states: vec![InvitationState::Pending.into()],
+        show_total: true,
+        page_size: 1,
+        ..Default::default()
+    };
+    let mut invitations = gateway.invitations(person);
+    let answer =
+        deadline::within(OPTIONAL_CALL_TIMEOUT, invitations.list_invitations(request)).await;
+    answer.and_then(Result::ok).map(|it| it.into_inner().total_size).unwrap_or_default()
+}
+
+/// Counts the access requests that the person can decide: at an organisation and below it, or everywhere.
+async fn waiting(gateway: Gateway, person: Auth, organisation_id: String) -> i32 {
     let request = ListAccessRequestsRequest {
+        organisation_id,
         decidable: true,
         show_total: true,
         page_size: 1,

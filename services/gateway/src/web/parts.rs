@@ -9,10 +9,15 @@ use askama::Template;
 
 use super::form_errors::FormErrors;
 
-/// The end of a page's head, and its header.
+/// A page's head, from the end of its title.
 #[derive(Template)]
-#[template(path = "parts/header.html")]
-pub(crate) struct Header;
+#[template(path = "parts/head.html")]
+pub(crate) struct Head;
+
+/// The beginning of `main`: after the sidebar, or with the platform's name if nobody is signed in.
+#[derive(Template)]
+#[template(path = "parts/frame.html")]
+pub(crate) struct Frame;
 
 /// The logo of the organisation, if it has one.
 #[derive(Template)]
@@ -131,4 +136,24 @@ impl<'a> Field<'a> {
     pub fn select(&'a self) -> impl Template {
         Select { field: self }
     }
+}
+
+/// An action with its consequence. Its button opens a dialog, which stays open for the page's fields and button.
+#[derive(Template)]
+#[template(path = "parts/confirm.html")]
+struct Confirm<'a> {
+    id: &'a str,
+    label: &'a str,
+    about: &'a str,
+    /// True to show the dialog in the page, because it has an error. Only a click can open a popover.
+    is_open: bool,
+}
+
+pub(crate) fn confirm<'a>(
+    id: &'a str,
+    label: &'a str,
+    about: &'a str,
+    &is_open: &bool,
+) -> impl Template {
+    Confirm { id, label, about, is_open }
 }

@@ -3,10 +3,15 @@
 //! The whole task of the request knows the person, as it knows the language. So no handler has to pass them
 //! on, and no page has to ask the identity service.
 
-use std::cell::RefCell;
+use std::{cell::RefCell, sync::Arc};
 
-use api::{identity::v1::User, organisation::v1::Appearance};
+use api::{
+    identity::v1::User,
+    organisation::v1::{Appearance, GetAppearanceResponse},
+};
 use kernel::{Time, TimeZone};
+
+use super::platform_branding::PlatformBranding;
 
 tokio::task_local! {
     static CONTEXT: RequestContext;
@@ -17,13 +22,21 @@ struct RequestContext {
     user: RefCell<Option<User>>,
     now: Time,
     appearance: RefCell<Appearance>,
+    platform: Option<Arc<PlatformBranding>>,
     /// The text for links that do not work.
     help: RefCell<String>,
 }
 
 /// Runs a request that began at `now` with a context of its own.
-pub(super) fn scope<F: Future>(now: Time, request: F) -> impl Future<Output = F::Output> {
-    CONTEXT.scope(RequestContext { now, ..RequestContext::default() }, request)
+pub(super) fn scope<F: Future>(
+    now: Time,
+    platform: Arc<PlatformBranding>,
+    request: F,
+) -> impl Future<Output = F::Output> {
+    CONTEXT.scope(
+        RequestContext { now, platform: Some(platform), ..RequestContext::default() },
+        request,
+    )
 }
 
 /// Stores the signed-in user. Handlers call [`super::session::set_user`], which also sets the language.
@@ -56,8 +69,29 @@ pub(crate) fn help() -> String {
     CONTEXT.try_with(|context| context.help.borrow().clone()).unwrap_or_default()
 }
 
+/// Returns the branding of the page. What its organisation lacks comes from the platform.
 pub(super) fn appearance() -> Appearance {
-    CONTEXT.try_with(|context| context.appearance.borrow().clone()).unwrap_or_default()
+    let own = CONTEXT.try_with(|context| context.appearance.borrow().clone()).unwrap_or_default();
+    let default = platform().appearance.unwrap_or_default();
+    let or = |own: String, default| if own.is_empty() { default } else { own };
+    Appearance {
+        colour: or(own.colour, default.colour),
+        time_zone: or(own.time_zone, default.time_zone),
+        logo_id: or(own.logo_id, default.logo_id),
+    }
+}
+
+/// Returns the name and the branding of the platform, as they were last read.
+pub(super) fn platform() -> GetAppearanceResponse {
+    let known = |context: &RequestContext| context.platform.as_ref().map(|it| it.known().clone());
+    CONTEXT.try_with(known).ok().flatten().unwrap_or_default()
+}
+
+/// Lets the next page show a change of the platform's name or branding.
+pub(crate) async fn expire_platform() {
+    if let Ok(Some(platform)) = CONTEXT.try_with(|context| context.platform.clone()) {
+        platform.expire().await;
+    }
 }
 
 /// Returns the time at which the request began.
@@ -69,7 +103,7 @@ pub(super) fn now() -> Time {
 pub(crate) fn time_zone() -> TimeZone {
     let find = |context: &RequestContext| {
         let own = context.user.borrow().as_ref().and_then(|it| TimeZone::parse(&it.time_zone).ok());
-        own.or_else(|| TimeZone::parse(&context.appearance.borrow().time_zone).ok())
+        own.or_else(|| TimeZone::parse(&appearance().time_zone).ok())
     };
     CONTEXT.try_with(find).ok().flatten().unwrap_or_default()
 }

@@ -20,6 +20,8 @@ pub(crate) struct SignInForm {
     /// The typed text of a form whose session had ended.
     pub kept: Vec<(String, String)>,
     pub has_passkeys: bool,
+    /// True to say that emails stay on this machine, and link to them.
+    pub has_mailbox: bool,
     /// True if the platform has directories. Then the page asks for the address first.
     pub has_directories: bool,
     /// True if the person has gone on to their password.

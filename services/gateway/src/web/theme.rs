@@ -17,8 +17,15 @@ use crate::http::{clients::Gateway, problem::Problem};
 pub(crate) fn routes() -> Router<Gateway> {
     Router::new()
         .route("/assets/usher.css", get(style))
+        .route("/assets/enhance.js", get(script))
         .route("/assets/colours/{file}", get(colour))
         .route("/assets/logos/{file}", get(logo))
+}
+
+/// Returns the name of the platform.
+pub(crate) fn platform_name() -> String {
+    let name = request_context::platform().platform_name;
+    if name.is_empty() { "Usher".to_owned() } else { name }
 }
 
 /// Returns the path of the style sheet with the colour of the page's organisation.
@@ -40,6 +47,12 @@ const FOR_AN_HOUR: &str = "public, max-age=3600";
 /// `GET /assets/usher.css`: the style sheet of all pages.
 async fn style() -> impl IntoResponse {
     ([(CONTENT_TYPE, CSS), (CACHE_CONTROL, FOR_AN_HOUR)], include_str!("../../assets/usher.css"))
+}
+
+/// `GET /assets/enhance.js`: the script of all pages. They work without it.
+async fn script() -> impl IntoResponse {
+    let headers = [(CONTENT_TYPE, "text/javascript; charset=utf-8"), (CACHE_CONTROL, FOR_AN_HOUR)];
+    (headers, include_str!("../../assets/enhance.js"))
 }
 
 /// `GET /assets/colours/1f4f8f.css`: the style sheet for one colour. Pages may have no inline styles.

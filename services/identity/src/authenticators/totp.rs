@@ -11,11 +11,25 @@ use crate::{
     keys::encryption,
 };
 
+/// Characters of the platform's name that an authenticator app gets. The QR code has it twice.
+const MAX_ISSUER_CHARS: usize = 40;
+
 /// Returns the `otpauth` URL that sets up an authenticator app. Its secret is derived from `seed`.
-pub(crate) fn url(identity: &Identity, email: &str, seed: Uuid) -> Result<String, Error> {
-    let host = url::Url::parse(&identity.public_url).ok();
-    let issuer = host.as_ref().and_then(|url| url.domain()).unwrap_or("Usher");
+///
+/// The issuer is the name of the platform. If that is not known, it is the host.
+pub(crate) fn url(
+    identity: &Identity,
+    platform_name: &str,
+    email: &str,
+    seed: Uuid,
+) -> Result<String, Error> {
     // In the label of the URL, a colon separates the two names.
+    let name: String = platform_name.replace(':', "").chars().take(MAX_ISSUER_CHARS).collect();
+    let host = url::Url::parse(&identity.public_url).ok();
+    let issuer = match name.trim() {
+        "" => host.as_ref().and_then(|url| url.domain()).unwrap_or("Usher"),
+        name => name,
+    };
     let account = email.replace(':', "");
     let builder =
         builder(new_secret(identity, seed)).with_issuer(Some(issuer)).with_account_name(account);

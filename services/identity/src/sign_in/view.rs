@@ -9,6 +9,7 @@ use crate::{
     entity::factor,
     error::Error,
     links::codes::is_phone,
+    users,
 };
 
 /// Converts a challenge for the API. No transaction may be open.
@@ -49,7 +50,8 @@ pub(super) async fn describe(
         ),
         Step::SetUp => {
             kinds = vec![FactorKind::Passkey, FactorKind::App];
-            answer.app_url = totp::url(identity, &user.email, challenge.row.id)?;
+            let platform = users::appearance(identity, "").await.platform_name;
+            answer.app_url = totp::url(identity, &platform, &user.email, challenge.row.id)?;
         }
         Step::Done if !progress.new_factors.is_empty() => {
             answer.recovery_codes = recovery_codes::derive(identity, challenge.row.id);

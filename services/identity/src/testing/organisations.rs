@@ -37,6 +37,8 @@ pub(crate) struct Organisations {
     pub clients: HashMap<String, FakeClient>,
     /// How often somebody has asked for one of them.
     pub client_lookups: usize,
+    /// The name of the platform, and the URL of every application.
+    pub appearance: GetAppearanceResponse,
 }
 
 /// An application that signs people in.
@@ -193,6 +195,13 @@ impl OrganisationService for FakeOrganisations {
             ..Default::default()
         };
         Ok(Response::new(GetOrganisationResponse { organisation: Some(organisation) }))
+    }
+
+    async fn get_appearance(
+        &self,
+        _: Request<GetAppearanceRequest>,
+    ) -> Answer<GetAppearanceResponse> {
+        Ok(Response::new(self.state().appearance.clone()))
     }
 
     async fn get_organisation_path(

@@ -5,7 +5,7 @@ use kernel::{Fields, Malformed, Time, Uuid, in_language, parse_id};
 use sea_orm::EntityTrait as _;
 use service::Caller;
 
-use super::{disposal, organisation_path};
+use super::{appearance, disposal, organisation_path};
 use crate::{
     Identity,
     entity::{
@@ -58,7 +58,21 @@ pub(crate) async fn get_mail(
         }
     };
     let superseded = GetAccountMailResponse { superseded: true, ..Default::default() };
-    Ok(contents.unwrap_or(superseded))
+    let mut contents = contents.unwrap_or(superseded);
+    if !contents.recipient_phone.is_empty() {
+        contents.code_host = code_host(identity, &contents.application_id).await;
+    }
+    Ok(contents)
+}
+
+/// Returns the host on which a code is entered: that of the application that asked for it, or else this site's.
+async fn code_host(identity: &Identity, application: &str) -> String {
+    let host = |url: &str| Some(url::Url::parse(url).ok()?.host_str()?.to_owned());
+    let own = match application {
+        "" => None,
+        id => host(&appearance(identity, id).await.application_url),
+    };
+    own.or_else(|| host(&identity.public_url)).unwrap_or_default()
 }
 
 type Contents = Result<Option<GetAccountMailResponse>, Error>;
@@ -238,15 +252,16 @@ async fn registration_expired(identity: &Identity, id: Uuid) -> Contents {
     let mut unused = disposal::find_unused(identity, [id]).await?;
     let Some(unused) = unused.remove(&id) else { return Ok(None) };
     let organisation = match unused.organisation_display_name {
-        name if name.is_empty() => "Usher".to_owned(),
+        name if name.is_empty() => appearance(identity, "").await.platform_name,
         name => name,
     };
+    let organisation = if organisation.is_empty() { "Usher".to_owned() } else { organisation };
     let organisation_path = match parse_id(&unused.organisation_id) {
         Ok(organisation) => organisation_path(identity, organisation).await?,
         Err(_) => Vec::new(),
     };
     let contents = to_user(user, "registration-expired", vec![("organisation_name", organisation)]);
-    Ok(Some(GetAccountMailResponse { organisation_path, ..contents }))
+    Ok(Some(GetAccountMailResponse { organisation_path, account_email: String::new(), ..contents }))
 }
 
 /// Returns a ticket that still works, with its active user.
@@ -295,6 +310,7 @@ fn to_user(user: user::Model, template: &str, variables: Variables) -> GetAccoun
     let variables = variables.into_iter().map(|(name, text)| (name.to_owned(), text));
     GetAccountMailResponse {
         user_id: user.id.to_string(),
+        account_email: user.email.clone(),
         recipient_email: user.email,
         recipient_display_name: user.display_name,
         locale: user.locale,
@@ -350,5 +366,6 @@ async fn of_application(
         variables: variables.collect(),
         application_id: ticket.application_id.map(|id| id.to_string()).unwrap_or_default(),
         organisation_path,
+        ..Default::default()
     }))
 }

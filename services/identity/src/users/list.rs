@@ -14,7 +14,7 @@ use crate::{
 /// Characters of a search for users.
 const MAX_QUERY_LENGTH: usize = 200;
 
-/// Lists users in the order of their creation: all, those of a status, or those that a search finds.
+/// Lists users, the oldest or the newest first: all, those of a status, or those that a search finds.
 ///
 /// A search for a text with `@` finds the account with exactly this address. Any other text finds the people
 /// whose names have words with these beginnings.
@@ -25,9 +25,9 @@ pub(crate) async fn list(
     caller: &Caller,
     request: ListUsersRequest,
 ) -> Result<ListUsersResponse, Error> {
-    let ListUsersRequest { query, status, page_size, page_token } = request;
+    let ListUsersRequest { query, status, page_size, page_token, order_by, show_total } = request;
     let mut fields = Fields::default();
-    let page = PageRequest::parse(&mut fields, page_size, &page_token);
+    let page = PageRequest::parse_ordered(&mut fields, page_size, &page_token, &order_by, &[]);
     let status = match UserStatus::try_from(status) {
         Ok(UserStatus::Unspecified) => Ok(None),
         Ok(UserStatus::Invited) => Ok(Some(Status::Invited)),
@@ -63,10 +63,13 @@ pub(crate) async fn list(
             found = found.filter(Column::Id.in_subquery(user::WORDS.owners_with(&word)));
         }
     }
-    let rows = page.apply(found, None::<Column>, Column::Id).all(identity.database.read()).await?;
+    let database = identity.database.read();
+    let total_size = if show_total { db::count(database, found.clone()).await? } else { 0 };
+    let rows = page.apply(found, None::<Column>, Column::Id).all(database).await?;
     let page = page.cut(rows, |row| row.id);
     Ok(ListUsersResponse {
         users: page.rows.into_iter().map(Into::into).collect(),
         next_page_token: page.next_page_token,
+        total_size,
     })
 }

@@ -165,6 +165,15 @@ async fn managers_find_users_by_address_and_by_name(test_infra: TestInfra) {
     assert_eq!(find("zoe lo", any).await, ["zoe@example.com"]);
     assert_eq!(find("lov", any).await, ["ada@example.com", "zoe@example.com"]);
     assert_eq!(find("", UserStatus::Active).await, [OWNER.0]);
+    let newest = ListUsersRequest {
+        query: "lov".to_owned(),
+        page_size: 1,
+        order_by: "created_at desc".to_owned(),
+        show_total: true,
+        ..Default::default()
+    };
+    let found = manager.users().list_users(newest).await.unwrap().into_inner();
+    assert_eq!((found.users[0].email.as_str(), found.total_size), ("zoe@example.com", 2));
 }
 
 async fn accounts_of_others_need_the_permission(test_infra: TestInfra) {

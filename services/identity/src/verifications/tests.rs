@@ -133,6 +133,8 @@ async fn a_phone_gets_its_code_by_sms(mut test_infra: TestInfra) {
     send(&portal, "", "+44 20 7946 0000").await.unwrap();
     let message = newest(&fixture, AccountMail::VerificationCode).await;
     assert_eq!((&*message.recipient_phone, &*message.recipient_email), ("+442079460000", ""));
+    let site = url::Url::parse(&fixture.test_infra.infra.settings.public_url).unwrap();
+    assert_eq!(Some(&*message.code_host), site.host_str());
     assert_eq!(violations(send(&portal, ADA, "+44 20 7946 0000").await), ["phone"]);
     assert_eq!(violations(send(&portal, "", "020 7946 0000").await), ["phone"]);
     assert_eq!(violations(send(&portal, "", "").await), ["email"]);

@@ -63,6 +63,7 @@ pub(super) async fn access_request_mail(
     let request = MailRequest {
         cause: message,
         link_end: None,
+        reply_to: String::new(),
         organisation_id: request.organisation_id.clone(),
         organisation_path: mail.organisation_path.clone(),
         application_id: request.application_id.clone(),
@@ -169,7 +170,11 @@ fn requested_access(
     request: &AccessRequest,
 ) -> Result<String, HandlerError> {
     let access = |application: &str, roles: &[String]| {
-        let roles = role_names(roles, &mail.locale);
+        let name = |role: &String| match application {
+            "" => role.clone(),
+            _ => kernel::application_role_name(role, &mail.locale).to_owned(),
+        };
+        let roles = role_names(&Vec::from_iter(roles.iter().map(name)), &mail.locale);
         match (application, roles.as_str()) {
             ("", _) => roles,
             (_, "") => application.to_owned(),
@@ -300,7 +305,7 @@ mod tests {
         change(|request| request.requester_display_name.clear());
         change(|request| {
             request.offered_application_display_name = "Timetable".to_owned();
-            request.offered_application_roles = vec!["reader".to_owned()];
+            request.offered_application_roles = vec!["reader".to_owned(), "user".to_owned()];
         });
         fixture.consume(fixture.request(Asked)).await.unwrap();
         for state in [
@@ -313,7 +318,7 @@ mod tests {
         }
         let filled = fixture.world().filled.clone();
         assert_eq!(filled[0].variables["wanted"], "Payroll (Genehmiger)");
-        assert_eq!(filled[1].variables["wanted"], "Payroll, Timetable (reader)");
+        assert_eq!(filled[1].variables["wanted"], "Payroll, Timetable (reader, Benutzer)");
         assert_eq!(filled[1].variables["requester_name"], "mary@example.com");
         let outcomes: Vec<_> =
             filled[2..].iter().map(|mail| mail.variables["outcome"].as_str()).collect();

@@ -57,6 +57,7 @@ pub(super) async fn account_mail(
     let mut variables: Vec<_> =
         mail.variables.iter().map(|(name, text)| (&**name, text.clone())).collect();
     variables.push(("recipient_name", mail.recipient_display_name.clone()));
+    variables.push(("account_email", mail.account_email));
     let request = MailRequest {
         cause: message,
         link_end: mail.variables.get("expires_at").and_then(|end| end.parse().ok()),
@@ -67,6 +68,7 @@ pub(super) async fn account_mail(
         about: MailTopic::User(mail.user_id),
         recipient,
         name: mail.recipient_display_name,
+        reply_to: String::new(),
         template: &mail.template,
         locale: mail.locale,
         variables,
@@ -79,7 +81,7 @@ fn platform() -> String {
     Uuid::nil().to_string()
 }
 
-/// Sends an SMS: the code, and the subject that the email would have.
+/// Sends an SMS, with the subject and the sender that the email would have.
 ///
 /// There is no delivery that could tell whether it was sent. So after a crash, the same code can arrive
 /// twice.
@@ -95,7 +97,7 @@ async fn send_sms(
     let code = mail.variables.get("code").cloned().unwrap_or_default();
     let request = RenderMailRequest {
         template: mail.template,
-        locale: mail.locale,
+        locale: mail.locale.clone(),
         organisation_id: mail.organisation_path.last().cloned().unwrap_or_else(platform),
         variables: mail.variables,
         organisation_path: mail.organisation_path,
@@ -103,8 +105,9 @@ async fn send_sms(
     };
     let mut client = TemplateServiceClient::new(mailer.peers.notification(auth));
     let answer = client.render_mail(request).await;
-    let subject = answer.map_err(|status| call_error("RenderMail", &status))?.into_inner().subject;
-    let text = format!("{code}: {subject}");
+    let rendered = answer.map_err(|status| call_error("RenderMail", &status))?.into_inner();
+    let sender = rendered.sender.unwrap_or_default().display_name;
+    let text = sms_text(&code, &rendered.subject, &sender, &mail.locale, &mail.code_host);
     let outcome = sms.send(message.id, &mail.recipient_phone, &text).await;
     mailer.note_server("sms-gateway", !matches!(outcome, Err(SmsError::Delayed(..))));
     match outcome {
@@ -114,6 +117,18 @@ async fn send_sms(
         }
         Err(error @ SmsError::Refused(_)) => Err(HandlerError::Reject(error.to_string())),
     }
+}
+
+/// Writes an SMS. Its last line binds the code to a site, so that phones offer it only there (WICG, "Origin-bound
+/// one-time codes delivered via SMS").
+fn sms_text(code: &str, subject: &str, sender: &str, locale: &str, host: &str) -> String {
+    let warning = match locale.split('-').next().is_some_and(|it| it.eq_ignore_ascii_case("de")) {
+        true => format!("Geben Sie ihn nicht weiter. {sender} fragt nie danach."),
+        false => format!("Do not share it. {sender} will never ask for it."),
+    };
+    // An identity service of an earlier version names no host.
+    let binding = if host.is_empty() { String::new() } else { format!("\n\n@{host} #{code}") };
+    format!("{code}: {subject}\n{warning}{binding}")
 }
 
 fn decode(message: &Message) -> Result<GetAccountMailRequest, HandlerError> {
@@ -153,9 +168,22 @@ mod tests {
         assert_eq!(claim.user_id, Uuid::from_u128(3).to_string());
         assert_eq!(claim.organisation_id, Uuid::nil().to_string());
         assert_eq!((&*filled.template, &*filled.locale), ("password-reset", "de"));
-        let given = [("link", "https://usher.example/x"), ("recipient_name", "Ada Lovelace")];
+        let given = [
+            ("link", "https://usher.example/x"),
+            ("recipient_name", "Ada Lovelace"),
+            ("account_email", "ada@work.example"),
+        ];
         let given = given.map(|(name, text)| (name.to_owned(), text.to_owned()));
         assert_eq!(filled.variables, HashMap::from(given));
+    }
+
+    #[test]
+    fn an_sms_names_its_sender_warns_and_ends_with_its_site() {
+        let text = |locale| sms_text("482916", "Your code", "Northfield", locale, "id.example");
+        let english = "482916: Your code\nDo not share it. Northfield will never ask for it.\n\n\
+                       @id.example #482916";
+        assert_eq!(text("fr"), english);
+        assert!(text("de-AT").contains("nicht weiter. Northfield fragt"));
     }
 
     #[tokio::test(flavor = "multi_thread")]

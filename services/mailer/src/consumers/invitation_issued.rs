@@ -84,9 +84,16 @@ pub(super) async fn invitation_issued(
         ("expires_at", expires_at),
     ];
     if kind != MailKind::Expired {
+        // An application's role `user` says nothing, and beside its other roles neither does the organisation's.
+        let mut roles = invitation.application_role_display_names;
+        roles.retain(|it| it != "user");
+        let is_plain = roles.is_empty();
+        roles.extend(
+            invitation.role_display_names.into_iter().filter(|it| is_plain || it != "user"),
+        );
         variables.extend([
             ("personal_message", invitation.personal_message),
-            ("roles", role_names(&invitation.role_display_names, &invitation.locale)),
+            ("roles", role_names(&roles, &invitation.locale)),
             ("link", mail.link),
         ]);
     }
@@ -103,6 +110,7 @@ pub(super) async fn invitation_issued(
         about: MailTopic::Invitation(invitation.id, issue),
         recipient,
         name,
+        reply_to: mail.reply_to,
         template,
         locale: invitation.locale,
         variables,
@@ -171,6 +179,23 @@ mod tests {
     use crate::testing::{ATTACKS, TestService, World, assert_is_one_clean_mail};
 
     #[tokio::test(flavor = "multi_thread")]
+    async fn an_invitation_email_names_the_application_role_and_takes_replies_to_the_inviter() {
+        let mut world = World::default();
+        let invitation = world.mail.invitation.as_mut().unwrap();
+        invitation.application_role_display_names = vec!["Teacher".to_owned()];
+        world.mail.reply_to = "grace@example.com".to_owned();
+        world.rendered.sender =
+            Some(Sender { reply_to: "help@abc.example".to_owned(), ..Default::default() });
+        let fixture = TestService::set(world).await;
+        assert_eq!(fixture.consume(fixture.event()).await, Ok(()));
+        assert_eq!(fixture.world().filled[0].variables["roles"], "Teacher, Genehmiger");
+        let mails = fixture.sink.mails();
+        let mail = MessageParser::default().parse(&mails[0].raw).unwrap();
+        let reply_to = mail.reply_to().and_then(|it| it.first()).unwrap();
+        assert_eq!(reply_to.address(), Some("grace@example.com"));
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
     async fn a_repeated_event_sends_one_mail_to_the_invitee() {
         let fixture = TestService::set(World::default()).await;
         let event = fixture.event();
@@ -216,7 +241,7 @@ mod tests {
         assert_eq!(variable(1, "recipient_name"), "Ada");
         assert_eq!(variable(0, "organisation_name"), "ABC Holdings");
         assert_eq!(variable(0, "inviter_name"), "Grace Hopper");
-        assert_eq!(variable(0, "roles"), "Genehmiger, Benutzer");
+        assert_eq!(variable(0, "roles"), "Genehmiger, Mitglied");
         assert_eq!(variable(0, "link"), "https://usher.example/invitations/token");
         assert_eq!(variable(0, "expires_at"), "2026-06-03T12:00:00Z");
     }

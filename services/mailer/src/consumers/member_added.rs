@@ -74,6 +74,7 @@ pub(super) async fn member_added(
     let request = MailRequest {
         cause: message,
         link_end: None,
+        reply_to: String::new(),
         organisation_id: member.organisation_id,
         organisation_path: mail.organisation_path,
         application_id: mail.application_id,
@@ -134,7 +135,7 @@ mod tests {
             ("link", "https://usher.example/"),
             ("organisation_name", "ABC Holdings"),
             ("recipient_name", "Ada Lovelace"),
-            ("roles", "Genehmiger, Benutzer"),
+            ("roles", "Genehmiger, Mitglied"),
         ];
         let mut every =
             BTreeMap::from(every.map(|(name, text)| (name.to_owned(), text.to_owned())));

@@ -31,6 +31,7 @@ pub(crate) async fn list_deliveries(
         state,
         order_by,
         recipient,
+        show_total,
     } = request;
     let mut fields = Fields::default();
     let organisation_id = fields.read_optional("organisation_id", &organisation_id, parse_id);
@@ -54,11 +55,14 @@ pub(crate) async fn list_deliveries(
         Some(_) => return Err(Error::DeliveryNotFound),
     };
     let filter = DeliveryFilter { organisation_id, invitation_id, state, recipient };
-    let rows = delivery::list(notification.database.read(), filter, &page).await?;
+    let database = notification.database.read();
+    let total_size = if show_total { db::count(database, filter.select()).await? } else { 0 };
+    let rows = delivery::list(database, filter, &page).await?;
     let page = page.cut(rows, |row| row.id);
     Ok(ListDeliveriesResponse {
         deliveries: page.rows.into_iter().map(|row| to_api(row, sees_all)).collect(),
         next_page_token: page.next_page_token,
+        total_size,
     })
 }
 
@@ -156,11 +160,15 @@ mod tests {
             let mail = ClaimDeliveryRequest { recipient: recipient.into(), ..fixture.new_mail() };
             mailer.claim_delivery(mail).await.unwrap();
         }
-        let request =
-            ListDeliveriesRequest { recipient: "ADA@Example.com".into(), ..Default::default() };
+        let request = ListDeliveriesRequest {
+            recipient: "ADA@Example.com".into(),
+            show_total: true,
+            ..Default::default()
+        };
         let mut operator = fixture.account("operations.manage").deliveries();
-        let found = operator.list_deliveries(request).await.unwrap().into_inner().deliveries;
-        let found: Vec<_> = found.iter().map(|it| it.recipient.as_str()).collect();
+        let found = operator.list_deliveries(request).await.unwrap().into_inner();
+        assert_eq!(found.total_size, 1);
+        let found: Vec<_> = found.deliveries.iter().map(|it| it.recipient.as_str()).collect();
         assert_eq!(found, ["ada@example.com"]);
     }
 
@@ -217,8 +225,7 @@ mod tests {
             page_size: -1,
             page_token: "rubbish!".to_owned(),
             state: 7,
-            order_by: String::new(),
-            recipient: String::new(),
+            ..Default::default()
         };
         assert_eq!(
             violations(fixture.person().deliveries().list_deliveries(request).await),

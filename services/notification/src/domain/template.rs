@@ -224,10 +224,9 @@ impl Language {
         self.0.split('-').next().unwrap_or_default()
     }
 
-    /// Formats a time in the style of this language. It is in UTC and says so, because the time zone of the
-    /// reader is not known.
-    pub(crate) fn format_time(&self, time: Time) -> String {
-        kernel::write_date_and_time(&time, kernel::TimeZone::default(), self.tag())
+    /// Formats a time in the style of this language. It names the zone, because the reader may be elsewhere.
+    pub(crate) fn format_time(&self, time: Time, zone: kernel::TimeZone) -> String {
+        kernel::write_date_and_time(&time, zone, self.tag())
     }
 
     /// Returns the sentence above a link that can be copied, for email clients that do not show the button.
@@ -272,8 +271,14 @@ mod tests {
     #[test]
     fn a_moment_is_written_in_the_style_of_the_language() {
         let time: Time = "2026-06-04T14:05:59Z".parse().unwrap();
-        assert_eq!(language("en-GB").format_time(time), "4 June 2026, 14:05 UTC");
-        assert_eq!(language("de-AT").format_time(time), "04.06.2026, 14:05 Uhr (UTC)");
-        assert_eq!(language("fr").format_time(time), "2026-06-04 14:05 UTC");
+        assert_eq!(
+            language("en-GB").format_time(time, Default::default()),
+            "4 June 2026, 14:05 UTC"
+        );
+        assert_eq!(
+            language("de-AT").format_time(time, Default::default()),
+            "04.06.2026, 14:05 Uhr (UTC)"
+        );
+        assert_eq!(language("fr").format_time(time, Default::default()), "2026-06-04 14:05 UTC");
     }
 }

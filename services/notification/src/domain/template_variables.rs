@@ -2,7 +2,7 @@
 
 use super::{
     template::Template,
-    variable::{Kind, Variable},
+    variable::{Kind, PLATFORM_NAME, Variable},
 };
 
 const fn required(name: &'static str, kind: Kind) -> Variable {
@@ -12,6 +12,10 @@ const fn required(name: &'static str, kind: Kind) -> Variable {
 const fn optional(name: &'static str, kind: Kind) -> Variable {
     Variable { name, kind, is_required: false }
 }
+
+/// Every security email names the platform and the account.
+const PLATFORM: Variable = optional(PLATFORM_NAME, Kind::Line);
+const ACCOUNT: Variable = optional("account_email", Kind::Line);
 
 const INVITATION: &[Variable] = &[
     required("organisation_name", Kind::Line),
@@ -129,12 +133,16 @@ const RESET: &[Variable] = &[
     required("link", Kind::Link),
     required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
+    PLATFORM,
+    ACCOUNT,
 ];
 
 const CHANGED: &[Variable] = &[
     required("changed_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
     optional("link", Kind::Link),
+    PLATFORM,
+    ACCOUNT,
 ];
 
 const MOVED: &[Variable] = &[
@@ -142,6 +150,8 @@ const MOVED: &[Variable] = &[
     required("link", Kind::Link),
     required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
+    PLATFORM,
+    ACCOUNT,
 ];
 
 const REPLACED: &[Variable] = &[
@@ -150,6 +160,8 @@ const REPLACED: &[Variable] = &[
     required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
     optional("changed_at", Kind::Timestamp),
+    PLATFORM,
+    ACCOUNT,
 ];
 
 const RECLAIMED: &[Variable] = &[
@@ -157,12 +169,16 @@ const RECLAIMED: &[Variable] = &[
     required("link", Kind::Link),
     required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
+    PLATFORM,
+    ACCOUNT,
 ];
 
 const DISPUTED: &[Variable] = &[
     required("other_address", Kind::Line),
     optional("recipient_name", Kind::Line),
     optional("settled_at", Kind::Timestamp),
+    PLATFORM,
+    ACCOUNT,
 ];
 
 const DEVICE: &[Variable] = &[
@@ -170,12 +186,16 @@ const DEVICE: &[Variable] = &[
     required("link", Kind::Link),
     optional("recipient_name", Kind::Line),
     optional("device", Kind::Line),
+    PLATFORM,
+    ACCOUNT,
 ];
 
 const SIGN_IN: &[Variable] = &[
     required("code", Kind::Code),
     required("expires_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
+    PLATFORM,
+    ACCOUNT,
 ];
 
 const FACTORS: &[Variable] = &[
@@ -189,6 +209,8 @@ const FACTORS: &[Variable] = &[
     optional("codes_renewed", Kind::Flag),
     optional("code_used", Kind::Flag),
     optional("all_removed", Kind::Flag),
+    PLATFORM,
+    ACCOUNT,
 ];
 
 const KNOWN: &[Variable] =

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use kernel::{Fields, Time};
+use kernel::{Fields, Time, TimeZone};
 
 use super::template::Template;
 
@@ -44,7 +44,8 @@ pub(crate) enum Value {
     Line(String),
     /// Lines that are separated by `\n`, without other control characters.
     Quotation(String),
-    Timestamp(Time),
+    /// A time, and the zone in which it is shown.
+    Timestamp(Time, TimeZone),
 }
 
 /// The values of every variable of a template, by name.
@@ -63,6 +64,27 @@ impl Variables {
     /// Returns a sample of every variable.
     pub(crate) fn samples(template: Template) -> Self {
         Self::samples_with(template, "rejected", true)
+    }
+
+    /// Returns the [`Self::samples`] with the real name of the platform, and with times in this zone.
+    pub(crate) fn preview(template: Template, platform_name: &str, zone: TimeZone) -> Self {
+        let mut samples = Self::samples(template);
+        samples.0.entry(PLATFORM_NAME).and_modify(|it| *it = Value::Line(String::new()));
+        samples.complete(platform_name, zone)
+    }
+
+    /// Adds the name of the platform unless it is given, and shows times in this zone.
+    pub(crate) fn complete(mut self, platform_name: &str, zone: TimeZone) -> Self {
+        for (name, value) in &mut self.0 {
+            match value {
+                Value::Line(text) if *name == PLATFORM_NAME && text.is_empty() => {
+                    platform_name.clone_into(text);
+                }
+                Value::Timestamp(_, shown_in) => *shown_in = zone,
+                _ => {}
+            }
+        }
+        self
     }
 
     /// Returns a sample of every variable, or only of the required ones, with one of the [`OUTCOMES`].
@@ -130,17 +152,22 @@ impl Variables {
     }
 }
 
+/// The variable that this service fills itself.
+pub(super) const PLATFORM_NAME: &str = "platform_name";
+
 /// The variables that hold a link or a code, in all templates.
 const SECRETS: [&str; 2] = ["link", "code"];
 
 /// The samples that a preview shows, by the name of the variable.
 const SAMPLES: &[(&str, &str)] = &[
     ("recipient_name", "Ada Lovelace"),
+    ("account_email", "ada@example.com"),
+    (PLATFORM_NAME, "Usher"),
     ("organisation_name", "ABC Holdings"),
     ("inviter_name", "Grace Hopper"),
     ("application_name", "Payroll"),
     ("personal_message", "Welcome aboard.\nUntil Monday!"),
-    ("roles", "User, Teacher"),
+    ("roles", "Teacher, Approver"),
     ("requester_name", "Mary Somerville"),
     ("wanted", "Approver"),
     ("reason", "I keep the books.\nSince May."),
@@ -197,7 +224,7 @@ impl Variable {
             Kind::Link => Err("expected an https:// or http:// address"),
             Kind::Timestamp => text
                 .parse()
-                .map(Value::Timestamp)
+                .map(|time| Value::Timestamp(time, TimeZone::default()))
                 .map_err(|_| "expected a timestamp such as 2026-01-31T12:00:00Z"),
             Kind::Outcome if OUTCOMES.contains(&text) => Ok(Value::Line(text.to_owned())),
             Kind::Outcome => Err("expected approved, rejected, expired or withdrawn"),

@@ -166,7 +166,7 @@ fn values(
 ) -> BTreeMap<&'static str, Value> {
     let value = |value: &variable::Value| match value {
         variable::Value::Line(text) => Value::from(text.as_str()),
-        variable::Value::Timestamp(time) => Value::from(language.format_time(*time)),
+        variable::Value::Timestamp(time, zone) => Value::from(language.format_time(*time, *zone)),
         variable::Value::Quotation(text) => quote(text),
     };
     variables.0.iter().map(|(name, it)| (*name, value(it))).collect()

@@ -33,6 +33,24 @@ fn draw(body: &str) -> Rendered {
 }
 
 #[test]
+fn a_greeting_without_a_name_is_whole() {
+    let mut variables = Variables::samples(INVITATION);
+    variables.0.insert("recipient_name", Value::Line(String::new()));
+    for (greeting, expected) in [
+        ("Dear {{ recipient_name }},", "Hello,"),
+        ("Dear{% if recipient_name %} {{ recipient_name }}{% endif %},", "Hello,"),
+        ("Liebe/r {{ recipient_name }},", "Guten Tag,"),
+        ("Good morning {{ recipient_name }},", "Good morning,"),
+        ("Dear colleague,", "Dear colleague,"),
+    ] {
+        let source = format!("Subject: Hello\n\n{greeting}\n\nCome!\n");
+        let mail = Engine::load().unwrap().render(&source, &language("en"), &variables).unwrap();
+        assert_eq!(mail.text.lines().next(), Some(expected));
+    }
+    assert!(draw("Dear {{ recipient_name }},").text.starts_with("Dear Ada Lovelace,"));
+}
+
+#[test]
 fn every_built_in_template_passes_the_checks() {
     let engine = Engine::load().unwrap();
     for template in Template::ALL {

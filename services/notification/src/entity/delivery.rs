@@ -291,16 +291,24 @@ pub(crate) struct DeliveryFilter {
     pub recipient: Option<EmailAddress>,
 }
 
+impl DeliveryFilter {
+    /// Selects the deliveries that match.
+    pub(crate) fn select(&self) -> Select<Entity> {
+        Entity::find()
+            .apply_if(self.organisation_id, |rows, id| rows.filter(Column::OrganisationId.eq(id)))
+            .apply_if(self.invitation_id, |rows, id| rows.filter(Column::InvitationId.eq(id)))
+            .apply_if(self.state, |rows, state| rows.filter(Column::State.eq(state)))
+            .apply_if(self.recipient.as_ref(), |rows, email| {
+                rows.filter(Column::Recipient.eq(email.as_str()))
+            })
+    }
+}
+
 /// Returns a page of deliveries, in the order that the page asks for.
 pub(crate) async fn list(
     connection: &db::Connection,
-    DeliveryFilter { organisation_id, invitation_id, state, recipient }: DeliveryFilter,
+    filter: DeliveryFilter,
     page: &PageRequest,
 ) -> Result<Vec<Model>, DbErr> {
-    let rows = Entity::find()
-        .apply_if(organisation_id, |rows, id| rows.filter(Column::OrganisationId.eq(id)))
-        .apply_if(invitation_id, |rows, id| rows.filter(Column::InvitationId.eq(id)))
-        .apply_if(state, |rows, state| rows.filter(Column::State.eq(state)))
-        .apply_if(recipient, |rows, email| rows.filter(Column::Recipient.eq(email.as_str())));
-    page.apply(rows, None::<Column>, Column::Id).all(connection).await
+    page.apply(filter.select(), None::<Column>, Column::Id).all(connection).await
 }

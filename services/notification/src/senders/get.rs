@@ -3,7 +3,7 @@ use kernel::{Fields, parse_id};
 use service::Caller;
 
 use crate::{
-    Notification,
+    Notification, branding,
     domain::place::{PLATFORM, Place},
     entity::sender,
     error::Error,
@@ -34,8 +34,9 @@ pub(crate) async fn get_sender(
         sender::find_applying(database, &place).await?
     };
     let Some(row) = found else {
+        let branding = branding::read(&notification.peers, at).await;
         return Ok(GetSenderResponse {
-            sender: Some(notification.sender(None)),
+            sender: Some(notification.sender(branding.default_sender())),
             origin: Origin::BuiltIn.into(),
             ..Default::default()
         });
@@ -49,6 +50,6 @@ pub(crate) async fn get_sender(
         etag: if from == at { db::etag(row.version) } else { String::new() },
         origin: origin.into(),
         organisation_id: if is_visible { from.to_string() } else { String::new() },
-        sender: Some(notification.sender(Some(row.into()))),
+        sender: Some(notification.sender(row.into())),
     })
 }

@@ -69,6 +69,6 @@ pub(crate) async fn update_sender(
     tx.commit().await?;
     Ok(UpdateSenderResponse {
         etag: db::etag(row.version),
-        sender: Some(notification.sender(Some(row.into()))),
+        sender: Some(notification.sender(row.into())),
     })
 }

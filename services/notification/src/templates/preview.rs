@@ -5,8 +5,7 @@ use service::Caller;
 
 use super::{application, fill, parse_key};
 use crate::{
-    Notification,
-    branding::{self, Branding},
+    Notification, branding,
     domain::{place::Place, variable::Variables},
     engine::{self, Rendered},
     entity::template,
@@ -30,7 +29,8 @@ pub(crate) async fn preview_template(
     let key = parse_key(&mut fields, &organisation_id, &application_id, &template, &language);
     let Some((key, locale)) = key else { return Err(Error::Invalid(fields)) };
     rights::require_read(notification, caller, key.organisation_id).await?;
-    let variables = Variables::samples(key.template);
+    let branding = branding::read(&notification.peers, key.organisation_id).await;
+    let variables = Variables::preview(key.template, branding.platform_name(), branding.time_zone);
     let Rendered { subject, text, html } = if source.is_empty() {
         let path = rights::path(notification, key.organisation_id).await?;
         let place = Place::new(&path, application(key.application_id));
@@ -49,11 +49,11 @@ pub(crate) async fn preview_template(
         }
         notification.engine.render(&source, &key.language, &variables)?
     };
-    let Branding { colour, logo } = branding::read(&notification.peers, key.organisation_id).await;
-    let logo = logo.map(|png| format!("data:image/png;base64,{}", BASE64_STANDARD.encode(png)));
+    let logo =
+        branding.logo.map(|png| format!("data:image/png;base64,{}", BASE64_STANDARD.encode(png)));
     Ok(PreviewTemplateResponse {
         subject,
         text,
-        html: engine::brand(html, colour, logo.as_deref()),
+        html: engine::brand(html, branding.colour, logo.as_deref()),
     })
 }

@@ -8,7 +8,6 @@ use service::{Caller, batch};
 use super::fill;
 use crate::{
     Notification,
-    branding::Branding,
     deliveries::require_worker,
     domain::{
         place::Place,
@@ -75,13 +74,17 @@ async fn render_all(
             chosen.push((selector, found.await?));
         }
         let (_, (found, settings)) = &chosen[index];
-        let filled = fill(notification, *template, languages, found.as_ref(), variables);
-        let Branding { colour, logo } =
+        let branding =
             notification.branding.recent(&notification.peers, place.organisation()).await;
+        let variables = variables.clone().complete(branding.platform_name(), branding.time_zone);
+        let filled = fill(notification, *template, languages, found.as_ref(), &variables);
         outcomes.push(filled.map(|Rendered { subject, text, html }| {
-            let sender = Some(notification.sender(settings.clone()));
-            let html = engine::brand(html, colour, logo.is_some().then_some("cid:logo@usher"));
-            RenderMailResponse { subject, text, html, sender, logo: logo.unwrap_or_default() }
+            let settings = settings.clone().unwrap_or_else(|| branding.default_sender());
+            let sender = Some(notification.sender(settings));
+            let logo_url = branding.logo.is_some().then_some("cid:logo@usher");
+            let html = engine::brand(html, branding.colour, logo_url);
+            let logo = branding.logo.unwrap_or_default();
+            RenderMailResponse { subject, text, html, sender, logo }
         }));
     }
     Ok(outcomes)
@@ -139,7 +142,27 @@ mod tests {
         every_missing_or_wrong_variable_is_named_at_once,
         strangers_and_unknown_templates_are_refused,
         each_mail_of_a_batch_is_the_same_as_alone,
+        an_email_has_the_platform_name_and_the_time_zone_of_its_organisation,
     );
+
+    async fn an_email_has_the_platform_name_and_the_time_zone_of_its_organisation(
+        test_infra: TestInfra,
+    ) {
+        let fixture = TestService::set(test_infra).await;
+        fixture.brand("Northfield ID", "Europe/London");
+        let invitation = render(&fixture, request(Template::InvitationNewUser, "en")).await;
+        assert!(invitation.text.contains("until 3 June 2026, 13:00 BST"), "{}", invitation.text);
+
+        let mut security = requests();
+        security.retain_mut(|(_, request)| request.variables.remove("platform_name").is_some());
+        assert_eq!(security.len(), 2 * 13);
+        for (_, request) in security {
+            let mail = render(&fixture, request).await;
+            assert!(mail.subject.contains("Northfield ID"), "{}", mail.subject);
+            assert!(mail.text.contains("ada@example.com"), "{}", mail.text);
+            assert_eq!(mail.sender.unwrap().display_name, "Northfield ID");
+        }
+    }
 
     async fn each_mail_of_a_batch_is_the_same_as_alone(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;
@@ -326,7 +349,7 @@ mod tests {
         let mail = render(&fixture, request).await;
         assert_eq!(mail.subject, "You are invited to ABC Holdings");
         let begins = "You are invited to ABC Holdings\n\nHello,\n\nYou are invited to join ABC Holdings.\n\
-             Your role: User, Teacher\n\nTo accept, open this link.";
+             Your role: Teacher, Approver\n\nTo accept, open this link.";
         assert!(mail.text.starts_with(begins), "{}", mail.text);
     }
 

@@ -11,8 +11,9 @@ use api::{
         service_account_service_server::{ServiceAccountService, ServiceAccountServiceServer},
     },
     organisation::v1::{
-        BatchCheckPermissionsRequest, BatchCheckPermissionsResponse, CheckPermissionRequest,
-        CheckPermissionResponse, GetInvitationMailRequest, GetInvitationMailResponse,
+        Appearance, BatchCheckPermissionsRequest, BatchCheckPermissionsResponse,
+        CheckPermissionRequest, CheckPermissionResponse, GetAppearanceRequest,
+        GetAppearanceResponse, GetInvitationMailRequest, GetInvitationMailResponse,
         GetOrganisationPathRequest, GetOrganisationPathResponse,
         invitation_service_server::{InvitationService, InvitationServiceServer},
         organisation_service_server::{OrganisationService, OrganisationServiceServer},
@@ -36,6 +37,7 @@ struct PeerState {
     settled: HashSet<String>,
     /// The token of the service's own account.
     own: String,
+    appearance: GetAppearanceResponse,
 }
 
 /// The RPC that needs no token, because the request has the credential.
@@ -58,6 +60,14 @@ impl Peers {
         }
     }
 
+    pub(super) fn brand(&self, platform_name: &str, time_zone: &str) {
+        self.0.lock().unwrap().appearance = GetAppearanceResponse {
+            appearance: Some(Appearance { time_zone: time_zone.to_owned(), ..Default::default() }),
+            platform_name: platform_name.to_owned(),
+            ..Default::default()
+        };
+    }
+
     pub(super) fn settle(&self, invitation: &str) {
         self.0.lock().unwrap().settled.insert(invitation.to_owned());
     }
@@ -75,7 +85,8 @@ impl Peers {
         let routes = Routes::new(PermissionServiceServer::new(self.clone()))
             .add_service(OrganisationServiceServer::new(self.clone()))
             .add_service(InvitationServiceServer::new(self.clone()));
-        Module { grpc: Some(routes), ..Module::new("organisation") }
+        let public = &["/usher.organisation.v1.OrganisationService/GetAppearance"];
+        Module { grpc: Some(routes), public, ..Module::new("organisation") }
     }
 
     fn allows(&self, check: CheckPermissionRequest) -> bool {
@@ -118,6 +129,13 @@ impl PermissionService for Peers {
 
 #[tonic::async_trait]
 impl OrganisationService for Peers {
+    async fn get_appearance(
+        &self,
+        _: Request<GetAppearanceRequest>,
+    ) -> Result<Response<GetAppearanceResponse>, Status> {
+        Ok(Response::new(self.0.lock().unwrap().appearance.clone()))
+    }
+
     async fn get_organisation_path(
         &self,
         request: Request<GetOrganisationPathRequest>,

@@ -3,7 +3,7 @@ use kernel::{Fields, parse_id};
 use sea_orm::EntityTrait as _;
 
 use super::{
-    already_settled, leaving,
+    already_settled, granted, leaving,
     lifecycle::{self, Decision},
     reload, require_domain, require_pending, require_to_decide,
 };
@@ -69,6 +69,7 @@ pub(crate) async fn approve(
         requester.give(service, &change, &grantor, offer).await?;
         settlement::settle_offered(&change, subject, organisation).await?;
     }
+    granted::close_all(&change, found.requester_id, found.organisation_id).await?;
     let access_request = Some(reload(&change, &found).await?);
     change.commit(ApproveAccessRequestResponse { access_request }).await
 }

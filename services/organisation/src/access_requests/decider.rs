@@ -212,11 +212,13 @@ pub(super) async fn build_protos(
     let decider = Decider::of(connection, call, &rows, now).await?;
     let requests = view::build_protos(connection, rows.clone(), now).await?;
     let requests = rows.iter().zip(requests).map(|(row, request)| {
-        let obstacle = decider.require(row).err().and_then(|error| error.reason());
-        let obstacle = obstacle.unwrap_or_default().to_owned();
+        let error = decider.require(row).err();
+        let obstacle = error.as_ref().and_then(Error::reason).unwrap_or_default().to_owned();
+        let reserved_role = error.as_ref().and_then(Error::reserved_role);
         // The state is the last thing that a decision checks.
         let may_reopen = row.can_be_reopened(now) && obstacle == "ACCESS_REQUEST_SETTLED";
-        decider.facts.name_offered(row, AccessRequest { obstacle, may_reopen, ..request })
+        let request = AccessRequest { obstacle, may_reopen, reserved_role, ..request };
+        decider.facts.name_offered(row, request)
     });
     Ok(requests.collect())
 }

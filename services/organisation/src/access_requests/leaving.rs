@@ -47,7 +47,7 @@ pub(crate) async fn withdraw_all(
 }
 
 /// Selects the pending requests of a user at an organisation and below it.
-fn pending_below(requester: Uuid, organisation: Uuid) -> Select<Entity> {
+pub(super) fn pending_below(requester: Uuid, organisation: Uuid) -> Select<Entity> {
     Entity::find()
         .filter(Column::RequesterId.eq(requester))
         .filter(Column::State.eq(State::Pending))

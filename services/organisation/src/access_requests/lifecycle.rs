@@ -106,8 +106,7 @@ pub(crate) async fn open(
         return Ok(Err(same.map_or(Uuid::nil(), |same| same.id)));
     }
     announce(change, "organisation.access_request.created.v1", &opened).await?;
-    let mut record = record_of(&opened).detail(&opened.target);
-    record = record.detail(format!("roles={}", opened.roles));
+    let mut record = record_of(&opened);
     if opened.proposed_by.is_some() {
         record = record.detail(format!("member={requester_id}"));
     }
@@ -167,7 +166,7 @@ pub(crate) async fn conclude(
 pub(crate) struct Decision<'a> {
     pub by: Option<Uuid>,
     pub reason: &'a str,
-    /// The cause for the audit log, if Usher withdraws the request: `membership_ended`.
+    /// The cause for the audit log, if Usher settles the request, such as `membership_ended`.
     pub cause: &'static str,
 }
 
@@ -239,9 +238,10 @@ async fn save_decision(
     Ok(settled.exec(&**tx).await?.rows_affected == 1)
 }
 
-/// The record about a request for the audit log.
+/// The record about a request for the audit log, with what it asks for.
 pub(crate) fn record_of(request: &Model) -> Record {
     let record = Record::of("access_request", request.id, request.organisation_id);
-    let record = record.access_request(request.id);
+    let record = record.access_request(request.id).detail(&request.target);
+    let record = record.detail(format!("roles={}", request.roles));
     request.invitation_id.into_iter().fold(record, Record::invitation)
 }

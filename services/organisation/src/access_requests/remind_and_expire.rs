@@ -10,6 +10,7 @@ use service::Timer;
 
 use super::{
     approvers::find_approvers,
+    granted,
     lifecycle::{Decision, announce, conclude, publish_mails, record_of},
 };
 use crate::{
@@ -57,6 +58,10 @@ pub(crate) async fn remind_and_expire(service: &Organisations) -> Result<bool, D
         .await?;
     for request in &claimed {
         let Some(planned) = request.next_change_at else { continue };
+        // Roles also arrive without a grant to this person: a membership begins, or one role replaces another.
+        if granted::close(&change, request).await? {
+            continue;
+        }
         let (step, next) = request.deadlines().step(planned, change.now);
         match step {
             Step::Remind => remind(&change, request, next).await?,

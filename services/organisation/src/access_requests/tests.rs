@@ -3,6 +3,7 @@
 mod asking;
 mod decidable;
 mod deciding;
+mod granted;
 mod lists;
 mod mails;
 mod proposing;

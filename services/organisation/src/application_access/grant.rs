@@ -5,6 +5,7 @@ use sea_orm::EntityTrait as _;
 use super::invited;
 use crate::{
     Organisations,
+    access_requests::granted,
     announcements::announce_access,
     audit::write::Record,
     call::Call,
@@ -96,6 +97,7 @@ pub(crate) async fn grant(
     let record = Record::of("application_access", subject, organisation);
     let details = format!("application={application}\nroles={roles}");
     change.record(record.detail(details)).await?;
+    granted::close_all(&change, subject, organisation).await?;
     let person = person::Entity::find_by_id(subject).one(change.connection()).await?;
     let key = (subject, organisation, application);
     let access = application_access::to_proto(key, person, roles.keys(), since);

@@ -16,7 +16,10 @@ use crate::{
     Organisations,
     applications::is_removed,
     call::Call,
-    domain::permission::Permission,
+    domain::{
+        permission::Permission,
+        role::{Role, RoleKey},
+    },
     entity::{
         ancestor, application,
         application_access::{self, AccessKey, Column as Access},
@@ -28,8 +31,8 @@ use crate::{
     error::Error,
 };
 
-/// Lists the members of an organisation who have access to an application, in the order in which they joined.
-/// Filters: one user, and words of a name or the beginning of an address. The list can include invited people, and
+/// Lists the members of an organisation who have access to an application, by name or as they joined.
+/// Filters: one user, a role, and words of a name or the beginning of an address. The list can include invited people, and
 /// those of the organisations below.
 ///
 /// Without an application, it lists the access of one user to all applications that the organisation can use.
@@ -49,19 +52,23 @@ pub(crate) async fn list(
         query,
         include_invited,
         recursive,
+        role,
+        order_by,
+        show_total,
     } = request;
     let mut fields = Fields::default();
     let application = fields.read_optional("application_id", &application_id, parse_id);
     let organisation = fields.read("organisation_id", parse_id(&organisation_id));
-    let page = PageRequest::parse(&mut fields, page_size, &page_token);
+    let keys = &["display_name"];
+    let page = PageRequest::parse_ordered(&mut fields, page_size, &page_token, &order_by, keys);
+    let key = fields.read_optional("role", &role, RoleKey::parse).flatten();
+    let has_options =
+        include_invited || recursive || show_total || !role.is_empty() || !order_by.is_empty();
     let user = fields.read_optional("user_id", &user_id, parse_id);
     if application_id.is_empty() && user_id.is_empty() {
         fields.reject("application_id", Malformed("an application, unless there is a user_id"));
-    } else if application_id.is_empty() && (include_invited || recursive) {
-        fields.reject(
-            "application_id",
-            Malformed("an application, for include_invited and recursive"),
-        );
+    } else if application_id.is_empty() && has_options {
+        fields.reject("application_id", Malformed("an application, for the options of its list"));
     }
     let (Some(application), Some(organisation), Some(page), Some(user), true) =
         (application, organisation, page, user, fields.violations().is_empty())
@@ -87,8 +94,19 @@ pub(crate) async fn list(
             false => Err(Error::ApplicationNotFound),
         };
     };
-    let people = People { application, organisation, recursive, user, query };
+    let mut role = None;
+    if let Some(key) = key {
+        let found = role::find_one(database, role::of_application(application.id), &key).await?;
+        let found = fields.read("role", found.ok_or(Malformed("a role of the application")));
+        role = Some(found.ok_or(Error::Invalid(fields))?);
+    }
+    let people = People { application, organisation, recursive, user, role, query };
     let mut answer = people.page(database, page, include_invited, service.clock.now()).await?;
+    if show_total {
+        let invited =
+            if include_invited { db::count(database, people.invited()).await? } else { 0 };
+        answer.total_size = Ord::min(db::count(database, people.members()).await? + invited, 1_000);
+    }
     if recursive {
         let ids: Vec<_> =
             answer.access.iter().filter_map(|it| parse_id(&it.organisation_id).ok()).collect();
@@ -121,6 +139,7 @@ struct People {
     organisation: Uuid,
     recursive: bool,
     user: Option<Uuid>,
+    role: Option<Role>,
     query: String,
 }
 
@@ -138,24 +157,32 @@ impl People {
         include_invited: bool,
         now: Time,
     ) -> Result<ListApplicationAccessResponse, DbErr> {
-        let members =
-            page.apply(self.members(), None::<Membership>, Membership::Id).all(connection).await?;
-        let key = |it: &membership::Model| (it.subject_id, it.organisation_id, self.application.id);
-        let mut rows: Vec<_> = members.iter().map(|it| (it.id, Row::Member(key(it)))).collect();
+        let by_name = page.key().map(|_| Membership::SearchName);
+        let members = page.apply(self.members(), by_name, Membership::Id).all(connection).await?;
+        let place = |name: &[u8], id: Uuid| (page.key().map_or(Vec::new(), |_| name.to_vec()), id);
+        let row = |it: &membership::Model| {
+            let key = (it.subject_id, it.organisation_id, self.application.id);
+            (place(&it.search_name, it.id), Row::Member(key))
+        };
+        let mut rows: Vec<_> = members.iter().map(row).collect();
         let mut assigned = String::new();
         if include_invited {
-            let offers = page
-                .apply(self.invited(), None::<Invitation>, Invitation::Id)
-                .all(connection)
-                .await?;
+            let by_name = page.key().map(|_| Invitation::SearchName);
+            let offers =
+                page.apply(self.invited(), by_name, Invitation::Id).all(connection).await?;
             if self.application.assign_on_invite && !offers.is_empty() {
                 assigned =
                     role::by_id(connection, [self.application.default_role_id]).await?.to_string();
             }
-            rows.extend(offers.into_iter().map(|it| (it.id, Row::Invited(Box::new(it)))));
-            rows.sort_by_key(|(id, _)| *id);
+            for it in offers {
+                rows.push((place(&it.search_name, it.id), Row::Invited(Box::new(it))));
+            }
+            rows.sort_by_cached_key(|(place, _)| place.clone());
+            if page.descending() {
+                rows.reverse();
+            }
         }
-        let page = page.cut(rows, |(id, _)| *id);
+        let page = page.cut_ordered(rows, |(place, _)| place.clone());
         let places = page.rows.iter().filter_map(|(_, row)| match row {
             Row::Member(place) => Some(*place),
             Row::Invited(_) => None,
@@ -168,6 +195,7 @@ impl People {
         Ok(ListApplicationAccessResponse {
             access: access.collect(),
             next_page_token: page.next_page_token,
+            total_size: 0,
         })
     }
 
@@ -202,7 +230,8 @@ impl People {
             .select_only()
             .columns([Access::SubjectId, Access::OrganisationId])
             .filter(Access::ApplicationId.eq(self.application.id))
-            .filter(self.is_listed(Access::OrganisationId));
+            .filter(self.is_listed(Access::OrganisationId))
+            .apply_if(self.role.as_ref(), |rows, role| rows.filter(Access::RoleId.eq(role.id)));
         let key = [Membership::SubjectId, Membership::OrganisationId].map(Membership::into_expr);
         let query = Some(&self.query).filter(|it| !it.trim().is_empty());
         membership::Entity::find()
@@ -239,7 +268,14 @@ impl People {
                 Expr::exists(self.access_of(Invitation::InviteeId, Invitation::OrganisationId))
                     .not(),
             )
-            .apply_if(self.user, |rows, user| rows.filter(Invitation::InviteeId.eq(user)));
+            .apply_if(self.user, |rows, user| rows.filter(Invitation::InviteeId.eq(user)))
+            .apply_if(self.role.as_ref(), |rows, role| {
+                let is_assigned = self.application.assign_on_invite
+                    && self.application.default_role_id == role.id;
+                let is_named = invitation::offers_role(Invitation::ApplicationRoles, &role.key);
+                let names_none = is_assigned.then(|| Invitation::ApplicationRoles.eq(""));
+                rows.filter(is_named.add_option(names_none))
+            });
         let beginnings =
             if self.query.contains('@') { vec![fold(&self.query)] } else { words(&self.query) };
         beginnings.iter().fold(rows, |rows, beginning| {
@@ -271,7 +307,11 @@ async fn applications_of(
     let places: Vec<_> = page.rows.iter().map(|row| (user, organisation, row.id)).collect();
     let mut held = build_protos(connection, &places).await?;
     let access = places.iter().filter_map(|place| held.remove(place)).collect();
-    Ok(ListApplicationAccessResponse { access, next_page_token: page.next_page_token })
+    Ok(ListApplicationAccessResponse {
+        access,
+        next_page_token: page.next_page_token,
+        total_size: 0,
+    })
 }
 
 /// Returns the access at these places, with two queries.

@@ -106,7 +106,7 @@ pub(crate) async fn update(
         access_webhooks::about_application(&change, id).await?;
     }
     let record = Record::of("application", id, changed.organisation_id);
-    change.record(record.detail(mask.to_string())).await?;
+    change.record(record.detail(mask.to_string()).settings(&found, &changed)).await?;
     let default = role::by_id(&change, [changed.default_role_id]).await?.to_string();
     let application = Some(changed.into_proto(default, change.now));
     change.commit(UpdateApplicationResponse { application }).await

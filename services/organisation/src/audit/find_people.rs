@@ -1,10 +1,11 @@
 use api::organisation::v1::{AuditPerson, FindAuditPeopleRequest, FindAuditPeopleResponse};
-use kernel::{EmailAddress, Fields, Malformed, fold, parse_id, words};
+use kernel::{Fields, Malformed, fold, parse_id, words};
 use sea_orm::{
     ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
     sea_query::Expr,
 };
 
+use super::names::DECLINE;
 use crate::{
     Organisations,
     call::Call,
@@ -12,7 +13,7 @@ use crate::{
     entity::{
         ancestor,
         audit_record::{self, Column},
-        invitation, membership, person,
+        invitation, invitation_word, membership, person,
     },
     error::Error,
 };
@@ -23,7 +24,8 @@ const MAX_PEOPLE: u64 = 20;
 /// Finds people in the audit log of an organisation and below it, also if they have left.
 ///
 /// Refused calls do not count: a stranger's attempt must not tell their name. Needs `audit.read` and
-/// `members.read` at the organisation.
+/// `members.read` at the organisation. With `invitations.read`, it finds invitees too, as their invitations name
+/// them.
 pub(crate) async fn find_people(
     service: &Organisations,
     call: &Call,
@@ -50,7 +52,8 @@ pub(crate) async fn find_people(
                 Expr::col(column.as_column_ref()).equals(person::Column::UserId.as_column_ref()),
             )
             .filter(Column::OrganisationId.in_subquery(ancestor::subtree(organisation)))
-            .filter(Column::Refusal.eq(""));
+            .filter(Column::Refusal.eq(""))
+            .filter(Column::Action.ne(DECLINE));
         Expr::exists(records.into_query())
     };
     let found = person::Entity::find()
@@ -78,26 +81,30 @@ pub(crate) async fn find_people(
         display_name: person.display_name,
     };
     let mut people: Vec<_> = found.into_iter().filter(is_shown).map(to_proto).collect();
-    if people.is_empty() && rights.allow(Permission::InvitationsRead) {
-        people.extend(find_invitee(database, organisation, &query).await?);
+    if rights.allow(Permission::InvitationsRead) {
+        for it in find_invitations(database, organisation, &query).await? {
+            let id = it.invitee_id.to_string();
+            if people.len() < MAX_PEOPLE as usize && people.iter().all(|known| known.id != id) {
+                people.push(AuditPerson { id, display_name: it.display_name, email: it.email });
+            }
+        }
     }
     Ok(FindAuditPeopleResponse { people })
 }
 
-/// Finds the invitee of the newest invitation to an address. The query must be the whole address.
-async fn find_invitee(
+/// Finds the newest invitations whose name or address fits a query, like the search of the list of invitations.
+async fn find_invitations(
     connection: &db::Connection,
     organisation: Uuid,
     query: &str,
-) -> Result<Option<AuditPerson>, DbErr> {
-    let Ok(email) = EmailAddress::parse(query) else { return Ok(None) };
-    let newest = invitation::Entity::find()
-        .filter(invitation::Column::Email.eq(email.as_str()))
-        .filter(invitation::Column::OrganisationId.in_subquery(ancestor::subtree(organisation)))
-        .order_by_desc(invitation::Column::Id);
-    Ok(newest.one(connection).await?.map(|it| AuditPerson {
-        id: it.invitee_id.to_string(),
-        display_name: String::new(),
-        email: it.email,
-    }))
+) -> Result<Vec<invitation::Model>, DbErr> {
+    let mut found = invitation::Entity::find();
+    for beginning in invitation_word::beginnings(query) {
+        let here =
+            invitation_word::Column::OrganisationId.in_subquery(ancestor::subtree(organisation));
+        let with_word = invitation_word::invitations_with(&beginning, here);
+        found = found.filter(invitation::Column::Id.in_subquery(with_word));
+    }
+    // One person can have several invitations.
+    found.order_by_desc(invitation::Column::Id).limit(5 * MAX_PEOPLE).all(connection).await
 }

@@ -15,7 +15,8 @@ use crate::{
         audit_record::Model,
         invitation, membership,
         organisation::{self, PLATFORM},
-        person, reach, role,
+        person, reach,
+        role::{self, RoleSource},
     },
 };
 
@@ -28,6 +29,9 @@ pub(super) struct Reader<'a> {
     pub rights: &'a Rights,
 }
 
+/// The action of an invitee who stays a stranger. The organisation does not learn the name of their account.
+pub(super) const DECLINE: &str = "invitations.decline";
+
 /// A name or an organisation for each identifier.
 type ById = HashMap<String, String>;
 
@@ -35,15 +39,15 @@ type ById = HashMap<String, String>;
 #[derive(Default)]
 struct Mentioned {
     certain: BTreeSet<Uuid>,
-    /// The authors of refused calls, and the people that service accounts say they act for. They may have
-    /// nothing to do with the organisation.
+    /// The authors of refused calls, invitees who have declined, and the people that service accounts say they act
+    /// for. They may have nothing to do with the organisation.
     claimed: BTreeSet<Uuid>,
 }
 
 impl Reader<'_> {
     /// Returns the names that the reader may see, and for each member one organisation with their membership.
     ///
-    /// It makes at most eight queries for any number of records.
+    /// It makes at most ten queries for any number of records.
     pub(super) async fn read(
         &self,
         connection: &db::Connection,
@@ -55,8 +59,10 @@ impl Reader<'_> {
         }
         let Mentioned { certain, claimed } = Mentioned::of(rows);
         let mut names = self.things(connection, &certain, now).await?;
+        let mut by_id = self.roles(connection, rows, &names).await?;
         if !self.rights.allow(Permission::MembersRead) {
-            return Ok((to_text(names), ById::default()));
+            by_id.extend(to_text(names));
+            return Ok((by_id, ById::default()));
         }
         let requests = self.requesters(connection, &certain).await?;
         let known = self.known(connection, &claimed).await?;
@@ -74,7 +80,40 @@ impl Reader<'_> {
             .all(connection)
             .await?;
         let members = members.into_iter().map(|it| (it.subject_id, it.organisation_id.to_string()));
-        Ok((to_text(names), to_text(members)))
+        let members = to_text(members);
+        by_id.extend(to_text(names));
+        Ok((by_id, members))
+    }
+
+    /// Returns the names of the role keys in the details, by `ID/KEY`. `ID` is an application or an organisation
+    /// among those that the reader sees. A name that equals its key is left out.
+    async fn roles(
+        &self,
+        connection: &db::Connection,
+        rows: &[Model],
+        visible: &HashMap<Uuid, String>,
+    ) -> Result<ById, DbErr> {
+        let mut wanted = Vec::new();
+        for row in rows {
+            let after = |start: &'static str| {
+                row.details.lines().find_map(move |line| line.strip_prefix(start))
+            };
+            let (id, source) = match after("application=").or(after("application:")) {
+                Some(id) => (id.parse().ok(), RoleSource::Application as fn(Uuid) -> RoleSource),
+                None => (row.organisation_id, RoleSource::Organisation as fn(Uuid) -> RoleSource),
+            };
+            let Some(id) = id.filter(|id| visible.contains_key(id)) else { continue };
+            let keys = ["roles=", "before="].into_iter().filter_map(after);
+            wanted.extend(keys.flat_map(str::split_whitespace).map(|key| (id, source(id), key)));
+        }
+        let places: Vec<_> = wanted.iter().map(|(_, source, _)| *source).collect();
+        let keys: Vec<_> = wanted.iter().map(|(.., key)| *key).collect();
+        let roles = role::find_at_each(connection, places, keys.into_iter()).await?;
+        let named = wanted.into_iter().filter_map(|(id, _, key)| {
+            let name = roles.names(id, [key].into_iter()).pop()?;
+            (name != key).then(|| (format!("{id}/{key}"), name))
+        });
+        Ok(named.collect())
     }
 
     /// Returns the names of organisations, roles, applications and invitations.
@@ -155,8 +194,8 @@ impl Mentioned {
     fn of(rows: &[Model]) -> Self {
         let Self { mut certain, mut claimed } = Self::default();
         for row in rows {
-            let is_done = row.refusal.is_empty();
-            if is_done { &mut certain } else { &mut claimed }.extend(row.actor_id);
+            let belongs = row.refusal.is_empty() && row.action != DECLINE;
+            if belongs { &mut certain } else { &mut claimed }.extend(row.actor_id);
             claimed.extend(row.on_behalf_of);
             let Model { organisation_id, target_id, invitation_id, access_request_id, .. } = row;
             let things = [organisation_id, target_id, invitation_id, access_request_id];

@@ -1,6 +1,7 @@
 //! Tests for the audit log, and their shared functions.
 
 mod chain;
+mod naming;
 mod reading;
 mod recording;
 

@@ -2,7 +2,9 @@
 
 use db::Transaction;
 use kernel::{Time, Uuid};
-use sea_orm::{DbErr, EntityTrait as _, IntoActiveModel as _};
+use sea_orm::{
+    DbErr, EntityTrait, IdenStatic as _, IntoActiveModel as _, Iterable as _, ModelTrait,
+};
 use service::CallerKind;
 
 use crate::{
@@ -47,6 +49,19 @@ impl Record {
     pub(crate) fn detail(mut self, detail: impl Into<String>) -> Self {
         self.details.push(detail.into());
         self
+    }
+
+    /// Adds the names of the settings that differ between two versions of a row, without their values.
+    ///
+    /// The mask of an update does not tell this: a form sends all its fields.
+    pub(crate) fn settings<M: ModelTrait>(self, before: &M, after: &M) -> Self {
+        let columns = <M::Entity as EntityTrait>::Column::iter();
+        let changed = columns.filter(|it| before.get(*it) != after.get(*it)).map(|it| it.as_str());
+        let is_setting = |name: &&str| !["version", "updated_at", "search_name"].contains(name);
+        self.detail(format!(
+            "settings={}",
+            changed.filter(is_setting).collect::<Vec<_>>().join(" ")
+        ))
     }
 }
 

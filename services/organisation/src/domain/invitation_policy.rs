@@ -9,6 +9,7 @@ pub(crate) struct NodePolicy {
     /// The allowed email domains. An empty list allows all.
     pub allowed_domains: Vec<String>,
     pub approval_required: bool,
+    pub reply_to_inviter: bool,
     /// Some of [`REQUIRABLE_FIELDS`].
     pub required_fields: Vec<String>,
     /// True if an address that has an account is refused. `None` inherits the setting.
@@ -65,6 +66,11 @@ impl InvitationPolicy {
     /// Returns true if an acceptance needs an approval. One organisation that requires it is enough.
     pub(crate) fn approval_required(&self) -> bool {
         self.nodes.iter().any(|node| node.approval_required)
+    }
+
+    /// Returns true if replies to invitation emails go to the inviter. One organisation that wants it is enough.
+    pub(crate) fn reply_to_inviter(&self) -> bool {
+        self.nodes.iter().any(|node| node.reply_to_inviter)
     }
 
     /// Returns the fields that an invitation must have. One organisation that requires a field is enough.

@@ -53,8 +53,9 @@ pub(crate) enum Denied {
     TooLong(String),
     /// Only a person may grant the role with this key, or mark it as invitable.
     NotInvitable(String),
-    /// The role of an application with this key can be granted only at the organisation that runs it, or above.
-    NotGivenBelow(String),
+    /// The role of an application with this key and name can be granted only at the organisation that runs it, or
+    /// above. `reserved_for` is the name of that organisation.
+    NotGivenBelow { key: String, name: String, reserved_for: String },
 }
 
 /// The permissions that remain at an archived organisation, for subjects who could restore it.
@@ -335,6 +336,7 @@ mod tests {
                 .map(|(number, permissions)| Role {
                     id: Uuid::from_u128(number.unsigned_abs().into()),
                     key: format!("role-{number}"),
+                    display_name: String::new(),
                     permissions: if within { permissions.intersection(has) } else { permissions },
                     invitable: number != 0,
                     given_below: None,
@@ -382,6 +384,7 @@ mod tests {
         let role = |permissions: &[Permission], invitable| Role {
             id: Uuid::from_u128(100),
             key: "clerk".to_owned(),
+            display_name: String::new(),
             permissions: Permissions::of(permissions),
             invitable,
             given_below: None,

@@ -16,6 +16,7 @@ pub(crate) struct Role {
     pub id: Uuid,
     /// The key as it was created. Compare keys by [`RoleKey::folded`], because case does not matter.
     pub key: String,
+    pub display_name: String,
     pub permissions: Permissions,
     /// True if service accounts may grant the role.
     pub invitable: bool,
@@ -156,6 +157,7 @@ impl BuiltIn {
         Role {
             id: self.id(),
             key: self.key().to_owned(),
+            display_name: self.key().to_owned(),
             permissions: self.permissions(),
             invitable: self == Self::User,
             given_below: None,

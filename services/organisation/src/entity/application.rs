@@ -243,6 +243,8 @@ pub(crate) struct UsableApplication {
     pub application: Model,
     /// The number of tiers between the organisation and the one that runs the application. 0 if it is the same.
     pub distance: i32,
+    /// The name of the organisation that runs the application.
+    pub organisation_name: String,
 }
 
 /// Selects the applications that an organisation can use: its own, and those of the organisations above it that
@@ -261,14 +263,27 @@ pub(crate) fn usable() -> Select<Entity> {
         .filter(Column::ForOrganisationsBelow.eq(true).or(ancestor::Column::Distance.eq(0)))
 }
 
+/// Adds the further columns of a [`UsableApplication`].
+fn with_organisation(usable: Select<Entity>) -> Select<Entity> {
+    usable
+        .join(JoinType::InnerJoin, Relation::Organisation.def())
+        .column(ancestor::Column::Distance)
+        .column_as(organisation::Column::DisplayName, "organisation_name")
+}
+
+/// Selects the identifiers of the organisations that can use an application.
+pub(crate) fn users_of(id: Uuid) -> sea_orm::sea_query::SelectStatement {
+    let rows = usable().select_only().column(ancestor::Column::OrganisationId);
+    sea_orm::QueryTrait::into_query(rows.filter(Column::Id.eq(id)))
+}
+
 /// Finds an application that an organisation can use.
 pub(crate) async fn find_usable(
     connection: &db::Connection,
     id: Uuid,
     organisation: Uuid,
 ) -> Result<Option<UsableApplication>, DbErr> {
-    let found =
-        usable_at(organisation).filter(Column::Id.eq(id)).column(ancestor::Column::Distance);
+    let found = with_organisation(usable_at(organisation)).filter(Column::Id.eq(id));
     found.into_model().one(connection).await
 }
 
@@ -287,8 +302,7 @@ pub(crate) async fn find_usable_at_each(
     if places.is_empty() {
         return Ok(HashMap::new());
     }
-    let rows = usable()
-        .column(ancestor::Column::Distance)
+    let rows = with_organisation(usable())
         .column_as(ancestor::Column::OrganisationId, "used_at")
         .filter(ancestor::Column::OrganisationId.is_in(places.iter().map(|(at, _)| *at)))
         .filter(Column::Id.is_in(places.iter().map(|(_, application)| *application)))

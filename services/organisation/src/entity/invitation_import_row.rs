@@ -33,6 +33,9 @@ pub(crate) struct Model {
     pub needs_confirmation: bool,
     /// The name of the row's organisation. Empty for the organisation of the import.
     pub organisation_name: String,
+    /// The names of a refused role and of the organisation that alone can grant it. Otherwise both are empty.
+    pub reserved_role: String,
+    pub reserved_for: String,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
@@ -102,6 +105,10 @@ impl Model {
                 invitation.organisation_id
             },
             organisation_display_name: self.organisation_name,
+            reserved_role: (!self.reserved_for.is_empty()).then_some(proto::ReservedRole {
+                display_name: self.reserved_role,
+                organisation_display_name: self.reserved_for,
+            }),
         }
     }
 }

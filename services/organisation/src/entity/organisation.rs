@@ -21,7 +21,7 @@ use crate::domain::{
 /// The platform: the node above all roots. Rights held there apply everywhere.
 ///
 /// Its members are the staff. They can read it like an organisation, but nobody can archive or move it. Only its
-/// help text and its sign-in policies can be changed.
+/// name, branding, help text and sign-in policies can be changed.
 pub(crate) const PLATFORM: Uuid = Uuid::nil();
 
 /// An organisation: a node in the tree.
@@ -54,6 +54,7 @@ pub(crate) struct Model {
     pub life_hours: i32,
     /// The fields that invitations must have, separated by spaces.
     pub required_fields: String,
+    pub reply_to_inviter: bool,
     /// The sign-in policies, see [`crate::domain::sign_in_policy::Setting`].
     pub sign_in_factor: i32,
     pub is_factor_exception: bool,
@@ -136,6 +137,7 @@ impl Model {
                 default_role: self.default_role,
                 existing_account: existing_account.into(),
                 life_hours: self.life_hours,
+                reply_to_inviter: self.reply_to_inviter,
                 required_fields: self
                     .required_fields
                     .split_whitespace()
@@ -160,6 +162,7 @@ impl From<Model> for NodePolicy {
         Self {
             allowed_domains: node.allowed_domains.split_whitespace().map(str::to_owned).collect(),
             approval_required: node.approval_required,
+            reply_to_inviter: node.reply_to_inviter,
             required_fields: node.required_fields.split_whitespace().map(str::to_owned).collect(),
             life: (node.life_hours > 0).then(|| Duration::hours(node.life_hours.into())),
             refuses_accounts: match node.existing_account {
@@ -171,7 +174,7 @@ impl From<Model> for NodePolicy {
     }
 }
 
-/// Returns the look of the first organisation of a [`chain`]. For each field, the nearest value counts.
+/// Returns the branding of the first organisation of a [`chain_with_platform`]: the nearest value of each field.
 pub(crate) fn appearance(chain: &[Model]) -> proto::Appearance {
     let nearest = |field: fn(&Model) -> &String| {
         chain.iter().map(field).find(|text| !text.is_empty()).cloned().unwrap_or_default()
@@ -226,6 +229,14 @@ pub(crate) fn of_ancestor_row() -> RelationDef {
 /// Returns an organisation and all above it up to the root, the nearest first. The platform is not included.
 pub(crate) async fn chain(connection: &db::Connection, id: Uuid) -> Result<Vec<Model>, DbErr> {
     up_to_platform(id).filter(Column::Id.ne(PLATFORM)).all(connection).await
+}
+
+/// Returns the [`chain`] of an organisation, and the platform at its end. Empty for an unknown organisation.
+pub(crate) async fn chain_with_platform(
+    connection: &db::Connection,
+    id: Uuid,
+) -> Result<Vec<Model>, DbErr> {
+    up_to_platform(id).all(connection).await
 }
 
 /// Selects an organisation, those above it and the platform, the nearest first.

@@ -68,6 +68,7 @@ impl Model {
         Role {
             id: self.id,
             key: self.key.clone(),
+            display_name: self.display_name.clone(),
             permissions: permissions_of(self.id, self.permissions),
             invitable: self.invitable,
             given_below: self.given_below,

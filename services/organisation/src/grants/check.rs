@@ -86,7 +86,7 @@ impl Grantor<'_> {
     }
 
     fn require_access(&self, access: &Access) -> Result<(), Denied> {
-        let Access { roles, distance, default_role, since: _ } = access;
+        let Access { roles, distance, default_role, organisation_name, since: _ } = access;
         self.rights.require(Permission::ApplicationsGrant)?;
         if self.to_self && !self.rights.allow_from(*distance, Permission::ApplicationsManage) {
             return Err(Denied::AboveCeiling(roles.to_string()));
@@ -95,7 +95,11 @@ impl Grantor<'_> {
         if !self.rights.allow_from(*distance, Permission::ApplicationsGrant)
             && let Some(role) = roles.iter().find(|role| !is_given_below(role))
         {
-            return Err(Denied::NotGivenBelow(role.key.clone()));
+            return Err(Denied::NotGivenBelow {
+                key: role.key.clone(),
+                name: role.display_name.clone(),
+                reserved_for: organisation_name.clone(),
+            });
         }
         self.rights.require_to_give(roles, self.kind, None)
     }

@@ -24,6 +24,8 @@ pub(crate) struct Access {
     /// The number of tiers between the membership's organisation and the one that runs the application.
     pub(super) distance: i32,
     pub(super) default_role: Uuid,
+    /// The name of the organisation that runs the application.
+    pub(super) organisation_name: String,
     /// The time since which the member has had access. `None` for new access.
     pub since: Option<Time>,
 }
@@ -38,8 +40,13 @@ impl Holding {
     pub(crate) fn with_access(mut self, to: &UsableApplication, roles: Roles) -> Self {
         let since = self.access.remove(&to.application.id).and_then(|earlier| earlier.since);
         if !roles.is_empty() {
-            let default_role = to.application.default_role_id;
-            let access = Access { roles, distance: to.distance, default_role, since };
+            let access = Access {
+                roles,
+                distance: to.distance,
+                default_role: to.application.default_role_id,
+                organisation_name: to.organisation_name.clone(),
+                since,
+            };
             self.access.insert(to.application.id, access);
         }
         self

@@ -10,7 +10,7 @@ use crate::{
     entity::{
         ancestor, application, application_access,
         membership::{self, Entity, Model, State},
-        role,
+        organisation, role,
     },
 };
 
@@ -39,6 +39,7 @@ struct AccessRow {
     role: role::Model,
     distance: i32,
     default_role_id: Uuid,
+    organisation_name: String,
     since: DateTimeUtc,
 }
 
@@ -84,6 +85,7 @@ impl Member {
                 roles: Roles::default(),
                 distance: found.distance,
                 default_role: found.default_role_id,
+                organisation_name: found.organisation_name,
                 since: Some(found.since),
             });
             access.roles = access.roles.iter().cloned().chain([found.role.role()]).collect();
@@ -106,10 +108,12 @@ fn access_of(member: &Model) -> Select<role::Entity> {
     role::Entity::find()
         .column(ancestor::Column::Distance)
         .column(application::Column::DefaultRoleId)
+        .column_as(organisation::Column::DisplayName, "organisation_name")
         .column_as(Access::CreatedAt, "since")
         .join_rev(JoinType::InnerJoin, application_access::Relation::Role.def())
         .join(JoinType::InnerJoin, to_application.into())
         .join(JoinType::InnerJoin, to_ancestor.into())
+        .join(JoinType::InnerJoin, application::Relation::Organisation.def())
         .filter(Access::SubjectId.eq(member.subject_id))
         .filter(Access::OrganisationId.eq(member.organisation_id))
         .filter(ancestor::Column::OrganisationId.eq(member.organisation_id))

@@ -38,6 +38,14 @@ impl OrganisationService for Organisations {
         self.answer(&call, slices::list::list(self, &call, request)).await
     }
 
+    async fn get_organisation_overview(
+        &self,
+        request: Request<GetOrganisationOverviewRequest>,
+    ) -> Answer<GetOrganisationOverviewResponse> {
+        let (call, request) = Call::read(request, "organisations.list")?;
+        self.answer(&call, slices::get_overview::get_overview(self, &call, request)).await
+    }
+
     async fn update_organisation(
         &self,
         request: Request<UpdateOrganisationRequest>,

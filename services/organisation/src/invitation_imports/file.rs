@@ -189,6 +189,8 @@ fn empty(state: State) -> Model {
         roles: String::new(),
         needs_confirmation: false,
         organisation_name: String::new(),
+        reserved_role: String::new(),
+        reserved_for: String::new(),
     }
 }
 

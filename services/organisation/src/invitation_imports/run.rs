@@ -223,16 +223,22 @@ fn apply(stored: &mut import_row::Model, row: &Row, result: &ImportInvitationsRe
     stored.reason.clone_from(&result.reason);
     stored.wrong_column.clone_from(&row.wrong_field);
     stored.message.clone_from(&result.message);
+    let reserved = row.reserved_role.clone().unwrap_or_default();
+    stored.reserved_role = reserved.display_name;
+    stored.reserved_for = reserved.organisation_display_name;
 }
 
 /// Stores the outcomes of rows in one statement.
 async fn save(tx: &db::Transaction, rows: Vec<import_row::Model>) -> Result<(), DbErr> {
-    use import_row::Column::{Id, InvitationId, Message, Reason, Roles, State, WrongColumn};
+    use import_row::Column::{
+        Id, InvitationId, Message, Reason, ReservedFor, ReservedRole, Roles, State, WrongColumn,
+    };
     if rows.is_empty() {
         return Ok(());
     }
     let exists = OnConflict::column(Id)
         .update_columns([State, InvitationId, Reason, WrongColumn, Message, Roles])
+        .update_columns([ReservedRole, ReservedFor])
         .to_owned();
     let rows = rows.into_iter().map(|row| row.into_active_model());
     let insert = import_row::Entity::insert_many(rows).on_conflict(exists);

@@ -9,6 +9,7 @@ use super::{
 };
 use crate::{
     Organisations,
+    access_requests::granted,
     call::Call,
     change::Change,
     domain::rights::Rights,
@@ -86,6 +87,7 @@ pub(crate) async fn accept(
     if found.access_request_id.is_none() {
         let grantor = acceptance::grantor_of(&found, &inviter);
         fulfil_invitation(service, &change, &found, &grantor, offer).await?;
+        granted::close_all(&change, found.invitee_id, found.organisation_id).await?;
     }
     finish(service, change, found).await
 }

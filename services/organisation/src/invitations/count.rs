@@ -1,18 +1,28 @@
 use api::organisation::v1::{CountInvitationsRequest, CountInvitationsResponse, InvitationWeek};
 use kernel::{Fields, TimeZone, first_id, parse_id};
-use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::Expr};
+use sea_orm::{
+    QuerySelect as _, QueryTrait as _,
+    entity::prelude::*,
+    sea_query::{Asterisk, Expr, Func, Query},
+};
 
 use crate::{
     Organisations,
     call::Call,
     domain::permission::Permission,
-    entity::invitation::{Column, DeliveryState, Entity, State},
+    entity::{
+        invitation::{Column, DeliveryState, Entity, State},
+        organisation::open_subtree,
+    },
     error::Error,
 };
 
 const WEEKS: u64 = 12;
 
-/// Counts the invitations of an organisation by the week of their creation, with one query.
+/// Invitations of twelve weeks from which an organisation's overview shows no charts.
+const MAX_CHARTED_INVITATIONS: u64 = 100_000;
+
+/// Counts the invitations of an organisation, and on request of those below it, by the week of their creation.
 ///
 /// Needs `invitations.read` at the organisation.
 pub(crate) async fn count(
@@ -20,7 +30,7 @@ pub(crate) async fn count(
     call: &Call,
     request: CountInvitationsRequest,
 ) -> Result<CountInvitationsResponse, Error> {
-    let CountInvitationsRequest { organisation_id, time_zone } = request;
+    let CountInvitationsRequest { organisation_id, time_zone, recursive } = request;
     let mut fields = Fields::default();
     let organisation = fields.read("organisation_id", parse_id(&organisation_id));
     let zone = fields.read_optional("time_zone", &time_zone, TimeZone::parse);
@@ -33,21 +43,34 @@ pub(crate) async fn count(
     let now = service.clock.now();
     let start = |weeks_before| zone.unwrap_or_default().start_of_week(&now, weeks_before);
     let starts: Vec<_> = (0..WEEKS).rev().map(start).collect();
-    let groups = Entity::find()
+    // An application sees one organisation, and none below it.
+    let recursive = recursive && call.acts_only_in.is_none();
+    let place = match recursive {
+        true => db::among(database, Column::OrganisationId, open_subtree(organisation)),
+        false => Column::OrganisationId.eq(organisation),
+    };
+    let rows = Entity::find()
         .select_only()
         .expr_as(db::period_of(Column::CreatedAt, &starts), "week")
         .columns([Column::State, Column::DeliveryState])
-        .expr(Column::Id.count())
-        .filter(Column::OrganisationId.eq(organisation))
+        .filter(place)
         .filter(Column::Id.gte(first_id(starts[0])))
-        .group_by(Expr::col("week"))
-        .group_by(Column::State)
-        .group_by(Column::DeliveryState)
-        .into_tuple::<(i32, State, Option<DeliveryState>, i64)>();
+        .limit(recursive.then_some(MAX_CHARTED_INVITATIONS));
+    let key = [Expr::col("week"), Expr::col(Column::State), Expr::col(Column::DeliveryState)];
+    let groups = Query::select()
+        .exprs(key.clone())
+        .expr(Func::count(Expr::col(Asterisk)))
+        .from_subquery(rows.into_query(), "found")
+        .add_group_by(key)
+        .to_owned();
 
     let week = |start| InvitationWeek { start: Some(api::timestamp(start)), ..Default::default() };
     let mut weeks: Vec<_> = starts.into_iter().map(week).collect();
-    for (index, state, delivery, count) in groups.all(database).await? {
+    let mut total = 0;
+    for group in database.query_all(&groups).await? {
+        let (index, state, delivery, count): (i32, State, Option<DeliveryState>, i64) =
+            group.try_get_many_by_index()?;
+        total += count.unsigned_abs();
         let week = &mut weeks[usize::try_from(index).unwrap_or_default()];
         let count = i32::try_from(count).unwrap_or_default();
         week.created += count;
@@ -56,6 +79,9 @@ pub(crate) async fn count(
         } else if !matches!(delivery, None | Some(DeliveryState::Queued | DeliveryState::Sent)) {
             week.undelivered += count;
         }
+    }
+    if recursive && total == MAX_CHARTED_INVITATIONS {
+        weeks.clear();
     }
     Ok(CountInvitationsResponse { weeks })
 }

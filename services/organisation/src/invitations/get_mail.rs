@@ -1,17 +1,22 @@
+use std::collections::BTreeSet;
+
 use api::organisation::v1::{
     BatchGetInvitationMailsRequest, BatchGetInvitationMailsResponse, GetInvitationMailRequest,
     GetInvitationMailResponse, Invitation,
 };
 use db::DbErr;
 use kernel::{Fields, Sealed, Uuid, parse_id};
+use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
 use service::batch;
 
 use crate::{
     Organisations,
     call::Call,
+    domain::invitation_policy::InvitationPolicy,
     entity::{
         invitation::{self, InvitationDetails, State},
-        organisation,
+        organisation::{self, PLATFORM},
+        role,
     },
     error::Error,
 };
@@ -76,12 +81,19 @@ async fn find_all(
     let found = InvitationDetails::find_all(database, mails.iter().map(|mail| mail.id)).await?;
     let rows: Vec<_> = found.iter().map(|it| it.invitation.clone()).collect();
     let roles = invitation::find_roles(database, &rows).await?;
-    let paths =
-        organisation::paths(database, rows.iter().map(|it| it.organisation_id).collect()).await?;
+    let application_roles = invitation::find_application_roles(database, &rows).await?;
+    let default_roles = find_default_roles(database, &found).await?;
+    let places: BTreeSet<_> = rows.iter().map(|it| it.organisation_id).collect();
+    let chains = organisation::chains(database, places).await?;
     let now = service.clock.now();
     let answer = |&InvitationMail { id, issue, state }| {
-        let InvitationDetails { invitation, organisation_name, inviter_name, application } =
-            found.iter().find(|it| it.invitation.id == id).ok_or(Error::InvitationNotFound)?;
+        let InvitationDetails {
+            invitation,
+            organisation_name,
+            inviter_name,
+            inviter_email,
+            application,
+        } = found.iter().find(|it| it.invitation.id == id).ok_or(Error::InvitationNotFound)?;
         if invitation.issue != issue || invitation.state_at(now) != state {
             return Ok(GetInvitationMailResponse { superseded: true, ..Default::default() });
         }
@@ -93,15 +105,29 @@ async fn find_all(
         };
         let at = invitation.organisation_id;
         let role_display_names = roles.names(at, invitation.roles.split_whitespace());
+        let keys = invitation.application_roles.split_whitespace();
+        let application_role_display_names = match application {
+            None => Vec::new(),
+            Some(it) if it.assign_on_invite && invitation.application_roles.is_empty() => {
+                let default = default_roles.iter().filter(|role| role.id == it.default_role_id);
+                default.map(|role| role.display_name.clone()).collect()
+            }
+            Some(it) => application_roles.names(it.id, keys),
+        };
+        let chain = chains.get(&at).map_or(&[][..], Vec::as_slice);
+        let path = chain.iter().rev().filter(|it| it.id != PLATFORM).map(|it| it.id.to_string());
+        let policy = InvitationPolicy::of(chain.iter().cloned().map(Into::into));
         let application_name = application.as_ref().map(|it| it.display_name.clone());
         Ok(GetInvitationMailResponse {
             superseded: false,
             organisation_display_name: organisation_name.clone(),
             inviter_display_name: inviter_name.clone(),
             link,
-            organisation_path: paths.get(&at).cloned().unwrap_or_default(),
+            organisation_path: path.collect(),
+            reply_to: if policy.reply_to_inviter() { inviter_email.clone() } else { String::new() },
             invitation: Some(Invitation {
                 role_display_names,
+                application_role_display_names,
                 ..invitation.clone().into_proto(now)
             }),
             application_display_name: application_name.unwrap_or_default(),
@@ -110,9 +136,25 @@ async fn find_all(
     Ok(mails.iter().map(answer).collect())
 }
 
+/// Finds the roles that applications assign on invitation, with one query if there are any.
+async fn find_default_roles(
+    connection: &db::Connection,
+    invitations: &[InvitationDetails],
+) -> Result<Vec<role::Model>, DbErr> {
+    let applications = invitations.iter().filter_map(|it| it.application.as_ref());
+    let ids: BTreeSet<_> =
+        applications.filter(|it| it.assign_on_invite).map(|it| it.default_role_id).collect();
+    if ids.is_empty() {
+        return Ok(Vec::new());
+    }
+    role::Entity::find().filter(role::Column::Id.is_in(ids)).all(connection).await
+}
+
 #[cfg(test)]
 mod tests {
+    use api::organisation::v1::{self as proto, Organisation, UpdateOrganisationRequest};
     use kernel::Duration;
+    use prost_types::FieldMask;
     use testkit::TestInfra;
 
     use super::*;
@@ -123,8 +165,58 @@ mod tests {
 
     testkit::on_both_databases!(
         the_mail_about_an_expired_invitation_has_no_link,
-        each_mail_of_a_batch_is_the_same_as_alone
+        each_mail_of_a_batch_is_the_same_as_alone,
+        an_invitation_email_has_the_roles_that_the_application_gives,
+        replies_go_to_the_inviter_only_below_an_organisation_that_wants_it,
     );
+
+    async fn mail_of(fixture: &TestService, id: &str) -> GetInvitationMailResponse {
+        let request =
+            GetInvitationMailRequest { invitation_id: id.to_owned(), issue: 1, expired: false };
+        let mut mailer = fixture.account("mailer", "invitations.mail").invitations();
+        mailer.get_invitation_mail(request).await.unwrap().into_inner()
+    }
+
+    async fn an_invitation_email_has_the_roles_that_the_application_gives(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        for (name, assigns, keys, expected) in [
+            ("Shop", true, &[][..], &["Customer"][..]),
+            ("Bank", false, &["customer"][..], &["Customer"][..]),
+            ("Club", false, &[][..], &[][..]),
+        ] {
+            let id = application(&fixture, &root, name, assigns).await;
+            let invited = invite_with(&owner, &root, &format!("{name}@example.com"), |it| {
+                it.application_id = id;
+                it.application_roles = keys.iter().map(|key| (*key).to_owned()).collect();
+            })
+            .await;
+            let invitation = mail_of(&fixture, &invited.unwrap().id).await.invitation.unwrap();
+            assert_eq!(invitation.application_role_display_names, expected, "{name}");
+        }
+    }
+
+    async fn replies_go_to_the_inviter_only_below_an_organisation_that_wants_it(
+        test_infra: TestInfra,
+    ) {
+        let fixture = TestService::set(test_infra).await;
+        let (owner, root) = fixture.root("ABC Holdings").await;
+        let child = fixture.organisation(&owner, "Child", &root).await;
+        let admin = fixture.member("grace@example.com", &child, &["admin"]).await;
+        let id = fixture.invite(&admin, &child, "ada@example.com").await;
+        assert_eq!(mail_of(&fixture, &id).await.reply_to, "");
+
+        let invitation_policy =
+            Some(proto::InvitationPolicy { reply_to_inviter: true, ..Default::default() });
+        let paths = vec!["invitation_policy.reply_to_inviter".to_owned()];
+        let request = UpdateOrganisationRequest {
+            organisation: Some(Organisation { id: root, invitation_policy, ..Default::default() }),
+            update_mask: Some(FieldMask { paths }),
+            ..Default::default()
+        };
+        owner.organisations().update_organisation(request).await.unwrap();
+        assert_eq!(mail_of(&fixture, &id).await.reply_to, "grace@example.com");
+    }
 
     async fn each_mail_of_a_batch_is_the_same_as_alone(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;

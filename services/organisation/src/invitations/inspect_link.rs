@@ -30,7 +30,7 @@ pub(crate) async fn inspect_link(
     let InspectInvitationLinkRequest { link_token } = request;
     let sealed = service.link_key.open(&link_token).ok_or(Error::LinkInvalid)?;
     let found = InvitationDetails::find(service.database.read(), sealed.id).await?;
-    let InvitationDetails { invitation, organisation_name, inviter_name, application } =
+    let InvitationDetails { invitation, organisation_name, inviter_name, application, .. } =
         found.ok_or(Error::LinkInvalid)?;
     let landing_url = application.as_ref().and_then(|it| it.landing_url(&service.public_url));
     let redirect_url = landing_url.unwrap_or_default();
@@ -45,7 +45,7 @@ pub(crate) async fn inspect_link(
     let mut answer =
         InspectInvitationLinkResponse { redirect_url, help_text, ..Default::default() };
     if let State::Pending | State::Expired = state {
-        let chain = organisation::chain(database, invitation.organisation_id).await?;
+        let chain = organisation::chain_with_platform(database, invitation.organisation_id).await?;
         answer.appearance = Some(organisation::appearance(&chain));
         answer.organisation_display_name = organisation_name;
         answer.inviter_display_name = inviter_name;

@@ -29,12 +29,15 @@ pub(crate) async fn list_own(
     call: &Call,
     request: ListOwnInvitationsRequest,
 ) -> Result<ListOwnInvitationsResponse, Error> {
-    let ListOwnInvitationsRequest { state, page_size, page_token } = request;
+    let ListOwnInvitationsRequest { state, page_size, page_token, application_id } = request;
     let mut fields = Fields::default();
     let state = InvitationState::try_from(state).map_err(|_| Malformed("a state of an invitation"));
     let state = fields.read("state", state);
     let page = PageRequest::parse(&mut fields, page_size, &page_token);
-    let (Some(state), Some(page)) = (state, page) else { return Err(Error::Invalid(fields)) };
+    let application = fields.read_optional("application_id", &application_id, parse_id);
+    let (Some(state), Some(page), Some(application)) = (state, page, application) else {
+        return Err(Error::Invalid(fields));
+    };
     let database = service.database.read();
     let now = service.clock.now();
     let rows = invitation::Entity::find()
@@ -42,7 +45,13 @@ pub(crate) async fn list_own(
         .filter(invitation::is_in_state(state, now));
     let rows = page.apply(rows, None::<Column>, Column::Id);
     let rows = rows.find_also_related(organisation::Entity).all(database).await?;
-    let page = page.cut(rows, |(row, _)| row.id);
+    let mut page = page.cut(rows, |(row, _)| row.id);
+    if let Some(application) = application {
+        let places: Vec<_> =
+            page.rows.iter().map(|(row, _)| (row.organisation_id, application)).collect();
+        let usable = application::find_usable_at_each(database, &places).await?;
+        page.rows.retain(|(row, _)| usable.contains_key(&(row.organisation_id, application)));
+    }
     let names = find_names(database, &page.rows).await?;
     let (rows, organisations): (Vec<_>, Vec<_>) = page.rows.into_iter().unzip();
     let rows =

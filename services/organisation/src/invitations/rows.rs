@@ -10,6 +10,7 @@ use api::{
     identity::v1::User,
     organisation::v1::{
         ImportInvitationsRequest, ImportInvitationsResponse, ImportOutcome, Invitation,
+        ReservedRole,
     },
 };
 use kernel::{Fields, Uuid};
@@ -36,6 +37,8 @@ pub(crate) struct Row {
     outcome: Result<String, Error>,
     /// The first malformed field, such as `roles`. Empty if there is none.
     pub wrong_field: String,
+    /// The role that refuses the row, if only the organisation of its application can grant it.
+    pub reserved_role: Option<ReservedRole>,
     /// The reason of the refusal, if the inviter lacks a right.
     missing_right: Option<&'static str>,
     /// True if a dry run does not tell whether the organisation refuses the invitee because of their account.
@@ -167,6 +170,7 @@ impl Row {
             offer,
             outcome,
             wrong_field: String::new(),
+            reserved_role: None,
             missing_right: None,
             is_checked_later: false,
         }
@@ -238,6 +242,7 @@ impl Row {
                     return Err(error);
                 };
                 self.missing_right = error.missing_right();
+                self.reserved_role = error.reserved_role();
                 result.reason = reason.to_owned();
                 result.message = message;
                 ImportOutcome::Refused

@@ -10,6 +10,7 @@ use super::{
 };
 use crate::{
     Organisations,
+    access_requests::granted,
     announcements::announce,
     audit::write::Record,
     call::Call,
@@ -135,6 +136,7 @@ pub(crate) async fn create(
     }
     let record = Record::of("membership", subject, organisation);
     change.record(record.detail(format!("roles={}", grant.holding().roles))).await?;
+    granted::close_all(&change, subject, organisation).await?;
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(CreateMembershipResponse { membership }).await
 }

@@ -6,7 +6,7 @@ use kernel::{Fields, Malformed, Time, Uuid, fold, parse_id, words};
 use sea_orm::{
     Condition, ExprTrait as _, JoinType, QuerySelect as _, QueryTrait as _, Select, Value,
     entity::prelude::*,
-    sea_query::{Expr, LikeExpr, SelectStatement, SimpleExpr},
+    sea_query::{Expr, SelectStatement, SimpleExpr},
 };
 
 use super::view;
@@ -19,7 +19,8 @@ use crate::{
         validity::Validity,
     },
     entity::{
-        invitation, invitation_word, membership, membership_role, organisation, person, reach, role,
+        application, application_access, invitation, invitation_word, membership, membership_role,
+        organisation, person, reach, role,
     },
     error::Error,
 };
@@ -37,6 +38,7 @@ use crate::{
 ///
 /// - state: `memberships_suspended`, `memberships_bounded` (begins later) and `memberships_due` (has ended;
 ///   the timer removes these within a second);
+/// - application: `application_access_users`;
 /// - role: `membership_roles_holders`, if the planner sees that the role is rare;
 /// - words of a name: `person_words` for members, `invitation_words` for invitations;
 /// - address: `people_search_email` for members, `invitation_words` for invitations.
@@ -55,6 +57,8 @@ pub(crate) async fn list(
         order_by,
         show_total,
         recursive,
+        show_applications,
+        application_id,
     } = request;
     let mut fields = Fields::default();
     let query = Query::of(&query);
@@ -71,6 +75,7 @@ pub(crate) async fn list(
     let state = MembershipState::try_from(state).map_err(|_| Malformed("a membership's state"));
     let state = fields.read("state", state);
     let key = fields.read_optional("role", &role, RoleKey::parse);
+    let application = fields.read_optional("application_id", &application_id, parse_id);
     let Some(organisation) = organisation else { return Err(Error::Invalid(fields)) };
     let database = service.database.read();
     let now = service.clock.now();
@@ -93,16 +98,23 @@ pub(crate) async fn list(
         (Some(id), Some(Some(key))) => find_role(database, id, &key, &mut fields).await?.map(Some),
         (_, key) => key.map(|_| None),
     };
-    let (Some(page), Some(state), Some(role)) = (page, state, role) else {
+    let (Some(page), Some(state), Some(role), Some(application)) = (page, state, role, application)
+    else {
         return Err(Error::Invalid(fields));
     };
-    let filter = Filter { place, state, role, query, now };
+    let filter = Filter { place, state, role, application, query, now };
     let rows = filter.rows(database, &page).await?;
     let total_size = if show_total { filter.count(database).await? } else { 0 };
     let page = page.cut_ordered(rows, Row::place);
     let places: Vec<_> = page.rows.iter().map(Row::organisation).collect();
-    let members = page.rows.iter().filter_map(Row::member).cloned().collect();
-    let mut members = view::build_protos(database, members, now).await?.into_iter();
+    let members: Vec<_> = page.rows.iter().filter_map(Row::member).cloned().collect();
+    let mut applications = match show_applications {
+        true => view::applications_of(database, &members).await?.into_iter(),
+        false => Vec::new().into_iter(),
+    };
+    let members = view::build_protos(database, members, now).await?.into_iter();
+    let mut members = members
+        .map(|it| Membership { applications: applications.next().unwrap_or_default(), ..it });
     let shown = page.rows.into_iter().filter_map(|row| match row {
         Row::Member(_) => members.next(),
         Row::Invited(invitation) => Some(as_membership(*invitation)),
@@ -123,12 +135,8 @@ async fn find_role(
     key: &RoleKey,
     fields: &mut Fields,
 ) -> Result<Option<Role>, DbErr> {
-    let found = role::assignable_at(organisation)
-        .filter(role::Column::FoldedKey.eq(key.folded()))
-        .one(connection)
-        .await?;
-    let found = found.map(|row| row.role()).ok_or(Malformed("a role that can be granted here"));
-    Ok(fields.read("role", found))
+    let found = role::find_one(connection, role::assignable_at(organisation), key).await?;
+    Ok(fields.read("role", found.ok_or(Malformed("a role that can be granted here"))))
 }
 
 /// The filter of the list.
@@ -137,6 +145,8 @@ struct Filter {
     /// `Unspecified` matches every state.
     state: MembershipState,
     role: Option<Role>,
+    /// Only members have access, so with it no invited person matches.
+    application: Option<Uuid>,
     query: Option<Query>,
     now: Time,
 }
@@ -216,9 +226,8 @@ impl Filter {
         connection: &db::Connection,
         page: &PageRequest,
     ) -> Result<Vec<Row>, DbErr> {
-        use MembershipState::{Invited, Unspecified};
         let mut rows = Vec::new();
-        if self.state != Invited {
+        if self.state != MembershipState::Invited {
             let key = page.key().map(|_| membership::Column::SearchName);
             let members = match (&self.query, key) {
                 (Some(_), Some(_)) => db::filter_first(connection, self.members()),
@@ -227,7 +236,7 @@ impl Filter {
             let members = page.apply(members, key, membership::Column::Id);
             rows.extend(members.all(connection).await?.into_iter().map(Row::Member));
         }
-        if [Invited, Unspecified].contains(&self.state) {
+        if self.has_invited() {
             let key = page.key().map(|_| invitation::Column::SearchName);
             let invited = page.apply(self.invited(connection), key, invitation::Column::Id);
             rows.extend(invited.all(connection).await?.into_iter().map(Box::new).map(Row::Invited));
@@ -245,15 +254,19 @@ impl Filter {
 
     /// Returns the number of entries on all pages, at most 1000 (see [`db::count`]).
     async fn count(&self, connection: &db::Connection) -> Result<i32, DbErr> {
-        use MembershipState::{Invited, Unspecified};
         let mut total = 0;
-        if self.state != Invited {
+        if self.state != MembershipState::Invited {
             total += db::count(connection, self.members()).await?;
         }
-        if [Invited, Unspecified].contains(&self.state) {
+        if self.has_invited() {
             total += db::count(connection, self.invited(connection)).await?;
         }
         Ok(std::cmp::min(total, 1_000))
+    }
+
+    fn has_invited(&self) -> bool {
+        matches!(self.state, MembershipState::Invited | MembershipState::Unspecified)
+            && self.application.is_none()
     }
 
     fn members(&self) -> Select<membership::Entity> {
@@ -268,6 +281,17 @@ impl Filter {
             rows = rows
                 .join(JoinType::InnerJoin, held.into())
                 .filter(membership_role::Column::RoleId.eq(role.id));
+        }
+        if let Some(id) = self.application {
+            use application_access::Column as Access;
+            let with_access = application_access::Entity::find()
+                .select_only()
+                .columns([Access::SubjectId, Access::OrganisationId])
+                .filter(Access::ApplicationId.eq(id))
+                .filter(self.place.contains(Access::OrganisationId))
+                .filter(Access::OrganisationId.in_subquery(application::users_of(id)));
+            let key = Expr::tuple([Column::SubjectId, Column::OrganisationId].map(column));
+            rows = rows.filter(key.in_subquery(with_access.into_query()));
         }
         match &self.query {
             None => rows,
@@ -322,16 +346,7 @@ impl Filter {
             .filter(Column::ExpiresAt.gt(self.now))
             .filter(Expr::exists(membership).not());
         if let Some(Role { key, .. }) = &self.role {
-            // The column contains role keys separated by spaces.
-            let key_alone = Column::Roles.eq(key.as_str());
-            let place = |like: LikeExpr| column(Column::Roles).like(like);
-            let key = escaped(key);
-            let at_a_place = Condition::any()
-                .add(key_alone)
-                .add(place(like(format!("{key} %"))))
-                .add(place(like(format!("% {key} %"))))
-                .add(place(like(format!("% {key}"))));
-            rows = rows.filter(at_a_place);
+            rows = rows.filter(invitation::offers_role(Column::Roles, key));
         }
         let found = |rows: Select<Entity>, beginning: &str| {
             let here = self.place.contains(invitation_word::Column::OrganisationId);
@@ -357,14 +372,6 @@ fn constant(text: &str) -> SimpleExpr {
     SimpleExpr::Constant(Value::from(text))
 }
 
-fn like(pattern: String) -> LikeExpr {
-    LikeExpr::new(pattern).escape('\\')
-}
-
-fn escaped(text: &str) -> String {
-    text.replace('\\', "\\\\").replace('%', "\\%").replace('_', "\\_")
-}
-
 /// Converts an invitation to the membership that it offers.
 fn as_membership(invitation: invitation::Model) -> Membership {
     let Validity { valid_from, expires_at } = invitation.validity();
@@ -378,11 +385,7 @@ fn as_membership(invitation: invitation::Model) -> Membership {
         state: MembershipState::Invited.into(),
         valid_from: valid_from.map(api::timestamp),
         expires_at: expires_at.map(api::timestamp),
-        etag: String::new(),
         invitation_id: invitation.id.to_string(),
-        is_service_account: false,
-        organisation_display_name: String::new(),
-        role_display_names: Vec::new(),
-        suspended_at: None,
+        ..Default::default()
     }
 }

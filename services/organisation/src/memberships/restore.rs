@@ -10,6 +10,7 @@ use super::{
 };
 use crate::{
     Organisations,
+    access_requests::granted,
     announcements::{announce, announce_access},
     audit::write::Record,
     call::Call,
@@ -100,6 +101,7 @@ pub(crate) async fn restore(
         change.record(record.detail(format!("application={id}\nroles={}", access.roles))).await?;
     }
     settlement::settle_offered(&change, subject, organisation).await?;
+    granted::close_all(&change, subject, organisation).await?;
     removal::Entity::delete_by_id((subject, organisation)).exec(change.connection()).await?;
 
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;

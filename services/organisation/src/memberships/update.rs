@@ -10,6 +10,7 @@ use super::{
 };
 use crate::{
     Organisations,
+    access_requests::granted,
     announcements::announce_change,
     audit::write::Record,
     call::Call,
@@ -100,6 +101,7 @@ pub(crate) async fn update(
     change
         .record(record.detail(format!("before={before}")).detail(format!("roles={after}")))
         .await?;
+    granted::close_all(&change, subject, organisation).await?;
     let membership = view::find_proto(&change, subject, organisation, change.now).await?;
     change.commit(UpdateMembershipResponse { membership }).await
 }
@@ -131,6 +133,7 @@ fn read_request(fields: &mut Fields, membership: Membership, mask: &Mask, now: T
         organisation_display_name: _,
         suspended_at: _,
         role_display_names: _,
+        applications: _,
     } = membership;
     let organisation = fields.read("membership.organisation_id", parse_id(&organisation_id));
     let subject = fields.read("membership.user_id", parse_id(&user_id));

@@ -1,10 +1,11 @@
-use std::collections::HashMap;
+use std::collections::{BTreeMap, HashMap};
 
 use api::organisation::v1 as proto;
-use kernel::{Time, Uuid};
+use kernel::{Time, Uuid, fold};
 use sea_orm::{QueryOrder as _, entity::prelude::*};
 
 use crate::entity::{
+    application, application_access,
     membership::{self, Model},
     membership_role, person, role,
 };
@@ -53,6 +54,7 @@ pub(crate) async fn build_protos(
             is_service_account: row.is_service_account,
             organisation_display_name: String::new(),
             suspended_at: None,
+            applications: Vec::new(),
         }
     };
     Ok(rows.into_iter().map(show).collect())
@@ -78,4 +80,43 @@ async fn roles_of(
         roles.entry((row.subject_id, row.organisation_id)).or_default().extend(role);
     }
     Ok(roles)
+}
+
+/// Returns the applications of each membership, sorted by name, with two queries.
+///
+/// An application that the organisation can no longer use is left out.
+pub(super) async fn applications_of(
+    connection: &db::Connection,
+    rows: &[Model],
+) -> Result<Vec<Vec<proto::MemberApplication>>, DbErr> {
+    use application_access::{Column, Entity};
+    let access = Entity::find()
+        .find_also_related(role::Entity)
+        .filter(Column::SubjectId.is_in(rows.iter().map(|row| row.subject_id)))
+        .filter(Column::OrganisationId.is_in(rows.iter().map(|row| row.organisation_id)))
+        .order_by_asc(role::Column::FoldedKey)
+        .all(connection)
+        .await?;
+    let mut places: Vec<_> =
+        access.iter().map(|(row, _)| (row.organisation_id, row.application_id)).collect();
+    places.sort_unstable();
+    places.dedup();
+    let usable = application::find_usable_at_each(connection, &places).await?;
+    let mut held = HashMap::<_, BTreeMap<_, proto::MemberApplication>>::new();
+    for (row, role) in access {
+        let found = usable.get(&(row.organisation_id, row.application_id));
+        let Some((found, role)) = found.zip(role) else { continue };
+        let name = &found.application.display_name;
+        let of_member = held.entry((row.subject_id, row.organisation_id)).or_default();
+        let application = of_member.entry((fold(name), row.application_id)).or_default();
+        application.id = row.application_id.to_string();
+        application.display_name.clone_from(name);
+        application.roles.push(role.key);
+        application.role_display_names.push(role.display_name);
+    }
+    let of_member = |row: &Model| {
+        let held = held.remove(&(row.subject_id, row.organisation_id));
+        held.unwrap_or_default().into_values().collect()
+    };
+    Ok(rows.iter().map(of_member).collect())
 }

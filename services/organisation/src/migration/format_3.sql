@@ -25,3 +25,10 @@ CREATE TABLE removed_applications (
 ALTER TABLE invitations ADD COLUMN mail_event_id uuid;
 ALTER TABLE invitations ADD COLUMN mail_event_issue integer NOT NULL DEFAULT 0;
 ALTER TABLE invitations ADD COLUMN reconcile_at timestamptz;
+
+-- The names of a role that refuses a row, and of the organisation that alone can grant it.
+ALTER TABLE invitation_import_rows ADD COLUMN reserved_role text NOT NULL DEFAULT '';
+ALTER TABLE invitation_import_rows ADD COLUMN reserved_for text NOT NULL DEFAULT '';
+
+-- True if replies to invitation emails go to the inviter.
+ALTER TABLE organisations ADD COLUMN reply_to_inviter boolean NOT NULL DEFAULT false;

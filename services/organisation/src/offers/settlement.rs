@@ -340,7 +340,7 @@ pub(crate) async fn settle_offered(
 }
 
 /// Returns true if the invitee lacks a role, the application or a role in it that is offered.
-async fn offers_more(change: &Change<'_>, offered: &Model) -> Result<bool, DbErr> {
+pub(crate) async fn offers_more(change: &Change<'_>, offered: &Model) -> Result<bool, DbErr> {
     let subject = offered.invitee_id;
     let organisation = offered.organisation_id;
     let among = role::assignable_at(organisation);

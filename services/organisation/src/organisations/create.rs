@@ -107,6 +107,7 @@ pub(crate) async fn create(
         existing_account: policy.existing_account.unwrap_or(ExistingAccount::Inherit),
         life_hours: policy.life_hours.unwrap_or_default(),
         required_fields: policy.required_fields.unwrap_or_default(),
+        reply_to_inviter: policy.reply_to_inviter.unwrap_or_default(),
         sign_in_factor: INHERIT,
         is_factor_exception: false,
         phone_number: INHERIT,

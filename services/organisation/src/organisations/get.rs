@@ -40,11 +40,14 @@ pub(crate) async fn get(
         let row = organisation::Entity::find_by_id(id).one(database).await?;
         let row = row.ok_or(Error::OrganisationNotFound)?;
         let mut platform = row.clone().into_proto(Vec::new());
+        platform.effective_appearance.clone_from(&platform.appearance);
         add_sign_in_policy(database, &mut platform, &row, &rights).await?;
         return Ok(GetOrganisationResponse { organisation: Some(platform) });
     }
 
-    let chain = organisation::chain(database, id).await?;
+    let mut chain = organisation::chain_with_platform(database, id).await?;
+    let appearance = organisation::appearance(&chain);
+    chain.pop();
     let mut organisation = build_proto(&chain, &rights)?;
     let depth = chain.first().map_or(0, |it| it.depth);
     organisation.root = depth == 1;
@@ -56,7 +59,7 @@ pub(crate) async fn get(
     organisation.may_move = !rights.archived && rights.require_to_move().is_ok();
     organisation.may_set_external_id =
         !rights.archived && rights.require_to_set_external_id(depth).is_ok();
-    organisation.effective_appearance = Some(organisation::appearance(&chain));
+    organisation.effective_appearance = Some(appearance);
     add_sign_in_policy(database, &mut organisation, &chain[0], &rights).await?;
     let policy = effective_policy(database, chain, service.link_lifetime).await?;
     organisation.effective_invitation_policy = Some(policy);
@@ -103,6 +106,7 @@ async fn effective_policy(
     Ok(InvitationPolicy {
         allowed_domains,
         approval_required: policy.approval_required(),
+        reply_to_inviter: policy.reply_to_inviter(),
         required_fields: policy.required_fields().map(str::to_owned).collect(),
         default_role,
         existing_account: existing_account.into(),

@@ -11,7 +11,7 @@ use crate::{
 /// Returns the look that applies to an organisation, or to the one that runs an application.
 ///
 /// It needs no token, because the sign-in page shows the look to everybody. So an unknown identifier gets the
-/// usual look instead of an error.
+/// platform's instead of an error.
 pub(crate) async fn get_appearance(
     service: &Organisations,
     request: GetAppearanceRequest,
@@ -29,15 +29,19 @@ pub(crate) async fn get_appearance(
         Some(id) => application::Entity::find_by_id(id).one(database).await?,
         None => None,
     };
-    let chain = match application.as_ref().map(|it| it.organisation_id).or(organisation) {
-        Some(id) => organisation::chain(database, id).await?,
+    let mut chain = match application.as_ref().map(|it| it.organisation_id).or(organisation) {
+        Some(id) => organisation::chain_with_platform(database, id).await?,
         None => Vec::new(),
     };
-    let nearest = chain.first().map_or(organisation::PLATFORM, |it| it.id);
+    if chain.is_empty() {
+        chain = organisation::chain_with_platform(database, organisation::PLATFORM).await?;
+    }
+    let help_text = chain.iter().map(|it| &it.help_text).find(|text| !text.is_empty());
     let url = application.and_then(|it| it.entrance_url(&service.public_url));
     Ok(GetAppearanceResponse {
         appearance: Some(organisation::appearance(&chain)),
         application_url: url.unwrap_or_default(),
-        help_text: organisation::help_text(database, nearest).await?,
+        help_text: help_text.cloned().unwrap_or_default(),
+        platform_name: chain.last().map(|it| it.display_name.clone()).unwrap_or_default(),
     })
 }

@@ -29,6 +29,7 @@ pub(crate) struct PolicyChange {
     pub life_hours: Option<i32>,
     /// The names of the fields, separated by spaces.
     pub required_fields: Option<String>,
+    pub reply_to_inviter: Option<bool>,
 }
 
 impl PolicyChange {
@@ -47,6 +48,7 @@ impl PolicyChange {
             existing_account,
             life_hours,
             required_fields,
+            reply_to_inviter,
         } = policy;
         let mut change = Self::default();
         if named("allowed_domains") {
@@ -55,6 +57,9 @@ impl PolicyChange {
         }
         if named("approval_required") {
             change.approval_required = Some(approval_required);
+        }
+        if named("reply_to_inviter") {
+            change.reply_to_inviter = Some(reply_to_inviter);
         }
         if named("default_role") {
             let path = format!("{path}.default_role");

@@ -6,6 +6,7 @@ mod external_id;
 mod list;
 mod moves;
 pub(crate) use moves::stage_application;
+mod overview;
 mod policy;
 mod races;
 mod scenarios;

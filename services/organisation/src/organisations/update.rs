@@ -36,6 +36,7 @@ const PATHS: &[&str] = &[
     "invitation_policy.existing_account",
     "invitation_policy.life_hours",
     "invitation_policy.required_fields",
+    "invitation_policy.reply_to_inviter",
     "help_text",
     "sign_in_policy",
     "sign_in_policy.sign_in_factor",
@@ -46,8 +47,8 @@ const PATHS: &[&str] = &[
     "appearance.time_zone",
 ];
 
-/// Changes the fields of an organisation that the mask names ([`PATHS`], AIP-134). Of the platform, only the help text
-/// and the sign-in policies can be changed.
+/// Changes the fields of an organisation that the mask names ([`PATHS`], AIP-134). Of the platform, only the name,
+/// the branding, the help text and the sign-in policies can be changed.
 /// A non-empty etag must be the current one (AIP-154).
 ///
 /// Needs `organisations.update` at the organisation. The default role must be one that can be granted there. It
@@ -96,7 +97,7 @@ pub(crate) async fn update(
     }
     let sign_in = SignInChange::read(&mut fields, &mask, sign_in_policy.unwrap_or_default());
     let Some(id) = id else { return Err(Error::Invalid(fields)) };
-    if !mask.has_only(&["help_text", "sign_in_policy"]) {
+    if !mask.has_only(&["display_name", "appearance", "help_text", "sign_in_policy"]) {
         organisation::require_not_platform(id)?;
     }
     if !fields.violations().is_empty() {
@@ -123,14 +124,19 @@ pub(crate) async fn update(
     let sign_in = sign_in.plan(&change, call, &found, &rights).await?;
     columns.extend(sign_in.columns);
     let only_this = (!expected.is_empty()).then_some(found.version);
-    let is_renamed = name.as_ref().is_some_and(|it| it.as_str() != found.display_name);
+    // No access webhook has the name of the platform.
+    let is_renamed =
+        id != PLATFORM && name.as_ref().is_some_and(|it| it.as_str() != found.display_name);
     if is_renamed || external_id.as_ref().is_some_and(|it| *it != found.external_id) {
         access_webhooks::about_organisation(&change, id).await?;
     }
     write(&change, id, only_this, name, external_id, policy, columns).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.updated.v1", id, &event)]).await?;
+    let changed = organisation::Entity::find_by_id(id).one(change.connection()).await?;
+    let changed = changed.ok_or(Error::OrganisationNotFound)?;
     let record = Record::of("organisation", id, id).detail(mask.to_string());
+    let record = record.settings(&found, &changed);
     change.record(sign_in.details.into_iter().fold(record, Record::detail)).await?;
     let answer = match id {
         PLATFORM => organisation::platform(&change).await?,
@@ -195,6 +201,7 @@ async fn write(
         existing_account,
         life_hours,
         required_fields,
+        reply_to_inviter,
     } = policy;
     if let Some(domains) = allowed_domains {
         update = update.col_expr(Column::AllowedDomains, Expr::value(domains));
@@ -211,6 +218,9 @@ async fn write(
     if let Some(names) = required_fields {
         update = update.col_expr(Column::RequiredFields, Expr::value(names));
     }
+    if let Some(to_inviter) = reply_to_inviter {
+        update = update.col_expr(Column::ReplyToInviter, Expr::value(to_inviter));
+    }
     for (column, value) in columns {
         update = update.col_expr(column, Expr::value(value));
     }
@@ -220,7 +230,8 @@ async fn write(
     if written.rows_affected == 0 {
         return Err(Error::EtagMismatch);
     }
-    if name.is_some() || external_id.is_some() {
+    // No search finds the platform.
+    if id != PLATFORM && (name.is_some() || external_id.is_some()) {
         let changed = organisation::Entity::find_by_id(id).one(change.connection()).await?;
         changed.ok_or(Error::OrganisationNotFound)?.write_words(change).await?;
     }

@@ -40,7 +40,7 @@ async fn a_person_enrols_forgets_the_password_moves_and_leaves() {
     browser.press("Ada Lovelace").await;
     browser.press("Your account").await;
     browser.check("account").await;
-    browser.press("Change my address").await;
+    browser.press("Change my email").await;
     browser.fill("new_email", "ada@new.example").await;
     browser.fill("email_password", PASSWORD).await;
     browser.press("Send the link").await;
@@ -65,7 +65,7 @@ async fn a_person_enrols_forgets_the_password_moves_and_leaves() {
     browser.check("forgotten-password").await;
     browser.fill("email", "ada@new.example").await;
     browser.press("Send the link").await;
-    browser.sees("Check your mailbox").await;
+    browser.sees("Check your email").await;
     browser.check("link-sent").await;
     browser.open(&link(&platform, "ada@new.example", 2).await).await;
     browser.check("new-password").await;

@@ -10,9 +10,8 @@ async fn an_administrator_invites_promotes_and_removes_people() {
     let (browser, home) = (Browser::start("en").await, platform.anonymous().url("/"));
     browser.open(&home).await;
     browser.check("start").await;
-    browser.press("Sign in").await;
     browser.sign_in(stories::OWNER).await;
-    browser.sees("You have no organisation yet.").await;
+    browser.sees("Get started").await;
     browser.check("first-start").await;
     browser.press("Create your first organisation").await;
     browser.press("Create").await;
@@ -32,11 +31,11 @@ async fn an_administrator_invites_promotes_and_removes_people() {
     browser.press("ABC Holdings").await;
     browser.press("Invitations").await;
     browser.press("Eve").await;
-    browser.press("Send again").await;
+    browser.press("Resend").await;
     platform.nth_mail_to("eve@example.com", 2).await;
-    browser.press("Take back").await;
-    browser.press("Take back now").await;
-    browser.sees("Taken back").await;
+    browser.press("Revoke").await;
+    browser.press("Revoke now").await;
+    browser.sees("Revoked").await;
 
     let owner = platform.owner().await;
     let organisations = owner.get("/api/organisations").await.expect(200);
@@ -47,9 +46,9 @@ async fn an_administrator_invites_promotes_and_removes_people() {
     browser.press("Search").await;
 
     browser.press("Ada Lovelace").await;
-    browser.press("Give the role Approver").await;
+    browser.press("Grant the role Approver").await;
     browser.sees("Ada Lovelace now has the role Approver.").await;
-    browser.press("Take away the role Approver").await;
+    browser.press("Remove the role Approver").await;
     browser.sees("Ada Lovelace no longer has the role Approver.").await;
     browser.press("Suspend").await;
     browser.press("Suspend now").await;

@@ -71,10 +71,7 @@ impl Application {
         organisation: &str,
         settings: Value,
     ) -> Self {
-        let address = free_address();
-        let (_, port) = address.split_once(':').expect("a port");
-        // Usher is at 127.0.0.1, so for browsers this is another site, as in production.
-        let url = format!("http://localhost:{port}/");
+        let url = Self::free_url();
         let mut application = json!({
             "redirect_urls": [format!("{url}callback")],
             "logout_urls": [url, format!("{url}signed-out")],
@@ -86,13 +83,32 @@ impl Application {
         let path = format!("/api/organisations/{organisation}/applications");
         let created = administrator.post(&path, &application).await.expect(201);
         let id = created["application"]["id"].as_str().expect("an id").to_owned();
+        let secret = created["client_secret"].as_str().expect("a secret");
+        Self::run(library, &administrator.url(""), url, id, secret).await
+    }
 
+    /// Returns a URL for the page. Usher is at 127.0.0.1, so for browsers this is another site, as in production.
+    pub fn free_url() -> String {
+        let address = free_address();
+        let (_, port) = address.split_once(':').expect("a port");
+        format!("http://localhost:{port}/")
+    }
+
+    /// Starts a registered application.
+    pub async fn run(
+        library: Library<'_>,
+        issuer: &str,
+        url: String,
+        id: String,
+        secret: &str,
+    ) -> Self {
+        let (_, port) = url.trim_end_matches('/').rsplit_once(':').expect("a port");
         let mut process = library
             .command()
             .env("PORT", port)
-            .env("ISSUER", administrator.url(""))
+            .env("ISSUER", issuer)
             .env("CLIENT_ID", &id)
-            .env("CLIENT_SECRET", created["client_secret"].as_str().expect("a secret"))
+            .env("CLIENT_SECRET", secret)
             .stdin(Stdio::null())
             .stdout(Stdio::piped())
             .kill_on_drop(true)

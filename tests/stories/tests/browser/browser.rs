@@ -162,9 +162,9 @@ impl Browser {
         field.send_keys(text).await.expect(name);
     }
 
-    /// Types into the search of the bar, and presses Enter.
+    /// Types into the search of the sidebar, and presses Enter.
     pub async fn search(&self, text: &str) {
-        let field = self.client.find(Locator::Css("header input")).await.expect("the search");
+        let field = self.client.find(Locator::Css(".sidebar input")).await.expect("the search");
         self.count(true);
         field.send_keys(&format!("{text}{}", char::from(Key::Enter))).await.expect(text);
     }
@@ -253,7 +253,8 @@ impl Browser {
 
     /// Returns false if the button was not pressed, because its page is not there yet.
     async fn press_found(&self, words: &str) -> bool {
-        let find = "const named = [...document.querySelectorAll('button, a, summary')].filter(it => \
+        let find = "const named = [...document.querySelectorAll(':popover-open :is(button, a)'), \
+              ...document.querySelectorAll('main :is(button, a, summary)'), ...document.querySelectorAll('button, a')].filter(it => \
               [it.textContent.trim().replace(/\\s+/g, ' '), it.ariaLabel].includes(arguments[0])); \
             const shown = named.find(it => it.checkVisibility()), menu = named[0]?.closest('details:not([open]), [popover]'); \
             return [shown ?? menu?.querySelector('summary') ?? document.querySelector(`[popovertarget='${menu?.id}']`), !!shown]";

@@ -58,7 +58,7 @@ async fn connect(
     ldap: &LdapServer,
 ) {
     owner.open(&platform.anonymous().url("/platform/users")).await;
-    owner.press("Directories").await;
+    owner.press("SSO and LDAP").await;
     owner.press("Connect a directory").await;
     owner.fill("issuer", "https://login.microsoftonline.com/common/v2.0").await;
     owner.press("Create").await;
@@ -97,7 +97,7 @@ async fn connect(
     owner.sees("finds people").await;
     assert!(!owner.text().await.contains("Fails"), "{}", owner.text().await);
     owner.check("directory").await;
-    owner.press("Directories").await;
+    owner.press("SSO and LDAP").await;
     owner.check("directories").await;
 }
 
@@ -210,7 +210,6 @@ pub async fn flow_2(platform: &Platform, provider: &impl Provider, ldap: &LdapSe
     admin
         .open(&api.url(&format!("/organisations/{portal}/applications/{}/settings", wetlands.id)))
         .await;
-    admin.press("More").await;
     admin.choose("registration", "People of a directory, at their first sign-in").await;
     admin.press("Save").await;
     person.press("Neu beginnen").await;

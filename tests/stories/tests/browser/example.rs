@@ -30,7 +30,7 @@ async fn the_tour_ends_with_signing_in_to_the_example_application() {
     ada.open(&format!("{here}?client_id={client_id}")).await;
     ada.press("Sign in with Usher").await;
     ada.sign_in("ada@example.com").await;
-    ada.press("Go on").await;
+    ada.press("Continue").await;
     ada.sees("You are signed in as ada@example.com").await;
     ada.sees("\"name\": \"Ada Lovelace\"").await;
     ada.check("example").await;

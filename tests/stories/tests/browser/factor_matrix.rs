@@ -70,6 +70,9 @@ impl Case<'_> {
             assert!(!has_field(browser, "password").await);
             self.check(browser, "phone").await;
             browser.press(words.go_on).await;
+            browser
+                .sees(if words.language == "de" { "Schritt 2 von 3" } else { "Step 2 of 3" })
+                .await;
             self.check(browser, "confirm-phone").await;
             browser.fill("code", &self.platform.nth_code_to(&self.phone, 1).await).await;
             browser.press(words.go_on).await;

@@ -67,6 +67,7 @@ async fn a_person_adds_a_passkey_and_signs_in_with_one_press() {
     browser.press("Continue").await;
     browser.check("factor-set-up").await;
     browser.allow_scripts(true).await;
+    browser.press("Continue").await;
     browser.fill("display_name", "<b>Laptop</b>").await;
     browser.press("Create a passkey").await;
     browser.sees("Your recovery codes").await;
@@ -85,7 +86,7 @@ async fn a_person_adds_a_passkey_and_signs_in_with_one_press() {
     browser
         .open(mail.split_whitespace().find(|word| word.starts_with("http")).expect("a link"))
         .await;
-    browser.sees("Second factors").await;
+    browser.sees("Two-step verification").await;
 
     // The address field offers the passkey, too. The authenticator must not accept that offer by itself.
     browser.allow_scripts(true).await;
@@ -126,12 +127,32 @@ async fn a_person_adds_a_passkey_and_signs_in_with_one_press() {
 async fn an_invitee_sets_up_an_app_without_scripts_in_german() {
     let (platform, owner, school) = school().await;
     want(&owner, &school, "strong").await;
+    let branding = json!({ "appearance": { "colour": "#0b5d4b" } });
+    owner.patch(&format!("/api/organisations/{school}"), &branding).await.expect(200);
     let invitation =
         json!({ "organisation_id": school, "email": ADA, "first_name": "Ada", "locale": "de" });
     owner.post("/api/organisation-invitations", &invitation).await.expect(201);
     let browser = Browser::start("de").await;
     browser.open(&platform.link_mailed_to(ADA).await).await;
+    let is_at_step = async |step: u8| {
+        browser.sees(&format!("School\n{ADA}\nSchritt {step} von 4")).await;
+        let is_branded = "document.querySelector('link[href*=\"0b5d4b.css\"]') !== null";
+        assert_eq!(browser.value(is_branded).await, true, "step {step}");
+    };
+    is_at_step(1).await;
     browser.press("Weiter").await;
+    is_at_step(2).await;
+    browser.check("factor-choice").await;
+    // A passkey needs scripts, so she goes back.
+    browser.press("Weiter").await;
+    browser.press("Zurück").await;
+    browser.choose_option("Authenticator-App").await;
+    browser.press("Weiter").await;
+    // Her phone reloads the page when she comes back from the app.
+    browser.open(browser.value("location.href").await.as_str().expect("a URL")).await;
+    is_at_step(2).await;
+    let link_is_first = "document.querySelector('a[href^=otpauth] ~ svg[role=img]') !== null";
+    assert_eq!(browser.value(link_is_first).await, true);
     browser.fill("code", "000 00x").await;
     browser.press("App hinzufügen").await;
     browser.sees("Dieser Code ist falsch").await;
@@ -142,7 +163,12 @@ async fn an_invitee_sets_up_an_app_without_scripts_in_german() {
     browser.check("recovery-codes").await;
     let recovery_code =
         browser.value("document.querySelector('#recovery-codes code').textContent").await;
+    is_at_step(3).await;
+    let offered = browser.value("document.querySelector('[name=codes]').value.split(' ')[0]").await;
+    assert_eq!(offered, recovery_code);
     browser.press("Ich habe sie gesichert").await;
+    is_at_step(4).await;
+    browser.check("invitation-last-step").await;
     browser.fill("password", PASSWORD).await;
     browser.fill("password_again", PASSWORD).await;
     browser.press("Annehmen und beitreten").await;
@@ -181,6 +207,7 @@ async fn an_invitee_sets_up_an_app_without_scripts_in_german() {
     browser.open(&owner.url("/account")).await;
     browser.allow_scripts(true).await;
     browser.press("Passkey oder App hinzufügen").await;
+    browser.press("Weiter").await;
     browser.press("Passkey erstellen").await;
     browser.sees("Passkey\nHinzugefügt").await;
     platform.clock.as_ref().expect("a clock").advance(Duration::minutes(5));
@@ -198,7 +225,7 @@ async fn a_new_rule_and_a_new_organisation_ask_signed_in_people() {
     let browser = Browser::start("en").await;
     browser.open(&owner.url(&format!("/organisations/{school}/settings"))).await;
     browser.sign_in(ADA).await;
-    browser.press("Rules for sign-in").await;
+    browser.press("Sign-in policy").await;
     browser.check("settings-sign-in").await;
     browser.choose_option("A code").await;
     browser.press("Save").await;
@@ -226,7 +253,7 @@ async fn two_client_libraries_ask_for_a_factor_and_read_what_was_done() {
     let python = Application::start(Library::Idpyoidc, &owner, &school, settings).await;
     let browser = Browser::start("en").await;
     let sees = async |acr: &str, amr: &[&str]| {
-        browser.press("Go on").await;
+        browser.press("Continue").await;
         let token = claims(&browser).await["id_token"].clone();
         assert_eq!((&token["acr"], &token["amr"]), (&json!(acr), &json!(amr)));
     };
@@ -241,6 +268,7 @@ async fn two_client_libraries_ask_for_a_factor_and_read_what_was_done() {
     browser.add_authenticator().await;
     browser.allow_scripts(true).await;
     browser.open(&format!("{}sign-in?acr_values=3", python.url)).await;
+    browser.press("Continue").await;
     browser.press("Create a passkey").await;
     browser.press("I have saved them").await;
     sees("3", &["mfa", "otp", "pwd", "swk"]).await;
@@ -260,6 +288,8 @@ async fn two_administrators_ask_for_a_reset_and_the_person_stops_it() {
     browser.sign_in(ADA).await;
     browser.fill("code", &platform.nth_code_to(ADA, 1).await).await;
     browser.press("Continue").await;
+    browser.choose_option("Authenticator app").await;
+    browser.press("Continue").await;
     enter_next(&browser, &platform, &read_app(&browser).await).await;
     browser.press("Add the app").await;
     browser.press("I have saved them").await;
@@ -267,15 +297,15 @@ async fn two_administrators_ask_for_a_reset_and_the_person_stops_it() {
 
     browser.open(&owner.url(&format!("/platform/users/{id}"))).await;
     browser.sign_in(OWNER).await;
-    browser.press("Remove all second factors").await;
+    browser.press("Reset two-step verification").await;
     browser.sees("A second one must agree.").await;
     browser.check("user-factors").await;
     second.post(&format!("/api/users/{id}/factor-reset"), &json!({})).await.expect(200);
 
     browser.open(&link_in(&platform, ADA, "/keep-factors/").await).await;
     browser.check("keep-factors").await;
-    browser.press("Keep my second factors").await;
-    browser.sees("Your second factors stay").await;
+    browser.press("Keep my two-step verification").await;
+    browser.sees("Your two-step verification stays").await;
     let listed = owner.get(&format!("/api/users/{id}/factors")).await.expect(200);
     assert_eq!((&listed["factors"][0]["kind"], &listed["reset"]), (&json!("app"), &json!(null)));
 }

@@ -1,4 +1,4 @@
-//! The frame that everybody sees: the bar, the start page, the search, and the link of an invitation.
+//! The frame that everybody sees: the sidebar, the start page, the search, and the link of an invitation.
 
 use serde_json::json;
 use stories::Platform;
@@ -45,14 +45,14 @@ async fn an_invitee_accepts_with_one_click_and_an_approver_decides() {
     browser.sign_in(stories::OWNER).await;
     browser.sees("Ada Lovelace asks for the role Approver").await;
     browser.check("home-of-approver").await;
-    browser.press("Organisations").await;
+    browser.press("Switch organisation").await;
     browser.check("bar").await;
     browser.escape().await;
     browser.search("school").await;
     browser.sees("Northern Schools Trust").await;
     browser.check("organisations-found").await;
     browser.press("St. Mary's Primary School").await;
-    browser.press("Organisations").await;
+    browser.press("Switch organisation").await;
     browser.check("bar-of-organisation").await;
     browser.press("Hill School").await;
     browser.sees("Northern Schools Trust").await;
@@ -80,4 +80,25 @@ async fn somebody_else_is_asked_who_goes_on() {
         browser.check("invitation-enrol").await;
         browser.check_first_screen().await;
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_new_owner_has_a_checklist_until_its_steps_are_done() {
+    let platform = Platform::on_sqlite().await;
+    let (owner, home) = (platform.owner().await, platform.anonymous().url("/"));
+    let root = owner.create_organisation("ABC Holdings", None).await;
+    let browser = Browser::start("en").await;
+    let done = async || {
+        browser.open(&home).await;
+        browser.value("[...document.querySelectorAll('ol.rows > li')].map(it => it.innerText.endsWith('Done'))").await
+    };
+    browser.open(&home).await;
+    browser.sign_in(stories::OWNER).await;
+    assert_eq!(done().await, json!([true, false, false]));
+    browser.check("home-checklist").await;
+    owner.invite(&root, "ada@example.com", "user").await;
+    assert_eq!(done().await, json!([true, true, false]));
+    let application = json!({ "display_name": "Payroll" });
+    owner.post(&format!("/api/organisations/{root}/applications"), &application).await.expect(201);
+    assert_eq!(done().await, json!([]));
 }

@@ -35,7 +35,7 @@ async fn ten_people_in_a_file_get_ten_mails() {
     browser.check("import-spelling").await;
     browser.press("Check the file").await;
     browser.sees("Invite 10 people").await;
-    browser.sees("This is not a mail address.").await;
+    browser.sees("This is not an email address.").await;
     browser.sees("There is no role “queen”.").await;
     browser.check("import-ready").await;
     browser.press("Invite 10 people").await;
@@ -47,7 +47,7 @@ async fn ten_people_in_a_file_get_ten_mails() {
 
     for number in 0..10 {
         let address = format!("person-{number}@example.com");
-        eventually("a mail", async || {
+        eventually("an email", async || {
             let mails = platform.texts_mailed_to(&address).await;
             (mails.len() == 1).then_some(())
         })
@@ -78,7 +78,7 @@ async fn a_secretary_answers_the_questions_about_a_german_workbook() {
     browser.choose("column-7", "Organisation, in die eingeladen wird").await;
     browser.check("import-questions").await;
     browser.press("Datei prüfen").await;
-    browser.sees("Benutzer: 2 Personen").await;
+    browser.sees("Mitglied: 2 Personen").await;
     browser.sees("Jörg Müller, Chor").await;
     browser.sees("Seite 1 von 1").await;
     browser.sees("Diese Sprachen sind nicht bekannt: Elbisch.").await;
@@ -86,7 +86,7 @@ async fn a_secretary_answers_the_questions_about_a_german_workbook() {
     browser.choose_option("Ja, diese Rollen geben").await;
     browser.press("Einladungen senden").await;
     let mail =
-        eventually("a mail", async || platform.texts_mailed_to("joerg@example.com").await.pop())
+        eventually("an email", async || platform.texts_mailed_to("joerg@example.com").await.pop())
             .await;
     assert!(mail.contains("Einladung") && mail.contains("Chor"), "{mail}");
 }

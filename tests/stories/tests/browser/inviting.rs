@@ -28,7 +28,7 @@ async fn ten_people_are_invited_with_one_form_and_get_ten_mails() {
     browser.fill("email", &people.join("\n")).await;
     browser.press("Invite").await;
     browser.sees("10 people are invited").await;
-    browser.sees("somebody: Enter a mail address").await;
+    browser.sees("somebody: Enter an email address").await;
     browser.check("invite-one-left").await;
 
     // The corrected form invites nobody twice.
@@ -41,19 +41,19 @@ async fn ten_people_are_invited_with_one_form_and_get_ten_mails() {
         platform.nth_mail_to(&address(n), 1).await;
         assert_eq!(platform.texts_mailed_to(&address(n)).await.len(), 1, "{n}");
     }
-    browser.press("Send again: Ada Lovelace").await;
-    browser.sees("A new mail to person1@example.com is on its way.").await;
+    browser.press("Resend: Ada Lovelace").await;
+    browser.sees("A new email to person1@example.com is on its way.").await;
     platform.nth_mail_to(&address(1), 2).await;
     browser.check("invitations-many").await;
-    browser.press("Take back the invitation to person2@example.com").await;
+    browser.press("Revoke the invitation to person2@example.com").await;
     browser.check("invitations-take-back").await;
-    browser.press("Take back now").await;
-    browser.sees("The invitation of person2@example.com is taken back.").await;
+    browser.press("Revoke now").await;
+    browser.sees("The invitation of person2@example.com is revoked.").await;
 
     browser.fill("query", "love").await;
     browser.press("Search").await;
     browser.press("Ada Lovelace").await;
-    browser.sees("Mails").await;
+    browser.sees("Emails").await;
     browser.check("invitation").await;
     browser.press("Change").await;
     browser.check("invitation-change").await;
@@ -64,9 +64,9 @@ async fn ten_people_are_invited_with_one_form_and_get_ten_mails() {
     browser.sees("Welcome!").await;
 
     // The address was wrong.
-    browser.press("Take back").await;
-    browser.press("Take back now").await;
-    browser.sees("The invitation of person1@example.com is taken back.").await;
+    browser.press("Revoke").await;
+    browser.press("Revoke now").await;
+    browser.sees("The invitation of person1@example.com is revoked.").await;
     browser.check("invitation-taken-back").await;
     browser.press("Invite again").await;
     browser.check("invite-again").await;

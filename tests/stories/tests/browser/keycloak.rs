@@ -118,7 +118,7 @@ async fn staff_sign_in_with_keycloak_in_front_of_slapd() {
     flow_2(&platform, &keycloak, &ldap).await;
 
     for (uid, sentence) in [
-        ("unverified", "has not confirmed that your mail address"),
+        ("unverified", "has not confirmed that your email address"),
         ("successor", "belongs to another person in NICS"),
     ] {
         let browser = Browser::start("en").await;

@@ -24,7 +24,7 @@ async fn a_member_gets_roles_an_end_an_approval_and_leaves() {
     let second = platform.member(&owner, &root, "grace@example.com", "admin").await;
     let ada = platform.member(&owner, &child, "ada@example.com", "user").await;
     owner.invite(&child, "eve@example.com", "user").await;
-    let (members, id) = (format!("/organisations/{child}"), id_of(&ada).await);
+    let (members, id) = (format!("/organisations/{child}/members"), id_of(&ada).await);
     let url = |path: &str| platform.anonymous().url(path);
     let browser = Browser::start("en").await;
     sign_in(&browser, &platform, stories::OWNER, &members).await;
@@ -43,8 +43,8 @@ async fn a_member_gets_roles_an_end_an_approval_and_leaves() {
     browser.press("Ada Lovelace").await;
 
     // Each button applies at once.
-    browser.press("Give the role Approver").await;
-    browser.press("Take away the role Approver").await;
+    browser.press("Grant the role Approver").await;
+    browser.press("Remove the role Approver").await;
     browser.press("Set a last day").await;
     browser.press("Save").await;
     browser.sees("Enter today or a later day.").await;
@@ -58,9 +58,9 @@ async fn a_member_gets_roles_an_end_an_approval_and_leaves() {
 
     // Somebody else changes the member while the page is open.
     owner.patch(&address, &json!({ "roles": ["approver", "user"] })).await.expect(200);
-    browser.press("Give the role Administrator").await;
+    browser.press("Grant the role Administrator").await;
     browser.sees("in the meantime: the role Approver was given.").await;
-    browser.press("Take away the role Approver").await;
+    browser.press("Remove the role Approver").await;
 
     // Where the organisation above wants approvals, the button asks for the role.
     let policy = json!({ "invitation_policy": { "approval_required": true } });
@@ -78,7 +78,7 @@ async fn a_member_gets_roles_an_end_an_approval_and_leaves() {
     assert_eq!(owner.patch(&request, &approve).await.reason(), "OWN_REQUEST");
     second.patch(&request, &approve).await.expect(200);
     browser.open(&url(&format!("{members}/members/{id}"))).await;
-    browser.press("Take away the role Approver").await;
+    browser.press("Remove the role Approver").await;
 
     // Rights from above are named with their organisation.
     add(&owner, &child, &second).await;

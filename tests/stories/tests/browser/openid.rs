@@ -55,7 +55,7 @@ async fn people_of_schools_sign_in_to_an_application() {
     approver.press("Hillside School").await;
     approver.sees("It can invite and manage people here in your name").await;
     approver.check("openid-confirm").await;
-    approver.press("Go on").await;
+    approver.press("Continue").await;
     let known = claims(&approver).await;
     assert_eq!(known["id_token"]["organisation_id"], *hillside);
     assert_eq!(known["userinfo"]["name"], "Ada Lovelace");
@@ -95,7 +95,7 @@ async fn people_of_schools_sign_in_to_an_application() {
     approver.sees("It was approved.").await;
     ada.open(&application.url).await;
     ada.press("Sign in").await;
-    ada.press("Go on").await;
+    ada.press("Continue").await;
     assert_eq!(claims(&ada).await["userinfo"]["email"], "ada@example.com");
 
     // "Remove them when they are no longer in the role or organisation."
@@ -177,7 +177,7 @@ async fn clients_of_different_makers_sign_people_in_and_out() {
         browser.press("Sign in").await;
         browser.sign_in("ada@example.com").await;
         // Everybody can sign in, so the person agrees the first time.
-        browser.press("Go on").await;
+        browser.press("Continue").await;
         assert_eq!(claims(&browser).await["userinfo"]["email"], "ada@example.com");
         ada.patch("/api/me", &json!({ "display_name": new_name })).await.expect(200);
         browser.press("Refresh").await;

@@ -63,7 +63,7 @@ impl Service {
     async fn go_to(&self, browser: &Browser, names: &[&str]) {
         browser.open(&self.url(&format!("/organisations/{}", self.root))).await;
         for name in names {
-            let tab = "document.querySelector('.tabs a[href$=\"/organisations\"]').href";
+            let tab = "document.querySelector('.nav a[href$=\"/organisations\"]').href";
             browser.open(browser.value(tab).await.as_str().expect("the tab")).await;
             browser.press(name).await;
         }
@@ -89,7 +89,7 @@ impl Service {
         browser.tick("reviewer").await;
         browser.check("invite-for-application").await;
         browser.press("Invite").await;
-        browser.sees("New people get a mail").await;
+        browser.sees("New people get an email").await;
     }
 }
 
@@ -145,7 +145,6 @@ async fn a_portal_invites_an_external_user_and_a_subscriber_registers() {
             service.schools, public.id
         )))
         .await;
-    administrator.press("More").await;
     administrator.choose("registration", "Everybody, on the sign-in page").await;
     administrator.press("Save").await;
     person.open(&public.url).await;
@@ -159,7 +158,7 @@ async fn a_portal_invites_an_external_user_and_a_subscriber_registers() {
     person.check("sign-up-complete").await;
     person.fill("display_name", "Tess Teacher").await;
     choose_password(&person, "Create my account").await;
-    person.press("Go on").await;
+    person.press("Continue").await;
     let teacher = claims(&person).await["userinfo"].clone();
     assert_eq!(teacher["roles"], json!([]));
 
@@ -206,7 +205,7 @@ async fn the_day_of_an_administrator_of_a_service() {
     browser.press("What everybody may do").await;
     browser.check("settings-colleagues").await;
     browser.press("Settings").await;
-    browser.press("Help for links that do not work").await;
+    browser.press("Help text").await;
     browser.fill("help_text", "Call 028 9000 0000").await;
     browser.press("Save").await;
     browser.check("settings-help").await;
@@ -222,8 +221,8 @@ async fn the_day_of_an_administrator_of_a_service() {
     service.sign_in(&browser, ADMINISTRATOR).await;
     service.go_to_people(&browser).await;
     browser.sees("expired").await;
-    browser.press("Send again").await;
-    browser.sees("A new mail is on its way").await;
+    browser.press("Resend").await;
+    browser.sees("A new email is on its way").await;
     let link = service.platform.nth_link_mailed_to(VET, 3).await;
     assert_eq!(service.platform.anonymous().submit_form(&link, "Vera Vet").await.status, 303);
 

@@ -82,8 +82,8 @@ async fn an_approver_decides_about_a_role_and_a_service() {
     browser.check("application").await;
     browser.press("Ada Lovelace").await;
     browser.check("application-member").await;
-    browser.press("Take the access away").await;
-    browser.press("Take away now").await;
+    browser.press("Remove access").await;
+    browser.press("Remove now").await;
     browser.sees("Nobody has access yet.").await;
     browser.fill("query", "ada").await;
     browser.press("Search").await;
@@ -111,13 +111,13 @@ async fn support_decides_where_nobody_else_can() {
     browser.sees("No request waits for your decision.").await;
     let requests = format!("/organisations/{school}/requests");
     browser.open(&platform.anonymous().url(&requests)).await;
-    browser.press("Bob wants to join with the role User").await;
+    browser.press("Bob wants to join with the role Member").await;
     browser.sees("somebody else must decide").await;
     sign_in(&browser, &platform, stories::OWNER, "/requests").await;
     browser.sees("Waiting for your decision").await;
     assert!(!browser.text().await.contains("nobody there can decide"));
     browser.check("requests-of-support").await;
-    browser.press("Bob wants to join with the role User").await;
+    browser.press("Bob wants to join with the role Member").await;
     browser.press("Approve").await;
     browser.sees("It was approved.").await;
     let bob = platform.anonymous().sign_in("bob@example.com", PASSWORD).await;

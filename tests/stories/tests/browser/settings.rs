@@ -45,7 +45,7 @@ async fn users_of_a_root_invite_and_see_people_below() {
     browser.press("Sign out").await;
     sign_in(&browser, &platform, "ada@example.com").await;
     for (organisation, email) in [(&root, "a1@example.com"), (&child, "a2@example.com")] {
-        browser.open(&page(organisation)).await;
+        browser.open(&page(&format!("{organisation}/members"))).await;
         browser
             .sees(if organisation == &root { "ada@example.com" } else { "carl@example.com" })
             .await;
@@ -58,7 +58,7 @@ async fn users_of_a_root_invite_and_see_people_below() {
     // Scenario B: a user of the sub-organisation sees its people, and nothing of the root.
     browser.press("Sign out").await;
     sign_in(&browser, &platform, "carl@example.com").await;
-    browser.open(&page(&child)).await;
+    browser.open(&page(&format!("{child}/members"))).await;
     browser.sees("carl@example.com").await;
     let seen = browser.text().await;
     assert!(!seen.contains("ada@example.com"), "{seen}");
@@ -79,7 +79,7 @@ async fn an_owner_changes_rules_and_mails_and_moves_and_closes_an_organisation()
     sign_in(&browser, &platform, stories::OWNER).await;
 
     browser.open(&page(&format!("{root}/settings"))).await;
-    browser.press("Rules for invitations").await;
+    browser.press("Invitation policy").await;
     browser.fill("allowed_domains", "example.com abc").await;
     browser.press("Save").await;
     browser.sees("“abc” is not a domain.").await;
@@ -94,7 +94,7 @@ async fn an_owner_changes_rules_and_mails_and_moves_and_closes_an_organisation()
     browser.check("settings-rules-inherited").await;
 
     browser.open(&page(&format!("{root}/settings"))).await;
-    browser.press("Mails").await;
+    browser.press("Emails").await;
     browser.press("Invitation to somebody without an account").await;
     browser.fill("subject", "Come to {{ organisation }}").await;
     browser.press("Preview").await;
@@ -105,7 +105,7 @@ async fn an_owner_changes_rules_and_mails_and_moves_and_closes_an_organisation()
     browser.sees("Come to ABC Holdings").await;
     browser.check("settings-mail").await;
     browser.press("Save").await;
-    browser.sees("own text").await;
+    browser.sees("customised").await;
     owner.invite(&child, "ada@example.com", "user").await;
     platform.link_mailed_to("ada@example.com").await;
     browser.open(&platform.anonymous().url("/mailbox")).await;

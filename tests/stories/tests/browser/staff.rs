@@ -23,7 +23,7 @@ async fn support_staff_are_invited_and_see_the_requests_of_all_organisations() {
     browser.press("Manage the platform").await;
     browser.press("Staff").await;
     browser.press("Invite people").await;
-    browser.sees("Mail addresses").await;
+    browser.sees("Email addresses").await;
     browser.fill("email", "Sue <sue@example.com>").await;
     browser.choose_option("Support").await;
     browser.press("Invite").await;

@@ -221,12 +221,12 @@ async fn a_new_address_waits_visibly_and_the_platform_owner_can_set_one() {
     let school = owner.create_organisation("North School", None).await;
     let id = id_of(&platform.member(&owner, &school, "ada@example.com", "user").await).await;
     let ada = signed_in(&platform, "ada@example.com", "/account").await;
-    ada.press("Change my address").await;
+    ada.press("Change my email").await;
     ada.fill("new_email", "ada@new.example").await;
     ada.fill("email_password", PASSWORD).await;
     ada.press("Send the link").await;
     platform.nth_mail_to("ada@new.example", 1).await;
-    ada.press("Send again").await;
+    ada.press("Resend").await;
     ada.check("account-with-waiting-address").await;
 
     let other = Browser::start("en").await;

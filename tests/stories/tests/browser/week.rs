@@ -45,20 +45,16 @@ async fn the_ten_most_frequent_jobs_take_few_clicks() {
     };
 
     for (job, button, answer) in [
-        (
-            "send ten invitations again",
-            "Send again",
-            "guest9@example.com: a new mail is on its way.",
-        ),
-        ("take ten invitations back", "Take back", "guest9@example.com: taken back."),
+        ("send ten invitations again", "Resend", "guest9@example.com: a new email is on its way."),
+        ("take ten invitations back", "Revoke", "guest9@example.com: taken back."),
     ] {
         browser.press("North School").await;
         browser.press("Invitations").await;
         browser.tick("Choose everybody on this page").await;
         browser.check("invitations-ticked").await;
         browser.press_in_bar(button).await;
-        if button == "Take back" {
-            browser.press_in_bar("Take back now").await;
+        if button == "Revoke" {
+            browser.press_in_bar("Revoke now").await;
         }
         browser.sees(answer).await;
         done(job).await;
@@ -71,11 +67,11 @@ async fn the_ten_most_frequent_jobs_take_few_clicks() {
     done("invite a person").await;
 
     browser.search("member3@").await;
-    browser.sees("The history of Member 3").await;
+    browser.sees("Audit log of Member 3").await;
     done("find a person").await;
 
-    browser.press("North School").await;
-    browser.press("User, Role of Member 1").await;
+    browser.press("Members").await;
+    browser.press("Actions for Member 1").await;
     browser.press("Administrator").await;
     browser.sees("Member 1: is now Administrator.").await;
     done("change a role").await;
@@ -106,13 +102,14 @@ async fn the_ten_most_frequent_jobs_take_few_clicks() {
     done("reject a request").await;
 
     browser.press("North School").await;
+    browser.press("Members").await;
     tick_members().await;
-    browser.press("Give role").await;
+    browser.press("Grant role").await;
     browser.press("Administrator").await;
-    browser.sees("Member 9: is now Administrator, Approver, User.").await;
+    browser.sees("Member 9: is now Administrator, Approver, Member.").await;
     done("give ten members a role").await;
 
-    browser.press("North School").await;
+    browser.press("Members").await;
     tick_members().await;
     browser.press("Remove").await;
     browser.sees("Member 9: removed.").await;
@@ -120,7 +117,7 @@ async fn the_ten_most_frequent_jobs_take_few_clicks() {
     let removal = browser.clicks();
     browser.check("members-removed").await;
     browser.press("Undo").await;
-    browser.sees("Member 0: is a member again, as Administrator, Approver, User.").await;
+    browser.sees("Member 0: is a member again, as Administrator, Approver, Member.").await;
     done("undo that").await;
 
     assert_eq!(removal, 12);
@@ -134,7 +131,7 @@ async fn the_ten_most_frequent_jobs_take_few_clicks() {
             ("change a role", 3),
             ("approve ten requests", 10),
             ("reject a request", 2),
-            ("give ten members a role", 13),
+            ("give ten members a role", 14),
             ("undo that", 1),
         ]
     );
@@ -172,13 +169,13 @@ async fn each_ticked_person_gets_an_answer_and_a_rejection_can_be_undone() {
 
     browser.press("Members").await;
     browser.tick("Choose =Ada").await;
-    browser.press("Give role").await;
+    browser.press("Grant role").await;
     browser.press("Approver").await;
-    browser.sees("=Ada: is now Approver, User.").await;
+    browser.sees("=Ada: is now Approver, Member.").await;
     browser.tick("Choose =Ada").await;
-    browser.press("Take role away").await;
+    browser.press("Remove role").await;
     browser.press("Approver").await;
-    browser.sees("=Ada: is now User.").await;
+    browser.sees("=Ada: is now Member.").await;
     browser.press("Organisations").await;
     browser.sees("All organisations").await;
     browser.sees("New organisation in North School").await;
@@ -201,5 +198,5 @@ async fn each_ticked_person_gets_an_answer_and_a_rejection_can_be_undone() {
         .open_with_cookie(&format!("/organisations/{school}/members.csv?role=user"), &cookie)
         .await;
     assert_eq!(file.lines().count(), 2, "{file}");
-    assert!(file.contains("'=Ada,ada@example.com,User,Active,"), "{file}");
+    assert!(file.contains("'=Ada,ada@example.com,Member,Active,"), "{file}");
 }

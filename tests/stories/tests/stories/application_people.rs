@@ -220,7 +220,7 @@ async fn a_press_on_a_role_of_an_expired_invitation_says_what_to_do() {
         scene.owner.url(&format!("/organisations/{}/applications/{}", scene.school, wiki.id));
     let press = format!("{} {} admin", scene.school, scene.ada);
     let refused = scene.owner.submit_with_cookie(&people, &[("add", &press)], &cookie).await;
-    assert!(refused.page.contains("Send it again, and then change its roles"), "{}", refused.page);
+    assert!(refused.page.contains("Resend it, and then change its roles"), "{}", refused.page);
 }
 
 /// A person who already has a password gets the template for existing users.
@@ -233,7 +233,7 @@ async fn an_accepted_invitation_is_sent_again_with_the_application() {
     let reissue = format!("/api/organisation-invitations/{}/reissue", text(&offer["id"]));
     let page = format!("/organisations/{}/invitations/{}", scene.school, text(&offer["id"]));
     let cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
-    assert!(scene.owner.open_with_cookie(&page, &cookie).await.contains("Send again"));
+    assert!(scene.owner.open_with_cookie(&page, &cookie).await.contains("Resend"));
     assert_eq!(scene.owner.post(&reissue, &json!({})).await.expect(200)["status"], "accepted");
     let mail = scene.platform.nth_mail_to(EVE, 2).await;
     assert!(
@@ -288,4 +288,66 @@ async fn a_file_names_roles_in_the_application() {
     reaches("finished").await;
     let expected = ["a@example.com invited admin editor", "b@example.com invited user"];
     assert_eq!(scene.people(&wiki, &scene.school, "include_invited=true").await, expected);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn who_has_access_to_what_is_one_page_and_one_download() {
+    let scene = Scene::set().await;
+    let wiki = scene.register(json!({ "display_name": "Wiki" })).await;
+    scene.grant(&wiki, &scene.school, "editor").await;
+    let cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
+    let open = async |path: &str| scene.owner.open_with_cookie(path, &cookie).await;
+    let members = format!("/organisations/{}/members", scene.trust);
+    let filter = format!("?below=1&application={}", wiki.id);
+    assert!(!open(&format!("{members}?application={}", wiki.id)).await.contains(ADA));
+    let page = open(&format!("{members}{filter}")).await;
+    assert!(page.contains("One person") && page.contains(">Wiki: editor<"), "{page}");
+    let file = open(&format!("{members}.csv{filter}")).await;
+    let lines: Vec<_> = file.lines().collect();
+    assert!(lines[0].ends_with(",Until,Organisation,Applications"), "{file}");
+    assert!(lines.len() == 2 && lines[1].ends_with(",School,Wiki: editor"), "{file}");
+
+    // The list of the trust changes a member of the school.
+    let url = scene.owner.url(&format!("{members}{filter}"));
+    let key = format!("{} {}", scene.ada, scene.school);
+    let remove = format!("remove {key}");
+    scene.owner.submit_with_cookie(&url, &[("row", &remove)], &cookie).await;
+    assert_eq!(scene.people(&wiki, &scene.school, "").await, [""; 0]);
+    scene.owner.submit_with_cookie(&url, &[("action", "restore"), ("ticked", &key)], &cookie).await;
+    assert_eq!(scene.people(&wiki, &scene.school, "").await, ["ada@example.com granted editor"]);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn ticked_people_get_a_role_or_lose_their_access_and_every_list_is_exported() {
+    let scene = Scene::set().await;
+    let wiki = scene.register(json!({})).await;
+    scene.grant(&wiki, &scene.school, "editor").await;
+    let offer = scene.invite(&scene.owner, EVE, &wiki, &["editor"]).await.expect(201);
+    let cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
+    let people = format!("/organisations/{}/applications/{}", scene.trust, wiki.id);
+    let [ada, eve] =
+        [scene.ada.clone(), text(&offer["invitee_id"])].map(|id| format!("{} {id}", scene.school));
+    let press = async |button: (&str, &str)| {
+        let form = [button, ("ticked", &ada), ("ticked", &eve)];
+        scene.owner.submit_with_cookie(&scene.owner.url(&people), &form, &cookie).await.page
+    };
+    press(("give_role", "admin")).await;
+    assert_eq!(
+        scene.people(&wiki, &scene.school, "include_invited=true").await,
+        ["ada@example.com granted admin editor", "eve@example.com invited admin editor"]
+    );
+    let page = press(("action", "withdraw")).await;
+    assert!(page.contains("no longer has access") && page.contains("is only invited"), "{page}");
+    assert_eq!(scene.people(&wiki, &scene.school, "").await, [""; 0]);
+
+    scene.platform.link_mailed_to(EVE).await;
+    for path in [
+        format!("{people}/people.csv?role=admin"),
+        format!("/organisations/{}/invitations.csv?application={}", scene.school, wiki.id),
+        format!("/platform/users.csv?query={EVE}"),
+        format!("/platform/deliveries.csv?recipient={EVE}"),
+    ] {
+        let file = scene.owner.open_with_cookie(&path, &cookie).await;
+        assert!(file.lines().count() == 2 && file.contains(EVE), "{path}: {file}");
+    }
 }

@@ -291,7 +291,7 @@ async fn the_pages_allow_mails_to_a_repaired_mailbox() {
             }
         };
         assert!(
-            visitor.open_with_cookie(&path, &cookie).await.contains("Allow mails again"),
+            visitor.open_with_cookie(&path, &cookie).await.contains("Allow emails again"),
             "{page}"
         );
         let button = if page == "mail" { ("action", "allow") } else { ("allow", &*mail) };
@@ -313,16 +313,15 @@ async fn the_pages_allow_mails_to_a_repaired_mailbox() {
     let raw = bounce_report(&message_id, email).into_bytes();
     client.report_bounce(with_token(&token, ReportBounceRequest { raw })).await.expect(email);
     expect_delivery(&owner, &invitation, "bounced", "address").await;
-    let list =
-        visitor.open_with_cookie(&format!("/organisations/{root}/invitations"), &cookie).await;
-    let chart = list.split_once("Mails that came back <strong>1</strong>").expect(&list).1;
+    let page = visitor.open_with_cookie(&format!("/organisations/{root}"), &cookie).await;
+    let chart = page.split_once("Emails that bounced <strong>1</strong>").expect(&page).1;
     assert!(chart.contains("<svg") && chart.contains("<td>1</td></tr>"), "{chart}");
-    assert!(list.contains("<strong>1 of 4</strong>"), "{list}");
+    assert!(page.contains("<strong>1 of 4</strong>"), "{page}");
 
     // People can also allow their own mails.
     visitor.enrol(&platform.link_mailed_to(email).await, "Ada", PASSWORD).await;
     let own = visitor.sign_in_at_the_page(email, PASSWORD).await;
-    assert!(visitor.open_with_cookie("/account", &own).await.contains("Allow mails again"));
+    assert!(visitor.open_with_cookie("/account", &own).await.contains("Allow emails again"));
     visitor.submit_with_cookie(&visitor.url("/account/mails"), &[], &own).await;
-    assert!(!visitor.open_with_cookie("/account", &own).await.contains("Allow mails again"));
+    assert!(!visitor.open_with_cookie("/account", &own).await.contains("Allow emails again"));
 }

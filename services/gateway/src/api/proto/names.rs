@@ -173,12 +173,12 @@ pub(crate) enum Form {
 
 pub(crate) fn form(field: &FieldDescriptor) -> Form {
     match key(field) {
-        ("AccessRequest", "may_reopen")
+        ("AccessRequest", "may_reopen" | "reserved_role")
         | ("Directory", "client_secret" | "ldap_password")
         | ("GetSenderResponse", "organisation_id")
         | ("Invitation", "may_reissue" | "may_update")
         | ("InvitationImport", "inviter_display_name")
-        | ("InvitationImportRow", "roles" | "organisation_display_name")
+        | ("InvitationImportRow", "roles" | "organisation_display_name" | "reserved_role")
         | ("Membership", "suspended_at")
         | ("User", "sign_up")
         | ("Organisation", "can_have_sub_organisations" | "has_sub_organisations" | "root")

@@ -14,10 +14,7 @@ use super::{
 };
 use crate::{
     http::{clients::Gateway, problem::Problem, visitor::Visitor},
-    pages::{
-        password,
-        second_factor::{ReturnTo, lead},
-    },
+    pages::{password, second_factor::lead},
     translate,
     web::{
         Form, FormErrors,
@@ -74,7 +71,7 @@ pub(super) async fn enrol(
                 }
                 "DIRECTORY_REQUIRED" => Ok(offer_directory(&link)),
                 _ if let Some(token) = challenge_of(&problem) => {
-                    Ok(lead(&gateway, &token, back_to_form(&link)).await?)
+                    Ok(lead(&gateway, &token, link.return_to("enrol")).await?)
                 }
                 _ => refused(&link, display_name, problem),
             };
@@ -104,7 +101,7 @@ async fn begin_challenge(gateway: &Gateway, link: &Link) -> Result<Response, Lin
         Err(problem) if problem.reason == "DIRECTORY_REQUIRED" => return Ok(offer_directory(link)),
         begun => begun?,
     };
-    let return_to = back_to_form(link);
+    let return_to = link.return_to("enrol");
     // Without an SMS gateway, no step is left.
     if challenge.step() == FactorStep::Done {
         return Ok(keep(gateway, &challenge.token, Redirect::to(&return_to.next).into_response()));
@@ -115,10 +112,6 @@ async fn begin_challenge(gateway: &Gateway, link: &Link) -> Result<Response, Lin
 /// Answers a form that was opened before the organisation refused password accounts.
 fn offer_directory(link: &Link) -> Response {
     (StatusCode::CONFLICT, forms::directory(link)).into_response()
-}
-
-fn back_to_form(link: &Link) -> ReturnTo {
-    ReturnTo::page(&format!("/invitations/{}/enrol", link.token))
 }
 
 fn check_phone(link: &Link, errors: &mut FormErrors) {

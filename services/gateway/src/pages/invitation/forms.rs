@@ -17,6 +17,15 @@ struct EnrolForm {
     errors: FormErrors,
 }
 
+impl EnrolForm {
+    fn heading(&self) -> String {
+        match self.link.is_proved {
+            true => crate::translate("join-last-step"),
+            false => crate::translate_with("join-title", "organisation", &self.link.organisation),
+        }
+    }
+}
+
 #[derive(Template)]
 #[template(path = "invitation/sign_in.html")]
 struct SignInForm {

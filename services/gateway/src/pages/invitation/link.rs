@@ -14,6 +14,7 @@ use tonic_types::StatusExt as _;
 
 use super::{
     error::{DeadEnd, Expired, LinkError},
+    steps::Steps,
     terms::terms,
 };
 use crate::{
@@ -166,6 +167,14 @@ impl Link {
         })
     }
 
+    /// Reads the link to which the page `next` belongs, and gives the present page its branding.
+    ///
+    /// `None` for other pages, and for a link that cannot be used.
+    pub async fn behind(gateway: &Gateway, next: &str) -> Option<Self> {
+        let (token, _) = next.strip_prefix("/invitations/")?.split_once('/')?;
+        Self::read(gateway, LinkToken(token.to_owned())).await.ok()
+    }
+
     /// Returns the name of another person who is signed in at this browser.
     pub fn other_person(&self) -> Option<String> {
         person().filter(|_| user().is_some_and(|user| user.id != self.invitation.invitee_id))
@@ -184,6 +193,25 @@ impl Link {
                 || factor == SignInFactor::Code && self.policy.requires_phone())
     }
 
+    /// Returns the number of steps of an enrolment with a challenge: the invitation, the challenge, the recovery codes
+    /// of a strong factor, and the password.
+    pub fn step_count(&self) -> usize {
+        if self.policy.sign_in_factor() == SignInFactor::Strong { 4 } else { 3 }
+    }
+
+    /// Returns the progress at the enrolment form, which is the first and the last step. `None` if it is the only one.
+    pub fn steps(&self) -> Option<Steps> {
+        let count = self.step_count();
+        let current = if self.is_proved { count } else { 1 };
+        (self.is_proved || self.needs_challenge()).then_some(Steps { current, count })
+    }
+
+    /// Returns the way from a challenge back to one of this link's forms.
+    pub fn return_to(&self, form: &str) -> ReturnTo {
+        let page = ReturnTo::page(&format!("/invitations/{}/{form}", self.token));
+        ReturnTo { link: Some(Box::new(self.clone())), ..page }
+    }
+
     /// Returns true if the enrolment asks for a phone number.
     pub fn asks_for_phone(&self) -> bool {
         !self.is_proved && (self.policy.requires_phone() || !self.invitation.phone.is_empty())
@@ -198,7 +226,7 @@ impl Link {
 
     /// Returns the way from a second factor back to this invitation, which is then accepted.
     pub fn acceptance(&self) -> ReturnTo {
-        ReturnTo::page(&format!("/invitations/{}/accept", self.token)).with("accept", "1")
+        self.return_to("accept").with("accept", "1")
     }
 
     /// Says who invites whom, and with which roles.

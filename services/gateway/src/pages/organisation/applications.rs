@@ -6,7 +6,7 @@ mod roles;
 mod settings;
 
 use api::organisation::v1::{
-    Application, ApplicationRegistration, GetApplicationRequest, ListApplicationsRequest,
+    Application, ApplicationRegistration, GetApplicationRequest, ListApplicationsRequest, Role,
 };
 use askama::Template;
 use axum::{
@@ -37,6 +37,7 @@ pub(super) fn routes() -> Router<Gateway> {
         .route("/organisations/{id}/applications", get(list))
         .route("/organisations/{id}/applications/new", get(create::show).post(create::create))
         .route(one, get(people::list).post(people::change::change))
+        .route(&below("/people.csv"), get(people::export::export))
         .route(&below("/members/{user_id}"), get(member::show).post(member::change))
         .route(&below("/roles"), get(roles::list).post(roles::create))
         .route(&below("/roles/{role_id}"), get(role::show).post(role::change))
@@ -111,6 +112,24 @@ impl ApplicationTabs {
         self.application.organisation_id == self.tabs.organisation.id
     }
 
+    /// Says that only the organisation that runs the application may do something.
+    fn only_owner(&self) -> String {
+        if !self.is_run_here() {
+            return translate("application-role-owner");
+        }
+        translate_with("application-below-no", "organisation", &self.tabs.organisation.display_name)
+    }
+
+    /// Says who may grant a role of the application.
+    fn granted_by(&self, role: &Role) -> String {
+        let is_given_below = role.given_below.unwrap_or(role.key == self.application.default_role);
+        if is_given_below && self.application.for_organisations_below != Some(false) {
+            translate("application-below-yes")
+        } else {
+            self.only_owner()
+        }
+    }
+
     /// Returns the tabs of the application: the name of each, and its path.
     fn parts(&self) -> [(&'static str, String); 3] {
         let at = &self.tabs.organisation.id;
@@ -160,14 +179,17 @@ const REGISTRATIONS: [(ApplicationRegistration, &str, &str); 3] = [
 impl ApplicationForm {
     fn read(form: &Form) -> Self {
         let is_ticked = |name: &str| !form.text(name).is_empty();
+        // The form for a new application asks one question for both settings.
+        let is_used_below = read_yes_or_no(form, "used_below");
         Self {
             display_name: form.text("display_name").trim().to_owned(),
             redirect_urls: form.text("redirect_urls").to_owned(),
             callback_hosts: form.text("callback_hosts").to_owned(),
             assign_on_invite: is_ticked("assign_on_invite"),
             open: is_ticked("open"),
-            organisation_needed: is_ticked("organisation_needed"),
-            for_organisations_below: read_yes_or_no(form, "for_organisations_below"),
+            organisation_needed: is_used_below.unwrap_or(is_ticked("organisation_needed")),
+            for_organisations_below: is_used_below
+                .or(read_yes_or_no(form, "for_organisations_below")),
             logout_urls: form.text("logout_urls").to_owned(),
             initiate_login_url: form.text("initiate_login_url").trim().to_owned(),
             backchannel_logout_url: form.text("backchannel_logout_url").trim().to_owned(),
@@ -219,6 +241,10 @@ impl ApplicationForm {
     fn registrations(&self) -> [(&'static str, String, bool); 3] {
         REGISTRATIONS
             .map(|(it, value, message)| (value, translate(message), it == self.registration))
+    }
+
+    fn is_for_below(&self) -> bool {
+        self.for_organisations_below == Some(true)
     }
 
     fn access_url(&self) -> &str {
@@ -316,7 +342,7 @@ async fn list_possible_apis(
     Ok(own)
 }
 
-/// Returns true if a field under "More" is wrong, so that the page must open it.
+/// Returns true if a rarely used field is wrong, so that the form for a new application must show it.
 fn has_rare_error(errors: &FormErrors) -> bool {
     errors
         .all()

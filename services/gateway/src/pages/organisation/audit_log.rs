@@ -3,12 +3,11 @@
 mod export;
 mod filter;
 mod names;
+mod note;
 mod part;
 mod sentence;
 
-use std::collections::HashMap;
-
-use api::organisation::v1::{AuditPerson, AuditRecord, ListAuditRecordsRequest, ListRolesRequest};
+use api::organisation::v1::{AuditPerson, AuditRecord, ListAuditRecordsRequest};
 use askama::Template;
 use axum::{
     Router,
@@ -17,7 +16,6 @@ use axum::{
     response::Response,
     routing::get,
 };
-use service::Auth;
 
 use self::{filter::Choice, names::Names, part::Part};
 use crate::{
@@ -27,10 +25,7 @@ use crate::{
         problem::Problem,
         timestamp::moment,
     },
-    pages::{
-        rights::list_roles,
-        tabs::{Tabs, name_or_address},
-    },
+    pages::tabs::{Tabs, name_or_address},
     web::{FormErrors, SignedIn, language, page},
 };
 
@@ -91,12 +86,8 @@ async fn list(
     if content.choice.who.is_empty() {
         let request =
             ListAuditRecordsRequest { filter: Some(filter), page_token, ..Default::default() };
-        let mut audit = gateway.audit(person.clone());
-        let (listed, roles) = tokio::try_join!(
-            async { Ok(audit.list_audit_records(request).await?.into_inner()) },
-            role_names(&gateway, &person, &id),
-        )?;
-        let names = Names { names: listed.names, members: listed.members, roles };
+        let listed = gateway.audit(person).list_audit_records(request).await?.into_inner();
+        let names = Names { names: listed.names, members: listed.members };
         if let Some(name) = names.names.get(content.choice.chosen()) {
             content.choice.name = name.clone();
         }
@@ -104,18 +95,6 @@ async fn list(
         content.next_page_token = listed.next_page_token;
     }
     Ok(page(StatusCode::OK, content))
-}
-
-/// Returns the names of the roles of an organisation by their keys.
-async fn role_names(
-    gateway: &Gateway,
-    person: &Auth,
-    organisation: &str,
-) -> Result<HashMap<String, String>, Problem> {
-    let request =
-        ListRolesRequest { organisation_id: organisation.to_owned(), ..Default::default() };
-    let roles = list_roles(gateway, person, request).await?;
-    Ok(roles.into_iter().map(|role| (role.key, role.display_name)).collect())
 }
 
 fn by_day(names: &Names, organisation: &str, records: &[AuditRecord]) -> Vec<Day> {

@@ -1,4 +1,7 @@
-use api::organisation::v1::{CreateOrganisationRequest, ListOrganisationsRequest, Organisation};
+use api::organisation::v1::{
+    CreateOrganisationRequest, GetOrganisationOverviewRequest, GetOrganisationOverviewResponse,
+    ListOrganisationsRequest, Organisation, OrganisationCounts,
+};
 use askama::Template;
 use axum::{
     extract::{Path, State},
@@ -6,6 +9,7 @@ use axum::{
     response::{IntoResponse as _, Redirect, Response},
 };
 use service::Auth;
+use tonic::Status;
 
 use crate::{
     http::{
@@ -14,15 +18,75 @@ use crate::{
         problem::Problem,
     },
     pages::{form_messages, tabs::Tabs},
+    translate,
     web::{FormErrors, SignedIn, Submitted, page},
 };
+
+/// Organisations with their numbers of members, invitations and requests.
+#[derive(Template)]
+#[template(path = "organisation/below_table.html")]
+pub(super) struct Table {
+    pub columns: Vec<&'static Column>,
+    /// Each organisation with one figure for each column.
+    pub rows: Vec<(Organisation, Vec<String>)>,
+}
+
+pub(super) struct Column {
+    /// The message of the heading.
+    pub heading: &'static str,
+    /// The end of the path of the list, and the beginning of the permission to read it.
+    pub list: &'static str,
+    number: fn(&OrganisationCounts) -> i32,
+}
+
+static COLUMNS: [Column; 3] = [
+    Column { heading: "members", list: "members", number: |it| it.members },
+    Column { heading: "overview-invited", list: "invitations", number: |it| it.invitations },
+    Column { heading: "requests", list: "requests", number: |it| it.access_requests },
+];
+
+impl Table {
+    /// Creates a table with the columns that the person may read.
+    pub fn new(
+        tabs: &Tabs,
+        organisations: Vec<Organisation>,
+        counted: &GetOrganisationOverviewResponse,
+    ) -> Self {
+        let columns: Vec<_> =
+            COLUMNS.iter().filter(|it| tabs.may(&format!("{}.read", it.list))).collect();
+        let row = |organisation: Organisation| {
+            let counts = counted.counts.get(&organisation.id).copied().unwrap_or_default();
+            (organisation, columns.iter().map(|it| figure((it.number)(&counts))).collect())
+        };
+        let rows = organisations.into_iter().map(row).collect();
+        Self { columns, rows }
+    }
+}
+
+/// Counts what is in an organisation and in some below it, with one call.
+pub(super) async fn count(
+    gateway: &Gateway,
+    person: &Auth,
+    id: &str,
+    below: &[Organisation],
+) -> Result<GetOrganisationOverviewResponse, Status> {
+    let sub_organisation_ids = below.iter().map(|it| it.id.clone()).collect();
+    let request = GetOrganisationOverviewRequest { id: id.to_owned(), sub_organisation_ids };
+    let counted = gateway.organisations(person.clone()).get_organisation_overview(request).await?;
+    Ok(counted.into_inner())
+}
+
+/// Writes a count. The service stops counting at 10,000.
+pub(super) fn figure(count: i32) -> String {
+    if count < 10_000 { count.to_string() } else { translate("overview-capped") }
+}
 
 #[derive(Template)]
 #[template(path = "organisation/below.html")]
 struct Below {
     tabs: Tabs,
     query: String,
-    organisations: Vec<Organisation>,
+    table: Table,
     next_page_token: String,
     /// The typed name of a new organisation.
     display_name: String,
@@ -56,10 +120,11 @@ impl Below {
             organisations.list_organisations(request),
         )?;
         let listed = listed.into_inner();
+        let counted = count(gateway, person, id, &listed.organisations).await?;
         Ok(Self {
+            table: Table::new(&tabs, listed.organisations, &counted),
             tabs,
             query,
-            organisations: listed.organisations,
             next_page_token: listed.next_page_token,
             display_name: String::new(),
             request_id: gateway.clock.new_id().to_string(),

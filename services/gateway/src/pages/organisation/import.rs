@@ -12,7 +12,7 @@ use api::organisation::v1::{
 };
 use axum::{Router, routing::get};
 
-use crate::{http::clients::Gateway, translate, translate_with};
+use crate::{http::clients::Gateway, pages::rights::reserved_in_words, translate, translate_with};
 
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
@@ -55,6 +55,9 @@ fn row_in_words(row: &InvitationImportRow) -> String {
         Existing => return translate("import-row-existing"),
         Differing => return translate("import-row-differing"),
         Refused => {}
+    }
+    if let Some(role) = &row.reserved_role {
+        return reserved_in_words(role);
     }
     let domain = row.email.rsplit('@').next().unwrap_or_default();
     match (&*row.reason, &*row.column) {

@@ -1,5 +1,5 @@
 mod apply;
-mod charts;
+pub(super) mod export;
 mod groups;
 mod words;
 
@@ -13,25 +13,21 @@ use axum::{
     response::{IntoResponse as _, Response},
 };
 use futures::future::try_join_all;
-use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use service::Auth;
 use tonic::Status;
 
 use self::groups::{GROUPS, Group};
 use super::invite::recipients::MAX_PEOPLE;
 use crate::{
-    http::{
-        clients::Gateway,
-        input::{Query, ensure_valid},
-        problem::Problem,
-    },
+    http::{clients::Gateway, input::Query, problem::Problem},
     pages::{
         answers::{Answer, for_each_ticked},
+        lists::{self, BY_DATE, Choices, List, encode},
+        rights::{application_role_list, role_list},
         tabs::{Tabs, name_or_address},
     },
     web::{
         FormErrors, SignedIn,
-        chart::Chart,
         form::{Submitted, request_id_for},
         page,
     },
@@ -48,8 +44,7 @@ pub(super) use self::{
 /// The parameters of the list.
 struct ListFilter {
     group: &'static Group,
-    query: String,
-    page_token: String,
+    list: List,
     /// The action that has just succeeded.
     done: String,
     /// The id of the invitation that the action has created or changed. Of several, it is the first.
@@ -59,22 +54,27 @@ struct ListFilter {
 }
 
 impl ListFilter {
-    fn read(mut parameters: Query) -> Result<Self, Problem> {
-        let word = parameters.text("state");
-        let group = GROUPS.iter().find(|group| group.word == word).unwrap_or(&GROUPS[0]);
-        let query = parameters.text("query").trim().to_owned();
-        let page_token = parameters.text("page_token");
+    fn read(id: &str, mut parameters: Query) -> Result<Self, Problem> {
         let done = parameters.text("done");
         let invitation = parameters.text("invitation");
         let people = usize::try_from(parameters.number("people")).unwrap_or_default();
-        ensure_valid([parameters.fields])?;
-        let people = people.clamp(1, MAX_PEOPLE);
-        Ok(Self { group, query, page_token, done, invitation, people })
+        let path = format!("/organisations/{}/invitations", encode(id));
+        let list = List::read(path, parameters, &["state", "query", "application"], BY_DATE)?;
+        let group = GROUPS.iter().find(|it| it.word == list.get("state")).unwrap_or(&GROUPS[0]);
+        Ok(Self { group, list, done, invitation, people: people.clamp(1, MAX_PEOPLE) })
     }
 
-    /// Returns the search text as a parameter of a URL.
-    fn encoded_query(&self) -> String {
-        utf8_percent_encode(&self.query, NON_ALPHANUMERIC).to_string()
+    /// Returns the request for the first page of a group.
+    fn request(&self, id: &str, group: &Group) -> ListInvitationsRequest {
+        ListInvitationsRequest {
+            organisation_id: id.to_owned(),
+            states: group.states.iter().map(|it| (*it).into()).collect(),
+            delivery_states: group.delivery_states.iter().map(|it| (*it).into()).collect(),
+            query: self.list.get("query").to_owned(),
+            application_id: self.list.get("application").to_owned(),
+            order_by: self.list.order().to_owned(),
+            ..Default::default()
+        }
     }
 }
 
@@ -82,16 +82,16 @@ impl ListFilter {
 #[template(path = "organisation/invitations.html")]
 struct Invitations {
     tabs: Tabs,
-    filter: ListFilter,
+    group: &'static Group,
+    list: List,
+    applications: Choices,
     /// The number of invitations in each group, counted up to 1000.
     counts: Vec<i32>,
     invitations: Vec<Invitation>,
-    next_page_token: String,
     /// What has just been done, as markup.
     notice: String,
     /// The outcomes of the action for the ticked invitations.
     answers: Vec<Answer>,
-    charts: Vec<Chart>,
     has_mailbox: bool,
     /// Sent with the buttons, so that a second click sends no second email.
     request_id: String,
@@ -109,15 +109,10 @@ impl Invitations {
         let groups = try_join_all(GROUPS.iter().map(|group| async {
             let is_chosen = group.word == filter.group.word;
             let request = ListInvitationsRequest {
-                organisation_id: id.to_owned(),
-                states: group.states.iter().map(|it| (*it).into()).collect(),
-                delivery_states: group.delivery_states.iter().map(|it| (*it).into()).collect(),
-                query: filter.query.clone(),
-                order_by: "created_at desc".to_owned(),
                 page_size: if is_chosen { 0 } else { 1 },
-                page_token: if is_chosen { filter.page_token.clone() } else { String::new() },
+                page_token: if is_chosen { filter.list.page_token.clone() } else { String::new() },
                 show_total: true,
-                ..Default::default()
+                ..filter.request(id, group)
             };
             let listed = gateway.invitations(person.clone()).list_invitations(request).await?;
             Ok::<_, Status>((is_chosen, listed.into_inner()))
@@ -126,22 +121,21 @@ impl Invitations {
             tokio::try_join!(Tabs::read(gateway, person, id, "invitations"), groups, async {
                 Ok::<_, Status>(notice(gateway, person, &filter).await)
             },)?;
-        let charts = charts::read(gateway, person, id).await;
         let counts = groups.iter().map(|(_, listed)| listed.total_size).collect();
         let chosen = groups.into_iter().find(|(is_chosen, _)| *is_chosen);
-        let ListInvitationsResponse { invitations, next_page_token, total_size: _ } =
+        let ListInvitationsResponse { invitations, next_page_token, total_size } =
             chosen.map(|(_, listed)| listed).unwrap_or_default();
         let request_id = gateway.clock.new_id().to_string();
         let errors = FormErrors::default();
         Ok(Self {
+            applications: lists::applications(gateway, person, &tabs).await?,
             tabs,
-            filter,
+            group: filter.group,
+            list: filter.list.found(total_size, next_page_token),
             counts,
             invitations,
-            next_page_token,
             notice,
             answers: Vec::new(),
-            charts,
             has_mailbox: gateway.has_mailbox,
             request_id,
             errors,
@@ -155,25 +149,38 @@ impl Invitations {
         GROUPS.iter().zip(self.counts.iter().map(count))
     }
 
+    fn is_searched(&self) -> bool {
+        !(self.list.get("query").is_empty() && self.list.get("application").is_empty())
+    }
+
     /// Returns true if there are invitations, or if the search has hidden them.
     fn has_any(&self) -> bool {
-        !self.filter.query.is_empty() || self.counts.iter().any(|count| *count > 0)
+        self.is_searched() || self.counts.iter().any(|count| *count > 0)
     }
 
     /// Returns true if the list has ticks and a bar of buttons.
     fn has_ticks(&self) -> bool {
         let may_change =
             self.tabs.may("invitations.reissue") || self.tabs.may("invitations.revoke");
-        may_change && self.filter.group.word != "settled"
+        may_change && self.group.word != "settled"
     }
 
     /// Says what is noteworthy about an invitation in its group.
     fn mark(&self, invitation: &Invitation) -> String {
-        match self.filter.group.word {
+        match self.group.word {
             "waiting" | "undelivered" => mail_in_words(invitation),
             "expired" => String::new(),
             _ => state_in_words(invitation),
         }
+    }
+}
+
+/// Names the application of an invitation, with the roles that it offers there.
+fn access_in_words(invitation: &Invitation) -> String {
+    let name = kernel::isolate(&invitation.application_display_name);
+    match invitation.application_role_display_names.as_slice() {
+        [] => name.into_owned(),
+        roles => format!("{name}: {}", application_role_list(roles)),
     }
 }
 
@@ -190,8 +197,8 @@ async fn notice(gateway: &Gateway, person: &Auth, filter: &ListFilter) -> String
     invitation.map(|it| done_in_words(done, *people, &it)).unwrap_or_default()
 }
 
-/// `GET /organisations/{id}/invitations?state=&query=&page_token=`: lists a group of invitations, the newest
-/// first, with the number of matches in each group.
+/// `GET /organisations/{id}/invitations?state=&query=&application=&order=&page_token=`: lists a group of
+/// invitations, with the number of matches in each group.
 ///
 /// After an action, `done=&invitation=&people=` let the page say what has been done.
 ///
@@ -202,7 +209,7 @@ pub(super) async fn list(
     Path(id): Path<String>,
     parameters: Query,
 ) -> Result<Response, Problem> {
-    let filter = ListFilter::read(parameters)?;
+    let filter = ListFilter::read(&id, parameters)?;
     Ok(page(StatusCode::OK, Invitations::read(&gateway, &person, &id, filter).await?))
 }
 
@@ -218,7 +225,7 @@ pub(super) async fn change(
     parameters: Query,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let filter = ListFilter::read(parameters)?;
+    let filter = ListFilter::read(&id, parameters)?;
     let action = if form.text("revoke").is_empty() { "reissue" } else { "revoke" };
     let invitation = form.text(action);
     if invitation.is_empty() {
@@ -238,10 +245,7 @@ pub(super) async fn change(
         let content = Invitations::read(&gateway, &person, &id, filter).await?;
         return Ok(page(errors.status(), Invitations { errors, ..content }));
     }
-    let state = filter.group.word;
-    let query = filter.encoded_query();
-    let next = format!(
-        "/organisations/{id}/invitations?state={state}&query={query}&done={action}&invitation={invitation}"
-    );
+    let (path, query) = (&filter.list.path, filter.list.query());
+    let next = format!("{path}{query}&done={action}&invitation={}", encode(invitation));
     Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response())
 }

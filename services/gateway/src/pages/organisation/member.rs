@@ -243,6 +243,6 @@ fn gone(organisation: &str, problem: Problem) -> Result<Response, Problem> {
     if problem.reason != "MEMBERSHIP_NOT_FOUND" {
         return Err(problem);
     }
-    let members = format!("/organisations/{organisation}");
+    let members = format!("/organisations/{organisation}/members");
     Ok(notice(StatusCode::NOT_FOUND, "member-gone", Some(&members)))
 }

@@ -3,7 +3,7 @@ pub(super) mod export;
 
 use api::organisation::v1::{
     ListMembershipsRequest, ListMembershipsResponse, ListRemovedMembershipsRequest,
-    ListRolesRequest, Membership, MembershipState, Role,
+    ListRolesRequest, MemberApplication, Membership, MembershipState, Role,
 };
 use askama::Template;
 use axum::{
@@ -14,18 +14,14 @@ use service::Auth;
 
 use super::own;
 use crate::{
-    http::{
-        clients::Gateway,
-        input::{Query, ensure_valid},
-        problem::Problem,
-        timestamp::moment,
-    },
+    http::{clients::Gateway, input::Query, problem::Problem, timestamp::moment},
     pages::{
-        answers::Answer,
-        rights::{list_roles, role_names},
+        answers::{Answer, FormResults},
+        lists::{self, BY_NAME, Choices, List},
+        rights::{application_role_list, list_roles, role_names},
         tabs::{Tabs, name_or_address},
     },
-    translate, translate_count,
+    translate,
     web::{FormErrors, SignedIn, language, page, request_context::user, time},
 };
 
@@ -49,83 +45,77 @@ struct Members {
     request_id: String,
     /// The roles that the list offers to grant. Ownership is granted on the page of a member, after a warning.
     offered: Vec<Role>,
-    query: String,
-    /// The key of the only role whose members are listed.
-    role: String,
-    /// The chosen value of [`STATES`].
-    state: &'static str,
+    list: List,
     roles: Vec<Role>,
+    applications: Choices,
     members: Vec<Membership>,
-    /// The number of matches on all pages; 1000 means 1000 or more.
-    total: usize,
-    next_page_token: String,
 }
 
-/// The results of the form that was just sent.
-#[derive(Default)]
-pub(super) struct FormResults {
-    pub answers: Vec<Answer>,
-    /// True if the answers are about removals, which can be undone.
-    pub is_removal: bool,
-    pub errors: FormErrors,
+/// Reads the filter of the list. With `below`, it has the people of the organisations below, too.
+pub(super) fn read(id: &str, parameters: Query) -> Result<List, Problem> {
+    let names = ["query", "role", "application", "state", "below"];
+    List::read(format!("/organisations/{id}/members"), parameters, &names, BY_NAME)
 }
 
-/// The filter of the list, and the wanted page. The default is the first page of all members.
-#[derive(Default)]
-pub(super) struct ListFilter {
-    query: String,
-    /// The key of a role.
-    role: String,
-    /// A value of [`STATES`].
-    state: String,
-    page_token: String,
-}
-
-impl ListFilter {
-    fn read(mut parameters: Query) -> Result<Self, Problem> {
-        let filter = Self {
-            query: parameters.text("query"),
-            role: parameters.text("role"),
-            state: parameters.text("state"),
-            page_token: parameters.text("page_token"),
-        };
-        ensure_valid([parameters.fields])?;
-        Ok(filter)
-    }
-
-    fn state(&self) -> &'static (&'static str, &'static str, MembershipState) {
-        STATES.iter().find(|(word, ..)| *word == self.state).unwrap_or(&STATES[0])
-    }
-
-    fn request(&self, organisation: &str) -> ListMembershipsRequest {
-        ListMembershipsRequest {
-            organisation_id: organisation.to_owned(),
-            state: self.state().2.into(),
-            query: self.query.clone(),
-            role: self.role.clone(),
-            page_token: self.page_token.clone(),
-            order_by: "display_name".to_owned(),
-            ..Default::default()
-        }
+fn request(id: &str, list: &List) -> ListMembershipsRequest {
+    ListMembershipsRequest {
+        organisation_id: id.to_owned(),
+        state: lists::chosen(&STATES, list.get("state")).into(),
+        query: list.get("query").to_owned(),
+        role: list.get("role").to_owned(),
+        application_id: list.get("application").to_owned(),
+        recursive: !list.get("below").is_empty(),
+        show_applications: true,
+        page_token: list.page_token.clone(),
+        order_by: list.order().to_owned(),
+        ..Default::default()
     }
 }
 
 impl Members {
+    fn shows_removed(&self) -> bool {
+        self.list.get("state") == "removed"
+    }
+
     /// Returns true if the list has ticks and a bar of buttons.
     fn has_ticks(&self) -> bool {
-        match self.state {
-            "removed" => self.tabs.may("members.create"),
-            _ => !self.offered.is_empty() || self.tabs.may("members.remove"),
+        match self.shows_removed() {
+            true => self.tabs.may("members.create"),
+            false => !self.offered.is_empty() || self.tabs.may("members.remove"),
         }
+    }
+
+    /// Returns the value of a member's tick: the user, and then the organisation if it is one below.
+    fn key(&self, member: &Membership) -> String {
+        match member.organisation_id == self.tabs.organisation.id {
+            true => member.user_id.clone(),
+            false => format!("{} {}", member.user_id, member.organisation_id),
+        }
+    }
+
+    /// Returns the page of a member or of their invitation. A removed person has none.
+    fn page_of(&self, member: &Membership) -> String {
+        let at = &member.organisation_id;
+        match member.invitation_id.as_str() {
+            _ if self.shows_removed() => String::new(),
+            "" => format!("/organisations/{at}/members/{}", member.user_id),
+            id => format!("/organisations/{at}/invitations/{id}"),
+        }
+    }
+
+    fn mark(&self, member: &Membership) -> String {
+        if self.shows_removed() { String::new() } else { state_in_words(member) }
+    }
+
+    /// Returns the path of the file. Removed people are not exported.
+    fn export(&self) -> String {
+        if self.shows_removed() { String::new() } else { format!("{}.csv", self.list.path) }
     }
 
     /// Returns true if the row of a member offers one role instead of those that they have.
     fn has_role_choice(&self, member: &Membership) -> bool {
         let is_offered = |key: &String| self.offered.iter().any(|role| role.key == *key);
-        self.state != "removed"
-            && is_changeable(member)
-            && self.offered.len() > 1
-            && member.roles.iter().all(is_offered)
+        is_changeable(member) && self.offered.len() > 1 && member.roles.iter().all(is_offered)
     }
 
     /// Returns the people whose removal was just done.
@@ -134,19 +124,19 @@ impl Members {
         self.done.answers.iter().filter(|answer| may_undo && answer.is_done).collect()
     }
 
-    /// Returns the choices of a state with their words for people.
-    fn states(&self) -> [(&'static str, String); 6] {
-        STATES.map(|(word, message, _)| (word, translate(message)))
+    fn states(&self) -> Choices {
+        lists::choices(&STATES)
     }
 
-    /// Says how many people match.
-    fn count(&self) -> String {
-        translate_count("people", self.total)
+    fn role_choices(&self) -> Choices {
+        self.roles.iter().map(|it| (it.key.clone(), it.display_name.clone())).collect()
     }
+}
 
-    fn is_filtered(&self) -> bool {
-        !(self.query.is_empty() && self.role.is_empty() && self.state.is_empty())
-    }
+/// Names an application with a member's roles in it: "Gradebook: Teacher".
+fn access_in_words(application: &MemberApplication) -> String {
+    let name = kernel::isolate(&application.display_name);
+    format!("{name}: {}", application_role_list(&application.role_display_names))
 }
 
 /// Says in which state a membership is. Empty for an active one.
@@ -181,7 +171,8 @@ fn is_changeable(member: &Membership) -> bool {
     member.invitation_id.is_empty() && user().is_some_and(|user| user.id != member.user_id)
 }
 
-/// `GET /organisations/{id}?query=&role=&state=&page_token=`: lists the members by name.
+/// `GET /organisations/{id}/members?query=&role=&application=&state=&below=&order=&page_token=`: lists the members
+/// with their roles and applications.
 ///
 /// Without the permission `members.read`, the page shows the person's own roles instead.
 ///
@@ -192,7 +183,7 @@ pub(super) async fn list(
     Path(id): Path<String>,
     parameters: Query,
 ) -> Result<Response, Problem> {
-    show(&gateway, &person, &id, ListFilter::read(parameters)?, FormResults::default()).await
+    show(&gateway, &person, &id, read(&id, parameters)?, FormResults::default()).await
 }
 
 /// Shows the members, and says what the person has just done.
@@ -200,18 +191,21 @@ pub(super) async fn show(
     gateway: &Gateway,
     person: &Auth,
     id: &str,
-    filter: ListFilter,
+    mut list: List,
     mut done: FormResults,
 ) -> Result<Response, Problem> {
     let tabs = Tabs::read(gateway, person, id, "members").await?;
     if !tabs.may("members.read") {
         return own::show(gateway, person, tabs).await;
     }
-    let state = filter.state().0;
+    let shows_removed = list.get("state") == "removed";
+    if shows_removed {
+        list.orders = &[];
+    }
     let mut memberships = gateway.memberships(person.clone());
     let listed = async {
-        if state != "removed" {
-            let request = ListMembershipsRequest { show_total: true, ..filter.request(id) };
+        if !shows_removed {
+            let request = ListMembershipsRequest { show_total: true, ..request(id, &list) };
             return Ok(memberships.list_memberships(request).await?.into_inner());
         }
         let request = ListRemovedMembershipsRequest { organisation_id: id.to_owned() };
@@ -229,8 +223,12 @@ pub(super) async fn show(
             Ok(Vec::new())
         }
     };
-    let (listed, roles, mut offered) =
-        tokio::try_join!(listed, list_roles(gateway, person, of_roles), offered)?;
+    let (listed, roles, mut offered, applications) = tokio::try_join!(
+        listed,
+        list_roles(gateway, person, of_roles),
+        offered,
+        lists::applications(gateway, person, &tabs),
+    )?;
     offered.retain(|role| role.key != "owner");
     let content = Members {
         tabs,
@@ -238,13 +236,10 @@ pub(super) async fn show(
         done,
         request_id: gateway.clock.new_id().to_string(),
         offered,
-        query: filter.query,
-        role: filter.role,
-        state,
+        list: list.found(listed.total_size, listed.next_page_token),
         roles,
+        applications,
         members: listed.memberships,
-        total: usize::try_from(listed.total_size).unwrap_or_default(),
-        next_page_token: listed.next_page_token,
     };
     Ok(page(content.errors.status(), content))
 }

@@ -6,7 +6,7 @@ mod colleagues;
 mod help;
 mod invitations;
 mod mail;
-mod mails;
+pub(super) mod mails;
 mod move_to;
 mod role;
 mod roles;
@@ -28,11 +28,7 @@ use prost_types::FieldMask;
 use service::Auth;
 
 use crate::{
-    http::{
-        clients::Gateway,
-        input::{Query, ensure_valid},
-        problem::Problem,
-    },
+    http::{clients::Gateway, problem::Problem},
     pages::{form_messages, tabs::Tabs},
     translate, translate_with,
     web::{Form, FormErrors, SignedIn, Submitted, page},
@@ -68,18 +64,7 @@ struct Settings {
     display_name: String,
     /// The external identifier in the form.
     external_id: String,
-    /// True after a change.
-    is_saved: bool,
     errors: FormErrors,
-}
-
-/// A page about one subject of the settings.
-struct Subject {
-    /// The end of the page's path.
-    path: &'static str,
-    /// The identifier of the message with the title. Its attribute `about` says what the page is for.
-    title: &'static str,
-    is_shown: bool,
 }
 
 impl Settings {
@@ -90,27 +75,8 @@ impl Settings {
             display_name: organisation.display_name.clone(),
             external_id: organisation.external_id.clone(),
             tabs,
-            is_saved: false,
             errors: FormErrors::default(),
         })
-    }
-
-    /// Returns the pages that the person may use.
-    fn subjects(&self) -> impl Iterator<Item = Subject> {
-        // Only roots have roles of their own.
-        let manages_roles = self.tabs.organisation.root && self.tabs.may("roles.manage");
-        let subjects = [
-            ("invitations", "settings-rules", self.tabs.may("organisations.update")),
-            ("sign-in", "settings-sign-in", self.tabs.may("organisations.update")),
-            ("look", "settings-look", self.tabs.may("organisations.update")),
-            ("help", "settings-help", self.tabs.may("organisations.update")),
-            ("colleagues", "settings-colleagues", manages_roles),
-            ("roles", "settings-roles", manages_roles),
-            ("mails", "settings-mails", self.tabs.may("templates.read")),
-            ("move", "settings-move", self.tabs.organisation.may_move),
-        ];
-        let subjects = subjects.map(|(path, title, is_shown)| Subject { path, title, is_shown });
-        subjects.into_iter().filter(|subject| subject.is_shown)
     }
 }
 
@@ -121,12 +87,9 @@ async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let is_saved = !parameters.text("saved").is_empty();
-    ensure_valid([parameters.fields])?;
     let settings = Settings::read(&gateway, &person, &id).await?;
-    Ok(page(StatusCode::OK, Settings { is_saved, ..settings }))
+    Ok(page(StatusCode::OK, settings))
 }
 
 /// `POST /organisations/{id}/settings`: renames, archives or restores the organisation, or changes its external

@@ -17,7 +17,7 @@ use service::Auth;
 
 use super::{organisation_field::find_organisation, tabs};
 use crate::{
-    http::{clients::Gateway, input::Query, problem::Problem},
+    http::{clients::Gateway, problem::Problem},
     pages::{
         form_messages,
         tabs::{OWNER_ALONE, Tabs},
@@ -55,7 +55,6 @@ struct OneDirectory {
     /// The typed name of a further organisation.
     organisation: String,
     findings: Vec<DirectoryFinding>,
-    is_saved: bool,
     errors: FormErrors,
 }
 
@@ -100,7 +99,6 @@ impl OneDirectory {
             organisations,
             organisation: String::new(),
             findings: Vec::new(),
-            is_saved: false,
             errors: FormErrors::default(),
         })
     }
@@ -119,20 +117,15 @@ impl OneDirectory {
     }
 }
 
-/// `GET /platform/directories/{id}?saved=`: shows the form of a directory, or with `new` an empty one.
+/// `GET /platform/directories/{id}`: shows the form of a directory, or with `new` an empty one.
 ///
 /// Errors: 303 to the sign-in page without a session; 403 or 404 for everybody but the platform owner.
 pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut query: Query,
 ) -> Result<Response, Problem> {
-    let is_saved = !query.text("saved").is_empty();
-    Ok(page(
-        StatusCode::OK,
-        OneDirectory { is_saved, ..OneDirectory::read(&gateway, &person, &id, None).await? },
-    ))
+    Ok(page(StatusCode::OK, OneDirectory::read(&gateway, &person, &id, None).await?))
 }
 
 /// `POST /platform/directories/{id}`: saves or deletes a directory (303), or tests it and shows the findings.

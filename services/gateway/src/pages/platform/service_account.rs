@@ -114,7 +114,7 @@ pub(super) async fn change(
             // No button sends anything else.
             _ => {}
         }
-        Ok::<_, FormRejection>(Redirect::to(&next).into_response())
+        Ok::<_, FormRejection>(Redirect::to(&format!("{next}?saved=1")).into_response())
     };
     let errors = match form.submit(change).await {
         Ok(response) => return Ok(response),

@@ -92,5 +92,5 @@ pub(super) async fn remove(
     {
         rejection.fail_unless_kept()?;
     }
-    Ok(Redirect::to("/platform/suppressions").into_response())
+    Ok(Redirect::to("/platform/suppressions?saved=1").into_response())
 }

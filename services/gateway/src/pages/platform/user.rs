@@ -18,7 +18,10 @@ use prost_types::FieldMask;
 use service::Auth;
 use tonic::Status;
 
-use super::{tabs, users::status_in_words};
+use super::{
+    tabs,
+    users::{may_change, status_in_words},
+};
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
     pages::{
@@ -82,12 +85,8 @@ impl OneUser {
         })
     }
 
-    /// Returns true if the account can be suspended or erased here. People manage their own account on its
-    /// own page, and nobody can lock out the platform owner.
     fn may_change(&self) -> bool {
-        let is_own = request_context::user().is_some_and(|user| user.id == self.user.id);
-        let exists = self.user.status() != UserStatus::Disposed;
-        !is_own && !self.user.is_platform_owner && exists
+        may_change(&self.user)
     }
 
     /// Returns true if the signed-in person may give the account another address.
@@ -157,7 +156,7 @@ pub(super) async fn change(
             "erase" => "/platform/users".to_owned(),
             _ => format!("/platform/users/{id}"),
         };
-        return Ok(Redirect::to(&next).into_response());
+        return Ok(Redirect::to(&format!("{next}?saved=1")).into_response());
     };
     let errors = rejection.explain(rows)?;
     let content = OneUser::read(&gateway, &person, &id, errors).await?;
@@ -187,7 +186,12 @@ async fn decide(gateway: &Gateway, person: &Auth, id: &str, email: &str) -> Resu
     gateway.users(person.clone()).decide_email_dispute(request).await.map(|_| ())
 }
 
-async fn apply(gateway: &Gateway, person: &Auth, id: &str, action: &str) -> Result<(), Status> {
+pub(super) async fn apply(
+    gateway: &Gateway,
+    person: &Auth,
+    id: &str,
+    action: &str,
+) -> Result<(), Status> {
     let mut users = gateway.users(person.clone());
     let id = id.to_owned();
     match action {

@@ -1,17 +1,19 @@
-use api::identity::v1::{ListUsersRequest, User, UserStatus};
+use api::identity::v1::{GetUserRequest, ListUsersRequest, User, UserStatus};
 use askama::Template;
-use axum::{extract::State, http::StatusCode, response::Response};
+use axum::{extract::State, response::Response};
+use service::Auth;
 
-use super::tabs;
+use super::{tabs, user::apply};
 use crate::{
-    http::{
-        clients::Gateway,
-        input::{Query, ensure_valid},
-        problem::Problem,
+    http::{clients::Gateway, input::Query, problem::Problem},
+    pages::{
+        answers::{self, Answer, FormResults, for_each_ticked},
+        form_messages,
+        lists::{self, BY_DATE, Choices, List, day},
+        tabs::{Tabs, name_or_address},
     },
-    pages::tabs::{Tabs, name_or_address},
     translate,
-    web::{SignedIn, page},
+    web::{Form, FormErrors, SignedIn, Submitted, page, request_context},
 };
 
 /// The choices of the list: the value of `status`, the words for people, and what is listed.
@@ -26,18 +28,23 @@ const CHOICES: [(&str, &str, UserStatus); 4] = [
 #[template(path = "platform/users.html")]
 struct Users {
     tabs: Tabs,
-    query: String,
-    /// The chosen value of [`CHOICES`].
-    status: &'static str,
+    list: List,
     users: Vec<User>,
-    next_page_token: String,
+    answers: Vec<Answer>,
+    errors: FormErrors,
 }
 
 impl Users {
-    /// Returns the choices with their words for people.
-    fn choices(&self) -> [(&'static str, String); 4] {
-        CHOICES.map(|(word, message, _)| (word, translate(message)))
+    fn choices(&self) -> Choices {
+        lists::choices(&CHOICES)
     }
+}
+
+/// Returns true if the staff can suspend or erase an account. People manage their own account on its own page, and
+/// nobody can lock out the platform owner.
+pub(super) fn may_change(user: &User) -> bool {
+    let is_own = request_context::user().is_some_and(|own| own.id == user.id);
+    !is_own && !user.is_platform_owner && user.status() != UserStatus::Disposed
 }
 
 /// Says the status of an account. Empty if the person can sign in.
@@ -50,30 +57,104 @@ pub(super) fn status_in_words(user: &User) -> String {
     }
 }
 
-/// `GET /platform/users?query=&status=&page_token=`: lists the accounts of people.
+fn read(parameters: Query) -> Result<List, Problem> {
+    List::read("/platform/users".to_owned(), parameters, &["query", "status"], BY_DATE)
+}
+
+fn request(list: &List) -> ListUsersRequest {
+    ListUsersRequest {
+        query: list.get("query").to_owned(),
+        status: lists::chosen(&CHOICES, list.get("status")).into(),
+        order_by: list.order().to_owned(),
+        page_token: list.page_token.clone(),
+        ..Default::default()
+    }
+}
+
+/// `GET /platform/users?query=&status=&order=&page_token=`: lists the accounts of people.
 ///
 /// Errors: 303 to the sign-in page without a session; 403 or 404 for people who may not manage accounts.
 pub(super) async fn list(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
-    mut parameters: Query,
+    parameters: Query,
 ) -> Result<Response, Problem> {
-    let query = parameters.text("query").trim().to_owned();
-    let wanted = parameters.text("status");
-    let chosen = CHOICES.iter().find(|(word, ..)| *word == wanted);
-    let (status, _, listed) = *chosen.unwrap_or(&CHOICES[0]);
-    let request = ListUsersRequest {
-        query: query.clone(),
-        status: listed.into(),
-        page_token: parameters.text("page_token"),
-        ..Default::default()
-    };
-    ensure_valid([parameters.fields])?;
+    show(&gateway, &person, read(parameters)?, FormResults::default()).await
+}
+
+async fn show(
+    gateway: &Gateway,
+    person: &Auth,
+    list: List,
+    FormResults { answers, errors, .. }: FormResults,
+) -> Result<Response, Problem> {
+    let request = ListUsersRequest { show_total: true, ..request(&list) };
     let mut users = gateway.users(person.clone());
-    let (tabs, found) = tokio::try_join!(tabs(&gateway, &person, "users"), async {
+    let (tabs, found) = tokio::try_join!(tabs(gateway, person, "users"), async {
         Ok(users.list_users(request).await?.into_inner())
     })?;
-    let users = found.users;
-    let next_page_token = found.next_page_token;
-    Ok(page(StatusCode::OK, Users { tabs, query, status, users, next_page_token }))
+    let list = list.found(found.total_size, found.next_page_token);
+    Ok(page(errors.status(), Users { tabs, list, users: found.users, answers, errors }))
+}
+
+/// `POST /platform/users` with the filter of the list: does `sign-out`, `suspend` or `resume` for the ticked people,
+/// and shows the list with an answer for each.
+///
+/// Errors: 422 with the list if nobody is ticked.
+pub(super) async fn change(
+    State(gateway): State<Gateway>,
+    parameters: Query,
+    Submitted { person, form }: Submitted,
+) -> Result<Response, Problem> {
+    let list = read(parameters)?;
+    let each = for_each_ticked(&form, |id| answer(&gateway, &person, &form, id));
+    let done = FormResults::of(form.submit(each).await)?;
+    show(&gateway, &person, list, done).await
+}
+
+async fn answer(gateway: &Gateway, person: &Auth, form: &Form, id: String) -> Answer {
+    let action = answers::action(form);
+    let mut name = String::new();
+    let outcome = async {
+        let message = match action {
+            "sign-out" => "answer-signed-out",
+            "suspend" => "answer-suspended",
+            "resume" => "answer-resumed",
+            _ => return Err(Problem::malformed("The list has no such action.")),
+        };
+        let request = GetUserRequest { id: id.clone() };
+        let found = gateway.users(person.clone()).get_user(request).await?;
+        let user = found.into_inner().user.unwrap_or_default();
+        name_or_address(&user.display_name, &user.email).clone_into(&mut name);
+        apply(gateway, person, &id, action).await?;
+        Ok(translate(message))
+    };
+    let outcome = outcome.await;
+    Answer::of(&id, &name, outcome, form_messages::USER)
+}
+
+/// `GET /platform/users.csv` with the filter of the list: returns all matching accounts as a CSV file.
+///
+/// Errors: as for the list.
+pub(super) async fn export(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+    parameters: Query,
+) -> Result<Response, Problem> {
+    let request = request(&read(parameters)?);
+    tabs(&gateway, &person, "users").await?;
+    let page = move |page_token| {
+        let request = ListUsersRequest { page_size: 100, page_token, ..request.clone() };
+        let mut service = gateway.users(person.clone());
+        async move {
+            let found = service.list_users(request).await?.into_inner();
+            Ok((found.users, found.next_page_token))
+        }
+    };
+    let cells = |user: User, zone| {
+        let status = Some(status_in_words(&user)).filter(|it| !it.is_empty());
+        let status = status.unwrap_or_else(|| translate("users-active"));
+        [user.display_name, user.email, status, day(user.created_at, zone)]
+    };
+    lists::export("users", ["import-name", "address", "state", "user-since"], page, cells).await
 }

@@ -4,19 +4,19 @@ use api::organisation::v1::{
 use askama::Template;
 use axum::{
     extract::State,
-    http::StatusCode,
     response::{IntoResponse as _, Redirect, Response},
 };
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use service::Auth;
 
 use crate::{
-    http::{clients::Gateway, input::Query, problem::Problem},
-    openid::{Application, application_of},
-    pages::form_messages,
+    http::{clients::Gateway, headers::allow_redirects, input::Query, problem::Problem},
+    openid::{Application, application_of, invitations_for},
+    pages::{form_messages, own_invitations::Offer},
+    translate_with,
     web::{
         FormErrors, FormRejection, Submitted, page,
-        session::{SignedIn, local_path},
+        session::{SignedIn, local_path, sign_in_path},
     },
 };
 
@@ -28,6 +28,8 @@ struct Ask {
     next: String,
     /// The person's memberships in organisations that can use the application.
     memberships: Vec<Membership>,
+    /// The person's invitations to such organisations.
+    invitations: Vec<Offer>,
     organisation: String,
     reason: String,
     /// Sent with the form, so that a second click gets the answer of the first.
@@ -47,7 +49,9 @@ impl Ask {
         let listed = gateway.memberships(person.clone()).list_subject_memberships(request).await?;
         let mut memberships = listed.into_inner().memberships;
         memberships.retain(|it| it.state() == MembershipState::Active);
+        let invitations = invitations_for(gateway, person, &next).await.into_iter();
         Ok(Self {
+            invitations: invitations.filter_map(|it| Offer::of(it, gateway.clock.now())).collect(),
             application,
             next,
             organisation: memberships
@@ -60,10 +64,26 @@ impl Ask {
             errors: FormErrors::default(),
         })
     }
+
+    fn heading(&self) -> String {
+        let message = if self.invitations.is_empty() {
+            "access-ask-application"
+        } else {
+            "access-invitation"
+        };
+        translate_with(message, "application", &self.application.name)
+    }
+
+    fn show(self) -> Response {
+        // Accepting an invitation ends at the application.
+        let leaves = !self.invitations.is_empty();
+        let page = page(self.errors.status(), self);
+        if leaves { allow_redirects(page) } else { page }
+    }
 }
 
-/// `GET /requests/application?next=`: shows the form to ask for the application that has refused a sign-in. It
-/// needs no permission at the organisation.
+/// `GET /requests/application?next=`: shows the ways into the application that has refused a sign-in: the
+/// person's invitations, and the form to ask for access. It needs no permission at the organisation.
 ///
 /// Errors: 303 to the sign-in page without a session; 404 if `next` is no request of an application.
 pub(super) async fn show(
@@ -71,7 +91,7 @@ pub(super) async fn show(
     SignedIn(person): SignedIn,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
-    Ok(page(StatusCode::OK, Ask::read(&gateway, &person, parameters.text("next")).await?))
+    Ok(Ask::read(&gateway, &person, parameters.text("next")).await?.show())
 }
 
 /// `POST /requests/application`: asks for the default role of the application, and leads to the request (303). A
@@ -100,7 +120,7 @@ pub(super) async fn ask(
         }
         Err(rejection) => {
             content.errors = rejection.explain(form_messages::ACCESS_REQUEST)?;
-            return Ok(page(content.errors.status(), content));
+            return Ok(content.show());
         }
     };
     let next = utf8_percent_encode(&content.next, NON_ALPHANUMERIC);

@@ -10,7 +10,6 @@ use axum::{
 use super::{Question, ReturnTo, ask, over, read, send_code};
 use crate::{
     http::{clients::Gateway, cookies, problem::Problem, visitor::Visitor},
-    openid::application_of,
     pages::form_messages,
     web::{
         Form,
@@ -31,9 +30,9 @@ pub(super) async fn answer(
     earlier: Session,
     form: Form,
 ) -> Result<Response, Problem> {
-    let return_to = ReturnTo::of(&form);
-    application_of(&gateway, &return_to.next).await;
-    take_step(&gateway, &visitor, earlier, &form).await.or_else(|problem| over(problem, &return_to))
+    let return_to = ReturnTo::of(&form).branded(&gateway).await;
+    let answer = take_step(&gateway, &visitor, earlier, &form, return_to.clone()).await;
+    answer.or_else(|problem| over(problem, &return_to))
 }
 
 /// Signs a person in with the passkey in the form of the sign-in page.
@@ -56,9 +55,11 @@ async fn take_step(
     visitor: &Visitor,
     earlier: Session,
     form: &Form,
+    return_to: ReturnTo,
 ) -> Result<Response, Problem> {
     let token = &visitor.challenge_token;
-    let mut question = Question::new(read(gateway, token).await?, ReturnTo::of(form));
+    let mut question = Question::new(read(gateway, token).await?, return_to);
+    form.text("method").clone_into(&mut question.method);
     question.remember = !form.text("remember").is_empty();
     form.text("display_name").trim().clone_into(&mut question.display_name);
     if form.text("action") == "send" {

@@ -8,6 +8,7 @@ use qrcodegen::{QrCode, QrCodeEcc};
 use super::ReturnTo;
 use crate::{
     http::headers::allow_redirects,
+    pages::invitation::{link::Link, steps::Steps},
     translate,
     web::{
         FormErrors, page,
@@ -24,6 +25,8 @@ pub(super) struct Question {
     pub return_to: ReturnTo,
     /// True if the person wants this browser to be remembered.
     pub remember: bool,
+    /// The chosen kind of a new factor: `passkey` or `app`. Anything else is no choice.
+    pub method: String,
     /// The typed name of a new factor.
     pub display_name: String,
     /// True if the person has just asked for another code.
@@ -37,6 +40,7 @@ impl Question {
             challenge,
             return_to,
             remember: false,
+            method: String::new(),
             display_name: String::new(),
             is_sent_again: false,
             errors: FormErrors::default(),
@@ -55,7 +59,11 @@ impl Question {
             FactorStep::Code => "factor-code",
             FactorStep::Phone => "factor-phone",
             FactorStep::ConfirmPhone => "factor-confirm-phone",
-            FactorStep::SetUp => "factor-set-up",
+            FactorStep::SetUp => match self.chosen() {
+                "passkey" => "factor-set-up-passkey",
+                "app" => "factor-set-up-app",
+                _ => "factor-set-up",
+            },
             FactorStep::Done if !self.challenge.recovery_codes.is_empty() => "recovery-codes",
             FactorStep::Done => "factor-done",
             FactorStep::Password | FactorStep::Strong | FactorStep::Unspecified => "factor-prove",
@@ -64,7 +72,49 @@ impl Question {
 
     /// Returns the path of this page. Its forms go there, so that a reload still knows where it leads.
     fn path(&self) -> String {
-        path_with_next(PATH, &self.return_to.next)
+        let path = path_with_next(PATH, &self.return_to.next);
+        match self.chosen() {
+            "" => path,
+            method if path == PATH => format!("{path}?method={method}"),
+            method => format!("{path}&method={method}"),
+        }
+    }
+
+    /// Returns the kind of factor that the person sets up. Empty until they have chosen, and at other steps.
+    fn chosen(&self) -> &'static str {
+        match &*self.method {
+            _ if self.challenge.step() != FactorStep::SetUp => "",
+            _ if !self.offers(FactorKind::Passkey) => "app",
+            "passkey" => "passkey",
+            "app" => "app",
+            _ => "",
+        }
+    }
+
+    /// Returns true at the page after the choice. Without passkeys, there is no choice.
+    fn has_chosen(&self) -> bool {
+        !self.chosen().is_empty() && self.offers(FactorKind::Passkey)
+    }
+
+    /// Returns the HTTP method of the forms that lead to the choice and from it.
+    ///
+    /// A phone may reload the page when the person comes back from their app, which needs `get`. But the fields of a
+    /// kept form must not get into a URL.
+    fn choice_verb(&self) -> &'static str {
+        if self.return_to.kept.is_empty() && !self.remember { "get" } else { "post" }
+    }
+
+    /// Returns the invitation that the person is about to accept.
+    fn link(&self) -> Option<&Link> {
+        let link = self.return_to.link.as_deref();
+        link.filter(|link| link.invitation.invitee_id == self.challenge.user_id)
+    }
+
+    /// Returns the progress of an enrolment. Its recovery codes come just before the last step.
+    fn steps(&self) -> Option<Steps> {
+        let count = self.link().filter(|link| !link.is_enrolled)?.step_count();
+        let current = if self.challenge.step() == FactorStep::Done { count - 1 } else { 2 };
+        Some(Steps { current, count })
     }
 
     fn offers(&self, kind: FactorKind) -> bool {

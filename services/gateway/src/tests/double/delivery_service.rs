@@ -59,7 +59,11 @@ impl DeliveryService for FakeServices {
     ) -> Answer<notification::ListDeliveriesResponse> {
         self.keep("ListDeliveries", request)?;
         let (deliveries, next_page_token) = (vec![delivery()], "next".to_owned());
-        Ok(Response::new(notification::ListDeliveriesResponse { deliveries, next_page_token }))
+        Ok(Response::new(notification::ListDeliveriesResponse {
+            deliveries,
+            next_page_token,
+            total_size: 12,
+        }))
     }
 
     async fn get_delivery(

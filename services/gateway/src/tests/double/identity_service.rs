@@ -56,6 +56,7 @@ impl UserService for FakeServices {
         Ok(Response::new(identity::ListUsersResponse {
             users: self.user().into_iter().collect(),
             next_page_token: "next".to_owned(),
+            total_size: 12,
         }))
     }
 

@@ -90,6 +90,10 @@ answering!(OrganisationService as services {
             organisations: services.repeat(organisation()),
             next_page_token: next(),
         };
+    get_organisation_overview(GetOrganisationOverviewRequest) -> GetOrganisationOverviewResponse =
+        services.0.lock().unwrap().overview.clone();
+    get_appearance(GetAppearanceRequest) -> GetAppearanceResponse =
+        services.0.lock().unwrap().appearance.clone();
     update_organisation(UpdateOrganisationRequest) -> UpdateOrganisationResponse =
         UpdateOrganisationResponse { organisation: organisation() };
     archive_organisation(ArchiveOrganisationRequest) -> ArchiveOrganisationResponse =
@@ -302,6 +306,7 @@ answering!(ApplicationService as services {
         ListApplicationAccessResponse {
             access: services.repeat(access()),
             next_page_token: next(),
+            total_size: 12,
         };
 });
 

@@ -54,7 +54,10 @@ async fn t35_the_first_strong_factor_needs_password_and_mailbox(test_infra: Test
     assert_eq!((after.step(), &*after.app_url), (FactorStep::Code, ""));
     fixture.enter_code(&token).await;
 
-    let app = Totp::from_url(fixture.read(&token).await.unwrap().app_url).unwrap();
+    fixture.organisations().appearance.platform_name = "Northfield: ID".to_owned();
+    let url = fixture.read(&token).await.unwrap().app_url;
+    assert!(url.contains("issuer=Northfield%20ID"), "{url}");
+    let app = Totp::from_url(url).unwrap();
     assert_eq!(reason(fixture.answer(&token, code("00000x")).await), "CODE_WRONG");
     assert_eq!(
         fixture

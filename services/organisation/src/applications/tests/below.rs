@@ -3,6 +3,7 @@
 use api::organisation::v1::*;
 use prost_types::FieldMask;
 use testkit::TestInfra;
+use tonic_types::StatusExt as _;
 
 use super::{add_role, create, get_client, grant, new};
 use crate::{
@@ -15,6 +16,10 @@ testkit::on_both_databases!(
     a_giver_below_keeps_and_takes_away_roles_from_above,
     an_application_can_be_hidden_from_the_organisations_below,
     only_roles_of_applications_are_given_below,
+    members_are_listed_with_the_applications_that_their_organisation_can_use,
+    the_people_of_an_application_are_counted_sorted_and_filtered_by_role,
+    a_refusal_names_the_role_and_the_organisation_that_can_grant_it,
+    own_invitations_are_filtered_by_the_application_that_their_organisation_can_use,
 );
 
 async fn set_given_below(by: &Account, application: &str, key: &str, given_below: Option<bool>) {
@@ -226,4 +231,145 @@ async fn only_roles_of_applications_are_given_below(test_infra: TestInfra) {
     let role = owner.roles().create_role(request).await.unwrap().into_inner().role.unwrap();
     assert_eq!(role.given_below, Some(false));
     set_given_below(&owner, &application_id, "clerk", None).await;
+}
+
+async fn a_refusal_names_the_role_and_the_organisation_that_can_grant_it(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, trust) = fixture.root("Northfield Trust").await;
+    let school = fixture.organisation(&owner, "Hillside", &trust).await;
+    let application_id = create(&owner, &trust).await.id;
+    let role = CreateRoleRequest {
+        application_id: application_id.clone(),
+        key: "staff".to_owned(),
+        display_name: "Teacher".to_owned(),
+        ..Default::default()
+    };
+    owner.roles().create_role(role).await.unwrap();
+    let admin = fixture.member("admin@example.com", &school, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &school, &["user"]).await;
+    let request = grant(&application_id, &school, &ada, &["staff"]);
+    let refused = admin.applications().grant_application_access(request).await.unwrap_err();
+    let metadata = refused.get_details_error_info().unwrap().metadata;
+    let named = ["role", "role_display_name", "reserved_for"].map(|key| &*metadata[key]);
+    assert_eq!(named, ["staff", "Teacher", "Northfield Trust"]);
+
+    let request = CreateAccessRequestRequest {
+        organisation_id: school,
+        application_id,
+        role: "staff".to_owned(),
+        ..Default::default()
+    };
+    let asked = ada.access_requests().create_access_request(request).await.unwrap().into_inner();
+    let id = asked.access_request.unwrap().id;
+    let read = admin.access_requests().get_access_request(GetAccessRequestRequest { id }).await;
+    let role = read.unwrap().into_inner().access_request.unwrap().reserved_role.unwrap();
+    assert_eq!([role.display_name, role.organisation_display_name], named[1..]);
+}
+
+async fn own_invitations_are_filtered_by_the_application_that_their_organisation_can_use(
+    test_infra: TestInfra,
+) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, trust) = fixture.root("Trust").await;
+    let school = fixture.organisation(&owner, "Hillside", &trust).await;
+    let (stranger, club) = fixture.root("Club").await;
+    let application_id = create(&owner, &trust).await.id;
+    invite_with(&owner, &school, "ada@example.com", |_| {}).await.unwrap();
+    invite_with(&stranger, &club, "ada@example.com", |_| {}).await.unwrap();
+    let request = ListOwnInvitationsRequest { application_id, ..Default::default() };
+    let ada = fixture.person("ada@example.com");
+    let own = ada.invitations().list_own_invitations(request).await.unwrap().into_inner();
+    let names = own.invitations.into_iter().map(|it| it.organisation_display_name);
+    assert_eq!(Vec::from_iter(names), ["Hillside"]);
+}
+
+async fn members_are_listed_with_the_applications_that_their_organisation_can_use(
+    test_infra: TestInfra,
+) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, trust) = fixture.root("Trust").await;
+    let school = fixture.organisation(&owner, "School", &trust).await;
+    let payroll = create(&owner, &trust).await.id;
+    add_role(&fixture, &payroll, "Clerk", false).await;
+    let ada = fixture.member("ada@example.com", &school, &["user"]).await;
+    fixture.member("ada@example.com", &trust, &["user"]).await;
+    let request = grant(&payroll, &school, &ada, &["user", "Clerk"]);
+    owner.applications().grant_application_access(request).await.unwrap();
+    let listed = async |application: &str| {
+        let request = ListMembershipsRequest {
+            organisation_id: trust.clone(),
+            query: "ada@".to_owned(),
+            recursive: true,
+            show_applications: true,
+            application_id: application.to_owned(),
+            ..Default::default()
+        };
+        let answer = owner.memberships().list_memberships(request).await.unwrap().into_inner();
+        let words = |it: &Membership| {
+            let held =
+                it.applications.iter().map(|it| format!("{} {:?}", it.display_name, it.roles));
+            format!("{}: {}", it.organisation_display_name, held.collect::<String>())
+        };
+        let mut found: Vec<_> = answer.memberships.iter().map(words).collect();
+        found.sort();
+        found
+    };
+    let at_school = r#"School: Payroll ["Clerk", "user"]"#;
+    assert_eq!(listed("").await, [at_school, "Trust: "]);
+    assert_eq!(listed(&payroll).await, [at_school]);
+    set_for_organisations_below(&owner, &payroll, Some(false)).await;
+    assert_eq!(listed("").await, ["School: ", "Trust: "]);
+    assert!(listed(&payroll).await.is_empty());
+}
+
+async fn the_people_of_an_application_are_counted_sorted_and_filtered_by_role(
+    test_infra: TestInfra,
+) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, trust) = fixture.root("Trust").await;
+    let payroll = create(&owner, &trust).await.id;
+    add_role(&fixture, &payroll, "Clerk", false).await;
+    for (name, role) in [("cid", "Clerk"), ("ada", "user")] {
+        let member = fixture.member(&format!("{name}@example.com"), &trust, &["user"]).await;
+        let request = grant(&payroll, &trust, &member, &[role]);
+        owner.applications().grant_application_access(request).await.unwrap();
+    }
+    let invitation = Invitation {
+        organisation_id: trust.clone(),
+        email: "bea@example.com".to_owned(),
+        display_name: "Bea".to_owned(),
+        application_id: payroll.clone(),
+        application_roles: vec!["Clerk".to_owned()],
+        ..Default::default()
+    };
+    let request = CreateInvitationRequest { invitation: Some(invitation), ..Default::default() };
+    owner.invitations().create_invitation(request).await.unwrap();
+    let of = |role: &str, order_by: &str| ListApplicationAccessRequest {
+        application_id: payroll.clone(),
+        organisation_id: trust.clone(),
+        include_invited: true,
+        show_total: true,
+        page_size: 1,
+        role: role.to_owned(),
+        order_by: order_by.to_owned(),
+        ..Default::default()
+    };
+    for (role, order_by, expected) in [
+        ("", "display_name", &["ada", "bea", "cid"][..]),
+        ("", "display_name desc", &["cid", "bea", "ada"]),
+        ("clerk", "display_name", &["bea", "cid"]),
+        ("user", "", &["ada"]),
+    ] {
+        let mut request = of(role, order_by);
+        for name in expected {
+            let page = owner.applications().list_application_access(request.clone()).await;
+            let page = page.unwrap().into_inner();
+            assert!(page.access[0].email.starts_with(*name), "{role} {order_by}: {name}");
+            assert_eq!(usize::try_from(page.total_size).unwrap(), expected.len());
+            request.page_token = page.next_page_token;
+        }
+        assert_eq!(request.page_token, "");
+    }
+    let unknown = owner.applications().list_application_access(of("nobody", "")).await;
+    assert_eq!(violations(unknown), ["role"]);
 }

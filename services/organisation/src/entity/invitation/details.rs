@@ -13,6 +13,8 @@ pub(crate) struct InvitationDetails {
     /// The name of the inviter, who may be a service account. If `people` does not contain the inviter, it is
     /// the name of the organisation.
     pub inviter_name: String,
+    /// Empty for a service account, and if the inviter's account is suspended or erased.
+    pub inviter_email: String,
     /// The application that the person is invited to, if the organisation can still use it.
     pub application: Option<application::Model>,
 }
@@ -47,6 +49,10 @@ impl InvitationDetails {
                 inviter_name: inviter
                     .map_or(&organisation.display_name, |it| &it.display_name)
                     .clone(),
+                inviter_email: inviter
+                    .filter(|it| !it.is_suspended)
+                    .map(|it| it.email.clone())
+                    .unwrap_or_default(),
                 organisation_name: organisation.display_name,
                 application: applications.get(&place).cloned().flatten(),
                 invitation,

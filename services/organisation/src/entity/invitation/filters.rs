@@ -8,7 +8,7 @@ use kernel::Time;
 use sea_orm::{
     Condition, ExprTrait as _, Value,
     entity::prelude::*,
-    sea_query::{Expr, SimpleExpr},
+    sea_query::{Expr, LikeExpr, SimpleExpr},
 };
 
 use super::{Column, DeliveryState, State};
@@ -75,6 +75,15 @@ pub(crate) fn in_delivery_states(states: &[proto::InvitationDeliveryState]) -> C
     }
     let state_now = || Expr::col(Column::DeliveryState.as_column_ref());
     is_wanted.add(state_now().ne(constant("queued"))).add(state_now().ne(constant("sent")))
+}
+
+/// Returns the condition that a column, which has the keys of roles separated by spaces, contains this key.
+pub(crate) fn offers_role(column: Column, key: &str) -> Condition {
+    let escaped = key.replace('\\', "\\\\").replace('%', "\\%").replace('_', "\\_");
+    [format!("{escaped} %"), format!("% {escaped} %"), format!("% {escaped}")]
+        .map(|pattern| Expr::col(column.as_column_ref()).like(LikeExpr::new(pattern).escape('\\')))
+        .into_iter()
+        .fold(Condition::any().add(column.eq(key)), Condition::add)
 }
 
 fn constant(text: &str) -> SimpleExpr {

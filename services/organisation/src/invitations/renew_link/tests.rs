@@ -151,8 +151,11 @@ async fn invitations_are_counted_by_the_week_of_their_creation(test_infra: TestI
     invite(&owner, &root, "eve@example.com", &["user"]).await.unwrap();
     invite(&other, &elsewhere, "eve@example.com", &["user"]).await.unwrap();
 
-    let request =
-        CountInvitationsRequest { organisation_id: root, time_zone: "Europe/Berlin".to_owned() };
+    let request = CountInvitationsRequest {
+        organisation_id: root,
+        time_zone: "Europe/Berlin".to_owned(),
+        recursive: false,
+    };
     let weeks = owner.invitations().count_invitations(request).await.unwrap().into_inner().weeks;
     assert_eq!(
         Vec::from_iter(weeks.iter().map(|it| it.created)),

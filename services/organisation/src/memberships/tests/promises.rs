@@ -52,7 +52,10 @@ async fn a_removed_member_cannot_accept_an_earlier_invitation(test_infra: TestIn
     };
     let request = ListAuditRecordsRequest { filter: Some(filter), ..Default::default() };
     let history = owner.audit().list_audit_records(request).await.unwrap().into_inner().records;
-    assert_eq!(history[0].details, ["state=withdrawn", "reason=membership_ended"]);
+    assert_eq!(
+        history[0].details,
+        ["role:approver", "roles=approver", "state=withdrawn", "reason=membership_ended"]
+    );
     // Invitations to other organisations stay valid, and so does a new one to the same organisation.
     accept(&ada, &other).await.unwrap();
     let anew = invite(&owner, &root, &ada.email, &["user"]).await.unwrap().id;

@@ -117,8 +117,8 @@ async fn staff_read_the_platform_like_an_organisation_but_nobody_changes_it(test
     assert!(listed.applications.is_empty());
 
     let request = UpdateOrganisationRequest {
-        organisation: Some(Organisation { display_name: "Mine".to_owned(), ..found }),
-        update_mask: Some(FieldMask { paths: vec!["display_name".to_owned()] }),
+        organisation: Some(Organisation { external_id: "mine".to_owned(), ..found }),
+        update_mask: Some(FieldMask { paths: vec!["external_id".to_owned()] }),
         ..Default::default()
     };
     let answer = platform.organisations().update_organisation(request).await;

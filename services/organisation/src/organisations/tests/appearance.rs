@@ -12,6 +12,7 @@ use crate::testing::{TestService, reason, violations};
 testkit::on_both_databases!(
     each_part_of_the_look_is_inherited_downwards_only,
     only_a_small_png_and_a_dark_colour_are_accepted,
+    the_platform_has_a_name_and_a_branding_that_organisations_inherit,
 );
 
 fn png(width: u32) -> Vec<u8> {
@@ -77,4 +78,37 @@ async fn only_a_small_png_and_a_dark_colour_are_accepted(test_infra: TestInfra) 
     assert_eq!(violations(set(&owner, &root, "#ffcc00", "Berlin").await), fields);
     let ada = fixture.member("ada@example.com", &root, &["user"]).await;
     assert_eq!(reason(set_logo(&ada, &root, png(1)).await), "PERMISSION_MISSING");
+}
+
+async fn the_platform_has_a_name_and_a_branding_that_organisations_inherit(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_, root) = fixture.root("ABC Holdings").await;
+    let admin = fixture.member("ada@example.com", &root, &["admin"]).await;
+    let (platform, top) = (fixture.platform_owner().await, kernel::Uuid::nil().to_string());
+    let rename = UpdateOrganisationRequest {
+        organisation: Some(Organisation {
+            id: top.clone(),
+            display_name: "Northfield ID".to_owned(),
+            ..Default::default()
+        }),
+        update_mask: Some(FieldMask { paths: vec!["display_name".to_owned()] }),
+        ..Default::default()
+    };
+    let refused = admin.organisations().update_organisation(rename.clone()).await;
+    assert_eq!(reason(refused), "ORGANISATION_NOT_FOUND");
+    assert_eq!(reason(set_logo(&admin, &top, png(1)).await), "ORGANISATION_NOT_FOUND");
+
+    platform.organisations().update_organisation(rename).await.unwrap();
+    let logo_id = set_logo(&platform, &top, include_bytes!("logo.jpg").to_vec()).await.unwrap();
+    set(&platform, &top, "#004400", "Europe/London").await.unwrap();
+    let expected =
+        Appearance { colour: "#004400".to_owned(), time_zone: "Europe/London".to_owned(), logo_id };
+    let unknown = kernel::Uuid::from_u128(9).to_string();
+    for organisation_id in [String::new(), top, root.clone(), unknown] {
+        let request = GetAppearanceRequest { organisation_id, ..Default::default() };
+        let found = admin.organisations().get_appearance(request).await.unwrap().into_inner();
+        assert_eq!(found.platform_name, "Northfield ID");
+        assert_eq!(found.appearance.as_ref(), Some(&expected));
+    }
+    assert_eq!(get(&admin, &root).await.unwrap().effective_appearance, Some(expected));
 }

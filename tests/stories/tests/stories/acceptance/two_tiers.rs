@@ -78,7 +78,7 @@ async fn invitation_notification(platform: &Platform) {
     let texts = platform.texts_mailed_to("invitee@example.com").await;
     let [text] = texts.as_slice() else { panic!("one mail: {texts:?}") };
     assert!(text.contains("ABC Holdings - Child 1") && text.contains(&link), "{text}");
-    assert!(text.contains("Your role: User"), "{text}");
+    assert!(text.contains("Your role: Member"), "{text}");
 }
 
 /// "Upon clicking the link, the invited user is directed to complete onboarding. The system updates

@@ -172,7 +172,7 @@ async fn the_one_field_takes_names_and_whole_addresses() {
     assert_says(
         &browser.submit(&school, &[("email", "Hopper"), ("role", "user")]).await,
         422,
-        "Mail addresses",
+        "Email addresses",
     );
     assert_says(
         &browser.submit(&trust, &[("email", "xy"), ("role", "user")]).await,

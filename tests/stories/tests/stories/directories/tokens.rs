@@ -5,7 +5,7 @@ use stories::{OWNER, Process};
 use super::*;
 
 const INVALID: &str = "The answer of Entra could not be accepted";
-const UNVERIFIED: &str = "has not confirmed that your mail address is yours";
+const UNVERIFIED: &str = "has not confirmed that your email address is yours";
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn t23_no_hostile_token_gets_an_account() {

@@ -332,6 +332,6 @@ impl StoryRun {
     }
 
     fn last(&self) -> &ReceivedMail {
-        self.mails.last().expect("a mail")
+        self.mails.last().expect("an email")
     }
 }

@@ -123,7 +123,7 @@ pub(super) async fn change(
 ) -> Result<Response, Problem> {
     let ticked: Vec<_> = form.texts("role").map(str::to_owned).collect();
     let (organisation_id, application_id, user_id) = ids.clone();
-    let next = format!("/organisations/{organisation_id}/applications/{application_id}");
+    let next = format!("/organisations/{organisation_id}/applications/{application_id}?saved=1");
     let mut service = gateway.applications(person.clone());
     let change = async {
         let request_id = String::new();

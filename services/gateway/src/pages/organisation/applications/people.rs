@@ -1,4 +1,5 @@
 pub(super) mod change;
+pub(super) mod export;
 
 use std::collections::HashSet;
 
@@ -16,15 +17,14 @@ use service::Auth;
 
 use super::ApplicationTabs;
 use crate::{
-    http::{
-        clients::Gateway,
-        input::{Query, ensure_valid},
-        problem::Problem,
-    },
+    http::{clients::Gateway, input::Query, problem::Problem},
     pages::{
+        answers::Answer,
+        lists::{BY_NAME, Choices, List, encode},
         rights::{list_roles, role_names},
         tabs::name_or_address,
     },
+    translate,
     web::{FormErrors, SignedIn, page, request_context::user},
 };
 
@@ -35,14 +35,14 @@ const INLINE_ROLES: usize = 12;
 #[template(path = "organisation/application/people.html")]
 struct People {
     place: ApplicationTabs,
-    query: String,
-    page_token: String,
+    list: List,
     access: Vec<ApplicationAccess>,
     /// The roles of the application.
     roles: Vec<Role>,
-    /// The keys of the roles that the reader may grant here.
-    grantable: Vec<String>,
-    next_page_token: String,
+    /// The roles that the reader may grant here.
+    grantable: Vec<Role>,
+    /// The outcomes of the action for the ticked people.
+    answers: Vec<Answer>,
     /// The members without access that the query finds.
     others: Vec<Membership>,
     /// The message about the last change. Empty if there was none.
@@ -52,24 +52,55 @@ struct People {
     errors: FormErrors,
 }
 
+type Ids = (String, String);
+
+fn read_list((organisation, application): &Ids, parameters: Query) -> Result<List, Problem> {
+    let path =
+        format!("/organisations/{}/applications/{}", encode(organisation), encode(application));
+    List::read(path, parameters, &["query", "role"], BY_NAME)
+}
+
+fn request((organisation, application): &Ids, list: &List) -> ListApplicationAccessRequest {
+    ListApplicationAccessRequest {
+        application_id: application.clone(),
+        organisation_id: organisation.clone(),
+        query: list.get("query").to_owned(),
+        role: list.get("role").to_owned(),
+        order_by: list.order().to_owned(),
+        page_size: 100,
+        include_invited: true,
+        recursive: true,
+        page_token: list.page_token.clone(),
+        ..Default::default()
+    }
+}
+
+/// Says in which state an access is. Empty for one that is granted.
+fn state_in_words(one: &ApplicationAccess) -> String {
+    match one.state() {
+        ApplicationAccessState::Invited => translate("member-invited"),
+        ApplicationAccessState::Expired => translate("access-expired"),
+        ApplicationAccessState::Granted | ApplicationAccessState::Unspecified => String::new(),
+    }
+}
+
 impl People {
     async fn read(
         gateway: &Gateway,
         person: &Auth,
-        (organisation, application): &(String, String),
-        query: String,
-        page_token: String,
+        ids: &Ids,
+        list: List,
     ) -> Result<Self, Problem> {
+        let (organisation, application) = ids;
         let place =
             ApplicationTabs::read(gateway, person, organisation, application, "application-people")
                 .await?;
         let mut content = Self {
             place,
-            query,
-            page_token: page_token.clone(),
+            list,
             access: Vec::new(),
             roles: Vec::new(),
-            next_page_token: String::new(),
+            answers: Vec::new(),
             others: Vec::new(),
             grantable: Vec::new(),
             done: "",
@@ -79,17 +110,8 @@ impl People {
         if !content.place.tabs.may("members.read") {
             return Ok(content);
         }
-        let is_first_page = page_token.is_empty();
-        let request = ListApplicationAccessRequest {
-            application_id: application.clone(),
-            organisation_id: organisation.clone(),
-            query: content.query.clone(),
-            page_size: 100,
-            include_invited: true,
-            recursive: true,
-            page_token,
-            ..Default::default()
-        };
+        let request =
+            ListApplicationAccessRequest { show_total: true, ..request(ids, &content.list) };
         let of_application =
             ListRolesRequest { application_id: application.clone(), ..Default::default() };
         let mut applications = gateway.applications(person.clone());
@@ -104,13 +126,13 @@ impl People {
             list_roles(gateway, person, grantable),
         )?;
         let listed = listed.into_inner();
-        (content.access, content.next_page_token) = (listed.access, listed.next_page_token);
-        content.roles = roles;
-        content.grantable = grantable.into_iter().map(|role| role.key).collect();
-        // After a full page, others could have access, too. Granting it again would replace their roles.
-        let is_complete = is_first_page && content.access.len() < 100;
-        if is_complete && !content.query.is_empty() && content.place.tabs.may("applications.grant")
-        {
+        content.list = content.list.found(listed.total_size, listed.next_page_token);
+        (content.access, content.roles, content.grantable) = (listed.access, roles, grantable);
+        // People who are not listed could have access, too. Granting it again would replace their roles.
+        let list = &content.list;
+        let is_complete =
+            list.page_token.is_empty() && list.get("role").is_empty() && content.access.len() < 100;
+        if is_complete && !list.get("query").is_empty() && content.may_grant() {
             content.others = content.members_without_access(gateway, person).await?;
         }
         Ok(content)
@@ -125,7 +147,7 @@ impl People {
         let request = ListMembershipsRequest {
             organisation_id: self.place.tabs.organisation.id.clone(),
             state: MembershipState::Active.into(),
-            query: self.query.clone(),
+            query: self.list.get("query").to_owned(),
             order_by: "display_name".to_owned(),
             ..Default::default()
         };
@@ -153,19 +175,22 @@ impl People {
         one.organisation_id == self.place.tabs.organisation.id
     }
 
-    /// Returns the page of a person's access, or of their invitation. `None` if the reader may not see it.
-    fn page_of(&self, one: &ApplicationAccess) -> Option<String> {
+    fn may_grant(&self) -> bool {
+        self.place.tabs.may("applications.grant")
+    }
+
+    fn role_choices(&self) -> Choices {
+        self.roles.iter().map(|it| (it.key.clone(), it.display_name.clone())).collect()
+    }
+
+    /// Returns the page of a person's access, or of their invitation. Empty if the reader may not see it.
+    fn page_of(&self, one: &ApplicationAccess) -> String {
         let at = format!("/organisations/{}", one.organisation_id);
-        if one.invitation_id.is_empty() {
-            return Some(format!(
-                "{at}/applications/{}/members/{}",
-                one.application_id, one.user_id
-            ));
+        match one.invitation_id.as_str() {
+            "" => format!("{at}/applications/{}/members/{}", one.application_id, one.user_id),
+            id if self.place.tabs.may("invitations.read") => format!("{at}/invitations/{id}"),
+            _ => String::new(),
         }
-        self.place
-            .tabs
-            .may("invitations.read")
-            .then(|| format!("{at}/invitations/{}", one.invitation_id))
     }
 
     /// Returns the roles that one press grants or removes. It is empty if the row only names them.
@@ -176,27 +201,18 @@ impl People {
             ApplicationAccessState::Expired => false,
             ApplicationAccessState::Granted | ApplicationAccessState::Unspecified => true,
         };
-        let is_offered =
-            |role: &&Role| self.grantable.contains(&role.key) || one.roles.contains(&role.key);
+        let is_offered = |role: &&Role| {
+            self.grantable.iter().any(|it| it.key == role.key) || one.roles.contains(&role.key)
+        };
         let roles: Vec<_> = self.roles.iter().filter(is_offered).collect();
         let has_choice =
             (2..=INLINE_ROLES).contains(&roles.len()) || roles.len() == 1 && one.roles.is_empty();
-        if is_changeable && has_choice && tabs.may("applications.grant") {
-            roles
-        } else {
-            Vec::new()
-        }
-    }
-
-    fn path(&self) -> String {
-        let at = &self.place.tabs.organisation.id;
-        let id = &self.place.application.id;
-        format!("/organisations/{at}/applications/{id}")
+        if is_changeable && has_choice && self.may_grant() { roles } else { Vec::new() }
     }
 }
 
-/// `GET /organisations/{id}/applications/{application_id}?query=&page_token=`: lists the people who have
-/// access or are invited, here and below. With a query, it also finds members to whom access can be granted.
+/// `GET /organisations/{id}/applications/{application_id}?query=&role=&order=&page_token=`: lists the people who
+/// have access or are invited, here and below. With a query, it also finds members to whom access can be granted.
 ///
 /// Errors: 303 to the sign-in page without a session; 404 if the person may not see the application.
 pub(super) async fn list(
@@ -205,14 +221,11 @@ pub(super) async fn list(
     Path(ids): Path<(String, String)>,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let query = parameters.text("query").trim().to_owned();
-    let page_token = parameters.text("page_token");
     let done = match &*parameters.text("done") {
         "invite" => "access-invited",
         "reissue" => "access-sent-again",
         _ => "",
     };
-    ensure_valid([parameters.fields])?;
-    let content = People::read(&gateway, &person, &ids, query, page_token).await?;
+    let content = People::read(&gateway, &person, &ids, read_list(&ids, parameters)?).await?;
     Ok(page(StatusCode::OK, People { done, ..content }))
 }

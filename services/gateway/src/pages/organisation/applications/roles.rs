@@ -7,7 +7,7 @@ use axum::{
 };
 use service::Auth;
 
-use super::ApplicationTabs;
+use super::{ApplicationTabs, read_yes_or_no};
 use crate::{
     http::{
         clients::Gateway,
@@ -29,6 +29,7 @@ struct Roles {
     key: String,
     /// The typed permissions.
     permissions: String,
+    given_below: Option<bool>,
     /// Sent with the form, so that a second click creates no second role.
     request_id: String,
     errors: FormErrors,
@@ -56,7 +57,11 @@ impl Roles {
         let roles = listed.roles;
         let next_page_token = listed.next_page_token;
         let (display_name, key, permissions, errors) = Default::default();
+        // Otherwise a role that sub-organisations grant would be missing from the claim `roles`.
+        let is_used_below = place.application.organisation_needed
+            && place.application.for_organisations_below != Some(false);
         Ok(Self {
+            given_below: is_used_below.then_some(true),
             place,
             roles,
             next_page_token,
@@ -98,21 +103,24 @@ pub(super) async fn create(
 ) -> Result<Response, Problem> {
     let display_name = form.text("display_name").trim().to_owned();
     let key = form.text("key").trim().to_owned();
+    let given_below = read_yes_or_no(&form, "given_below");
     let request = CreateRoleRequest {
         application_id: ids.1.clone(),
         key: key.clone(),
         display_name: display_name.clone(),
         permissions: read_permissions(&form),
+        given_below,
         request_id: form.text("request_id").to_owned(),
         ..Default::default()
     };
     let Err(rejection) = form.submit(gateway.roles(person.clone()).create_role(request)).await
     else {
-        let back = format!("/organisations/{}/applications/{}/roles", ids.0, ids.1);
+        let back = format!("/organisations/{}/applications/{}/roles?saved=1", ids.0, ids.1);
         return Ok(Redirect::to(&back).into_response());
     };
     let errors = rejection.explain(form_messages::APPLICATION_ROLE)?;
     let content = Roles::read(&gateway, &person, &ids, String::new()).await?;
     let permissions = form.text("permissions").to_owned();
-    Ok(page(errors.status(), Roles { display_name, key, permissions, errors, ..content }))
+    let content = Roles { display_name, key, permissions, given_below, errors, ..content };
+    Ok(page(content.errors.status(), content))
 }

@@ -14,8 +14,7 @@ use prost_types::FieldMask;
 use service::Auth;
 
 use super::{
-    ApplicationForm, ApplicationTabs, audience, create::Secrets, has_rare_error, lines,
-    list_possible_apis,
+    ApplicationForm, ApplicationTabs, audience, create::Secrets, lines, list_possible_apis,
 };
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
@@ -147,9 +146,10 @@ impl Settings {
                 if stored { "application-option-ticked" } else { "application-option-not-ticked" };
             (typed != stored).then(|| translate_with(message, "option", &translate(label)))
         };
-        let is_for_below = stored.for_organisations_below == Some(true);
+        let is_for_below = stored.is_for_below();
         let is_below_changed = typed.for_organisations_below.is_some_and(|it| it != is_for_below);
-        let below = if is_for_below { "application-below-yes" } else { "application-below-no" };
+        let below =
+            if is_for_below { translate("application-below-yes") } else { self.place.only_owner() };
         // The order of the scopes has no meaning.
         let are_scopes_changed =
             BTreeSet::from_iter(&typed.scopes) != BTreeSet::from_iter(&stored.scopes);
@@ -185,7 +185,7 @@ impl Settings {
                     stored.organisation_needed,
                 ),
             ),
-            ("for_organisations_below", is_below_changed.then(|| now(&translate(below)))),
+            ("for_organisations_below", is_below_changed.then(|| now(&below))),
             (
                 "access_url",
                 typed.access_url.as_ref().and_then(|url| text(url, stored.access_url())),
@@ -255,12 +255,12 @@ pub(super) async fn change(
                 service
                     .remove_application(RemoveApplicationRequest { id: id.clone(), request_id })
                     .await?;
-                format!("/organisations/{organisation}/applications")
+                format!("/organisations/{organisation}/applications?saved=1")
             }
             _ => {
                 let updated = service.update_application(update(id.clone(), &typed, &form)).await;
                 updated.map_err(|status| Problem::from(status).renaming("application.", ""))?;
-                format!("/organisations/{organisation}/applications/{id}")
+                format!("/organisations/{organisation}/applications/{id}/settings?saved=1")
             }
         };
         Ok(Redirect::to(&next).into_response())

@@ -7,7 +7,7 @@ use axum::{
 };
 use futures::{StreamExt as _, stream};
 
-use super::{Choice, Names, role_names};
+use super::{Choice, Names};
 use crate::{
     http::{
         clients::Gateway,
@@ -45,19 +45,16 @@ pub(super) async fn export(
         let page = format!("/organisations/{id}/history{}", choice.query(choice.chosen()));
         return Ok(Redirect::to(&page).into_response());
     }
-    let roles = role_names(&gateway, &person, &id).await?;
     let request = ExportAuditRecordsRequest { filter };
     let records = gateway.audit(person).export_audit_records(request).await?.into_inner();
-    let names = Names { roles, ..Names::default() };
     // The handler has returned when the file is written.
     let reader = Reader::current();
     let columns = ["time", "who", "what", "where", "outcome"];
     let titles = columns.map(|column| translate(&format!("history-column-{column}")));
     let beginning = format!("{}{}", csv::BEGINNING, csv::row(titles));
-    let rows = stream::try_unfold((records, names), move |(mut records, mut names)| async move {
+    let rows = stream::try_unfold(records, move |mut records| async move {
         let Some(message) = records.message().await? else { return Ok(None) };
-        let rows = reader.scope(|| write(&mut names, message));
-        Ok::<_, tonic::Status>(Some((rows, (records, names))))
+        Ok::<_, tonic::Status>(Some((reader.scope(|| write(message)), records)))
     });
     let body = stream::once(async { Ok(beginning) }).chain(rows);
     let headers = [
@@ -68,8 +65,8 @@ pub(super) async fn export(
 }
 
 /// Writes the rows of one message.
-fn write(names: &mut Names, message: ExportAuditRecordsResponse) -> String {
-    names.names = message.names;
+fn write(message: ExportAuditRecordsResponse) -> String {
+    let names = Names { names: message.names, ..Names::default() };
     let row = |record: &AuditRecord| {
         let time = moment(record.at).map(|at| at.format("%Y-%m-%d %H:%M:%S").to_string());
         let sentence: String = names.sentence(record).into_iter().map(|part| part.text).collect();

@@ -3,17 +3,18 @@ use std::collections::HashMap;
 use api::organisation::v1::{ActorKind, AuditRecord};
 
 use super::part::{Part, fill, plain};
-use crate::{pages::rights::role_name, translate};
+use crate::{
+    pages::rights::{application_role_name, role_name},
+    translate,
+};
 
 /// The names in some records.
 #[derive(Default)]
 pub(super) struct Names {
-    /// The names by identifier. What has no name is deleted, or the reader may not see it.
+    /// The names by identifier, and of roles by `ID/KEY`. What has no name is deleted, or the reader may not see it.
     pub names: HashMap<String, String>,
     /// For people: an organisation with their membership.
     pub members: HashMap<String, String>,
-    /// The names of roles by their keys.
-    pub roles: HashMap<String, String>,
 }
 
 impl Names {
@@ -65,9 +66,7 @@ impl Names {
 
     /// Returns the name of the thing that the action was about: an application, a role or an organisation.
     pub fn thing(&self, record: &AuditRecord) -> Part {
-        let asked = record.details.iter().find_map(|it| it.strip_prefix("application:"));
-        let application = asked.unwrap_or(detail(record, "application"));
-        let id = if application.is_empty() { &record.target_id } else { application };
+        let id = application(record).unwrap_or(&record.target_id);
         let Some(name) = self.names.get(id) else {
             let key = detail(record, "key");
             return plain(if key.is_empty() {
@@ -81,11 +80,26 @@ impl Names {
         Part { text: if is_role { role_name(name) } else { name.clone() }, link }
     }
 
-    pub fn role_list(&self, keys: &[&str]) -> Part {
-        let name = |key: &&str| self.roles.get(*key).cloned().unwrap_or_else(|| role_name(key));
+    /// Returns the names of roles of the record's application, or else of its organisation.
+    pub fn role_list(&self, record: &AuditRecord, keys: &[&str]) -> Part {
+        let place = application(record).unwrap_or(&record.organisation_id);
+        let name = |key: &&str| {
+            let name = self.names.get(&format!("{place}/{key}")).map_or(*key, String::as_str);
+            if application(record).is_some() {
+                application_role_name(name)
+            } else {
+                role_name(name)
+            }
+        };
         let names = keys.iter().map(name).map(|it| kernel::isolate(&it).into_owned());
         plain(names.collect::<Vec<_>>().join(", "))
     }
+}
+
+/// Returns the identifier of the application that a record's details name.
+pub(super) fn application(record: &AuditRecord) -> Option<&str> {
+    let mut details = record.details.iter();
+    details.find_map(|it| it.strip_prefix("application")?.strip_prefix([':', '=']))
 }
 
 /// Returns the value of a detail such as `roles=admin user`; empty if the record does not have it.

@@ -4,7 +4,7 @@ use api::organisation::v1::AuditRecord;
 use kernel::Uuid;
 
 use super::{
-    names::{Names, detail},
+    names::{Names, application, detail},
     part::{Part, fill, plain},
 };
 use crate::{translate, web::language::find_message};
@@ -45,10 +45,17 @@ impl Names {
             ("whom", whom),
             ("thing", self.thing(record)),
             ("place", plain(place.cloned().unwrap_or_else(|| translate("history-elsewhere")))),
-            ("roles", self.role_list(&shown)),
-            ("before", self.role_list(&before.split_whitespace().collect::<Vec<_>>())),
+            ("roles", self.role_list(record, &shown)),
+            ("before", self.role_list(record, &before.split_whitespace().collect::<Vec<_>>())),
         ];
-        fill(message, count, &values)
+        let mut parts = fill(message, count, &values);
+        // A new request says in its own sentence what it asks for.
+        let note = self.note(record);
+        if !note.is_empty() && record.action != "access_requests.create" {
+            parts.push(plain(" ".to_owned()));
+            parts.extend(note);
+        }
+        parts
     }
 }
 
@@ -71,13 +78,17 @@ fn message(record: &AuditRecord) -> &'static str {
         ("invitation", "invitations.accept") => "history-needless",
         ("organisation", "invitations.import") => "history-accounts-told",
         ("invitation", _) if noun != "invitations" => "history-invitation-ended",
+        ("access_request", _) if detail(record, "reason") == "granted" => "history-request-granted",
         ("access_request", "invitations.accept") => "history-waits",
+        ("access_request", "roles.delete" | "applications.remove" | "organisations.move") => {
+            "history-request-gone"
+        }
         ("access_request", _) if noun != "access_requests" => "history-request-ended",
         // Only a request that proposes a role for another member names that member.
         ("access_request", "access_requests.create") if !detail(record, "member").is_empty() => {
             "history-proposed"
         }
-        ("access_request", "access_requests.create") if asks_for_application(record) => {
+        ("access_request", "access_requests.create") if application(record).is_some() => {
             "history-asked-application"
         }
         ("access_request", _) if record.details.iter().any(|it| it == "overdue") => {
@@ -90,10 +101,6 @@ fn message(record: &AuditRecord) -> &'static str {
         }
         _ => "",
     }
-}
-
-fn asks_for_application(record: &AuditRecord) -> bool {
-    record.details.iter().any(|it| it.starts_with("application:"))
 }
 
 /// Returns the words of `all` that `some` does not have.
@@ -187,9 +194,10 @@ mod tests {
                 ("q", "Ada Lovelace"),
                 ("p", "Portal"),
                 ("o", "Office"),
+                ("o/head", "Head of year"),
+                ("p/head", "Head teacher"),
             ]),
             members: named(&[("a", "o")]),
-            roles: named(&[("head", "Head of year")]),
         };
         let tell = |action: &str, target: (&str, &str), details: &[&str]| {
             let record = AuditRecord {
@@ -222,7 +230,7 @@ mod tests {
             (
                 "approver",
                 "user",
-                "Grace Hopper changed the roles of Ada Lovelace: User instead of Approver.",
+                "Grace Hopper changed the roles of Ada Lovelace: Member instead of Approver.",
             ),
             (
                 "user",
@@ -238,7 +246,7 @@ mod tests {
                 "invitations.create",
                 invitation,
                 &["roles=user"][..],
-                "Grace Hopper invited eve@example.com as User.",
+                "Grace Hopper invited eve@example.com as Member.",
             ),
             (
                 "invitations.import",
@@ -259,13 +267,44 @@ mod tests {
                 "access_requests.create",
                 ("access_request", "q"),
                 &["role:head", "roles=head", "member=a"],
-                "Grace Hopper asked for more rights for Ada Lovelace.",
+                "Grace Hopper proposed the role Head of year for Ada Lovelace.",
             ),
             (
                 "access_requests.create",
                 ("access_request", "unknown"),
-                &["application:p"],
-                "Grace Hopper asked for access to Portal.",
+                &["application:p", "roles=head"],
+                "Grace Hopper asked for access to Portal as Head teacher.",
+            ),
+            (
+                "access_requests.reject",
+                ("access_request", "q"),
+                &["application:p", "roles=head", "state=rejected"],
+                "Grace Hopper rejected the request of Ada Lovelace. Requested: Head teacher (Portal).",
+            ),
+            (
+                "access_requests.reject",
+                ("access_request", "q"),
+                &["state=rejected"],
+                "Grace Hopper rejected the request of Ada Lovelace.",
+            ),
+            (
+                "members.update",
+                ("access_request", "q"),
+                &["role:head", "roles=head", "state=approved", "reason=granted"],
+                "The request of Ada Lovelace was closed, because the role was granted in another way. \
+                 Requested: Head of year.",
+            ),
+            (
+                "organisations.update",
+                ("organisation", "o"),
+                &["help_text colour", "settings=help_text sign_in_factor minimum_factor"],
+                "Grace Hopper changed the settings of Office. Changed: help text, two-step verification.",
+            ),
+            (
+                "templates.update",
+                ("template", ""),
+                &["template=invitation-reminder", "language=en", "application=p"],
+                "Grace Hopper changed an email template. Template: Reminder of an invitation, English (Portal).",
             ),
             (
                 "access_requests.approve",
@@ -277,7 +316,7 @@ mod tests {
                 "applications.grant_access",
                 ("application_access", "a"),
                 &["application=p", "roles=head"],
-                "Grace Hopper gave Ada Lovelace access to Portal as Head of year.",
+                "Grace Hopper gave Ada Lovelace access to Portal as Head teacher.",
             ),
             (
                 "organisations.move",

@@ -40,12 +40,13 @@ pub(in crate::pages::organisation) async fn change(
         if removes_another {
             let outcome = Ok(translate("answer-removed"));
             let answer = Answer::of(&ids.1, &removed.unwrap_or_default(), outcome, &[]);
-            let done = members::FormResults {
+            let done = crate::pages::answers::FormResults {
                 answers: vec![answer],
                 is_removal: true,
                 ..Default::default()
             };
-            return members::show(&gateway, &person, &ids.0, Default::default(), done).await;
+            let list = members::read(&ids.0, Default::default())?;
+            return members::show(&gateway, &person, &ids.0, list, done).await;
         }
         let next = if form.text("action") == "remove" {
             // The person no longer sees the organisation.
@@ -91,7 +92,7 @@ fn notice_for(form: &Form) -> String {
         _ if !form.text("allow").is_empty() => "?saved=mails".to_owned(),
         "suspend" => "?saved=state".to_owned(),
         "resume" => "?saved=resumed".to_owned(),
-        _ if role.is_empty() => "?saved=1".to_owned(),
+        _ if role.is_empty() => "?saved=member".to_owned(),
         _ => format!("?saved=role&role={}", utf8_percent_encode(&role, NON_ALPHANUMERIC)),
     }
 }

@@ -10,11 +10,11 @@ use axum::{
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{FormResults, ListFilter, show};
+use super::{read, show};
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
     pages::{
-        answers::{Answer, for_each_ticked},
+        answers::{self, Answer, FormResults, for_each_ticked},
         form_messages,
         rights::role_list,
         tabs::name_or_address,
@@ -27,8 +27,8 @@ use crate::{
     },
 };
 
-/// `POST /organisations/{id}?query=&role=&state=`: does what the pressed button says, and shows the list with an
-/// answer for each person.
+/// `POST /organisations/{id}/members` with the filter of the list: does what the pressed button says, and shows the
+/// list with an answer for each person.
 ///
 /// The buttons of the bar are for all ticked people: `give` or `take` a role, `remove`, `restore`. The button `only`
 /// in a row replaces the roles of one member, and `undo` restores one.
@@ -40,13 +40,16 @@ pub(in crate::pages::organisation) async fn change(
     parameters: Query,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let filter = ListFilter::read(parameters)?;
+    let list = read(&id, parameters)?;
     let calls = Calls { gateway: &gateway, person: &person, organisation: &id, form: &form };
-    let action = form.text("action");
+    let action = answers::action(&form);
     let change = async {
         match form.text("only").split(' ').collect::<Vec<_>>()[..] {
             [member, etag, role] => {
                 Ok(vec![calls.change(member.to_owned(), Change::Only { role, etag }).await])
+            }
+            [member, at, etag, role] => {
+                Ok(vec![calls.change(format!("{member} {at}"), Change::Only { role, etag }).await])
             }
             _ if !form.text("undo").is_empty() => {
                 Ok(vec![calls.restore(form.text("undo").to_owned()).await])
@@ -65,13 +68,8 @@ pub(in crate::pages::organisation) async fn change(
             }
         }
     };
-    let done = match form.submit(change).await {
-        Ok(answers) => {
-            FormResults { answers, is_removal: action == "remove", ..FormResults::default() }
-        }
-        Err(rejection) => FormResults { errors: rejection.explain(&[])?, ..FormResults::default() },
-    };
-    show(&gateway, &person, &id, filter, done).await
+    let done = FormResults::of(form.submit(change).await)?;
+    show(&gateway, &person, &id, list, FormResults { is_removal: action == "remove", ..done }).await
 }
 
 #[derive(Clone, Copy)]
@@ -95,19 +93,23 @@ struct Calls<'a> {
 }
 
 impl Calls<'_> {
-    async fn change(&self, user_id: String, change: Change<'_>) -> Answer {
-        let request = GetMembershipRequest {
-            organisation_id: self.organisation.to_owned(),
-            user_id: user_id.clone(),
-            show_allowed_changes: false,
-        };
+    /// Returns the user and the organisation of a row.
+    fn member(&self, key: &str) -> (String, String) {
+        let (user, organisation) = key.split_once(' ').unwrap_or((key, self.organisation));
+        (user.to_owned(), organisation.to_owned())
+    }
+
+    async fn change(&self, key: String, change: Change<'_>) -> Answer {
+        let (user_id, organisation_id) = self.member(&key);
+        let request =
+            GetMembershipRequest { organisation_id, user_id, show_allowed_changes: false };
         let found = self.gateway.memberships(self.person.clone()).get_membership(request).await;
         let member = match found {
             Ok(answer) => answer.into_inner().membership.unwrap_or_default(),
-            Err(status) => return Answer::of(&user_id, "", Err(status.into()), &rows()),
+            Err(status) => return Answer::of(&key, "", Err(status.into()), &rows()),
         };
         let name = name_or_address(&member.display_name, &member.email).to_owned();
-        Answer::of(&user_id, &name, self.apply(member, change).await, &rows())
+        Answer::of(&key, &name, self.apply(member, change).await, &rows())
     }
 
     /// Makes a change, and says what the member has now.
@@ -127,7 +129,7 @@ impl Calls<'_> {
             }
             Change::Remove => {
                 let Membership { organisation_id, user_id, .. } = member;
-                let request_id = self.request_id("remove", &user_id);
+                let request_id = self.request_id("remove", &format!("{user_id} {organisation_id}"));
                 memberships
                     .remove_membership(RemoveMembershipRequest {
                         organisation_id,
@@ -155,12 +157,10 @@ impl Calls<'_> {
         Ok(translate_with("answer-roles", "roles", &role_list(&member.role_display_names)))
     }
 
-    async fn restore(&self, user_id: String) -> Answer {
-        let request = RestoreMembershipRequest {
-            organisation_id: self.organisation.to_owned(),
-            request_id: self.request_id("restore", &user_id),
-            user_id: user_id.clone(),
-        };
+    async fn restore(&self, key: String) -> Answer {
+        let (user_id, organisation_id) = self.member(&key);
+        let request_id = self.request_id("restore", &key);
+        let request = RestoreMembershipRequest { organisation_id, user_id, request_id };
         let outcome =
             match self.gateway.memberships(self.person.clone()).restore_membership(request).await {
                 Ok(answer) => Ok(translate_with(
@@ -173,8 +173,8 @@ impl Calls<'_> {
                 Err(status) => Err(status.into()),
             };
         // A removed person cannot be looked up, so the form has their name.
-        let name = self.form.text(&format!("name-{user_id}"));
-        Answer::of(&user_id, name, outcome, &[form_messages::RESTORE, &rows()].concat())
+        let name = self.form.text(&format!("name-{key}"));
+        Answer::of(&key, name, outcome, &[form_messages::RESTORE, &rows()].concat())
     }
 
     fn request_id(&self, action: &str, member: &str) -> String {

@@ -1,5 +1,5 @@
 use api::organisation::v1::{
-    Appearance, Organisation, UpdateLogoRequest, UpdateOrganisationRequest,
+    Appearance, GetAppearanceRequest, Organisation, UpdateLogoRequest, UpdateOrganisationRequest,
 };
 use askama::Template;
 use axum::{
@@ -7,24 +7,26 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
-use kernel::{Colour, TimeZone};
+use kernel::{Colour, DisplayName, TimeZone};
 use prost_types::FieldMask;
 use service::Auth;
 
 use super::saved;
 use crate::{
-    http::{clients::Gateway, input::Query, problem::Problem},
+    http::{clients::Gateway, problem::Problem},
     pages::{form_messages, tabs::Tabs},
     web::{
         FormErrors, FormRejection, SignedIn,
         form::{Form, Upload},
         language::translate,
-        page,
+        page, request_context,
     },
 };
 
 /// The colour that the field shows if no organisation has one.
 const USUAL_COLOUR: &str = "#1f4f8f";
+/// The largest file that the organisation service takes as a logo. A larger one may not fit into a call.
+const LARGEST_LOGO: usize = 1_000_000;
 
 #[derive(Template)]
 #[template(path = "organisation/settings/branding.html")]
@@ -36,7 +38,8 @@ struct Branding {
     present_colour: String,
     colour: String,
     time_zone: String,
-    is_saved: bool,
+    /// The name of the platform. Empty for an organisation, whose name is on another page.
+    display_name: String,
     errors: FormErrors,
 }
 
@@ -48,29 +51,34 @@ impl Branding {
         let present = tabs.organisation.effective_appearance.clone().unwrap_or_default().colour;
         let colour = if present.is_empty() { USUAL_COLOUR.to_owned() } else { present };
         let time_zone = own.time_zone.clone();
+        let mut display_name = String::new();
+        if tabs.is_platform {
+            let mut organisations = gateway.organisations(Auth::Anonymous);
+            let platform = organisations.get_appearance(GetAppearanceRequest::default()).await?;
+            display_name = platform.into_inner().platform_name;
+        }
         Ok(Self {
             tabs,
             own,
             present_colour: colour.clone(),
             colour,
             time_zone,
-            is_saved: false,
+            display_name,
             errors: FormErrors::default(),
         })
     }
 }
 
-/// `GET /organisations/{id}/settings/look`: shows the logo, the colour and the time zone.
+/// `GET /organisations/{id}/settings/look`: shows the logo, the colour and the time zone. The platform also has its
+/// name here.
 ///
 /// Errors: 303 to the sign-in page without a session; 403 or 404 if the person may not change the organisation.
 pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let is_saved = !parameters.text("saved").is_empty();
-    Ok(page(StatusCode::OK, Branding { is_saved, ..Branding::read(&gateway, &person, &id).await? }))
+    Ok(page(StatusCode::OK, Branding::read(&gateway, &person, &id).await?))
 }
 
 /// `POST /organisations/{id}/settings/look`: saves the form, or removes the logo or the colour. It leads back to
@@ -82,7 +90,11 @@ pub(super) async fn change(
     Path(id): Path<String>,
     Upload { person, form, content, .. }: Upload,
 ) -> Result<Response, Problem> {
-    let Err(rejection) = apply(&gateway, &person, &id, &form, content).await else {
+    let logo = content.filter(|file| file.len() <= LARGEST_LOGO);
+    let Err(rejection) = apply(&gateway, &person, &id, &form, logo).await else {
+        if id == kernel::Uuid::nil().to_string() {
+            request_context::expire_platform().await;
+        }
         return Ok(saved(&id, "look"));
     };
     let errors = rejection.explain(form_messages::BRANDING)?;
@@ -91,6 +103,7 @@ pub(super) async fn change(
     if !form.text("present_colour").is_empty() {
         form.text("colour").clone_into(&mut content.colour);
         form.text("time_zone").clone_into(&mut content.time_zone);
+        form.text("display_name").clone_into(&mut content.display_name);
     }
     Ok(page(content.errors.status(), content))
 }
@@ -119,6 +132,13 @@ async fn apply(
     if !appearance.time_zone.is_empty() && TimeZone::parse(&appearance.time_zone).is_err() {
         errors.add("time_zone", translate("time-zone-wrong"));
     }
+    let name = form.texts("display_name").next();
+    if let Some(name) = name {
+        paths.push("display_name".to_owned());
+        if DisplayName::parse(name).is_err() {
+            errors.add("display_name", translate("look-name-wrong"));
+        }
+    }
     if logo.is_none() {
         errors.add("logo", translate("look-logo-wrong"));
     } else if !errors.is_empty() && logo.as_ref().is_some_and(|it| !it.is_empty()) {
@@ -137,6 +157,7 @@ async fn apply(
     let request = UpdateOrganisationRequest {
         organisation: Some(Organisation {
             id: id.to_owned(),
+            display_name: name.unwrap_or_default().to_owned(),
             appearance: Some(appearance),
             ..Default::default()
         }),

@@ -10,7 +10,7 @@ use service::Auth;
 
 use super::saved;
 use crate::{
-    http::{clients::Gateway, input::Query, problem::Problem},
+    http::{clients::Gateway, problem::Problem},
     pages::{form_messages, rights::list_roles, tabs::Tabs},
     web::{FormErrors, SignedIn, Submitted, page},
 };
@@ -25,7 +25,6 @@ struct Colleagues {
     tabs: Tabs,
     /// The role `user` of the root: its own, or else the built-in one.
     user: Role,
-    is_saved: bool,
     errors: FormErrors,
 }
 
@@ -39,7 +38,7 @@ impl Colleagues {
         tabs.require("roles.manage")?;
         let user = roles.into_iter().filter(|it| it.key == "user").min_by_key(|it| it.built_in);
         let user = user.filter(|_| tabs.organisation.root).ok_or_else(Problem::path_unknown)?;
-        Ok(Self { tabs, user, is_saved: false, errors: FormErrors::default() })
+        Ok(Self { tabs, user, errors: FormErrors::default() })
     }
 
     fn has(&self, permission: &str) -> bool {
@@ -54,13 +53,8 @@ pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let is_saved = !parameters.text("saved").is_empty();
-    Ok(page(
-        StatusCode::OK,
-        Colleagues { is_saved, ..Colleagues::read(&gateway, &person, &id).await? },
-    ))
+    Ok(page(StatusCode::OK, Colleagues::read(&gateway, &person, &id).await?))
 }
 
 /// `POST /organisations/{id}/settings/colleagues`: writes the ticks into the root's own role `user`, and leads back to

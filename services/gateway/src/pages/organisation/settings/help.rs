@@ -10,7 +10,7 @@ use service::Auth;
 
 use super::saved;
 use crate::{
-    http::{clients::Gateway, input::Query, problem::Problem},
+    http::{clients::Gateway, problem::Problem},
     pages::{form_messages, tabs::Tabs},
     web::{FormErrors, SignedIn, Submitted, page},
 };
@@ -20,7 +20,6 @@ use crate::{
 struct Help {
     tabs: Tabs,
     help_text: String,
-    is_saved: bool,
     errors: FormErrors,
 }
 
@@ -29,7 +28,7 @@ impl Help {
         let tabs = Tabs::read(gateway, person, id, "settings").await?;
         tabs.require("organisations.update")?;
         let help_text = tabs.organisation.help_text.clone();
-        Ok(Self { tabs, help_text, is_saved: false, errors: FormErrors::default() })
+        Ok(Self { tabs, help_text, errors: FormErrors::default() })
     }
 }
 
@@ -40,10 +39,8 @@ pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let is_saved = !parameters.text("saved").is_empty();
-    Ok(page(StatusCode::OK, Help { is_saved, ..Help::read(&gateway, &person, &id).await? }))
+    Ok(page(StatusCode::OK, Help::read(&gateway, &person, &id).await?))
 }
 
 /// `POST /organisations/{id}/settings/help`: saves the text, and leads back to the page (303).

@@ -15,11 +15,7 @@ use service::Auth;
 
 use super::{Tabs, saved};
 use crate::{
-    http::{
-        clients::Gateway,
-        input::{Query, ensure_valid},
-        problem::Problem,
-    },
+    http::{clients::Gateway, problem::Problem},
     pages::rights::{list_roles, role_names},
     translate, translate_with,
     web::{Form, FormErrors, SignedIn, Submitted, language::translate_count, page},
@@ -44,7 +40,6 @@ struct Rules {
     inherited: Option<InvitationPolicy>,
     /// The roles that the person may grant.
     roles: Vec<Role>,
-    is_saved: bool,
     errors: FormErrors,
 }
 
@@ -73,7 +68,6 @@ impl Rules {
             tabs,
             inherited,
             roles,
-            is_saved: false,
             errors: FormErrors::default(),
         })
     }
@@ -113,6 +107,12 @@ impl Rules {
     fn approval_hint(&self) -> String {
         let above = self.inherited.as_ref().filter(|above| above.approval_required);
         above.map(|_| translate("rules-approval-above")).unwrap_or_default()
+    }
+
+    /// Says what replies to the inviter disclose, or that an organisation above has chosen them.
+    fn replies_hint(&self) -> String {
+        let is_inherited = self.inherited.as_ref().is_some_and(|above| above.reply_to_inviter);
+        translate(if is_inherited { "rules-approval-above" } else { "rules-replies-hint" })
     }
 
     /// Says which role applies if the organisation chooses none.
@@ -180,6 +180,11 @@ impl Rules {
                 now.required_fields == self.typed.required_fields,
                 required_in_words(&now),
             ),
+            (
+                "reply_to_inviter",
+                now.reply_to_inviter == self.typed.reply_to_inviter,
+                replies_in_words(&now),
+            ),
             ("life_hours", now.life_hours == self.typed.life_hours, life_in_words(&now.life_hours)),
             (
                 "existing_account",
@@ -232,6 +237,15 @@ fn approval_in_words(policy: &InvitationPolicy) -> String {
     })
 }
 
+/// Says who gets the replies to invitation emails.
+fn replies_in_words(policy: &InvitationPolicy) -> String {
+    translate(if policy.reply_to_inviter {
+        "rules-replies-inviter"
+    } else {
+        "rules-replies-sender"
+    })
+}
+
 /// Says what happens to an invitation of somebody who has an account.
 fn accounts_in_words(policy: &InvitationPolicy) -> String {
     translate(match policy.existing_account() {
@@ -249,12 +263,9 @@ pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let is_saved = !parameters.text("saved").is_empty();
-    ensure_valid([parameters.fields])?;
     let rules = Rules::read(&gateway, &person, &id).await?;
-    Ok(page(StatusCode::OK, Rules { is_saved, ..rules }))
+    Ok(page(StatusCode::OK, rules))
 }
 
 /// `POST /organisations/{id}/settings/invitations`: changes the policy, and leads back to the page (303).
@@ -329,6 +340,7 @@ fn read_rules(form: &Form) -> InvitationPolicy {
     InvitationPolicy {
         allowed_domains: domains.into_iter().collect(),
         approval_required: !form.text("approval_required").is_empty(),
+        reply_to_inviter: !form.text("reply_to_inviter").is_empty(),
         default_role: form.text("default_role").to_owned(),
         existing_account: existing.into(),
         life_hours: form.text("life_hours").parse().unwrap_or_default(),

@@ -34,7 +34,6 @@ struct Mails {
     language: String,
     languages: BTreeSet<String>,
     templates: Vec<Template>,
-    is_saved: bool,
 }
 
 /// Returns the message of the group in which a template is listed.
@@ -47,12 +46,12 @@ fn group_of(template: &Template) -> &'static str {
 }
 
 /// Says which email a template is for.
-pub(super) fn mail_in_words(key: &str) -> String {
+pub(crate) fn mail_in_words(key: &str) -> String {
     find_message(&format!("mail-template-{key}")).unwrap_or_else(|| key.to_owned())
 }
 
 /// Returns the name of a language, or its tag if the pages do not exist in it.
-pub(super) fn language_name(tag: &str) -> &str {
+pub(crate) fn language_name(tag: &str) -> &str {
     language::NAMES.iter().find(|(known, _)| *known == tag).map_or(tag, |(_, name)| name)
 }
 
@@ -81,7 +80,6 @@ pub(super) async fn list(
     mut parameters: Query,
 ) -> Result<Response, Problem> {
     let asked_language = parameters.text("mail_language");
-    let is_saved = !parameters.text("saved").is_empty();
     ensure_valid([parameters.fields])?;
     let language = match asked_language.is_empty() {
         true => language::tag().to_owned(),
@@ -109,7 +107,6 @@ pub(super) async fn list(
         languages: languages.chain([language.clone()]).collect(),
         language,
         templates,
-        is_saved,
     };
     Ok(page(StatusCode::OK, mails))
 }

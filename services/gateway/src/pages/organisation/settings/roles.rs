@@ -26,7 +26,6 @@ struct Roles {
     tabs: Tabs,
     roles: Vec<Role>,
     next_page_token: String,
-    is_saved: bool,
 }
 
 impl Roles {
@@ -51,7 +50,6 @@ pub(super) async fn list(
     mut parameters: Query,
 ) -> Result<Response, Problem> {
     let page_token = parameters.text("page_token");
-    let is_saved = !parameters.text("saved").is_empty();
     ensure_valid([parameters.fields])?;
     let request =
         ListRolesRequest { organisation_id: id.clone(), page_token, ..Default::default() };
@@ -63,5 +61,5 @@ pub(super) async fn list(
     let listed = listed.into_inner();
     let roles = listed.roles;
     let next_page_token = listed.next_page_token;
-    Ok(page(StatusCode::OK, Roles { tabs, roles, next_page_token, is_saved }))
+    Ok(page(StatusCode::OK, Roles { tabs, roles, next_page_token }))
 }

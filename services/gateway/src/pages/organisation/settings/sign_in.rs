@@ -10,7 +10,7 @@ use service::Auth;
 
 use super::saved;
 use crate::{
-    http::{clients::Gateway, input::Query, problem::Problem},
+    http::{clients::Gateway, problem::Problem},
     pages::{
         form_messages,
         second_factor::{ReturnTo, step_up},
@@ -25,7 +25,6 @@ use crate::{
 struct SignInRules {
     tabs: Tabs,
     chosen: SignInPolicy,
-    is_saved: bool,
     errors: FormErrors,
 }
 
@@ -52,7 +51,7 @@ impl SignInRules {
         let tabs = Tabs::read(gateway, person, id, "settings").await?;
         tabs.require("organisations.update")?;
         let chosen = shown(&tabs.organisation);
-        Ok(Self { tabs, chosen, is_saved: false, errors: FormErrors::default() })
+        Ok(Self { tabs, chosen, errors: FormErrors::default() })
     }
 
     fn rules(&self) -> [Rule; 3] {
@@ -132,13 +131,8 @@ pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
-    mut parameters: Query,
 ) -> Result<Response, Problem> {
-    let is_saved = !parameters.text("saved").is_empty();
-    Ok(page(
-        StatusCode::OK,
-        SignInRules { is_saved, ..SignInRules::read(&gateway, &person, &id).await? },
-    ))
+    Ok(page(StatusCode::OK, SignInRules::read(&gateway, &person, &id).await?))
 }
 
 /// `POST /organisations/{id}/settings/sign-in`: saves the policy, and leads back to the page (303).

@@ -48,7 +48,7 @@ pub(in crate::pages::platform) async fn create(
     let request = CreateSuppressionRequest { email: email.clone(), note: note.clone() };
     let mut suppressions = gateway.suppressions(person.clone());
     let Err(rejection) = form.submit(suppressions.create_suppression(request)).await else {
-        return Ok(Redirect::to("/platform/suppressions").into_response());
+        return Ok(Redirect::to("/platform/suppressions?saved=1").into_response());
     };
     let errors = rejection.explain(form_messages::SUPPRESSION)?;
     let tabs = tabs(&gateway, &person, "deliveries").await?;

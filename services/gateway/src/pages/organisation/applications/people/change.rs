@@ -1,19 +1,23 @@
 use api::organisation::v1::{
-    GrantApplicationAccessRequest, Invitation, ListApplicationAccessRequest,
-    ReissueInvitationRequest, UpdateInvitationRequest,
+    ApplicationAccess, GrantApplicationAccessRequest, Invitation, ListApplicationAccessRequest,
+    ReissueInvitationRequest, UpdateInvitationRequest, WithdrawApplicationAccessRequest,
 };
 use axum::{
     extract::{Path, State},
     response::{IntoResponse as _, Redirect, Response},
 };
-use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, PercentEncode, utf8_percent_encode};
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::People;
+use super::{Ids, People, read_list};
 use crate::{
-    http::{clients::Gateway, problem::Problem},
-    pages::form_messages,
+    http::{clients::Gateway, input::Query, problem::Problem},
+    pages::{
+        answers::{self, Answer, FormResults, for_each_ticked},
+        form_messages,
+        lists::{List, encode},
+        tabs::name_or_address,
+    },
     translate,
     web::{
         FormErrors, FormRejection,
@@ -31,29 +35,74 @@ use crate::{
 /// | `add`, `remove` | an organisation, a person and a role | grants this role, or removes it |
 /// | `reissue` | an invitation | resends it |
 ///
+/// `give_role`, `take_role` and the action `withdraw` are for all ticked people, and show an answer for each.
+///
 /// Errors: 422 with the page and the reason.
 pub(in super::super) async fn change(
     State(gateway): State<Gateway>,
-    Path(ids): Path<(String, String)>,
+    Path(ids): Path<Ids>,
+    parameters: Query,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
+    let mut list = read_list(&ids, parameters)?;
+    form.text("page_token").clone_into(&mut list.page_token);
+    if ["give_role", "take_role", "action", "row"].iter().any(|it| !form.text(it).is_empty()) {
+        let each = for_each_ticked(&form, |key| answer(&gateway, &person, &ids.1, &form, key));
+        let FormResults { answers, errors, .. } = FormResults::of(form.submit(each).await)?;
+        let content = People::read(&gateway, &person, &ids, list).await?;
+        return Ok(page(errors.status(), People { answers, errors, ..content }));
+    }
     let switched = Switch::read(&form);
-    let rejection =
-        match form.submit(apply(&gateway, &person, &ids, &form, switched.as_ref())).await {
-            Ok(next) => return Ok(Redirect::to(&next).into_response()),
-            Err(rejection) => rejection,
-        };
+    let change = apply(&gateway, &person, &ids, &list, &form, switched.as_ref());
+    let rejection = match form.submit(change).await {
+        Ok(next) => return Ok(Redirect::to(&next).into_response()),
+        Err(rejection) => rejection,
+    };
     let errors = correctable(rejection, switched.map_or(form.text("give"), |it| it.user))?;
-    let query = form.text("query").to_owned();
-    let content =
-        People::read(&gateway, &person, &ids, query, form.text("page_token").to_owned()).await?;
+    let content = People::read(&gateway, &person, &ids, list).await?;
     Ok(page(errors.status(), People { errors, ..content }))
 }
 
-/// Encodes a text of the request for the URL of the next page.
-fn encode(text: &str) -> PercentEncode<'_> {
-    const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_');
-    utf8_percent_encode(text, RESERVED)
+/// Does what the pressed button says with one ticked person, and says what became of it.
+async fn answer(
+    gateway: &Gateway,
+    person: &Auth,
+    application: &str,
+    form: &Form,
+    key: String,
+) -> Answer {
+    let (organisation, user) = key.split_once(' ').unwrap_or_default();
+    let is_added = !form.text("give_role").is_empty();
+    let role = form.text(if is_added { "give_role" } else { "take_role" });
+    let switch = Switch { organisation, user, role, is_added };
+    let mut name = String::new();
+    let outcome = async {
+        let held = switch.held(gateway, person, application).await?;
+        name_or_address(&held.display_name, &held.email).clone_into(&mut name);
+        if answers::action(form) != "withdraw" {
+            return switch.apply(gateway, person, held).await.map(|()| "answer-roles-saved");
+        }
+        if !held.invitation_id.is_empty() {
+            return Err(FormErrors::one("access", translate("access-only-invited")).into());
+        }
+        let request = WithdrawApplicationAccessRequest {
+            application_id: held.application_id,
+            organisation_id: held.organisation_id,
+            user_id: held.user_id,
+            request_id: String::new(),
+        };
+        gateway.applications(person.clone()).withdraw_application_access(request).await?;
+        Ok("answer-withdrawn")
+    };
+    let outcome: Result<_, FormRejection> = outcome.await;
+    match outcome.map_err(|rejection| correctable(rejection, user)) {
+        Ok(message) => Answer::of(&key, &name, Ok(translate(message)), &[]),
+        Err(Err(problem)) => Answer::of(&key, &name, Err(problem), &[]),
+        Err(Ok(errors)) => {
+            let reason = errors.all().map(|(_, sentence)| sentence).collect();
+            Answer { is_done: false, ..Answer::of(&key, &name, Ok(reason), &[]) }
+        }
+    }
 }
 
 /// A press on one role of one person.
@@ -76,13 +125,13 @@ impl<'a> Switch<'a> {
         })
     }
 
-    /// Changes this role. The others stay as they are now, whatever the page has shown.
-    async fn apply(
+    /// Returns the access that the person has now, or that their invitation offers.
+    async fn held(
         &self,
         gateway: &Gateway,
         person: &Auth,
         application: &str,
-    ) -> Result<(), FormRejection> {
+    ) -> Result<ApplicationAccess, FormRejection> {
         let mut service = gateway.applications(person.clone());
         let request = ListApplicationAccessRequest {
             application_id: application.to_owned(),
@@ -92,7 +141,16 @@ impl<'a> Switch<'a> {
             ..Default::default()
         };
         let held = service.list_application_access(request).await?.into_inner().access.pop();
-        let held = held.ok_or_else(|| FormErrors::one("access", translate("access-has-none")))?;
+        held.ok_or_else(|| FormErrors::one("access", translate("access-has-none")).into())
+    }
+
+    /// Changes this role. The others stay as they are now, whatever the page has shown.
+    async fn apply(
+        &self,
+        gateway: &Gateway,
+        person: &Auth,
+        held: ApplicationAccess,
+    ) -> Result<(), FormRejection> {
         let is_invited = !held.invitation_id.is_empty();
         let mut roles = held.roles;
         roles.retain(|key| key != self.role);
@@ -120,13 +178,17 @@ impl<'a> Switch<'a> {
                 .map(drop)?);
         }
         let request = GrantApplicationAccessRequest {
-            application_id: application.to_owned(),
+            application_id: held.application_id,
             organisation_id: self.organisation.to_owned(),
             user_id: self.user.to_owned(),
             roles,
             request_id: String::new(),
         };
-        Ok(service.grant_application_access(request).await.map(drop)?)
+        Ok(gateway
+            .applications(person.clone())
+            .grant_application_access(request)
+            .await
+            .map(drop)?)
     }
 }
 
@@ -134,20 +196,17 @@ impl<'a> Switch<'a> {
 async fn apply(
     gateway: &Gateway,
     person: &Auth,
-    ids: &(String, String),
+    ids: &Ids,
+    list: &List,
     form: &Form,
     switched: Option<&Switch<'_>>,
 ) -> Result<String, FormRejection> {
     let (organisation, application) = ids;
-    let path =
-        format!("/organisations/{}/applications/{}", encode(organisation), encode(application));
-    let list = format!(
-        "{path}?query={}&page_token={}",
-        encode(form.text("query")),
-        encode(form.text("page_token"))
-    );
+    let path = &list.path;
+    let list = format!("{path}{}&page_token={}", list.query(), encode(&list.page_token));
     if let Some(switched) = switched {
-        switched.apply(gateway, person, application).await?;
+        let held = switched.held(gateway, person, application).await?;
+        switched.apply(gateway, person, held).await?;
         return Ok(format!("{list}#person-{}-{}", switched.organisation, switched.user));
     }
     let id = form.text("reissue");

@@ -241,7 +241,7 @@ mod tests {
         for (from, to) in [
             ("Hello", "Good morning"),
             ("She writes", "Her words"),
-            ("Open", "Go on"),
+            ("Open", "Continue"),
             ("Join us", "Come"),
         ] {
             assert_eq!(edit(from, to), Ok(SOURCE.replace(from, to)));

@@ -12,18 +12,16 @@ use crate::{
     },
 };
 
-/// Returns the charts of the last twelve weeks. There are none without invitations, or without an answer: the list
-/// is useful without them.
+/// Returns those charts of the last twelve weeks that have data. There are none without an answer: the overview is
+/// useful without them.
 pub(super) async fn read(gateway: &Gateway, person: &Auth, organisation: &str) -> Vec<Chart> {
     let request = CountInvitationsRequest {
         organisation_id: organisation.to_owned(),
         time_zone: time_zone().name().to_owned(),
+        recursive: true,
     };
     let counted = gateway.invitations(person.clone()).count_invitations(request).await;
     let weeks = counted.map(|it| it.into_inner().weeks).unwrap_or_default();
-    if weeks.iter().all(|week| week.created == 0) {
-        return Vec::new();
-    }
     let sum =
         |number: fn(&InvitationWeek) -> i32| weeks.iter().map(number).sum::<i32>().to_string();
     let bars = |numbers: fn(&InvitationWeek) -> Vec<i32>| {
@@ -36,7 +34,7 @@ pub(super) async fn read(gateway: &Gateway, person: &Auth, organisation: &str) -
         ("part".to_owned(), sum(|it| it.accepted)),
         ("all".to_owned(), sum(|it| it.created)),
     ]);
-    vec![
+    let charts = [
         Chart {
             title: translate("chart-invitations"),
             figure: translate_with_all("chart-share", &share),
@@ -51,5 +49,6 @@ pub(super) async fn read(gateway: &Gateway, person: &Auth, organisation: &str) -
             headings: ["chart-week", "chart-undelivered"].map(translate).into(),
             bars: bars(|it| vec![it.undelivered]),
         },
-    ]
+    ];
+    charts.into_iter().filter(|chart| chart.bars.iter().any(|bar| bar.numbers[0] > 0)).collect()
 }

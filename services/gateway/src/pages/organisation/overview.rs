@@ -1,0 +1,164 @@
+//! The overview of an organisation and all below it: what needs attention, some figures, and the sub-organisations.
+
+mod charts;
+
+use api::organisation::v1::{
+    GetOrganisationOverviewResponse, InvitationBacklog, ListOrganisationsRequest,
+};
+use askama::Template;
+use axum::{
+    extract::{Path, Request, State},
+    handler::Handler as _,
+    http::StatusCode,
+    response::Response,
+};
+
+use super::{
+    below::{Table, count, figure},
+    members, own,
+};
+use crate::{
+    http::{clients::Gateway, problem::Problem},
+    pages::tabs::Tabs,
+    translate, translate_with,
+    web::{SignedIn, chart::Chart, language::markup_with, page},
+};
+
+/// The sub-organisations in the table. Their own page has the rest.
+const ROWS: i32 = 20;
+
+#[derive(Template)]
+#[template(path = "organisation/overview.html")]
+struct Overview {
+    tabs: Tabs,
+    tasks: Vec<Task>,
+    counted: GetOrganisationOverviewResponse,
+    /// The totals, as a table with the organisation itself as its only row.
+    totals: Table,
+    charts: Vec<Chart>,
+    table: Table,
+    has_more: bool,
+}
+
+/// Something that needs attention, with its action.
+struct Task {
+    icon: &'static str,
+    tone: &'static str,
+    /// As markup.
+    title: String,
+    /// The organisation that the action is for, as markup. Empty if everything is in this one.
+    place: String,
+    path: String,
+    action: String,
+}
+
+impl Overview {
+    /// Says how many of the members belong to the organisation itself.
+    fn own_members(&self) -> String {
+        translate_with("overview-own-members", "number", &figure(self.counted.own_members))
+    }
+}
+
+/// `GET /organisations/{id}`: shows the overview.
+///
+/// Earlier releases had the list of members here. So it is still shown for its parameters, and for the platform.
+pub(super) async fn open(
+    State(gateway): State<Gateway>,
+    Path(id): Path<String>,
+    request: Request,
+) -> Response {
+    let is_of_list = |pair: &str| {
+        matches!(pair.split('=').next(), Some("query" | "role" | "state" | "page_token"))
+    };
+    let wants_list = request.uri().query().unwrap_or_default().split('&').any(is_of_list);
+    if wants_list || id == kernel::Uuid::nil().to_string() {
+        members::list.call(request, gateway).await
+    } else {
+        show.call(request, gateway).await
+    }
+}
+
+/// Shows the overview. Without the permission `members.read`, the page shows the person's own roles instead.
+///
+/// Errors: 303 to the sign-in page without a session; 404 for an organisation that the person may not see.
+async fn show(
+    State(gateway): State<Gateway>,
+    SignedIn(person): SignedIn,
+    Path(id): Path<String>,
+) -> Result<Response, Problem> {
+    let tabs = Tabs::read(&gateway, &person, &id, "overview").await?;
+    if !tabs.may("members.read") {
+        return own::show(&gateway, &person, tabs).await;
+    }
+    let request = ListOrganisationsRequest {
+        parent_id: id.clone(),
+        order_by: "display_name".to_owned(),
+        page_size: ROWS,
+        ..Default::default()
+    };
+    let below = gateway.organisations(person.clone()).list_organisations(request).await?;
+    let below = below.into_inner();
+    let (counted, charts) =
+        tokio::join!(count(&gateway, &person, &id, &below.organisations), async {
+            // The audit log would record a refused call.
+            match tabs.may("invitations.read") {
+                true => charts::read(&gateway, &person, &id).await,
+                false => Vec::new(),
+            }
+        });
+    let counted = counted?;
+    let content = Overview {
+        tasks: tasks(&tabs, &counted),
+        totals: Table::new(&tabs, vec![tabs.organisation.clone()], &counted),
+        table: Table::new(&tabs, below.organisations, &counted),
+        has_more: !below.next_page_token.is_empty(),
+        tabs,
+        counted,
+        charts,
+    };
+    Ok(page(StatusCode::OK, content))
+}
+
+/// Returns what needs attention. The action for invitations leads to the organisation that has most of them.
+fn tasks(tabs: &Tabs, counted: &GetOrganisationOverviewResponse) -> Vec<Task> {
+    let id = &tabs.organisation.id;
+    let say = |message: &str, number: i32, place: &str| {
+        let count = usize::try_from(number).unwrap_or_default();
+        markup_with(message, count, &[("number", &figure(number)), ("place", place)])
+    };
+    let invitations = |backlog: &Option<InvitationBacklog>, group: &str, title: &str| {
+        let backlog = backlog.as_ref()?;
+        let at = backlog.organisation.as_ref()?;
+        let (icon, tone, permission, action) = match group {
+            "undelivered" => ("alert", "back", "invitations.update", "overview-correct"),
+            _ => ("clock", "wait", "invitations.reissue", "invitation-again"),
+        };
+        let place = match at.id == *id && backlog.count == backlog.count_there {
+            true => String::new(),
+            false => say("overview-place", backlog.count_there, &at.display_name),
+        };
+        Some(Task {
+            icon,
+            tone,
+            title: say(title, backlog.count, ""),
+            place,
+            path: format!("/organisations/{}/invitations?state={group}", at.id),
+            action: translate(if tabs.may(permission) { action } else { "overview-review" }),
+        })
+    };
+    let requests = counted.counts.get(id).map(|it| it.access_requests).filter(|it| *it > 0);
+    let tasks = [
+        invitations(&counted.waiting, "waiting", "overview-waiting"),
+        invitations(&counted.expired, "expired", "overview-expired"),
+        requests.map(|number| Task {
+            icon: "inbox",
+            tone: "",
+            title: say("overview-requests", number, ""),
+            place: String::new(),
+            path: format!("/organisations/{id}/requests"),
+            action: translate("overview-review"),
+        }),
+        invitations(&counted.undelivered, "undelivered", "overview-undelivered"),
+    ];
+    tasks.into_iter().flatten().collect()
+}
