@@ -156,7 +156,8 @@ where
 {
     let (first, token) = read(String::new()).await?;
     // The handler has returned when the other pages are written.
-    let (reader, zone) = (Reader::current(), time_zone());
+    let reader = Reader::current();
+    let zone = time_zone();
     let write = move |rows: Vec<T>| -> String {
         reader.scope(|| rows.into_iter().map(|it| csv::row(cells(it, zone))).collect())
     };

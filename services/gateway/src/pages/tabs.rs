@@ -188,7 +188,8 @@ impl Tabs {
 
     /// Returns the settings that the person may use: the end of each page's path, and the message of its title.
     fn settings(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
-        let (may_update, is_tenant) = (self.may("organisations.update"), !self.is_platform);
+        let may_update = self.may("organisations.update");
+        let is_tenant = !self.is_platform;
         // Only roots have roles of their own.
         let manages_roles = is_tenant && self.organisation.root && self.may("roles.manage");
         let pages = [

@@ -476,7 +476,8 @@ async fn every_page_may_load_the_script_for_copy_and_show() {
 
 #[tokio::test]
 async fn recovery_codes_are_downloaded_through_a_form() {
-    let (gateway, path) = (gateway(&[]), "/second-factor/recovery-codes");
+    let gateway = gateway(&[]);
+    let path = "/second-factor/recovery-codes";
     let file = submit(&gateway, path, "codes=abcd-2345+efgh-6789").await;
     assert_eq!(file.header("content-disposition"), "attachment; filename=\"recovery-codes.txt\"");
     assert_eq!(file.header("content-type"), "text/plain; charset=utf-8");

@@ -1,14 +1,10 @@
 //! Icons. They are inline SVG, so that they have the colour of the text beside them.
 
-const SHAPES: [(&str, &str); 24] = [
+const SHAPES: [(&str, &str); 23] = [
     ("alert", r#"<path d="M8 2.2 14.3 13.3H1.7zM8 6.5v3M8 11.4v.1"/>"#),
     (
         "apps",
         r#"<rect x="2.3" y="2.3" width="4.5" height="4.5" rx="1.2"/><rect x="9.2" y="2.3" width="4.5" height="4.5" rx="1.2"/><rect x="2.3" y="9.2" width="4.5" height="4.5" rx="1.2"/><circle cx="11.45" cy="11.45" r="2.3"/>"#,
-    ),
-    (
-        "book",
-        r#"<path d="M8 4.2C6.6 3 4.4 2.8 2 3v9.4c2.4-.2 4.6 0 6 1.2 1.4-1.2 3.6-1.4 6-1.2V3c-2.4-.2-4.6 0-6 1.2v9.4"/>"#,
     ),
     ("clock", r#"<circle cx="8" cy="8" r="6.2"/><path d="M8 4.7V8l2.2 1.4"/>"#),
     ("export", r#"<path d="M8 2.3v7.5M5 7l3 3 3-3M2.7 11.3v2.2h10.6v-2.2"/>"#),

@@ -136,7 +136,8 @@ impl Calls {
 
     /// Begins to list the organisations beside a place, and to count what waits there.
     pub fn enter(&mut self, place: Place, may_decide: bool) {
-        let (gateway, person) = (&self.gateway, &self.person);
+        let gateway = &self.gateway;
+        let person = &self.person;
         self.counts.clear();
         if place.links.iter().any(|link| link.message == "invitations") {
             let calls = pending(gateway.clone(), person.clone(), place.id.clone());

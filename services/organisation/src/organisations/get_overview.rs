@@ -44,7 +44,8 @@ pub(crate) async fn get_overview(
     let (Some(id), Some(below)) = (id, fields.read("sub_organisation_ids", below)) else {
         return Err(Error::Invalid(fields));
     };
-    let (database, now) = (service.database.read(), service.clock.now());
+    let database = service.database.read();
+    let now = service.clock.now();
     let rights = service.rights(call, database, id).await?;
     rights.require(Permission::OrganisationsRead)?;
 

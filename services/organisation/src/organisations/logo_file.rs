@@ -75,10 +75,12 @@ impl Picture {
 
     /// Replaces each square of pixels with its average.
     fn shrink(&self, factor: usize) -> Self {
-        let (width, height) = (self.width.div_ceil(factor), self.height.div_ceil(factor));
+        let width = self.width.div_ceil(factor);
+        let height = self.height.div_ceil(factor);
         let mut sums = vec![(0_usize, 0_usize); width * height * 3];
         for (index, value) in self.rgb.iter().enumerate() {
-            let (x, y) = (index / 3 % self.width, index / 3 / self.width);
+            let x = index / 3 % self.width;
+            let y = index / 3 / self.width;
             let (sum, count) = &mut sums[(y / factor * width + x / factor) * 3 + index % 3];
             *sum += usize::from(*value);
             *count += 1;
@@ -130,7 +132,8 @@ mod tests {
 
     #[test]
     fn a_photograph_as_a_logo_is_scaled_down_until_it_fits() {
-        let (width, height) = (300, 150);
+        let width = 300;
+        let height = 150;
         let step = |it: &u32| Some(it.wrapping_mul(1_664_525).wrapping_add(1_013_904_223));
         let noise = std::iter::successors(Some(1), step).map(|it| (it >> 24) as u8);
         let picture = Picture { width, height, rgb: noise.take(width * height * 3).collect() };

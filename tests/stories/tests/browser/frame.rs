@@ -85,7 +85,8 @@ async fn somebody_else_is_asked_who_goes_on() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_new_owner_has_a_checklist_until_its_steps_are_done() {
     let platform = Platform::on_sqlite().await;
-    let (owner, home) = (platform.owner().await, platform.anonymous().url("/"));
+    let owner = platform.owner().await;
+    let home = platform.anonymous().url("/");
     let root = owner.create_organisation("ABC Holdings", None).await;
     let browser = Browser::start("en").await;
     let done = async || {

@@ -24,7 +24,8 @@ async fn a_member_gets_roles_an_end_an_approval_and_leaves() {
     let second = platform.member(&owner, &root, "grace@example.com", "admin").await;
     let ada = platform.member(&owner, &child, "ada@example.com", "user").await;
     owner.invite(&child, "eve@example.com", "user").await;
-    let (members, id) = (format!("/organisations/{child}/members"), id_of(&ada).await);
+    let members = format!("/organisations/{child}/members");
+    let id = id_of(&ada).await;
     let url = |path: &str| platform.anonymous().url(path);
     let browser = Browser::start("en").await;
     sign_in(&browser, &platform, stories::OWNER, &members).await;

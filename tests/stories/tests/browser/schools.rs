@@ -35,7 +35,8 @@ async fn an_application_for_schools_works_at_the_first_try() {
         let value = browser.value(&format!("document.getElementById('{field}').value")).await;
         value.as_str().expect("a text").to_owned()
     };
-    let (id, secret) = (copy("client_id").await, copy("client_secret").await);
+    let id = copy("client_id").await;
+    let secret = copy("client_secret").await;
     let gradebook = Application::run(Library::OpenidClient, &owner.url(""), url, id, &secret).await;
     browser.press("I have copied it").await;
     browser.press("Roles").await;

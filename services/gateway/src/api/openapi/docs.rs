@@ -103,7 +103,8 @@ async fn show_index(State(document): State<Document>) -> Response {
         tags.entry(title(&heading.tag)).or_default().push(heading);
     }
     let info = &document["info"];
-    let (version, about) = (text(&info["version"]).to_owned(), prose(text(&info["description"])));
+    let version = text(&info["version"]).to_owned();
+    let about = prose(text(&info["description"]));
     page(StatusCode::OK, IndexPage { version, about, tags })
 }
 

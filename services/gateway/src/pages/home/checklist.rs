@@ -39,8 +39,8 @@ pub(super) async fn read(
                 && is_new(only)
                 && gateway.allows(person.clone(), &only.id, "owners.manage").await? =>
         {
-            let (mut invitations, mut applications) =
-                (gateway.invitations(person.clone()), gateway.applications(person.clone()));
+            let mut invitations = gateway.invitations(person.clone());
+            let mut applications = gateway.applications(person.clone());
             let (invited, added) = tokio::try_join!(
                 invitations.list_invitations(ListInvitationsRequest {
                     organisation_id: only.id.clone(),

@@ -245,7 +245,8 @@ pub(super) async fn change(
         let content = Invitations::read(&gateway, &person, &id, filter).await?;
         return Ok(page(errors.status(), Invitations { errors, ..content }));
     }
-    let (path, query) = (&filter.list.path, filter.list.query());
+    let path = &filter.list.path;
+    let query = filter.list.query();
     let next = format!("{path}{query}&done={action}&invitation={}", encode(invitation));
     Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response())
 }

@@ -106,15 +106,6 @@ impl OneDirectory {
     fn path(&self) -> String {
         format!("/platform/directories/{}", self.stored.as_ref().map_or(NEW, |it| &it.id))
     }
-
-    /// Returns true if a field of the search has a text or an error.
-    fn has_search(&self) -> bool {
-        !self.shown.ldap_url.is_empty()
-            || self
-                .errors
-                .all()
-                .any(|(field, _)| field.starts_with("ldap_") || field == "organisation")
-    }
 }
 
 /// `GET /platform/directories/{id}`: shows the form of a directory, or with `new` an empty one.

@@ -84,7 +84,8 @@ async fn the_platform_has_a_name_and_a_branding_that_organisations_inherit(test_
     let fixture = TestService::set(test_infra).await;
     let (_, root) = fixture.root("ABC Holdings").await;
     let admin = fixture.member("ada@example.com", &root, &["admin"]).await;
-    let (platform, top) = (fixture.platform_owner().await, kernel::Uuid::nil().to_string());
+    let platform = fixture.platform_owner().await;
+    let top = kernel::Uuid::nil().to_string();
     let rename = UpdateOrganisationRequest {
         organisation: Some(Organisation {
             id: top.clone(),
