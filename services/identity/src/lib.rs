@@ -32,6 +32,7 @@
 //! - `jobs`: periodic jobs and timers.
 //! - `grpc`: the RPCs.
 
+mod appearance;
 mod authenticators;
 mod consumers;
 mod device;

@@ -92,6 +92,7 @@ pub(crate) async fn change_of(
     let purpose = if is_recovery { Purpose::RecoveryEmail } else { Purpose::Email };
     let link = mail(fixture, purpose, AccountMail::EmailConfirmation).await;
     assert_eq!((&*link.template, &*link.recipient_email), ("address-confirmation", email));
+    assert_eq!(link.account_email, "", "the reader may be a stranger");
     confirm(&caller, &token(&link)).await.unwrap();
     token(&mail(fixture, Purpose::UndoEmail, AccountMail::EmailChanged).await)
 }
@@ -123,6 +124,7 @@ async fn a_new_address_counts_after_its_confirmation(test_infra: TestInfra) {
     let told = mail(&fixture, Purpose::UndoEmail, AccountMail::EmailChanged).await;
     assert_eq!((&*told.template, &*told.recipient_email), ("address-changed", OWNER.0));
     assert_eq!(told.variables["new_address"], NEW);
+    assert_eq!(told.account_email, OWNER.0);
     fixture.pass(Duration::days(7));
     assert_eq!(reason(undo(&fixture, &token(&told)).await), "LINK_EXPIRED");
 }

@@ -4,12 +4,12 @@ use kernel::Strength;
 use super::{Challenge, Policy, codes};
 use crate::{
     Identity,
+    appearance::appearance,
     authenticators::{recovery_codes, totp},
     domain::next_step::{Goal, Step},
     entity::factor,
     error::Error,
     links::codes::is_phone,
-    users,
 };
 
 /// Converts a challenge for the API. No transaction may be open.
@@ -50,7 +50,7 @@ pub(super) async fn describe(
         ),
         Step::SetUp => {
             kinds = vec![FactorKind::Passkey, FactorKind::App];
-            let platform = users::appearance(identity, "").await.platform_name;
+            let platform = appearance(identity, "").await.platform_name;
             answer.app_url = totp::url(identity, &platform, &user.email, challenge.row.id)?;
         }
         Step::Done if !progress.new_factors.is_empty() => {

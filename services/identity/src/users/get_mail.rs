@@ -5,9 +5,10 @@ use kernel::{Fields, Malformed, Time, Uuid, in_language, parse_id};
 use sea_orm::EntityTrait as _;
 use service::Caller;
 
-use super::{appearance, disposal, organisation_path};
+use super::{disposal, organisation_path};
 use crate::{
     Identity,
+    appearance::appearance,
     entity::{
         session,
         ticket::{self, Purpose},
@@ -89,7 +90,9 @@ async fn password_reset(identity: &Identity, id: Uuid) -> Contents {
 async fn email_confirmation(identity: &Identity, id: Uuid) -> Contents {
     let Some((link, user)) = of_account(identity, id).await? else { return Ok(None) };
     let variables = link_variables(identity, &link, "confirm-address");
-    Ok(Some(to_address(link, user, "address-confirmation", variables)))
+    let contents = to_address(link, user, "address-confirmation", variables);
+    // The address is not confirmed yet, and may be a stranger's.
+    Ok(Some(GetAccountMailResponse { account_email: String::new(), ..contents }))
 }
 
 /// The email goes to the address that the account had before.
@@ -103,7 +106,7 @@ async fn email_changed(identity: &Identity, id: Uuid) -> Contents {
     }
     let mut variables = link_variables(identity, &link, "undo-address");
     variables.push(("new_address", new));
-    Ok(Some(to_address(link, user, "address-changed", variables)))
+    Ok(Some(to_own_address(link, user, "address-changed", variables)))
 }
 
 /// The email goes to the address that is replaced: once before the change, and once after it.
@@ -116,7 +119,7 @@ async fn email_replaced(identity: &Identity, id: Uuid) -> Contents {
     } else {
         variables.push(("new_address", link.replacement.clone()));
     }
-    Ok(Some(to_address(link, user, "address-replaced", variables)))
+    Ok(Some(to_own_address(link, user, "address-replaced", variables)))
 }
 
 /// The email goes to the present address, which can object.
@@ -127,7 +130,7 @@ async fn email_reclaimed(identity: &Identity, id: Uuid) -> Contents {
     }
     let mut variables = link_variables(identity, &link, "undo-address");
     variables.push(("other_address", user.former_email.clone()));
-    Ok(Some(to_address(link, user, "address-reclaimed", variables)))
+    Ok(Some(to_own_address(link, user, "address-reclaimed", variables)))
 }
 
 /// The email goes to one of the two addresses, and says how the dispute stands now.
@@ -144,7 +147,7 @@ async fn email_disputed(identity: &Identity, id: Uuid) -> Contents {
             vec![("other_address", user.email.clone()), ("settled_at", stamp(told.created_at))]
         }
     };
-    Ok(Some(to_address(told, user, "address-disputed", variables)))
+    Ok(Some(to_own_address(told, user, "address-disputed", variables)))
 }
 
 async fn password_changed(identity: &Identity, id: Uuid) -> Contents {
@@ -333,6 +336,17 @@ fn to_address(
     };
     let recipient_email = ticket.address;
     GetAccountMailResponse { recipient_email, locale, ..to_user(user, template, variables) }
+}
+
+/// Like [`to_address`], for an address that the account has or had. Its reader knows the account by that address.
+fn to_own_address(
+    ticket: ticket::Model,
+    user: user::Model,
+    template: &str,
+    variables: Variables,
+) -> GetAccountMailResponse {
+    let account_email = ticket.address.clone();
+    GetAccountMailResponse { account_email, ..to_address(ticket, user, template, variables) }
 }
 
 /// Returns a message that an application has asked for, to a person who may have no account.
