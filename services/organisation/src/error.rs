@@ -187,7 +187,7 @@ impl Error {
         let Self::Denied(Denied::NotGivenBelow { name, reserved_for, .. }) = self else {
             return None;
         };
-        Some(ReservedRole {
+        (!reserved_for.is_empty()).then(|| ReservedRole {
             display_name: name.clone(),
             organisation_display_name: reserved_for.clone(),
         })

@@ -8,7 +8,7 @@ use kernel::{Fields, Malformed, Time, Uuid, fold, parse_id, words};
 use sea_orm::{
     ExprTrait as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
-    sea_query::{Expr, Query, SelectStatement},
+    sea_query::{Expr, SelectStatement},
 };
 
 use super::invited;
@@ -158,7 +158,11 @@ impl People {
         now: Time,
     ) -> Result<ListApplicationAccessResponse, DbErr> {
         let by_name = page.key().map(|_| Membership::SearchName);
-        let members = page.apply(self.members(), by_name, Membership::Id).all(connection).await?;
+        let members = match by_name.is_some() && !self.query.trim().is_empty() {
+            true => db::filter_first(connection, self.members()),
+            false => self.members(),
+        };
+        let members = page.apply(members, by_name, Membership::Id).all(connection).await?;
         let place = |name: &[u8], id: Uuid| (page.key().map_or(Vec::new(), |_| name.to_vec()), id);
         let row = |it: &membership::Model| {
             let key = (it.subject_id, it.organisation_id, self.application.id);
@@ -246,18 +250,8 @@ impl People {
     /// Selects the pending and expired invitations of people without access. An expired one counts only until the
     /// person gets another invitation there.
     fn invited(&self) -> Select<invitation::Entity> {
-        let of_later = |column: Invitation| Expr::col(("later", column));
-        let later = Query::select()
-            .expr(Expr::value(1))
-            .from_as(invitation::Entity, "later")
-            .and_where(of_later(Invitation::InviteeId).eq(Invitation::InviteeId.into_expr()))
-            .and_where(
-                of_later(Invitation::OrganisationId).eq(Invitation::OrganisationId.into_expr()),
-            )
-            .and_where(of_later(Invitation::Id).gt(Invitation::Id.into_expr()))
-            .to_owned();
         let is_expired =
-            Invitation::State.eq(invitation::State::Expired).and(Expr::exists(later).not());
+            Invitation::State.eq(invitation::State::Expired).and(invitation::is_latest());
         let rows = invitation::Entity::find()
             .filter(Invitation::ApplicationId.eq(self.application.id))
             .filter(self.is_listed(Invitation::OrganisationId))

@@ -95,10 +95,12 @@ impl Grantor<'_> {
         if !self.rights.allow_from(*distance, Permission::ApplicationsGrant)
             && let Some(role) = roles.iter().find(|role| !is_given_below(role))
         {
+            // Only people learn the names of the organisations above.
+            let is_person = self.kind == GrantorKind::Person;
             return Err(Denied::NotGivenBelow {
                 key: role.key.clone(),
                 name: role.display_name.clone(),
-                reserved_for: organisation_name.clone(),
+                reserved_for: if is_person { organisation_name.clone() } else { String::new() },
             });
         }
         self.rights.require_to_give(roles, self.kind, None)

@@ -15,6 +15,7 @@ use crate::{
     call::Call,
     domain::{
         permission::Permission,
+        rights::Denied,
         role::{Role, RoleKey},
         validity::Validity,
     },
@@ -76,6 +77,10 @@ pub(crate) async fn list(
     let state = fields.read("state", state);
     let key = fields.read_optional("role", &role, RoleKey::parse);
     let application = fields.read_optional("application_id", &application_id, parse_id);
+    // An application must not learn who uses the others.
+    if call.acts_only_in.is_some() && (show_applications || !application_id.is_empty()) {
+        return Err(Denied::Missing(Permission::ApplicationsGrant).into());
+    }
     let Some(organisation) = organisation else { return Err(Error::Invalid(fields)) };
     let database = service.database.read();
     let now = service.clock.now();

@@ -118,16 +118,18 @@ async fn backlog(
     now: Time,
 ) -> Result<Option<InvitationBacklog>, DbErr> {
     use invitation::Column::OrganisationId;
+    let mut rows = invitation::Entity::find().filter(invitation::in_delivery_states(delivery));
+    // For `Expired`, this leaves out the pending invitations that the timer is about to expire.
+    rows = rows.apply_if(invitation::in_state(state, now).pop(), QueryFilter::filter);
+    if state == InvitationState::Expired {
+        // Nobody can resend one that was replaced, or whose invitee was erased.
+        rows = rows.filter(invitation::is_latest()).filter(invitation::Column::Email.ne(""));
+    }
+    let mut groups = count(in_subtree(connection, rows, OrganisationId, Expr::value(id)));
+    groups.column(OrganisationId).group_by_col(OrganisationId);
     let mut by_organisation = BTreeMap::<Uuid, i32>::new();
-    for in_state in invitation::in_state(state, now) {
-        let rows = invitation::Entity::find()
-            .filter(in_state)
-            .filter(invitation::in_delivery_states(delivery));
-        let mut groups = count(in_subtree(connection, rows, OrganisationId, Expr::value(id)));
-        groups.column(OrganisationId).group_by_col(OrganisationId);
-        for row in connection.query_all(&groups).await? {
-            *by_organisation.entry(row.try_get_by_index(1)?).or_default() += number(&row, 0)?;
-        }
+    for row in connection.query_all(&groups).await? {
+        by_organisation.insert(row.try_get_by_index(1)?, number(&row, 0)?);
     }
     let Some((&most, &there)) = by_organisation.iter().max_by_key(|(_, count)| **count) else {
         return Ok(None);

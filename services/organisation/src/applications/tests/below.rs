@@ -252,6 +252,13 @@ async fn a_refusal_names_the_role_and_the_organisation_that_can_grant_it(test_in
     let metadata = refused.get_details_error_info().unwrap().metadata;
     let named = ["role", "role_display_name", "reserved_for"].map(|key| &*metadata[key]);
     assert_eq!(named, ["staff", "Teacher", "Northfield Trust"]);
+    let application = fixture.application_for(&admin, &school);
+    let invited = invite_with(&application, &school, "eve@example.com", |it| {
+        it.application_id = application_id.clone();
+        it.application_roles = vec!["staff".to_owned()];
+    });
+    let refused = invited.await.unwrap_err().get_details_error_info().unwrap();
+    assert!(!refused.metadata.values().any(|it| it.contains("Northfield")), "{refused:?}");
 
     let request = CreateAccessRequestRequest {
         organisation_id: school,
@@ -320,6 +327,21 @@ async fn members_are_listed_with_the_applications_that_their_organisation_can_us
     set_for_organisations_below(&owner, &payroll, Some(false)).await;
     assert_eq!(listed("").await, ["School: ", "Trust: "]);
     assert!(listed(&payroll).await.is_empty());
+
+    let application = fixture.application_for(&owner, &trust);
+    for (show_applications, application_id, expected) in [
+        (false, String::new(), "OK"),
+        (true, String::new(), "PERMISSION_MISSING"),
+        (false, payroll, "PERMISSION_MISSING"),
+    ] {
+        let request = ListMembershipsRequest {
+            organisation_id: trust.clone(),
+            show_applications,
+            application_id,
+            ..Default::default()
+        };
+        assert_eq!(reason(application.memberships().list_memberships(request).await), expected);
+    }
 }
 
 async fn the_people_of_an_application_are_counted_sorted_and_filtered_by_role(

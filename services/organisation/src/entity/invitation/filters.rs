@@ -8,7 +8,7 @@ use kernel::Time;
 use sea_orm::{
     Condition, ExprTrait as _, Value,
     entity::prelude::*,
-    sea_query::{Expr, LikeExpr, SimpleExpr},
+    sea_query::{Expr, LikeExpr, Query, SimpleExpr},
 };
 
 use super::{Column, DeliveryState, State};
@@ -42,6 +42,19 @@ pub(crate) fn in_state(state: proto::InvitationState, now: Time) -> Vec<Conditio
 /// Returns the conditions of [`in_state`] as one, for queries that read few rows.
 pub(crate) fn is_in_state(state: proto::InvitationState, now: Time) -> Condition {
     in_state(state, now).into_iter().fold(Condition::any(), Condition::add)
+}
+
+/// Returns the condition that the invitee has no later invitation to the same organisation.
+pub(crate) fn is_latest() -> Expr {
+    let of_later = |column: Column| Expr::col(("later", column));
+    let later = Query::select()
+        .expr(Expr::value(1))
+        .from_as(super::Entity, "later")
+        .and_where(of_later(Column::InviteeId).eq(Column::InviteeId.into_expr()))
+        .and_where(of_later(Column::OrganisationId).eq(Column::OrganisationId.into_expr()))
+        .and_where(of_later(Column::Id).gt(Column::Id.into_expr()))
+        .to_owned();
+    Expr::exists(later).not()
 }
 
 /// Returns the condition for invitations with this `source_id`. The index `invitations_source` serves it.

@@ -84,9 +84,16 @@ async fn the_overview_counts_sub_organisations_except_archived_ones(test_infra: 
     }
 
     fixture.pass(Duration::days(40));
-    let found = overview(&fixture.renew(&owner), &root, &[]).await.unwrap();
+    let owner = fixture.renew(&owner);
+    let found = testkit::eventually("the invitations have expired", async || {
+        let found = overview(&owner, &root, &[]).await.unwrap();
+        found.expired.as_ref().is_some_and(|it| it.count == 4).then_some(found)
+    })
+    .await;
     assert_eq!(counts(&found, &root)[1], 0);
-    assert_eq!((told(found.waiting), told(found.expired)), (None, Some((4, class, 2))));
+    assert_eq!((told(found.waiting), told(found.expired)), (None, Some((4, class.clone(), 2))));
+    fixture.invite(&owner, &root, "a@example.com").await;
+    assert_eq!(told(overview(&owner, &root, &[]).await.unwrap().expired), Some((3, class, 2)));
 }
 
 async fn t10_the_overview_counts_only_what_the_caller_may_read(test_infra: TestInfra) {
