@@ -2,8 +2,8 @@
 
 use anyhow::Result;
 use api::organisation::v1::{
-    ListInvitationsRequest, ListMembershipsRequest, ListOrganisationsRequest,
-    ListPermittedOrganisationsRequest, ListSubjectMembershipsRequest,
+    GetOrganisationOverviewRequest, ListInvitationsRequest, ListMembershipsRequest,
+    ListOrganisationsRequest, ListPermittedOrganisationsRequest, ListSubjectMembershipsRequest,
     invitation_service_client::InvitationServiceClient,
     membership_service_client::MembershipServiceClient,
     organisation_service_client::OrganisationServiceClient,
@@ -19,6 +19,7 @@ pub enum ListRequest {
     Organisations(ListOrganisationsRequest),
     Permitted(ListPermittedOrganisationsRequest),
     OwnMemberships,
+    Overview(GetOrganisationOverviewRequest),
 }
 
 /// The size of a page, and the token of the next one.
@@ -61,6 +62,12 @@ impl ListRequest {
                 let request = with_token(bearer, request);
                 let answer = service.list_permitted_organisations(request).await?.into_inner();
                 (answer.organisation_ids.len(), answer.next_page_token)
+            }
+            Self::Overview(request) => {
+                let mut service = OrganisationServiceClient::new(channel);
+                let request = with_token(bearer, request.clone());
+                let answer = service.get_organisation_overview(request).await?.into_inner();
+                (answer.counts.len(), String::new())
             }
             Self::OwnMemberships => {
                 let user_id = String::new();

@@ -1,8 +1,9 @@
 //! The lists that are measured, with the caller of each.
 
 use api::organisation::v1::{
-    InvitationState, ListInvitationsRequest, ListMembershipsRequest, ListOrganisationsRequest,
-    ListPermittedOrganisationsRequest, MembershipState,
+    GetOrganisationOverviewRequest, InvitationState, ListInvitationsRequest,
+    ListMembershipsRequest, ListOrganisationsRequest, ListPermittedOrganisationsRequest,
+    MembershipState,
 };
 
 use crate::{
@@ -23,6 +24,13 @@ pub fn listings(population: &Population) -> Vec<Listing> {
     let mut all = members(population);
     all.extend(invitations(population));
     all.extend(organisations(population));
+    let request = ListRequest::Overview(GetOrganisationOverviewRequest {
+        id: population.root.clone(),
+        sub_organisation_ids: (1..=population.children.min(20))
+            .map(|n| population.child(n))
+            .collect(),
+    });
+    all.push(Listing { what: "overview", caller: Caller::Owner, request });
     all
 }
 
