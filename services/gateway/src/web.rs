@@ -14,6 +14,7 @@ pub(crate) mod language;
 pub(crate) mod layout;
 pub(crate) mod navbar;
 pub(crate) mod notice;
+pub(crate) mod offer;
 pub(crate) mod parts;
 mod platform_branding;
 pub(crate) mod request_context;

@@ -1,8 +1,6 @@
 //! The application behind a sign-in, for the pages that a person sees on the way.
 
-use api::organisation::v1::{
-    GetAppearanceRequest, InvitationState, ListOwnInvitationsRequest, OwnInvitation,
-};
+use api::organisation::v1::{GetAppearanceRequest, InvitationState, ListOwnInvitationsRequest};
 use service::{Auth, deadline};
 
 use super::{
@@ -11,7 +9,10 @@ use super::{
 };
 use crate::{
     http::clients::{Gateway, OPTIONAL_CALL_TIMEOUT},
-    web::request_context::{set_appearance, set_help},
+    web::{
+        offer::Offer,
+        request_context::{set_appearance, set_help},
+    },
 };
 
 /// The application that has sent a person to sign in.
@@ -47,11 +48,7 @@ pub(crate) async fn application_of(gateway: &Gateway, next: &str) -> Option<Appl
 
 /// Returns the invitations that could help a person on with the request `next`: those that they can accept, to
 /// organisations that can use the application. Empty without an answer in time.
-pub(crate) async fn invitations_for(
-    gateway: &Gateway,
-    person: &Auth,
-    next: &str,
-) -> Vec<OwnInvitation> {
+pub(crate) async fn invitations_for(gateway: &Gateway, person: &Auth, next: &str) -> Vec<Offer> {
     let Some(parameters) = Parameters::of_path(next, PATH) else { return Vec::new() };
     let request = ListOwnInvitationsRequest {
         state: InvitationState::Pending.into(),
@@ -65,10 +62,9 @@ pub(crate) async fn invitations_for(
     let named = parameters.text("organisation");
     let mut own = answer.into_inner().invitations;
     own.retain(|own| {
-        let acceptable = own.invitation.as_ref().filter(|it| it.acceptable);
-        acceptable.is_some_and(|it| named.is_empty() || it.organisation_id == named)
+        named.is_empty() || own.invitation.as_ref().is_some_and(|it| it.organisation_id == named)
     });
-    own
+    own.into_iter().filter_map(|it| Offer::of(it, gateway.clock.now())).collect()
 }
 
 /// Gives the page the branding and the help text of an application. Returns the page at which people enter it.

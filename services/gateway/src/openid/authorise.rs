@@ -3,11 +3,7 @@ use api::identity::v1::{
     SignInNeeded, authorise_response::Next,
 };
 use askama::Template;
-use axum::{
-    extract::State,
-    http::StatusCode,
-    response::{IntoResponse as _, Redirect, Response},
-};
+use axum::{extract::State, http::StatusCode, response::Response};
 use kernel::EmailAddress;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use prost_types::Timestamp;
@@ -25,7 +21,9 @@ use crate::{
     http::{clients::Gateway, headers::allow_redirects, problem::Problem},
     translate, translate_with,
     web::{
-        language, page,
+        language,
+        offer::Offer,
+        page,
         request_context::user,
         second_factor,
         session::{MAX_RETURN_PATH_BYTES, redirect_to_sign_in, sign_in_path},
@@ -44,9 +42,10 @@ const SELECT_ACCOUNT: &str = "select_account";
 #[derive(Template)]
 #[template(path = "openid/access.html")]
 struct NoAccess {
-    application: String,
-    /// The path of the sign-in page, for people with another account.
-    sign_in: String,
+    heading: String,
+    /// The path of the request, to which the person comes back.
+    next: String,
+    invitations: Vec<Offer>,
     /// The path of the form that asks for access.
     ask: String,
     redirect: ClientRedirect,
@@ -121,17 +120,24 @@ pub(super) async fn authorise(
             return Ok(second_factor::redirect(&gateway, &token, &parameters.to_path(PATH)));
         }
         Next::Access(_) => {
-            let path = parameters.to_path(PATH);
-            let next = utf8_percent_encode(&path, NON_ALPHANUMERIC);
-            let ask = format!("/requests/application?next={next}");
-            if path.len() <= MAX_RETURN_PATH_BYTES
-                && !invitations_for(&gateway, &caller, &path).await.is_empty()
-            {
-                return Ok(Redirect::to(&ask).into_response());
+            let next = parameters.to_path(PATH);
+            let ask = utf8_percent_encode(&next, NON_ALPHANUMERIC);
+            let ask = format!("/requests/application?next={ask}");
+            let invitations = match next.len() <= MAX_RETURN_PATH_BYTES {
+                true => invitations_for(&gateway, &caller, &next).await,
+                false => Vec::new(),
+            };
+            // Another invitation makes the person a member, but may not open this application.
+            let is_invited =
+                invitations.iter().any(|it| it.application_id == parameters.text("client_id"));
+            let heading = if is_invited { "access-invitation" } else { "openid-access" };
+            let heading = translate_with(heading, "application", &application);
+            let content = NoAccess { heading, next, invitations, ask, redirect: reply.deny() };
+            match content.invitations.is_empty() {
+                true => page(StatusCode::FORBIDDEN, content),
+                // Accepting ends at the application.
+                false => allow_redirects(page(StatusCode::FORBIDDEN, content)),
             }
-            let redirect = reply.deny();
-            let sign_in = sign_in_path(&path);
-            page(StatusCode::FORBIDDEN, NoAccess { application, sign_in, ask, redirect })
         }
         Next::Organisation(needed) => {
             let choice = |id: &str| parameters.with("organisation", id).to_path(PATH);

@@ -31,13 +31,13 @@ use tonic::Status;
 
 use super::{
     challenge::{email_changes, list_factors},
-    own_invitations::{self, Offer},
+    own_invitations,
     rights::role_list,
 };
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, input::Query, problem::Problem},
     translate,
-    web::{FormErrors, SignedIn, page, request_context, time},
+    web::{FormErrors, SignedIn, offer::Offer, page, request_context, time},
 };
 
 pub(super) fn routes() -> Router<Gateway> {

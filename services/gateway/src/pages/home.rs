@@ -6,19 +6,23 @@ use api::organisation::v1::{
     Organisation, OwnApplication,
 };
 use askama::Template;
-use axum::{Router, extract::State, http::StatusCode, response::Response, routing::get};
+use axum::{Extension, Router, extract::State, http::StatusCode, response::Response, routing::get};
 use service::Auth;
 use tonic::Status;
 
 use self::checklist::Step;
 use super::{
-    own_invitations::{self, Offer},
+    own_invitations,
     requests::{self, DecisionButtons},
     sign_in,
 };
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, input::Query, problem::Problem},
-    web::{page, session::Session},
+    web::{
+        offer::Offer,
+        page,
+        session::{Session, WeakSession},
+    },
 };
 
 pub(super) fn routes() -> Router<Gateway> {
@@ -58,11 +62,12 @@ struct Home {
 async fn home(
     State(gateway): State<Gateway>,
     Session(session): Session,
+    weak: Option<Extension<WeakSession>>,
     mut parameters: Query,
 ) -> Result<Response, Problem> {
     let has_mailbox = gateway.has_mailbox;
     let Some(person) = session else {
-        return Ok(sign_in::form_for(&gateway, "/").await);
+        return Ok(sign_in::form_for(&gateway, weak, "/").await);
     };
     let own = ListOrganisationsRequest {
         order_by: "display_name".to_owned(),

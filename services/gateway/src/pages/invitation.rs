@@ -15,7 +15,6 @@ mod open;
 mod renew;
 mod sign_in;
 pub(super) mod steps;
-pub(super) mod terms;
 
 use axum::{Router, routing::get};
 

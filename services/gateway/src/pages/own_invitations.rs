@@ -2,7 +2,6 @@
 
 use api::organisation::v1::{
     AcceptInvitationRequest, DeclineInvitationRequest, InvitationState, ListOwnInvitationsRequest,
-    OwnInvitation,
 };
 use axum::{
     Router,
@@ -11,23 +10,17 @@ use axum::{
     response::{IntoResponse as _, Redirect, Response},
     routing::get,
 };
-use kernel::Time;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use service::Auth;
 use tonic::Status;
 
 use super::{
-    invitation::{
-        error::{DeadEnd, LinkError},
-        terms::terms,
-    },
-    rights::role_list,
+    invitation::error::{DeadEnd, LinkError},
     second_factor::{ReturnTo, step_up},
 };
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    markup_with,
-    web::{FormRejection, Submitted, session::local_path},
+    web::{FormRejection, Submitted, offer::Offer, session::local_path},
 };
 
 pub(super) fn routes() -> Router<Gateway> {
@@ -36,46 +29,6 @@ pub(super) fn routes() -> Router<Gateway> {
     Router::new()
         .route("/own-invitations", back.clone().post(accept_all))
         .route("/own-invitations/{id}", back.post(decide))
-}
-
-/// An invitation that waits for the person's answer.
-pub(super) struct Offer {
-    pub id: String,
-    organisation: String,
-    /// The name of the offered application. Empty if there is none.
-    pub application: String,
-    /// The root of the organisation.
-    root: String,
-    /// The display names of the offered roles.
-    roles: Vec<String>,
-    /// The approval, the beginning and the end of the offered membership, each as a sentence.
-    pub terms: Vec<String>,
-}
-
-impl Offer {
-    pub fn of(invitation: OwnInvitation, now: Time) -> Option<Self> {
-        let organisation = invitation.organisation_display_name;
-        let application = invitation.application_display_name;
-        let root = invitation.root_id;
-        let invitation = invitation.invitation.filter(|invitation| invitation.acceptable)?;
-        let terms = terms(&invitation, now);
-        Some(Self {
-            id: invitation.id,
-            organisation,
-            application,
-            root,
-            roles: invitation.role_display_names,
-            terms,
-        })
-    }
-
-    /// Says what the invitation offers.
-    pub fn sentence(&self) -> String {
-        let count = self.roles.len();
-        let roles = role_list(&self.roles);
-        let values = [("roles", &*roles), ("organisation", &self.organisation)];
-        markup_with("home-invitation", count, &values)
-    }
 }
 
 /// Returns the invitations of each root, which one press accepts. They must be in the order of [`waiting`].

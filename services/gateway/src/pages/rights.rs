@@ -4,6 +4,7 @@ use api::organisation::v1::{ListRolesRequest, ReservedRole, Role};
 use service::Auth;
 use tonic::Status;
 
+pub(super) use crate::web::language::{role_list, role_name};
 use crate::{
     http::clients::Gateway,
     translate, translate_with,
@@ -30,12 +31,6 @@ pub(super) fn permission_in_words(key: &str) -> String {
     find_message(&format!("permission-{}", key.replace('.', "-"))).unwrap_or_else(|| key.to_owned())
 }
 
-/// Returns the name of a role for people. The display name of a built-in role is its key, and each language
-/// has a word for it.
-pub(super) fn role_name(display_name: &str) -> String {
-    kernel::role_name(display_name, language::tag()).to_owned()
-}
-
 pub(super) fn application_role_name(display_name: &str) -> String {
     kernel::application_role_name(display_name, language::tag()).to_owned()
 }
@@ -43,12 +38,6 @@ pub(super) fn application_role_name(display_name: &str) -> String {
 /// Returns the names of an application's roles with these display names, as a list.
 pub(super) fn application_role_list(display_names: &[String]) -> String {
     role_list(&display_names.iter().map(|it| application_role_name(it)).collect::<Vec<_>>())
-}
-
-/// Returns the names of the roles with these display names, as a list.
-pub(super) fn role_list(display_names: &[String]) -> String {
-    let names = display_names.iter().map(|it| kernel::isolate(&role_name(it)).into_owned());
-    names.collect::<Vec<_>>().join(", ")
 }
 
 /// Returns the names of the roles with these keys, as a list. An unknown role is called by its key.

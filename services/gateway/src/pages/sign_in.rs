@@ -45,15 +45,18 @@ async fn show(
     mut query: Query,
 ) -> Response {
     let next = query.text("next");
-    let next = local_path(&next);
-    if let Some(Extension(WeakSession(token))) = weak.filter(|_| !asks_again(next)) {
-        return redirect(&gateway, &token, next);
-    }
-    form_for(&gateway, next).await
+    form_for(&gateway, weak, local_path(&next)).await
 }
 
-/// Shows the empty form, which leads to the page `next`.
-pub(super) async fn form_for(gateway: &Gateway, next: &str) -> Response {
+/// Shows the empty form, which leads to the page `next`. A weak session goes to its challenge instead.
+pub(super) async fn form_for(
+    gateway: &Gateway,
+    weak: Option<Extension<WeakSession>>,
+    next: &str,
+) -> Response {
+    if let Some(Extension(WeakSession(token))) = weak.filter(|_| !asks_again(next)) {
+        return redirect(gateway, &token, next);
+    }
     let (application, directories) =
         tokio::join!(application_of(gateway, next), gateway.find_directory(""));
     SignInForm {

@@ -160,5 +160,5 @@ async fn the_results_are_a_file_without_formulas() {
     assert_eq!(file.header("content-type"), "text/csv; charset=utf-8");
     assert_eq!(file.text.lines().nth(2), Some("2,'=ada@example.com,,Will be invited"));
     let example = browse_signed_in(&double.gateway, &format!("{PATH}/example.csv")).await;
-    example.says("Email,First name,Last name,Role\r\nada@example.com,Ada,Lovelace,user\r\n");
+    example.says("Email,First name,Last name,Role\r\nada@example.com,Ada,Lovelace,Member\r\n");
 }

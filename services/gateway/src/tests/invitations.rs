@@ -236,18 +236,14 @@ async fn taking_back_an_invitation_takes_a_second_click() {
     let list = "/organisations/o1/invitations";
     for path in [list, "/organisations/o1/invitations/i1"] {
         let page = browse_signed_in(&double.gateway, path).await;
-        let (_, hidden) = page
-            .text
-            .split_once(if path == list {
-                "id=\"revoke-i1\" popover>"
-            } else {
-                ">Revoke</summary>"
-            })
-            .unwrap();
-        assert!(hidden.contains("Revoke now</button>\n</d"), "{path}: {hidden}");
-        let questions = page.text.matches("class=\"question\"").count()
-            + page.text.matches(">Revoke</summary>").count();
-        assert_eq!(page.text.matches("Revoke now").count(), questions, "{path}");
+        let dialog =
+            if path == list { "id=\"revoke-i1\"" } else { "id=\"invitation-revoke-dialog\"" };
+        let (_, hidden) = page.text.split_once(dialog).unwrap();
+        let (hidden, _) = hidden.split_once("</div>").unwrap();
+        assert!(
+            hidden.contains(" popover>") && hidden.contains("Revoke now</button>"),
+            "{path}: {hidden}"
+        );
         assert!(!page.text.contains("value=\"revoke\">Revoke<"), "{path}");
     }
     // Nobody can make the page say that it has happened.

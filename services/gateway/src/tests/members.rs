@@ -119,7 +119,7 @@ async fn the_role_owner_is_given_only_after_a_question() {
     let double = Double::start().await;
     double.roles_are(&["user", "owner"]);
     let page = browse_signed_in(&double.gateway, ADA).await;
-    page.says("<summary>Grant the role Owner</summary>");
+    page.says("aria-label=\"Grant the role Owner\" role=\"dialog\" popover>");
     page.says("An owner can do everything here");
     page.says("name=\"give\" value=\"owner\">Grant it now</button>");
 }
@@ -134,7 +134,7 @@ async fn the_page_of_a_removed_person_leads_to_the_members() {
     ] {
         page.is_page(StatusCode::NOT_FOUND);
         page.says("This person is no longer a member");
-        page.says("<a href=\"/organisations/o1\">Go to the members</a>");
+        page.says("<a href=\"/organisations/o1/members\">Go to the members</a>");
     }
     double.refuse("get_membership", refusal(Code::PermissionDenied, "PERMISSION_MISSING", &[]));
     browse_signed_in(&double.gateway, ADA).await.does_not_say("no longer a member");

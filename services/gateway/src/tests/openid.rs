@@ -299,7 +299,8 @@ async fn a_person_chooses_an_organisation_or_asks_for_access() {
     let page = browse_signed_in(&double.gateway, &path).await;
     page.is_page(StatusCode::FORBIDDEN);
     page.says("You have no access to Payroll yet");
-    page.says("href=\"/requests/application?next=%2Foauth2%2Fauthorize%3Fclient_id%3Da1");
+    page.says("href=\"/requests/application?next=%2Foauth2%2Fauthorize%3Fclient%5Fid%3Da1");
+    page.says("You are signed in as");
     page.says("href=\"/sign-in?next=/oauth2/authorize%3F");
     page.says("error=access_denied");
     assert_eq!(page.header("content-security-policy"), crate::http::headers::POLICY);

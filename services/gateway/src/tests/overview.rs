@@ -56,7 +56,7 @@ async fn the_overview_of_a_group_begins_with_its_sub_organisations() {
     for only_administrators in [false, true] {
         double.overview_is(GetOrganisationOverviewResponse { only_administrators, ..busy() });
         let page = browse_signed_in(&double.gateway, PATH).await;
-        page.says("<a href=\"/organisations/o1/invitations\">49</a>");
+        page.says("<a href=\"/organisations/o1\">49</a>");
         let at = |text| page.text.find(text).expect(text);
         assert_eq!(at("<table") < at("Needs attention"), only_administrators);
         let asked = double.last_request::<GetOrganisationOverviewRequest>();
@@ -65,7 +65,7 @@ async fn the_overview_of_a_group_begins_with_its_sub_organisations() {
     // The table has only the columns that the person may read.
     double.permissions_are(&READS[..2]);
     let page = browse_signed_in(&double.gateway, &format!("{PATH}/organisations")).await;
-    page.says("<a href=\"/organisations/o1/members\">10,000+</a>");
+    page.says("<a href=\"/organisations/o1/members?below=1\">10,000+</a>");
     page.does_not_say(">49<");
 }
 

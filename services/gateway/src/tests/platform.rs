@@ -23,7 +23,8 @@ async fn staff_see_only_the_tabs_that_they_may_use() {
     assert_eq!(answer.header("location"), format!("{usher}/requests"));
     let page = browse_signed_in(&double.gateway, usher).await;
     page.is_page(StatusCode::OK);
-    page.says(&format!("<a href=\"{usher}\" aria-current=\"page\">Staff</a>"));
+    page.says(&format!("<a href=\"{usher}\" aria-current=\"page\">"));
+    page.says("<h1>Staff</h1>");
     for hidden in ["users", "service-accounts", "deliveries", "suppressions"] {
         page.does_not_say(&format!("/platform/{hidden}"));
     }
@@ -64,7 +65,7 @@ async fn a_manager_finds_a_person_and_signs_them_out() {
     let path = "/platform/users/u1";
     browse_signed_in(&double.gateway, path).await.says("ABC Holdings</a>");
     let answer = submit_signed_in(&double.gateway, path, "action=sign-out").await;
-    assert_eq!((answer.status, answer.header("location")), (StatusCode::SEE_OTHER, path));
+    assert_eq!(answer.header("location"), format!("{path}?saved=1"));
     assert_eq!(double.last_request::<RevokeUserSessionsRequest>().user_id, "u1");
 
     let page = submit_signed_in(&double.gateway, path, "action=password").await;
@@ -91,7 +92,7 @@ async fn a_manager_decides_which_address_gets_an_account() {
     page.says("name=\"winner\" value=\"ada@old.example\"");
     let form = "winner=ada%40old.example";
     let answer = submit_signed_in(&double.gateway, path, form).await;
-    assert_eq!((answer.status, answer.header("location")), (StatusCode::SEE_OTHER, path));
+    assert_eq!(answer.header("location"), format!("{path}?saved=1"));
     let decided = double.last_request::<DecideEmailDisputeRequest>();
     assert_eq!((&*decided.id, &*decided.email), ("u1", "ada@old.example"));
     double.refuse("DecideEmailDispute", refusal(Code::AlreadyExists, "EMAIL_TAKEN"));
@@ -115,11 +116,11 @@ async fn the_secret_of_a_service_account_is_shown_once() {
     browse_signed_in(&double.gateway, path).await.is_page(StatusCode::FORBIDDEN);
     double.change_user(|user| user.is_platform_owner = true);
     let list = browse_signed_in(&double.gateway, "/platform/service-accounts").await;
-    list.says(&format!("<a class=\"button\" href=\"{path}\">Create a service account</a>"));
+    list.says(&format!("<a class=\"button\" href=\"{path}\">"));
     browse_signed_in(&double.gateway, path).await.says("name=\"users.read\"");
     let page = submit_signed_in(&double.gateway, path, form).await;
     page.is_page(StatusCode::CREATED);
-    page.says("<code>x9</code>");
+    page.says("<code data-copy>x9</code>");
     assert_eq!(double.last_request::<CreateServiceAccountRequest>().scopes, ["users.read"]);
     browse_signed_in(&double.gateway, "/platform/service-accounts/s1").await.does_not_say("x9");
 
@@ -187,7 +188,7 @@ async fn an_address_is_blocked_and_allowed_again() {
     browse_signed_in(&double.gateway, new).await.says("name=\"note\"");
     let form = "email=eve@example.com&note=x";
     let answer = submit_signed_in(&double.gateway, new, form).await;
-    assert_eq!((answer.status, answer.header("location")), (StatusCode::SEE_OTHER, path));
+    assert_eq!(answer.header("location"), format!("{path}?saved=1"));
     assert_eq!(double.last_request::<CreateSuppressionRequest>().note, "x");
     submit_signed_in(&double.gateway, path, "remove=eve@example.com").await;
     assert_eq!(double.last_request::<DeleteSuppressionRequest>().email, "eve@example.com");

@@ -262,6 +262,18 @@ pub(crate) fn date_and_time(time: &Time) -> String {
     kernel::write_date_and_time(time, request_context::time_zone(), tag())
 }
 
+/// Returns the name of a role for people. The display name of a built-in role is its key, and each language
+/// has a word for it.
+pub(crate) fn role_name(display_name: &str) -> String {
+    kernel::role_name(display_name, tag()).to_owned()
+}
+
+/// Returns the names of the roles with these display names, as a list.
+pub(crate) fn role_list(display_names: &[String]) -> String {
+    let names = display_names.iter().map(|it| kernel::isolate(&role_name(it)).into_owned());
+    names.collect::<Vec<_>>().join(", ")
+}
+
 #[cfg(test)]
 mod tests {
     use std::{

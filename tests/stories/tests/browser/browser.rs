@@ -255,7 +255,8 @@ impl Browser {
     async fn press_found(&self, words: &str) -> bool {
         let find = "const named = [...document.querySelectorAll(':popover-open :is(button, a)'), \
               ...document.querySelectorAll('main :is(button, a, summary)'), ...document.querySelectorAll('button, a')].filter(it => \
-              [it.textContent.trim().replace(/\\s+/g, ' '), it.ariaLabel, it.title].includes(arguments[0])); \
+              [it.textContent.trim().replace(/\\s+/g, ' '), it.ariaLabel, it.title, \
+              it.querySelector('.count')?.previousElementSibling.textContent].includes(arguments[0])); \
             const shown = named.find(it => it.checkVisibility()), menu = named[0]?.closest('details:not([open]), [popover]'); \
             return [shown ?? menu?.querySelector('summary') ?? document.querySelector(`[popovertarget='${menu?.id}']`), !!shown]";
         let Ok(found) = self.client.execute(find, vec![json!(words)]).await else { return false };

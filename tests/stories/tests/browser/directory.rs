@@ -65,7 +65,6 @@ async fn connect(
     owner.sees("it needs the ID of your tenant").await;
     owner.check("directory-new").await;
     let [issuer, client_id, client_secret] = provider.client();
-    owner.press("Search by LDAP").await;
     for (field, text) in [
         ("display_name", "NICS"),
         ("issuer", issuer),

@@ -52,7 +52,7 @@ async fn a_member_gets_roles_an_end_an_approval_and_leaves() {
     browser.check("member-error").await;
     let address = format!("/api/organisations/{child}/members/{id}");
     owner.patch(&address, &json!({ "expires_at": "2199-12-31T23:59:59Z" })).await.expect(200);
-    browser.open(&url(&format!("{members}/members/{id}"))).await;
+    browser.open(&url(&format!("{members}/{id}"))).await;
     browser.sees("31 December 2199").await;
     browser.press("Change the last day").await;
     browser.press("No last day").await;
@@ -66,7 +66,7 @@ async fn a_member_gets_roles_an_end_an_approval_and_leaves() {
     // Where the organisation above wants approvals, the button asks for the role.
     let policy = json!({ "invitation_policy": { "approval_required": true } });
     owner.patch(&format!("/api/organisations/{child}"), &policy).await.expect(200);
-    browser.open(&url(&format!("{members}/members/{id}"))).await;
+    browser.open(&url(&format!("{members}/{id}"))).await;
     browser.fill("reason", "Ada looks after the school's requests.").await;
     browser.check("member-with-approval").await;
     browser.press("Ask for this role: Approver").await;
@@ -78,12 +78,12 @@ async fn a_member_gets_roles_an_end_an_approval_and_leaves() {
     let approve = json!({ "status": "approved" });
     assert_eq!(owner.patch(&request, &approve).await.reason(), "OWN_REQUEST");
     second.patch(&request, &approve).await.expect(200);
-    browser.open(&url(&format!("{members}/members/{id}"))).await;
+    browser.open(&url(&format!("{members}/{id}"))).await;
     browser.press("Remove the role Approver").await;
 
     // Rights from above are named with their organisation.
     add(&owner, &child, &second).await;
-    browser.open(&url(&format!("{members}/members/{}", id_of(&second).await))).await;
+    browser.open(&url(&format!("{members}/{}", id_of(&second).await))).await;
     browser.sees("As Administrator of ABC Holdings").await;
     browser.check("member-with-rights-from-above").await;
 

@@ -175,6 +175,7 @@ async fn a_portal_invites_an_external_user_and_a_subscriber_registers() {
     let member = json!({ "user_id": teacher["sub"], "roles": ["head"] });
     program.post(&format!("/api/organisations/{belfast}/members"), &member).await.expect(201);
     service.go_to(&administrator, &["Schools", "Belfast School"]).await;
+    administrator.press("Members").await;
     administrator.sees("Tess Teacher").await;
 }
 
@@ -228,6 +229,7 @@ async fn the_day_of_an_administrator_of_a_service() {
 
     // A head teacher leaves, and the successor is invited.
     service.go_to(&browser, &["Schools", "Hillside School"]).await;
+    browser.press("Members").await;
     browser.tick("Choose everybody on this page").await;
     browser.press("Remove").await;
     browser.sees("removed.").await;
@@ -237,6 +239,7 @@ async fn the_day_of_an_administrator_of_a_service() {
     browser.press("Invite").await;
     service.platform.link_mailed_to("successor@example.com").await;
     service.go_to(&browser, &["Schools", "Hillside School"]).await;
+    browser.press("Members").await;
     let text = browser.text().await;
     assert!(text.contains("successor@example.com") && !text.contains("head@example.com"), "{text}");
 

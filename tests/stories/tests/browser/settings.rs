@@ -32,7 +32,7 @@ async fn users_of_a_root_invite_and_see_people_below() {
     browser.open(&page(&format!("{root}/settings"))).await;
     browser.press("Roles").await;
     browser.check("settings-roles").await;
-    browser.press("User").await;
+    browser.press("Member").await;
     browser.check("settings-role").await;
     browser.tick("members.read").await;
     browser.tick("invitations.create").await;

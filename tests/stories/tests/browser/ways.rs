@@ -237,7 +237,7 @@ async fn a_new_address_waits_visibly_and_the_platform_owner_can_set_one() {
 
     other.open(&platform.anonymous().url(&format!("/sign-in?next=/platform/users/{id}"))).await;
     other.sign_in(OWNER).await;
-    other.press("Lost password and mailbox?").await;
+    other.press("Replace the email address").await;
     other.fill("new_email", "ada@found.example").await;
     other.fill("own_password", PASSWORD).await;
     other.press("Set the new address").await;

@@ -46,7 +46,7 @@ async fn the_ten_most_frequent_jobs_take_few_clicks() {
 
     for (job, button, answer) in [
         ("send ten invitations again", "Resend", "guest9@example.com: a new email is on its way."),
-        ("take ten invitations back", "Revoke", "guest9@example.com: taken back."),
+        ("take ten invitations back", "Revoke", "guest9@example.com: revoked."),
     ] {
         browser.press("North School").await;
         browser.press("Invitations").await;
@@ -70,6 +70,7 @@ async fn the_ten_most_frequent_jobs_take_few_clicks() {
     browser.sees("Audit log of Member 3").await;
     done("find a person").await;
 
+    browser.press("North School").await;
     browser.press("Members").await;
     browser.press("Actions for Member 1").await;
     browser.press("Administrator").await;
@@ -109,6 +110,7 @@ async fn the_ten_most_frequent_jobs_take_few_clicks() {
     browser.sees("Member 9: is now Administrator, Approver, Member.").await;
     done("give ten members a role").await;
 
+    browser.press("North School").await;
     browser.press("Members").await;
     tick_members().await;
     browser.press("Remove").await;
@@ -120,7 +122,7 @@ async fn the_ten_most_frequent_jobs_take_few_clicks() {
     browser.sees("Member 0: is a member again, as Administrator, Approver, Member.").await;
     done("undo that").await;
 
-    assert_eq!(removal, 12);
+    assert_eq!(removal, 13);
     assert_eq!(
         clicks,
         [
@@ -128,7 +130,7 @@ async fn the_ten_most_frequent_jobs_take_few_clicks() {
             ("take ten invitations back", 5),
             ("invite a person", 2),
             ("find a person", 1),
-            ("change a role", 3),
+            ("change a role", 4),
             ("approve ten requests", 10),
             ("reject a request", 2),
             ("give ten members a role", 14),
@@ -165,7 +167,7 @@ async fn each_ticked_person_gets_an_answer_and_a_rejection_can_be_undone() {
     browser.sees("Requests that wait\n2").await;
     browser.check("requests-with-chart").await;
     let height = browser.value("document.querySelector('main button').offsetHeight").await;
-    assert_eq!(height, 36, "the height of a button for a mouse");
+    assert_eq!(height, 32, "the height of a button for a mouse");
 
     browser.press("Members").await;
     browser.tick("Choose =Ada").await;
@@ -176,7 +178,7 @@ async fn each_ticked_person_gets_an_answer_and_a_rejection_can_be_undone() {
     browser.press("Remove role").await;
     browser.press("Approver").await;
     browser.sees("=Ada: is now Member.").await;
-    browser.press("Organisations").await;
+    browser.press("Switch organisation").await;
     browser.sees("All organisations").await;
     browser.sees("New organisation in North School").await;
     browser.escape().await;

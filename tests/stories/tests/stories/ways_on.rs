@@ -24,8 +24,8 @@ async fn the_nearest_text_helps_with_a_link_that_does_not_work() {
     };
     let platform = Uuid::nil().to_string();
     set(&platform, "Call the platform").await.expect(200);
-    let renamed = json!({ "help_text": "x", "display_name": "Mine" });
-    scene.owner.patch(&format!("/api/organisations/{platform}"), &renamed).await.expect(404);
+    let other = json!({ "help_text": "x", "external_id": "mine" });
+    scene.owner.patch(&format!("/api/organisations/{platform}"), &other).await.expect(404);
     let ada = scene.owner.sign_in(ADA, PASSWORD).await;
     ada.patch(&format!("/api/organisations/{platform}"), &json!({ "help_text": "x" }))
         .await

@@ -11,7 +11,6 @@ use service::Auth;
 use super::{
     error::LinkError,
     link::{Link, LinkToken},
-    terms::terms,
 };
 use crate::{
     http::{
@@ -20,14 +19,12 @@ use crate::{
         timestamp::{moment, stamp},
     },
     markup_with,
-    pages::{
-        own_invitations::{self, Offer},
-        rights::role_list,
-        second_factor::step_up,
-    },
+    pages::{own_invitations, rights::role_list, second_factor::step_up},
     translate_with,
     web::{
-        language, page,
+        language,
+        offer::{Offer, terms},
+        page,
         session::{NewSession, Session, end_session, set_user},
     },
 };

@@ -15,7 +15,6 @@ use tonic_types::StatusExt as _;
 use super::{
     error::{DeadEnd, Expired, LinkError},
     steps::Steps,
-    terms::terms,
 };
 use crate::{
     http::{clients::Gateway, problem::Problem, visitor::Visitor},
@@ -23,7 +22,9 @@ use crate::{
     openid::follow_appearance,
     pages::{rights::role_list, second_factor::ReturnTo},
     web::{
-        language, page,
+        language,
+        offer::terms,
+        page,
         request_context::{person, set_appearance, set_help, user},
     },
 };

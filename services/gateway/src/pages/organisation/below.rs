@@ -34,15 +34,32 @@ pub(super) struct Table {
 pub(super) struct Column {
     /// The message of the heading.
     pub heading: &'static str,
-    /// The end of the path of the list, and the beginning of the permission to read it.
+    /// The beginning of the permission to read it.
     pub list: &'static str,
+    /// The end of the path of a page that covers the same organisations as the figure.
+    pub path: &'static str,
     number: fn(&OrganisationCounts) -> i32,
 }
 
 static COLUMNS: [Column; 3] = [
-    Column { heading: "members", list: "members", number: |it| it.members },
-    Column { heading: "overview-invited", list: "invitations", number: |it| it.invitations },
-    Column { heading: "requests", list: "requests", number: |it| it.access_requests },
+    Column {
+        heading: "members",
+        list: "members",
+        path: "/members?below=1",
+        number: |it| it.members,
+    },
+    Column {
+        heading: "overview-invited",
+        list: "invitations",
+        path: "",
+        number: |it| it.invitations,
+    },
+    Column {
+        heading: "requests",
+        list: "requests",
+        path: "/requests",
+        number: |it| it.access_requests,
+    },
 ];
 
 impl Table {

@@ -91,6 +91,7 @@ pub(super) async fn remove(
         && !rejection.is("SUPPRESSION_NOT_FOUND")
     {
         rejection.fail_unless_kept()?;
+        return Ok(Redirect::to("/platform/suppressions").into_response());
     }
     Ok(Redirect::to("/platform/suppressions?saved=1").into_response())
 }

@@ -12,10 +12,12 @@ use service::Auth;
 use crate::{
     http::{clients::Gateway, headers::allow_redirects, input::Query, problem::Problem},
     openid::{Application, application_of, invitations_for},
-    pages::{form_messages, own_invitations::Offer},
+    pages::form_messages,
     translate_with,
     web::{
-        FormErrors, FormRejection, Submitted, page,
+        FormErrors, FormRejection, Submitted,
+        offer::Offer,
+        page,
         session::{SignedIn, local_path, sign_in_path},
     },
 };
@@ -49,9 +51,8 @@ impl Ask {
         let listed = gateway.memberships(person.clone()).list_subject_memberships(request).await?;
         let mut memberships = listed.into_inner().memberships;
         memberships.retain(|it| it.state() == MembershipState::Active);
-        let invitations = invitations_for(gateway, person, &next).await.into_iter();
         Ok(Self {
-            invitations: invitations.filter_map(|it| Offer::of(it, gateway.clock.now())).collect(),
+            invitations: invitations_for(gateway, person, &next).await,
             application,
             next,
             organisation: memberships
@@ -66,12 +67,7 @@ impl Ask {
     }
 
     fn heading(&self) -> String {
-        let message = if self.invitations.is_empty() {
-            "access-ask-application"
-        } else {
-            "access-invitation"
-        };
-        translate_with(message, "application", &self.application.name)
+        translate_with("access-ask-application", "application", &self.application.name)
     }
 
     fn show(self) -> Response {

@@ -10,7 +10,7 @@ pub(super) struct Page {
     pub links: Vec<String>,
     pub forms: Vec<Form>,
     pub headings: usize,
-    /// True if the main part has a link or a button.
+    /// True if the main part has a link or a button, or if the sidebar shows where the page is.
     pub has_way_on: bool,
     /// Controls without a label, and links and buttons without text.
     pub unnamed: Vec<String>,
@@ -165,7 +165,8 @@ impl Reader {
             }
             _ => {}
         }
-        if self.is_in("main") && (tag == "a" || tag == "button") {
+        let is_destination = self.is_in("aside") && value("aria-current") == "page";
+        if is_destination || self.is_in("main") && (tag == "a" || tag == "button") {
             self.page.has_way_on = true;
         }
         if !VOID.contains(&tag) {

@@ -1,15 +1,16 @@
-use api::organisation::v1::{ListMembershipsRequest, ListRolesRequest, Membership};
+use api::organisation::v1::{ListMembershipsRequest, ListRolesRequest, Membership, Role};
 use axum::{
     extract::{Path, State},
     response::Response,
 };
+use kernel::fold;
 
 use super::{access_in_words, read, request, state_in_words};
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
     pages::{
         lists::{self, day},
-        rights::{list_roles, role_names},
+        rights::{application_role_name, list_roles, role_name, role_names},
         tabs::Tabs,
     },
     translate,
@@ -27,10 +28,11 @@ pub(in crate::pages::organisation) async fn export(
 ) -> Result<Response, Problem> {
     let request = request(&id, &read(&id, parameters)?);
     let of_roles = ListRolesRequest { organisation_id: id.clone(), ..Default::default() };
-    let (tabs, roles) = tokio::try_join!(
+    let (tabs, mut roles) = tokio::try_join!(
         Tabs::read(&gateway, &person, &id, "members"),
         list_roles(&gateway, &person, of_roles),
     )?;
+    keep_member_apart(&mut roles);
     let page = move |page_token| {
         let request = ListMembershipsRequest { page_size: 100, page_token, ..request.clone() };
         let mut service = gateway.memberships(person.clone());
@@ -65,4 +67,38 @@ pub(in crate::pages::organisation) async fn export(
         ]
     };
     lists::export("members", titles, page, cells).await
+}
+
+/// Calls the built-in role Member "User" if a custom role has its name. An import would grant that one instead.
+fn keep_member_apart(roles: &mut [Role]) {
+    let name = fold(&role_name("user"));
+    let has_name = |it: &Role| fold(&it.key) == name || fold(&it.display_name) == name;
+    if roles.iter().any(|it| it.key != "user" && has_name(it))
+        && let Some(member) = roles.iter_mut().find(|it| it.display_name == "user")
+    {
+        member.display_name = application_role_name("user");
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_role_member_is_not_exported_under_the_name_of_a_custom_role() {
+        let role = |key: &str, name: &str| Role {
+            key: key.into(),
+            display_name: name.into(),
+            ..Role::default()
+        };
+        for (custom, expected) in [
+            (role("club", "Club"), "Member"),
+            (role("club", "member"), "User"),
+            (role("member", "Club"), "User"),
+        ] {
+            let mut roles = [role("user", "user"), custom];
+            keep_member_apart(&mut roles);
+            assert_eq!(role_names(&roles, &["user".to_owned()]), expected);
+        }
+    }
 }

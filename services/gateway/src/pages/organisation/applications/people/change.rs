@@ -45,7 +45,12 @@ pub(in super::super) async fn change(
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let mut list = read_list(&ids, parameters)?;
-    form.text("page_token").clone_into(&mut list.page_token);
+    // Earlier releases sent the search in the form.
+    if let Some((_, query)) =
+        list.filter.iter_mut().find(|(name, it)| *name == "query" && it.is_empty())
+    {
+        form.text("query").clone_into(query);
+    }
     if ["give_role", "take_role", "action", "row"].iter().any(|it| !form.text(it).is_empty()) {
         let each = for_each_ticked(&form, |key| answer(&gateway, &person, &ids.1, &form, key));
         let FormResults { answers, errors, .. } = FormResults::of(form.submit(each).await)?;
