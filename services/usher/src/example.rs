@@ -222,8 +222,8 @@ mod tests {
             "application-name",
             "application-urls",
             "application-public",
-            "application-more",
             "application-open",
+            "application-section-protocol",
             "application-logout-urls",
         ]
         .map(|key| {
