@@ -314,7 +314,7 @@ async fn keycloak_follows_usher_and_is_reconciled() {
 
     // A role at Northcare counts everywhere. A user that loses its link loses its rights.
     let helen = northcare.person(&northcare.root, "helen@example.com", &["national-admin"]).await;
-    let user = keycloak.has(&helen, "national-admin helen@example.com trust-admin").await;
+    let user = keycloak.has(&helen, "helen@example.com national-admin trust-admin").await;
     hand.delete(&format!("{user}/federated-identity/usher")).await.expect(204);
     northcare.owner.delete(&northcare.access(&northcare.root, &helen)).await.expect(204);
     keycloak.has(&helen, "disabled").await;
