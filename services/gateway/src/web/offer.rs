@@ -10,7 +10,7 @@ use crate::{http::timestamp::moment, markup_with, translate, translate_with};
 pub(crate) struct Offer {
     pub id: String,
     organisation: String,
-    /// The name of the offered application. Empty if there is none.
+    /// The display name of the application. Empty if the invitation names no application.
     pub application: String,
     pub application_id: String,
     /// The root of the organisation.

@@ -179,7 +179,7 @@ mod tests {
     use crate::testing::{ATTACKS, TestService, World, assert_is_one_clean_mail};
 
     #[tokio::test(flavor = "multi_thread")]
-    async fn an_invitation_email_names_the_application_role_and_takes_replies_to_the_inviter() {
+    async fn an_invitation_names_the_application_role_and_the_reply_address() {
         let mut world = World::default();
         let invitation = world.mail.invitation.as_mut().unwrap();
         invitation.application_role_display_names = vec!["Teacher".to_owned()];

@@ -318,7 +318,7 @@ async fn who_has_access_to_what_is_one_page_and_one_download() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn ticked_people_get_a_role_or_lose_their_access_and_every_list_is_exported() {
+async fn bulk_actions_change_access_and_every_list_is_exported() {
     let scene = Scene::set().await;
     let wiki = scene.register(json!({})).await;
     scene.grant(&wiki, &scene.school, "editor").await;

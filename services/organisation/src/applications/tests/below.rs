@@ -16,10 +16,10 @@ testkit::on_both_databases!(
     a_giver_below_keeps_and_takes_away_roles_from_above,
     an_application_can_be_hidden_from_the_organisations_below,
     only_roles_of_applications_are_given_below,
-    members_are_listed_with_the_applications_that_their_organisation_can_use,
+    members_are_listed_with_their_usable_applications,
     the_people_of_an_application_are_counted_sorted_and_filtered_by_role,
     a_refusal_names_the_role_and_the_organisation_that_can_grant_it,
-    own_invitations_are_filtered_by_the_application_that_their_organisation_can_use,
+    own_invitations_are_filtered_by_application,
 );
 
 async fn set_given_below(by: &Account, application: &str, key: &str, given_below: Option<bool>) {
@@ -273,9 +273,7 @@ async fn a_refusal_names_the_role_and_the_organisation_that_can_grant_it(test_in
     assert_eq!([role.display_name, role.organisation_display_name], named[1..]);
 }
 
-async fn own_invitations_are_filtered_by_the_application_that_their_organisation_can_use(
-    test_infra: TestInfra,
-) {
+async fn own_invitations_are_filtered_by_application(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (owner, trust) = fixture.root("Trust").await;
     let school = fixture.organisation(&owner, "Hillside", &trust).await;
@@ -290,9 +288,7 @@ async fn own_invitations_are_filtered_by_the_application_that_their_organisation
     assert_eq!(Vec::from_iter(names), ["Hillside"]);
 }
 
-async fn members_are_listed_with_the_applications_that_their_organisation_can_use(
-    test_infra: TestInfra,
-) {
+async fn members_are_listed_with_their_usable_applications(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (owner, trust) = fixture.root("Trust").await;
     let school = fixture.organisation(&owner, "School", &trust).await;
