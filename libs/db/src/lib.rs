@@ -27,7 +27,7 @@ pub use connect::{Database, DatabaseUrl, Engine};
 pub use connection::Connection;
 pub use count::{count, period_of};
 pub use lateral_join::{among, by_keys, filter_first, key_table, lateral_join};
-pub use page::{Page, PageRequest};
+pub use page::{CREATED_AT, Page, PageRequest, time_key};
 pub use prune::prune;
 pub use refused::{last_refusal, refused_writes};
 pub use transaction::Transaction;

@@ -9,6 +9,7 @@ use sea_orm::{
     QueryOrder as _, QuerySelect as _, Select, sea_query::Expr,
 };
 
+pub use self::{order::CREATED_AT, token::time_key};
 use self::{order::Order, token::Token};
 
 /// Items in one page of a list.
@@ -25,7 +26,7 @@ const MAX_LARGE_PAGE_SIZE: i32 = 1000;
 ///
 /// The column of a sort key is BINARY: it holds a folded text ([`kernel::fold`]) as UTF-8 bytes. Every
 /// database sorts bytes alike. A text column has a collation, and two servers can sort the same texts
-/// differently.
+/// differently. The exception is the key [`CREATED_AT`]: its column is a time, and [`time_key`] makes its bytes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PageRequest {
     size: u64,
@@ -124,7 +125,11 @@ impl PageRequest {
         let mut rows = rows;
         if let Some(id_before) = self.after {
             let columns = key.map(|key| Expr::col(key.as_column_ref())).into_iter();
-            let values = key.map(|_| Expr::value(self.after_key.clone())).into_iter();
+            let value = match self.order.key {
+                Some(CREATED_AT) => Expr::value(token::time_of(&self.after_key)),
+                _ => Expr::value(self.after_key.clone()),
+            };
+            let values = key.map(|_| value).into_iter();
             // Compare the columns as one tuple: then a planner finds the place in an index. It may not do so
             // for the equivalent condition with OR.
             let place = Expr::tuple(columns.chain([Expr::col(id.as_column_ref())]));

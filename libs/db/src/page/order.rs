@@ -5,7 +5,9 @@ use std::fmt;
 use kernel::ViolationReason;
 
 /// The name of the order of creation, which is the order of the identifiers.
-const CREATED_AT: &str = "created_at";
+///
+/// A list with random identifiers has it among its sort keys instead.
+pub const CREATED_AT: &str = "created_at";
 
 /// The order of a list.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -23,7 +25,7 @@ impl Order {
     pub(super) fn parse(text: &str, keys: &'static [&'static str]) -> Result<Self, UnknownOrder> {
         let mut words = text.split(' ').filter(|word| !word.is_empty());
         let key = match words.next() {
-            None | Some(CREATED_AT) => None,
+            None | Some(CREATED_AT) => keys.contains(&CREATED_AT).then_some(CREATED_AT),
             Some(named) => Some(*keys.iter().find(|key| **key == named).ok_or(UnknownOrder(keys))?),
         };
         let descending = match words.next() {
@@ -43,7 +45,7 @@ impl ViolationReason for UnknownOrder {}
 impl fmt::Display for UnknownOrder {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "expected {CREATED_AT}")?;
-        for key in self.0 {
+        for key in self.0.iter().filter(|key| **key != CREATED_AT) {
             write!(f, " or {key}")?;
         }
         f.write_str("; add \" desc\" to reverse the order")

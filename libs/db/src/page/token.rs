@@ -1,9 +1,9 @@
 //! The page token (cursor) of keyset pagination.
 
 use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
-use kernel::{Malformed, Uuid};
+use kernel::{Malformed, Time, Uuid};
 
-use super::order::Order;
+use super::order::{CREATED_AT, Order};
 
 /// The place where a page ended: the identifier and the sort key of its last row.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -32,11 +32,27 @@ impl Token {
         let bytes = URL_SAFE_NO_PAD.decode(text).map_err(|_| EXPECTED)?;
         let place = bytes.strip_prefix(&*prefix(order)).ok_or(EXPECTED)?;
         let (id, key) = place.split_first_chunk::<16>().ok_or(EXPECTED)?;
-        if order.key.is_none() && !key.is_empty() {
+        let fits_order = match order.key {
+            None => key.is_empty(),
+            Some(CREATED_AT) => time_of(key).is_some(),
+            Some(_) => true,
+        };
+        if !fits_order {
             return Err(EXPECTED);
         }
         Ok(Self { id: Uuid::from_bytes(*id), key: key.to_vec() })
     }
+}
+
+/// Returns the sort key of a time: microseconds since 1970.
+pub fn time_key(at: Time) -> Vec<u8> {
+    at.timestamp_micros().to_be_bytes().to_vec()
+}
+
+/// Parses the sort key of a time. Times before 1970 are refused: PostgreSQL cannot hold all of them.
+pub(super) fn time_of(key: &[u8]) -> Option<Time> {
+    let microseconds = i64::from_be_bytes(key.try_into().ok()?);
+    Time::from_timestamp_micros(microseconds).filter(|_| microseconds >= 0)
 }
 
 fn prefix(order: Order) -> Vec<u8> {
@@ -73,6 +89,17 @@ mod tests {
                     assert_eq!(read.ok(), (other == order).then(|| token.clone()), "{other:?}");
                 }
             }
+        }
+    }
+
+    #[test]
+    fn a_token_of_a_list_with_random_identifiers_holds_a_time() {
+        let order = Order { key: Some(CREATED_AT), descending: false };
+        let parse = |key| Token::parse(&Token { id: Uuid::nil(), key }.encode(order), order);
+        let at = Time::from_timestamp_micros(1_700_000_000_123_456).unwrap();
+        assert_eq!(time_of(&parse(time_key(at)).unwrap().key), Some(at));
+        for bad in [vec![], b"ada".to_vec(), vec![0xff; 8], vec![0x7f; 8]] {
+            assert!(parse(bad).is_err());
         }
     }
 

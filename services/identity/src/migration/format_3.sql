@@ -2,3 +2,6 @@
 
 -- The time of the first password, once the person has changed it. Until then, `password_changed_at` is that time.
 ALTER TABLE users ADD COLUMN first_password_at timestamptz;
+
+-- For the list of users. Changes of users wait while the index is built.
+CREATE INDEX users_created_at ON users (created_at, id);

@@ -27,7 +27,9 @@ pub(crate) async fn list(
 ) -> Result<ListUsersResponse, Error> {
     let ListUsersRequest { query, status, page_size, page_token, order_by, show_total } = request;
     let mut fields = Fields::default();
-    let page = PageRequest::parse_ordered(&mut fields, page_size, &page_token, &order_by, &[]);
+    // The identifiers of users are random.
+    let keys = &[db::CREATED_AT];
+    let page = PageRequest::parse_ordered(&mut fields, page_size, &page_token, &order_by, keys);
     let status = match UserStatus::try_from(status) {
         Ok(UserStatus::Unspecified) => Ok(None),
         Ok(UserStatus::Invited) => Ok(Some(Status::Invited)),
@@ -65,8 +67,8 @@ pub(crate) async fn list(
     }
     let database = identity.database.read();
     let total_size = if show_total { db::count(database, found.clone()).await? } else { 0 };
-    let rows = page.apply(found, None::<Column>, Column::Id).all(database).await?;
-    let page = page.cut(rows, |row| row.id);
+    let rows = page.apply(found, Some(Column::CreatedAt), Column::Id).all(database).await?;
+    let page = page.cut_ordered(rows, |row| (db::time_key(row.created_at), row.id));
     Ok(ListUsersResponse {
         users: page.rows.into_iter().map(Into::into).collect(),
         next_page_token: page.next_page_token,

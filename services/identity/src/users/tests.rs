@@ -16,6 +16,7 @@ testkit::on_both_databases!(
     a_new_password_ends_the_other_sessions,
     t16_a_suspended_user_is_signed_out_and_resuming_revives_no_session,
     managers_find_users_by_address_and_by_name,
+    users_are_listed_in_the_order_of_creation,
     accounts_of_others_need_the_permission,
     an_erased_account_leaves_only_its_identifier,
     a_person_can_be_asked_for_a_new_password,
@@ -174,6 +175,36 @@ async fn managers_find_users_by_address_and_by_name(test_infra: TestInfra) {
     };
     let found = manager.users().list_users(newest).await.unwrap().into_inner();
     assert_eq!((found.users[0].email.as_str(), found.total_size), ("zoe@example.com", 2));
+}
+
+async fn users_are_listed_in_the_order_of_creation(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mut created = Vec::new();
+    for number in 0..12 {
+        // Two users share each time, and pages end between them.
+        fixture.pass(Duration::milliseconds(500 * ((number + 1) % 2)));
+        let user = invite(&fixture, &format!("{number}@example.com"), "").await;
+        created.push((number / 2, user.id));
+    }
+    created.sort_unstable();
+    let mut expected: Vec<_> = created.into_iter().map(|(_, id)| id).collect();
+    for order_by in ["", "created_at desc"] {
+        let mut request = ListUsersRequest {
+            status: UserStatus::Invited.into(),
+            page_size: 3,
+            order_by: order_by.to_owned(),
+            ..Default::default()
+        };
+        let mut listed = Vec::new();
+        for _ in 0..4 {
+            let page = fixture.manager().users().list_users(request.clone()).await.unwrap();
+            let page = page.into_inner();
+            listed.extend(page.users.into_iter().map(|user| user.id));
+            request.page_token = page.next_page_token;
+        }
+        assert_eq!((&listed, request.page_token.as_str()), (&expected, ""), "{order_by}");
+        expected.reverse();
+    }
 }
 
 async fn accounts_of_others_need_the_permission(test_infra: TestInfra) {
