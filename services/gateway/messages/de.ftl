@@ -683,6 +683,7 @@ every-role = Jede Rolle
 every-application = Alle Anwendungen
 members-below = Mit Unterorganisationen
 members-access = Wer hat worauf Zugriff?
+member-active = aktiv
 member-suspended = gesperrt
 member-not-yet = beginnt später
 member-expired = beendet

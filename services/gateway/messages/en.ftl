@@ -683,6 +683,7 @@ every-role = All roles
 every-application = All applications
 members-below = Include sub-organisations
 members-access = Who has access to what?
+member-active = active
 member-suspended = suspended
 member-not-yet = begins later
 member-expired = ended

@@ -34,6 +34,15 @@ async fn staff_see_only_the_tabs_that_they_may_use() {
 }
 
 #[tokio::test]
+async fn the_platform_has_no_page_that_offers_to_close_it() {
+    let double = Double::start().await;
+    let settings = "/organisations/00000000-0000-0000-0000-000000000000/settings";
+    let answer = browse_signed_in(&double.gateway, settings).await;
+    assert_eq!(answer.status, StatusCode::SEE_OTHER);
+    assert_eq!(answer.header("location"), format!("{settings}/look"));
+}
+
+#[tokio::test]
 async fn the_lists_of_the_platform_count_and_answer_for_each_ticked_row() {
     let double = Double::start().await;
     let id = kernel::Uuid::from_u128(7).to_string();

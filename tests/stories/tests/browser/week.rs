@@ -200,5 +200,5 @@ async fn each_ticked_person_gets_an_answer_and_a_rejection_can_be_undone() {
         .open_with_cookie(&format!("/organisations/{school}/members.csv?role=user"), &cookie)
         .await;
     assert_eq!(file.lines().count(), 2, "{file}");
-    assert!(file.contains("'=Ada,ada@example.com,Member,Active,"), "{file}");
+    assert!(file.contains("'=Ada,ada@example.com,Member,active,"), "{file}");
 }

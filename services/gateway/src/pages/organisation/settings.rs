@@ -89,6 +89,10 @@ async fn show(
     Path(id): Path<String>,
 ) -> Result<Response, Problem> {
     let settings = Settings::read(&gateway, &person, &id).await?;
+    if settings.tabs.is_platform {
+        // The platform cannot be moved or closed, and its name is part of its branding.
+        return Ok(Redirect::to(&format!("/organisations/{id}/settings/look")).into_response());
+    }
     Ok(page(StatusCode::OK, settings))
 }
 

@@ -153,7 +153,7 @@ pub(super) async fn export(
     };
     let cells = |user: User, zone| {
         let status = Some(status_in_words(&user)).filter(|it| !it.is_empty());
-        let status = status.unwrap_or_else(|| translate("users-active"));
+        let status = status.unwrap_or_else(|| translate("member-active"));
         [user.display_name, user.email, status, day(user.created_at, zone)]
     };
     lists::export("users", ["import-name", "address", "state", "user-since"], page, cells).await

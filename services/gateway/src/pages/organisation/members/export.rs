@@ -59,7 +59,7 @@ pub(in crate::pages::organisation) async fn export(
             member.display_name,
             member.email,
             role_names(&roles, &member.roles),
-            state.unwrap_or_else(|| translate("members-active")),
+            state.unwrap_or_else(|| translate("member-active")),
             day(member.valid_from.or(member.created_at), zone),
             day(member.expires_at, zone),
             organisation.unwrap_or_else(|| here.clone()),

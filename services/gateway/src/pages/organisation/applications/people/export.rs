@@ -49,7 +49,7 @@ pub(in super::super) async fn export(
             one.email,
             one.organisation_display_name,
             role_names(&roles, &one.roles),
-            state.unwrap_or_else(|| translate("members-active")),
+            state.unwrap_or_else(|| translate("member-active")),
             day(one.created_at, zone),
         ]
     };
