@@ -226,6 +226,17 @@ pub async fn release(database: &Database, now: Time) -> Result<(), DbErr> {
     Ok(())
 }
 
+/// Makes the events due now whose leases end at exactly these times.
+pub async fn release_leases(database: &Database, ends: &[Time], now: Time) -> Result<(), DbErr> {
+    Entity::update_many()
+        .col_expr(Column::AvailableAt, Expr::value(now))
+        .filter(Column::Dead.is_null())
+        .filter(Column::AvailableAt.is_in(ends.iter().copied()))
+        .exec(database.write())
+        .await?;
+    Ok(())
+}
+
 /// Removes events that the bus has confirmed.
 ///
 /// Returns false if no other event was due when the removal began, so that the relay can save a claim. An event that

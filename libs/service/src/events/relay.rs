@@ -1,15 +1,17 @@
 //! The outbox relay, which publishes a service's events to the bus.
 
+mod outcome;
+
 use std::{
     mem,
-    sync::Arc,
+    sync::{Arc, Mutex, MutexGuard, PoisonError},
     time::{Duration, Instant},
 };
 
 use bus::{Bus, Message, PublishError, RetrySteps};
 use db::{Database, DbErr, outbox};
 use futures::FutureExt as _;
-use kernel::{Clock, Uuid};
+use kernel::{Clock, Time};
 use tokio::{
     sync::Semaphore,
     task::JoinSet,
@@ -32,6 +34,8 @@ pub(crate) struct Relay {
     pub steps: RetrySteps,
     pub window: u64,
     pub instruments: Instruments,
+    /// The ends of the leases that nobody works under: the claim got no answer, or the outcome was not written.
+    pub abandoned: Mutex<Vec<Time>>,
 }
 
 /// What the relay has to do after a batch. A later variant outranks an earlier one.
@@ -62,9 +66,6 @@ const CONCURRENT_BATCHES_IN_PROCESS: usize = 128;
 /// broker may take four times 10 s for it, from the wait for the connection to the last confirmation.
 const TURN_WAIT: Duration = Duration::from_secs(20);
 const _: () = assert!(TURN_WAIT.as_secs() + 40 <= LEASE.num_seconds().unsigned_abs());
-/// The backoff when writing an event's outcome fails. It applies only on the in-process bus, where the lease is long.
-const WRITE_BACKOFF: [Duration; 3] =
-    [Duration::from_secs(1), Duration::from_secs(5), Duration::from_secs(25)];
 /// The interval between two measurements of the backlog.
 const MEASURE_INTERVAL: Duration = Duration::from_secs(15);
 /// The time limit for a database query, including the time to reconnect.
@@ -173,8 +174,28 @@ impl Relay {
         }
     }
 
+    /// Releases the abandoned claims, and claims the events that are due.
     async fn claim(&self) -> Result<Vec<outbox::Model>, DbErr> {
-        bounded(outbox::claim(&self.database, self.clock.now(), self.lease(), self.window())).await
+        let now = self.clock.now();
+        let abandoned = self.abandoned().clone();
+        if !abandoned.is_empty() {
+            bounded(outbox::release_leases(&self.database, &abandoned, now)).await?;
+            self.abandoned().drain(..abandoned.len());
+        }
+        let claim = bounded(outbox::claim(&self.database, now, self.lease(), self.window())).await;
+        // The database may have committed a claim whose answer is lost.
+        claim.inspect_err(|_| self.abandon(now + self.lease()))
+    }
+
+    /// Notes a lease for the next claim to release. With a broker, it is short enough to wait for.
+    fn abandon(&self, lease_end: Time) {
+        if matches!(self.bus, Bus::Memory(_)) {
+            self.abandoned().push(lease_end);
+        }
+    }
+
+    fn abandoned(&self) -> MutexGuard<'_, Vec<Time>> {
+        self.abandoned.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Returns the most events in one claim.
@@ -211,6 +232,7 @@ impl Relay {
             }
             return Next::Claim;
         }
+        let lease_end = rows.first().map(|row| row.available_at).unwrap_or_default();
         let messages = rows.iter().map(|row| self.message(row)).collect();
         let begun = Instant::now();
         let answers = self.bus.publish(messages).await;
@@ -223,7 +245,7 @@ impl Relay {
         let finished: Vec<_> = taken.map(|(row, _)| row.id).collect();
         // This comes first: if the process crashes before it, the events are sent again.
         let finish = || outbox::finish(&self.database, &finished, self.clock.now());
-        let has_more = self.write_outcome(finish).await.unwrap_or(true);
+        let has_more = self.write_outcome(lease_end, finish).await.unwrap_or(true);
         let mut postponed = Vec::new();
         let mut bus_error = None;
         for (row, answer) in answers {
@@ -236,7 +258,7 @@ impl Relay {
                 }
                 Err(PublishError::Defer(pause, why)) => {
                     tracing::info!(service = self.service, event_id = %row.id, why, "an event is deferred");
-                    self.postpone(&[row.id], pause).await;
+                    self.postpone(lease_end, &[row.id], pause).await;
                     "postponed"
                 }
                 Err(error @ PublishError::Unroutable(_)) => {
@@ -247,7 +269,8 @@ impl Relay {
                 Err(error @ PublishError::Unpublishable(_)) => {
                     tracing::error!(service = self.service, event_id = %row.id, %error, "dead-lettered");
                     let why = error.to_string();
-                    self.write_outcome(|| outbox::dead_letter(&self.database, row.id, &why)).await;
+                    let write = || outbox::dead_letter(&self.database, row.id, &why);
+                    self.write_outcome(lease_end, write).await;
                     "buried"
                 }
                 Err(error @ PublishError::Unavailable(_)) => {
@@ -262,7 +285,7 @@ impl Relay {
         if let Some(error) = &bus_error {
             let events = postponed.len();
             tracing::warn!(service = self.service, events, %error, "events stay in the outbox");
-            self.postpone(&postponed, POLL_INTERVAL).await;
+            self.postpone(lease_end, &postponed, POLL_INTERVAL).await;
         }
         if bus_error.is_some() && finished.is_empty() {
             Next::WaitForBus
@@ -271,52 +294,6 @@ impl Relay {
         } else {
             Next::WaitForEvents
         }
-    }
-
-    /// Makes events available for the next claim at once.
-    async fn put_back(&self, rows: &[outbox::Model]) {
-        let ids: Vec<_> = rows.iter().map(|row| row.id).collect();
-        self.postpone(&ids, Duration::ZERO).await;
-    }
-
-    async fn postpone(&self, ids: &[Uuid], pause: Duration) {
-        let at = self.clock.now() + kernel::Duration::from_std(pause).unwrap_or_default();
-        self.write_outcome(|| outbox::postpone(&self.database, ids, at)).await;
-    }
-
-    /// Keeps a refused event in the outbox for a retry. The events after it can leave meanwhile.
-    async fn keep_refused(&self, row: &outbox::Model, pause: Duration, why: &str) {
-        let attempt = attempt_of(row);
-        tracing::warn!(service = self.service, event_id = %row.id, event = row.routing_key,
-            attempt, why, "an event stays in the outbox");
-        let at = self.clock.now() + kernel::Duration::from_std(pause).unwrap_or_default();
-        self.write_outcome(|| outbox::refuse(&self.database, row.id, at, why)).await;
-    }
-
-    /// Writes the outcome of events.
-    ///
-    /// If that fails, the events stay claimed and are sent again after their lease has expired; the consumers' inboxes
-    /// deduplicate them. On the in-process bus the lease is long, so the write is retried first.
-    async fn write_outcome<T, W: Future<Output = Result<T, DbErr>>>(
-        &self,
-        write: impl Fn() -> W,
-    ) -> Option<T> {
-        let pauses = match self.bus {
-            Bus::Memory(_) => WRITE_BACKOFF.as_slice(),
-            Bus::RabbitMq(_) => &[],
-        };
-        for pause in pauses {
-            match bounded(write()).await {
-                Ok(written) => return Some(written),
-                Err(error) => {
-                    tracing::warn!(service = self.service, %error, "publish outcomes are not saved yet; retrying")
-                }
-            }
-            sleep(*pause).await;
-        }
-        let warn =
-            |error: &_| tracing::warn!(service = self.service, %error, "events will be sent again");
-        bounded(write()).await.inspect_err(warn).ok()
     }
 
     fn message(&self, row: &outbox::Model) -> Message {

@@ -3,6 +3,7 @@
 use std::sync::atomic::{AtomicU32, Ordering};
 
 use bus::{BusUrl, Handler, Queue};
+use kernel::Uuid;
 use sea_orm::ConnectionTrait as _;
 
 use super::*;
@@ -16,6 +17,7 @@ fn relay(database: &Database, bus: Bus, clock: &Clock) -> Relay {
         steps: RetrySteps::default(),
         window: 1,
         instruments: Instruments::new(),
+        abandoned: Mutex::default(),
     }
 }
 
@@ -64,6 +66,32 @@ async fn an_event_that_a_crashed_process_had_claimed_is_sent_at_once() {
         .await
         .expect("the event is handled");
     assert_eq!(outbox::backlog(&database).await.unwrap().waiting, 0);
+}
+
+#[tokio::test]
+async fn an_event_whose_claim_got_no_answer_is_claimed_again_at_once() {
+    let folder = tempfile::tempdir().unwrap();
+    let database = tables(&folder).await;
+    let time = kernel::ManualClock::at(Clock::System.now());
+    let clock = Clock::Manual(time.clone());
+    let relay = relay(&database, Bus::open(&BusUrl::Memory, None, RetrySteps::default()), &clock);
+    write(&database, &clock, clock.new_id()).await;
+    let in_progress = relay.claim().await.unwrap();
+    time.advance(kernel::Duration::milliseconds(1));
+    write(&database, &clock, clock.new_id()).await;
+
+    // With `FAIL`, the change is committed, and the caller gets an error.
+    let lose_answer =
+        "CREATE TRIGGER lose_answer AFTER UPDATE ON outbox BEGIN SELECT RAISE(FAIL, 'lost'); END";
+    database.write().execute_unprepared(lose_answer).await.unwrap();
+    relay.claim().await.unwrap_err();
+    database.write().execute_unprepared("DROP TRIGGER lose_answer").await.unwrap();
+    assert_eq!(outbox::due(&database, clock.now()).one(database.read()).await.unwrap(), None);
+
+    let again = relay.claim().await.unwrap();
+    assert_eq!(again.len(), 1);
+    assert_ne!(again[0].id, in_progress[0].id);
+    assert_eq!(relay.claim().await.unwrap(), []);
 }
 
 #[tokio::test]
