@@ -35,7 +35,7 @@ use crate::{
 use ports::Ports;
 
 /// The time in which a server must start. It is enough even while the compiler uses all cores.
-const START_TIMEOUT: Duration = Duration::from_secs(120);
+const START_TIMEOUT: Duration = Duration::from_secs(300);
 
 /// The folder with the certificate of the servers, its key and its authority.
 const CERTIFICATES: &str =
