@@ -25,6 +25,7 @@ mod members;
 pub(crate) mod openapi;
 mod organisations;
 mod permissions;
+pub(crate) mod personal_data;
 pub(crate) mod proto;
 mod request;
 mod roles;
@@ -40,6 +41,7 @@ pub(crate) fn routes() -> Routes<Gateway> {
     Routes::new()
         .merge(sessions::routes())
         .merge(me::routes())
+        .merge(personal_data::routes())
         .merge(users::routes())
         .merge(factors::routes())
         .merge(directories::routes())

@@ -4,6 +4,7 @@ mod access_request;
 mod account;
 mod answers;
 mod challenge;
+mod confirm_name;
 mod device;
 mod directory;
 mod form_messages;
@@ -18,6 +19,7 @@ mod organisations;
 mod overlap;
 mod own_invitations;
 mod password;
+mod person;
 mod platform;
 mod registration;
 mod requests;
@@ -25,6 +27,7 @@ mod rights;
 mod search;
 mod second_factor;
 mod sign_in;
+mod sign_ins;
 mod sign_up;
 mod tabs;
 mod unsubscribe;
@@ -43,10 +46,12 @@ pub(crate) fn routes() -> Router<Gateway> {
         .merge(language_switch::routes())
         .merge(search::routes())
         .merge(sign_in::routes())
+        .merge(sign_ins::routes())
         .merge(directory::routes())
         .merge(sign_up::routes())
         .merge(second_factor::routes())
         .merge(keep_factors::routes())
+        .merge(confirm_name::routes())
         .merge(password::routes())
         .merge(account::routes())
         .merge(registration::routes())

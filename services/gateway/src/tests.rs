@@ -18,6 +18,7 @@ mod organisation;
 mod overview;
 mod pages;
 mod password;
+mod person;
 mod platform;
 mod requests;
 mod rest;

@@ -42,7 +42,7 @@ async fn handle(identity: &Identity, message: Message) -> Result<(), HandlerErro
     settle(identity, id).await.map_err(|error| HandlerError::Retry(error.to_string()))
 }
 
-/// Removes a user who waits for that. A person who has not enrolled gets no other email about their account.
+/// Removes a user who waits for that. Without an invitation, such a person gets no other email about their account.
 pub(crate) async fn settle(identity: &Identity, id: Uuid) -> Result<(), db::DbErr> {
     let user = user::Entity::find_by_id(id).one(identity.database.read()).await?;
     if let Some(user) = user.filter(|user| user.expiry_mailed_at.is_some()) {

@@ -10,5 +10,6 @@ pub(crate) mod id_token_key;
 pub(crate) mod remembered_browser;
 pub(crate) mod service_account;
 pub(crate) mod session;
+pub(crate) mod sign_in;
 pub(crate) mod ticket;
 pub(crate) mod user;

@@ -24,7 +24,7 @@ use tonic::{Request, Response, Status, service::Routes};
 use crate::{
     Identity,
     device::{Device, network::ClientNetwork},
-    email_changes, keys, service_accounts, users, verifications,
+    email_changes, keys, password_resets, service_accounts, users, verifications,
 };
 
 pub(crate) fn routes(identity: Identity, limit: usize) -> Routes {
@@ -113,6 +113,34 @@ impl UserService for Identity {
     ) -> Result<Response<ListUsersResponse>, Status> {
         let caller = Caller::of(&request)?;
         Ok(Response::new(users::list::list(self, &caller, request.into_inner()).await?))
+    }
+
+    async fn get_sign_in_status(
+        &self,
+        request: Request<GetSignInStatusRequest>,
+    ) -> Result<Response<GetSignInStatusResponse>, Status> {
+        let caller = Caller::of(&request)?;
+        let answer =
+            users::get_sign_in_status::get_sign_in_status(self, &caller, request.into_inner());
+        Ok(Response::new(answer.await?))
+    }
+
+    async fn unlock_user(
+        &self,
+        request: Request<UnlockUserRequest>,
+    ) -> Result<Response<UnlockUserResponse>, Status> {
+        let caller = Caller::of(&request)?;
+        let answer = users::unlock::unlock(self, &caller, request.into_inner());
+        Ok(Response::new(answer.await?))
+    }
+
+    async fn send_password_reset(
+        &self,
+        request: Request<SendPasswordResetRequest>,
+    ) -> Result<Response<SendPasswordResetResponse>, Status> {
+        let caller = Caller::of(&request)?;
+        let answer = password_resets::send::send(self, &caller, request.into_inner());
+        Ok(Response::new(answer.await?))
     }
 
     async fn update_user(

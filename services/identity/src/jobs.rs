@@ -7,7 +7,7 @@ use service::{PeriodicJob, Timer};
 
 use crate::{
     Identity, authenticators::totp, directories, email_changes, entity, factors, openid, sessions,
-    users,
+    sign_in_history, users,
 };
 
 pub(crate) fn periodic(identity: &Identity) -> Vec<PeriodicJob> {
@@ -20,6 +20,7 @@ pub(crate) fn timers(identity: &Identity) -> Vec<Timer> {
         email_changes::end_due_disputes::timer(identity.clone()),
         email_changes::replace_due::timer(identity.clone()),
         factors::reset_due::timer(identity.clone()),
+        sign_in_history::flush::timer(identity.clone()),
     ]
 }
 
@@ -31,13 +32,14 @@ where
     Arc::new(move || Box::pin(run(identity.clone())))
 }
 
-/// Deletes expired tickets, device logins, remembered browsers and sessions.
+/// Deletes expired tickets, device logins, remembered browsers, sign-ins and sessions.
 async fn prune_expired(identity: Identity) -> Result<(), DbErr> {
     let database = &identity.database;
     let now = identity.clock.now();
     entity::ticket::prune(database, now).await?;
     entity::device_login::prune(database, now).await?;
     entity::remembered_browser::prune(database, now).await?;
+    entity::sign_in::prune(database, now, identity.sign_in_retention).await?;
     identity.end_expired_sessions(now).await?;
     entity::session::prune(database, now).await?;
     entity::client_session::prune(database, now).await

@@ -14,6 +14,7 @@
 //! - `email_addresses`: stores addresses, and keeps them unique.
 //! - `links`: emailed links and one-time codes.
 //! - `sessions`: tokens and sign-out.
+//! - `sign_in_history`: the record of sign-ins and failures.
 //! - `passwords`: hashing and the login lockout.
 //! - `authenticators`: TOTP, passkeys and recovery codes.
 //! - `sign_in`: sign-in, refresh, the MFA challenge and step-up.
@@ -59,6 +60,7 @@ mod rate_limits;
 mod service_accounts;
 mod sessions;
 mod sign_in;
+mod sign_in_history;
 mod sign_up;
 mod users;
 mod verifications;
@@ -118,6 +120,7 @@ const PUBLIC: &[&str] = &[
     "/usher.identity.v1.ChallengeService/InspectChallengeLink",
     "/usher.identity.v1.ChallengeService/ResetPassword",
     "/usher.identity.v1.ChallengeService/UndoEmailChange",
+    "/usher.identity.v1.ChallengeService/ConfirmName",
     "/usher.identity.v1.ChallengeService/RequestSignUp",
     "/usher.identity.v1.ChallengeService/CompleteSignUp",
     "/usher.identity.v1.FactorService/BeginLinkChallenge",
@@ -180,6 +183,9 @@ struct Identity {
     openid: Arc<openid::Provider>,
     directories: Arc<directories::Connections>,
     hashing: Arc<Hashing>,
+    /// The sign-ins that are not in the database yet.
+    sign_ins: Arc<sign_in_history::buffer::Buffer>,
+    sign_in_retention: Duration,
     peers: Peers,
     /// The URL of the gateway, with which links begin.
     public_url: String,
@@ -217,6 +223,8 @@ impl Identity {
             openid: Arc::new(openid::Provider::open(infra)),
             directories: Arc::new(directories::Connections::open(infra)),
             hashing: Arc::new(Hashing::new(infra.settings.hashing_permits)),
+            sign_ins: Arc::default(),
+            sign_in_retention: infra.settings.sign_in_retention,
             peers: infra.peers(NAME)?,
             public_url: infra.settings.public_url.clone(),
             session_idle: infra.settings.session_idle,

@@ -3,5 +3,6 @@
 pub(crate) mod recover;
 pub(crate) mod request;
 pub(crate) mod reset_password;
+pub(crate) mod send;
 #[cfg(test)]
 mod tests;

@@ -3,11 +3,14 @@
 use kernel::{Fields, Uuid, parse_id};
 use sea_orm::EntityTrait as _;
 use service::Caller;
+use tonic::Code;
 
 use crate::{Identity, entity::user, error::Error};
 
 /// The permission at the platform to manage the accounts of other people.
 const MANAGE: &str = "users.manage";
+/// The permission at the platform to read accounts, and to help people sign in.
+const SUPPORT: &str = "users.support";
 
 /// Requires the permission `users.manage` at the platform. The organisation service knows who has it.
 pub(crate) async fn require_manager(identity: &Identity, caller: &Caller) -> Result<(), Error> {
@@ -16,20 +19,56 @@ pub(crate) async fn require_manager(identity: &Identity, caller: &Caller) -> Res
     if may { Ok(()) } else { Err(Error::PermissionMissing(MANAGE)) }
 }
 
+/// Requires the permission `users.support` or `users.manage` at the platform.
+pub(crate) async fn require_support(identity: &Identity, caller: &Caller) -> Result<(), Error> {
+    match require_manager(identity, caller).await {
+        Err(missing @ Error::PermissionMissing(_)) => {
+            match identity.peers.allow(caller, Uuid::nil(), SUPPORT).await {
+                Ok(true) => Ok(()),
+                // During an upgrade, an earlier release may answer. It has no such permission.
+                Err(status) if status.code() != Code::InvalidArgument => {
+                    Err(Error::Peer(Box::new(status)))
+                }
+                _ => Err(missing),
+            }
+        }
+        answer => answer,
+    }
+}
+
+/// Reads the user of a request that changes nothing, as [`own_or_managed`] does. `users.support` is enough.
+pub(crate) async fn own_or_supported(
+    identity: &Identity,
+    caller: &Caller,
+    user_id: &str,
+) -> Result<Uuid, Error> {
+    let (id, is_own) = read_user(caller, user_id)?;
+    if !is_own {
+        require_support(identity, caller).await?;
+    }
+    Ok(id)
+}
+
 /// Reads the user of a request: the caller if it is empty. Another user needs `users.manage` at the platform.
 pub(crate) async fn own_or_managed(
     identity: &Identity,
     caller: &Caller,
     user_id: &str,
 ) -> Result<Uuid, Error> {
+    let (id, is_own) = read_user(caller, user_id)?;
+    if !is_own {
+        require_manager(identity, caller).await?;
+    }
+    Ok(id)
+}
+
+/// Returns the user of a request, and true if that is the calling person.
+fn read_user(caller: &Caller, user_id: &str) -> Result<(Uuid, bool), Error> {
     let id = match user_id {
         "" => caller.subject,
         id => Fields::only("user_id", parse_id(id))?,
     };
-    if id != caller.subject || !caller.is_person() {
-        require_manager(identity, caller).await?;
-    }
-    Ok(id)
+    Ok((id, id == caller.subject && caller.is_person()))
 }
 
 /// Requires the platform owner.

@@ -22,6 +22,9 @@ pub(crate) const PASSWORDS_PER_ACCOUNT: RateLimit =
 /// Accounts with a wrong password from one network, except in `unlimited_networks`.
 pub(crate) const ACCOUNTS_PER_NETWORK: RateLimit =
     RateLimit::new("attempts", 30, RateLimit::HOUR, CountLocally);
+/// Times that staff lift the lockouts of one account.
+pub(crate) const UNLOCKS_PER_ACCOUNT: RateLimit =
+    RateLimit::new("unlocks", 3, RateLimit::DAY, CountLocally);
 
 /// Links or codes for one purpose to one address.
 pub(crate) const MESSAGES_PER_ADDRESS: RateLimit =
@@ -32,6 +35,9 @@ pub(crate) const MESSAGES_PER_REQUESTER: RateLimit =
 /// Links that one address in `unlimited_networks` asks for.
 pub(crate) const MESSAGES_PER_SHARED_NETWORK: RateLimit =
     RateLimit::new("messages", 1_000, RateLimit::HOUR, CountLocally);
+/// Names that all organisations together propose to one person. Further ones are dropped without an error.
+pub(crate) const NAME_PROPOSALS_PER_PERSON: RateLimit =
+    RateLimit::new("names:person", 5, RateLimit::DAY, CountLocally);
 /// SMS codes to one unconfirmed phone number, over all accounts.
 pub(crate) const CODES_PER_NEW_NUMBER: RateLimit =
     RateLimit::new("codes", 5, RateLimit::DAY, CountLocally);

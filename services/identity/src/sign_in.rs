@@ -10,6 +10,7 @@ pub(crate) mod answer_challenge;
 pub(crate) mod begin_challenge;
 pub(crate) mod begin_link_challenge;
 mod challenge;
+pub(crate) mod check_recent;
 mod codes;
 pub(crate) mod complete_challenge;
 pub(crate) mod create_session;

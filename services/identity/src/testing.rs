@@ -3,7 +3,8 @@
 use std::sync::{Arc, MutexGuard};
 
 use api::identity::v1::{
-    CreateSessionRequest, CreateSessionResponse, Device,
+    CreateSessionRequest, CreateSessionResponse, Device, GetSignInStatusRequest,
+    ListSignInsRequest, ListUsersRequest, SignIn, SignInStatus,
     challenge_service_client::ChallengeServiceClient,
     device_login_service_client::DeviceLoginServiceClient,
     directory_service_client::DirectoryServiceClient, factor_service_client::FactorServiceClient,
@@ -107,6 +108,13 @@ impl TestService {
         Caller(self.served.connection(&self.test_infra.person_token(id)))
     }
 
+    /// A signed-in person who has `users.support`, and no other permission.
+    pub(crate) fn helpdesk(&self) -> Caller {
+        let id = self.new_id();
+        self.organisations.state().helpdesk.insert(id);
+        Caller(self.served.connection(&self.test_infra.person_token(id)))
+    }
+
     /// Signs a person in with a browser.
     pub(crate) async fn sign_in(
         &self,
@@ -118,6 +126,32 @@ impl TestService {
             device: Some(Device { is_browser: true, ..Default::default() }),
         };
         Ok(self.sessions().create_session(request).await?.into_inner())
+    }
+
+    /// Waits until the sign-in history of a user has this many attempts. Returns it, the newest first.
+    pub(crate) async fn sign_ins(&self, user_id: &str, attempts: i32) -> Vec<SignIn> {
+        let request = ListSignInsRequest { user_id: user_id.to_owned(), ..Default::default() };
+        let helpdesk = self.helpdesk();
+        testkit::eventually("the sign-ins are written", async || {
+            let found = helpdesk.sessions().list_sign_ins(request.clone()).await.unwrap();
+            let found = found.into_inner().sign_ins;
+            (found.iter().map(|it| it.attempts).sum::<i32>() >= attempts).then_some(found)
+        })
+        .await
+    }
+
+    /// What keeps a user from signing in, as the help desk reads it.
+    pub(crate) async fn sign_in_status(&self, id: &str) -> SignInStatus {
+        let request = GetSignInStatusRequest { id: id.to_owned() };
+        let answer = self.helpdesk().users().get_sign_in_status(request).await.unwrap();
+        answer.into_inner().sign_in_status.unwrap()
+    }
+
+    /// The identifier of the user with this address.
+    pub(crate) async fn id_of(&self, email: &str) -> String {
+        let request = ListUsersRequest { query: email.to_owned(), ..Default::default() };
+        let found = self.helpdesk().users().list_users(request).await.unwrap();
+        found.into_inner().users.remove(0).id
     }
 
     /// Moves the clock forward.

@@ -2,6 +2,7 @@
 
 pub(crate) mod activation;
 pub(crate) mod change_password;
+pub(crate) mod confirm_name;
 pub(crate) mod create_invited;
 pub(crate) mod disposal;
 pub(crate) mod dispose_unused;
@@ -10,10 +11,15 @@ pub(crate) mod erase;
 pub(crate) mod get;
 pub(crate) mod get_current;
 pub(crate) mod get_mail;
+pub(crate) mod get_sign_in_status;
 pub(crate) mod list;
+mod lockouts;
+pub(crate) mod propose_name;
 pub(crate) mod rename_invited;
 pub(crate) mod resume;
 pub(crate) mod suspend;
+mod unenrolled;
+pub(crate) mod unlock;
 pub(crate) mod update;
 
 use api::organisation::v1::{

@@ -9,6 +9,7 @@ pub(crate) mod extend;
 pub(crate) mod get;
 pub(crate) mod get_cause;
 pub(crate) mod list;
+pub(crate) mod list_own;
 pub(crate) mod prune;
 pub(crate) mod record;
 pub(crate) mod recover;

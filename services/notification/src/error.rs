@@ -20,6 +20,9 @@ pub(crate) enum Error {
     /// The caller lacks this permission at the organisation or at the platform.
     #[error("you need the permission {0} for this")]
     PermissionMissing(&'static str),
+    /// The caller is no person who has signed in within the last five minutes.
+    #[error("sign in again, and repeat this within five minutes")]
+    RecentSignInRequired,
     /// The caller sets a new sender address, which needs this permission at the platform.
     #[error("only the platform can set a new sender address: you need the permission {0} there")]
     SenderAddressNotAllowed(&'static str),
@@ -115,11 +118,12 @@ impl From<Error> for Status {
             Error::Template(cause) => return service::internal(cause),
             Error::NoRandomness => return service::internal(&error),
             Error::PeerUnavailable(code) => {
-                tracing::warn!(?code, "the organisation service is unavailable");
+                tracing::warn!(?code, "another service is unavailable");
                 (Code::Unavailable, "PEER_UNAVAILABLE", vec![], Some(Duration::from_secs(1)))
             }
             Error::ScopeMissing(scope) => (Code::PermissionDenied, "SCOPE_MISSING", vec![("required", (*scope).to_owned())], None),
             Error::PermissionMissing(permission) | Error::SenderAddressNotAllowed(permission) => (Code::PermissionDenied, "PERMISSION_MISSING", vec![("permission", (*permission).to_owned())], None),
+            Error::RecentSignInRequired => (Code::FailedPrecondition, "RECENT_SIGN_IN_REQUIRED", vec![], None),
             Error::DeliveryNotFound => (Code::NotFound, "DELIVERY_NOT_FOUND", vec![], None),
             Error::DeliveryClaimed(left) => (Code::Aborted, "DELIVERY_CLAIMED", vec![], Some(*left)),
             Error::ClaimLost => (Code::Aborted, "CLAIM_LOST", vec![], None),

@@ -16,7 +16,8 @@ use tonic::{Request, Response, Status, service::Routes};
 use crate::{
     Notification, dead_letters,
     deliveries::{
-        claim, extend, get, get_cause, list, record, report_bounce, resend, retry_now, withdraw,
+        claim, extend, get, get_cause, list, list_own, record, report_bounce, resend, retry_now,
+        withdraw,
     },
     senders, suppressions, templates,
 };
@@ -93,6 +94,14 @@ impl DeliveryService for Grpc {
     ) -> Result<Response<ListDeliveriesResponse>, Status> {
         let caller = Caller::of(&request)?;
         Ok(list::list_deliveries(&self.0, &caller, request.into_inner()).await?.into())
+    }
+
+    async fn list_own_deliveries(
+        &self,
+        request: Request<ListOwnDeliveriesRequest>,
+    ) -> Result<Response<ListOwnDeliveriesResponse>, Status> {
+        let caller = Caller::of(&request)?;
+        Ok(list_own::list_own_deliveries(&self.0, &caller, request.into_inner()).await?.into())
     }
 
     async fn withdraw_delivery(

@@ -20,7 +20,7 @@ pub(crate) const READ_TEMPLATES: &str = "templates.read";
 pub(crate) const UPDATE_TEMPLATES: &str = "templates.update";
 
 /// The scope, and the permission at the platform, of its operators.
-const OPERATE: &str = "operations.manage";
+pub(crate) const OPERATE: &str = "operations.manage";
 
 /// Fails unless the caller is a platform operator. No transaction may be open.
 pub(crate) async fn require_operator(
@@ -37,6 +37,21 @@ pub(crate) async fn is_operator(
     caller: &Caller,
 ) -> Result<bool, Error> {
     has_permission(notification, caller, PLATFORM, OPERATE).await
+}
+
+/// Returns true if the caller may see the deliveries of all organisations, to help people. No transaction may be
+/// open.
+///
+/// That alone does not show what a mail server has replied: a spam filter can quote the email's link or code.
+pub(crate) async fn is_help_desk(
+    notification: &Notification,
+    caller: &Caller,
+) -> Result<bool, Error> {
+    match notification.peers.allow(caller, PLATFORM, "users.support").await {
+        // During an upgrade, an earlier release may answer. It has no such permission.
+        Err(status) if status.code() == tonic::Code::InvalidArgument => Ok(false),
+        answer => answer.map_err(unavailable),
+    }
 }
 
 /// Returns true if the caller holds a permission at an organisation. No transaction may be open.

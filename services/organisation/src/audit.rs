@@ -7,6 +7,7 @@ pub(crate) mod export;
 mod filter;
 pub(crate) mod find_people;
 pub(crate) mod list;
+pub(crate) mod list_own;
 mod names;
 pub(crate) mod seal;
 #[cfg(test)]

@@ -6,3 +6,4 @@ pub(crate) mod invitation_callback;
 pub(crate) mod platform_owner_created;
 pub(crate) mod remote_audit;
 pub(crate) mod user_changed;
+pub(crate) mod user_signed_in;

@@ -26,6 +26,7 @@ pub(crate) enum Error {
     RequestIdReused,
     Denied(Denied),
     ScopeMissing(&'static str),
+    RecentSignInRequired,
     OrganisationNotFound,
     DepthExceeded {
         max_depth: i32,
@@ -79,6 +80,9 @@ pub(crate) enum Error {
     DirectoryRequired,
     TooManyInvitations {
         limit: &'static str,
+        retry_after: Duration,
+    },
+    TooManyNameProposals {
         retry_after: Duration,
     },
     ImportNotFound,
@@ -202,6 +206,7 @@ impl Error {
             Self::NotPending(state) => of_state(*state),
             Self::RequestIdReused => plain(AlreadyExists, "REQUEST_ID_REUSED", "this request_id was already used for a different request; choose a new one"),
             Self::ScopeMissing(scope) => with(PermissionDenied, "SCOPE_MISSING", "the access token lacks a required scope", "required", scope),
+            Self::RecentSignInRequired => plain(FailedPrecondition, "RECENT_SIGN_IN_REQUIRED", "sign in again, and repeat this within five minutes"),
             Self::OrganisationNotFound => plain(NotFound, "ORGANISATION_NOT_FOUND", "there is no such organisation"),
             Self::DepthExceeded { max_depth } => with(FailedPrecondition, "DEPTH_EXCEEDED", "the tree of organisations would become deeper than the limit", "max_depth", max_depth),
             Self::MovePointless => plain(FailedPrecondition, "MOVE_POINTLESS", "an organisation cannot be moved below itself or to the parent that it already has"),
@@ -237,6 +242,10 @@ impl Error {
             Self::TooManyInvitations { limit, retry_after } => Some(Refusal {
                 retry_after: Some(*retry_after),
                 ..with(ResourceExhausted, "TOO_MANY_INVITATIONS", "too many invitations; try again later", "limit", limit)?
+            }),
+            Self::TooManyNameProposals { retry_after } => Some(Refusal {
+                retry_after: Some(*retry_after),
+                ..plain(ResourceExhausted, "TOO_MANY_NAME_PROPOSALS", "too many names were proposed; try again later")?
             }),
             Self::ImportNotFound => plain(NotFound, "INVITATION_IMPORT_NOT_FOUND", "there is no such import"),
             Self::ImportNotReady { state } => with(FailedPrecondition, "INVITATION_IMPORT_NOT_READY", "the import cannot be started or stopped now", "state", state),

@@ -2,6 +2,7 @@
 
 pub(crate) mod accept;
 pub(crate) mod acceptance;
+pub(crate) mod correct_email;
 pub(crate) mod count;
 pub(crate) mod create;
 pub(crate) mod decline;
@@ -9,6 +10,7 @@ pub(crate) mod decline_link;
 pub(crate) mod draft;
 pub(crate) mod edit;
 pub(crate) mod expire;
+pub(crate) mod find_link;
 pub(crate) mod get;
 pub(crate) mod get_mail;
 pub(crate) mod import;
@@ -21,6 +23,7 @@ pub(crate) mod reconcile;
 pub(crate) mod reissue;
 pub(crate) mod remind;
 pub(crate) mod renew_link;
+pub(crate) mod resend;
 pub(crate) mod revoke;
 mod rotate_link;
 pub(crate) mod rows;

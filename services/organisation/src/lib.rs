@@ -183,6 +183,7 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
         consumers::delivery_changed::consumer(organisations.clone()),
         consumers::remote_audit::consumer(organisations.clone()),
         consumers::user_changed::consumer(organisations.clone()),
+        consumers::user_signed_in::consumer(organisations.clone()),
         consumers::invitation_callback::consumer(organisations.clone()),
         consumers::access_callback::consumer(organisations.clone()),
     ];
@@ -198,6 +199,7 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
         invitations::reconcile::timer(organisations.clone(), infra.bus.clone()),
         invitations::remind::timer(organisations.clone()),
         memberships::begin_and_end::timer(organisations.clone()),
+        people::sign_in::timer(organisations.clone()),
     ];
     module.measurements = vec![invitations::unsent::measurement(organisations.clone())];
     module.ready = vec![knows_the_platform_owner(database.clone(), infra.clock.clone())];

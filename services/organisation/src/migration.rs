@@ -81,7 +81,7 @@ pub(crate) async fn insert_initial_rows(database: &Database, now: Time) -> Resul
     let itself = ancestor::Model { organisation_id: PLATFORM, ancestor_id: PLATFORM, distance: 0 };
     let roles = BuiltIn::ALL.map(|built_in| role::Model {
         id: built_in.id(),
-        owner_id: PLATFORM,
+        owner_id: role::owner_of(built_in),
         is_application_role: false,
         key: built_in.key().to_owned(),
         folded_key: built_in.key().to_owned(),

@@ -1,4 +1,6 @@
-//! Keeps the copies of accounts in sync with the identity service: name, email address and suspension.
+//! Keeps the copies of accounts in sync with the identity service: name, email address, suspension and sign-in.
+
+pub(crate) mod sign_in;
 
 use std::cmp::Reverse;
 
@@ -97,6 +99,10 @@ pub(crate) async fn remember(
         as_of: Set(as_of),
         is_suspended: NotSet,
         suspension_as_of: NotSet,
+        last_sign_in_on: NotSet,
+        observed_since: NotSet,
+        has_mfa: NotSet,
+        sign_in_as_of: NotSet,
     };
     let upsert = OnConflict::column(Column::UserId)
         .update_columns([Column::Email, Column::DisplayName, Column::SearchEmail, Column::AsOf])

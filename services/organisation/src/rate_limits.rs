@@ -17,6 +17,12 @@ pub(crate) const ACCOUNT_LOOKUPS: RateLimit =
 /// Requests for a new link with one expired invitation link.
 pub(crate) const LINK_RENEWALS: RateLimit =
     RateLimit::new("invitations:recipient", 3, RateLimit::DAY, CountLocally);
+/// Names that one caller proposes for members.
+pub(crate) const NAME_PROPOSALS_PER_CALLER: RateLimit =
+    RateLimit::new("names:caller", 100, RateLimit::DAY, CountLocally);
+/// Names that one organisation proposes for one member.
+pub(crate) const NAME_PROPOSALS_PER_MEMBER: RateLimit =
+    RateLimit::new("names:member", 3, RateLimit::DAY, CountLocally);
 
 /// The configured limits on invitations, reissues and direct additions.
 #[derive(Clone, Copy, Debug)]

@@ -85,7 +85,7 @@ pub(crate) async fn find_visible_to(
         }));
     }
     let subject = call.subject;
-    let organisation = role.owner_id;
+    let organisation = BuiltIn::of(id).map_or(role.owner_id, |_| PLATFORM);
     let rights = call.rights(connection, organisation, now).await?;
     let read = Permission::OrganisationsRead;
     let sees = BuiltIn::of(id).is_some()

@@ -14,6 +14,7 @@ use std::sync::Arc;
 
 use api::{
     identity::v1::{
+        challenge_service_server::ChallengeServiceServer,
         service_account_service_server::ServiceAccountServiceServer,
         user_service_server::UserServiceServer, *,
     },
@@ -73,9 +74,12 @@ impl TestService {
             clock: test_infra.infra.clock.clone(),
             signer: test_infra.infra.signer(),
             users: Arc::default(),
+            proposed_names: Arc::default(),
             services: Arc::default(),
+            answers_batches: Arc::default(),
         };
         let routes = Routes::new(UserServiceServer::new(accounts.clone()))
+            .add_service(ChallengeServiceServer::new(accounts.clone()))
             .add_service(ServiceAccountServiceServer::new(accounts.clone()));
         let public = &["/usher.identity.v1.ServiceAccountService/IssueServiceToken"];
         let identity = Module { grpc: Some(routes), public, ..Module::new("identity") };
@@ -220,6 +224,11 @@ impl TestService {
     /// Changes a person's account in the identity service.
     pub(crate) fn change_account(&self, who: &Account, change: impl FnOnce(&mut User)) {
         change(self.accounts.users.lock().unwrap().get_mut(&who.email).unwrap());
+    }
+
+    /// Lets the service read sign-ins from the identity service.
+    pub(crate) fn tell_sign_ins(&self) {
+        self.accounts.answers_batches.store(true, std::sync::atomic::Ordering::SeqCst);
     }
 
     /// Returns the policy for a person's sign-in, as the identity service reads it.

@@ -8,7 +8,8 @@ const LAYERS: [(&str, &[&str]); 3] = [
     ("gateway", &["http", "web", "api", "openid", "mailbox", "pages"]),
     ("identity", &[
         "domain", "error", "entity", "migration", "keys", "device", "rate_limits", "permissions", "appearance",
-        "events", "email_addresses", "links", "sessions", "passwords", "authenticators", "sign_in", "factors",
+        "events", "email_addresses", "links", "sessions", "sign_in_history", "passwords",
+        "authenticators", "sign_in", "factors",
         "users", "email_changes", "password_resets", "verifications", "service_accounts", "device_logins", "openid",
         "sign_up", "directories", "owner", "consumers", "jobs", "grpc",
     ]),

@@ -299,7 +299,7 @@ impl Scene {
     ///
     /// The broker's management reports messages late, hence the seven seconds. Returns false if something is
     /// still waiting after [`longest_silence`].
-    async fn becomes_idle(&self) -> bool {
+    pub async fn becomes_idle(&self) -> bool {
         let mut idle_since = Instant::now();
         let deadline = idle_since + longest_silence();
         let mut pace = interval(Duration::from_millis(500));

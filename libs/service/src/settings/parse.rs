@@ -81,6 +81,12 @@ pub(super) fn parse_session(text: &str) -> Result<kernel::Duration, ()> {
     kernel::parse_duration(text).filter(|it| allowed.contains(it)).ok_or(())
 }
 
+/// The retention of sign-ins: one day to two years.
+pub(super) fn parse_retention(text: &str) -> Result<kernel::Duration, ()> {
+    let allowed = kernel::Duration::days(1)..=kernel::Duration::days(730);
+    kernel::parse_duration(text).filter(|it| allowed.contains(it)).ok_or(())
+}
+
 /// Parses how long before expiry a reminder is sent: at most 30 days, or `0` for no reminder.
 pub(super) fn parse_reminder(text: &str) -> Result<kernel::Duration, ()> {
     let reminder =

@@ -170,7 +170,7 @@ settings! {
         "Shared networks, such as a school's, with relaxed rate limits. Wrong passwords from there count only for each account, and users there can request 1,000 emails an hour instead of 30";
     help_contact: Option<String> = |it| it.optional(|text| kernel::DisplayName::parse(text).map(String::from));
         plain("one line, such as help@example.com", "", &[Gateway]),
-        "Support contact that the sign-in page shows to users whose account is suspended";
+        "Support contact that the sign-in pages show to users who are suspended or asked for an MFA code";
     management_listen: SocketAddr = |it| it.address(|ports| ports.1);
         plain("ADDRESS:PORT", "127.0.0.1 and 9464 identity, 9465 organisation, 9466 notification, 9467 mailer, 9468 gateway", ALL),
         "Listen address of /livez, /readyz and /metrics (plain HTTP). The keycloak service uses port 9469";
@@ -234,6 +234,9 @@ settings! {
     session_life: kernel::Duration = |it| it.parse(parse_session);
         plain("a duration such as 12h or 30d, from 5m to 90d", "30d", &[Identity]),
         "Maximum lifetime of a browser session, even if it is in use";
+    sign_in_retention: kernel::Duration = |it| it.parse(parse_retention);
+        plain("a duration such as 90d, from 1d to 730d", "90d", &[Identity]),
+        "Retention of the sign-in history";
     rpc_timeout: Duration = |it| it.parse(parse_timeout);
         plain("a duration from 1s to 60s such as 10s", "10s", ALL),
         "Timeout of a call. A caller's shorter deadline takes precedence";

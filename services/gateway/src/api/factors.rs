@@ -217,6 +217,7 @@ fn about_request_reset() -> Operation {
     .answers::<FactorReset>()
     .refuses(403, &["PERMISSION_MISSING"])
     .refuses(404, &["USER_NOT_FOUND", "FACTOR_NOT_FOUND"])
+    .refuses(409, &["NO_SECOND_ADMINISTRATOR"])
 }
 
 /// `DELETE /api/users/{id}/factor-reset`: stops that removal.

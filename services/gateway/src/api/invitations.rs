@@ -6,9 +6,10 @@
 mod view;
 
 use api::organisation::v1::{
-    CreateInvitationRequest, Invitation, ListInvitationsRequest, ListInvitationsResponse,
-    ListOwnInvitationsRequest, ListOwnInvitationsResponse, TakeOverInvitationsRequest,
-    TakeOverInvitationsResponse, invitation_service_client::InvitationServiceClient,
+    CorrectInvitationEmailRequest, CreateInvitationRequest, Invitation, ListInvitationsRequest,
+    ListInvitationsResponse, ListOwnInvitationsRequest, ListOwnInvitationsResponse,
+    TakeOverInvitationsRequest, TakeOverInvitationsResponse,
+    invitation_service_client::InvitationServiceClient,
 };
 use axum::http::StatusCode;
 use serde_json::json;
@@ -29,8 +30,15 @@ pub(super) fn routes() -> Routes<Gateway> {
         .get("/api/organisation-invitations/{id}", get, about_get())
         .patch("/api/organisation-invitations/{id}", update, about_update())
         .post("/api/organisation-invitations/{id}/reissue", reissue, about_reissue())
+        .post("/api/organisation-invitations/{id}/resend", resend, about_resend())
+        .post(
+            "/api/organisation-invitations/{id}/correct-email",
+            correct_email,
+            about_correct_email(),
+        )
         .post("/api/organisation-invitations/take-over", take_over, about_take_over())
         .get("/api/me/invitations", list_own, about_list_own())
+        .get("/api/users/{id}/invitations", list_own, about_list_of_user())
         .tagged("invitations")
 }
 
@@ -201,6 +209,58 @@ fn about_reissue() -> Operation {
         .refuses(429, &["TOO_MANY_INVITATIONS"])
 }
 
+/// `POST /api/organisation-invitations/{id}/resend`: sends a new email with a new link, and keeps the inviter.
+async fn resend(mut call: Call) -> Reply {
+    let view = View::read(&mut call.query);
+    let response = service(&call).resend_invitation(call.request()?).await;
+    view.answer(&call, call.response(response)?.invitation)
+}
+
+fn about_resend() -> Operation {
+    Operation::new("resendInvitation", "Resend an invitation in the name of its inviter", 200)
+        .idempotent()
+        .query([View::field()])
+        .answers_as::<InvitationView>(JSON)
+        .with_etag()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["INVITATION_NOT_FOUND"])
+        .refuses(409, &["INVITATION_ACCEPTED", "INVITATION_REVOKED", "INVITATION_DECLINED"])
+        .refuses(409, &["INVITATION_PENDING", "INVITATION_SUPERSEDED", "INVITER_LOST_RIGHT"])
+        .refuses(409, &["ORGANISATION_ARCHIVED", "DOMAIN_NOT_ALLOWED", "MEMBERSHIP_SUSPENDED"])
+        .refuses(409, &["PASSWORD_ACCOUNTS_REFUSED"])
+        .refuses(429, &["TOO_MANY_INVITATIONS"])
+}
+
+/// `POST /api/organisation-invitations/{id}/correct-email`: revokes an invitation, and invites another address with
+/// the same offer. The response has the new invitation.
+async fn correct_email(mut call: Call) -> Reply {
+    let view = View::read(&mut call.query);
+    let response = service(&call).correct_invitation_email(call.request()?).await;
+    view.answer(&call, call.response(response)?.invitation)
+}
+
+fn about_correct_email() -> Operation {
+    Operation::new(
+        "correctInvitationEmail",
+        "Revoke an invitation and invite the correct address",
+        201,
+    )
+    .idempotent()
+    .query([View::field()])
+    .body(Field::some::<CorrectInvitationEmailRequest>(&["email"]))
+    .required(&["email"])
+    .answers_as::<InvitationView>(JSON)
+    .with_etag()
+    .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
+    .refuses(403, &["CALLBACK_NOT_REGISTERED"])
+    .refuses(404, &["INVITATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
+    .refuses(409, &["INVITATION_ACCEPTED", "INVITATION_REVOKED", "INVITATION_DECLINED"])
+    .refuses(409, &["INVITATION_PENDING", "ALREADY_MEMBER", "ACCOUNT_EXISTS"])
+    .refuses(409, &["DOMAIN_NOT_ALLOWED", "PASSWORD_ACCOUNTS_REFUSED", "ORGANISATION_ARCHIVED"])
+    .refuses(409, &["APPLICATION_WITHOUT_REDIRECT"])
+    .refuses(429, &["TOO_MANY_INVITATIONS"])
+}
+
 /// `POST /api/organisation-invitations/take-over`: makes the caller the inviter of pending invitations whose
 /// inviter has left or may no longer offer them.
 ///
@@ -225,7 +285,7 @@ fn about_take_over() -> Operation {
     .refuses(409, &["ORGANISATION_ARCHIVED"])
 }
 
-/// `GET /api/me/invitations`: lists the invitations to the caller.
+/// `GET /api/me/invitations` and `GET /api/users/{id}/invitations`: list the invitations to a person.
 async fn list_own(mut call: Call) -> Reply {
     let response = service(&call).list_own_invitations(call.request()?).await;
     call.answer(response)
@@ -233,8 +293,15 @@ async fn list_own(mut call: Call) -> Reply {
 
 fn about_list_own() -> Operation {
     Operation::new("listOwnInvitations", "List the invitations to the caller", 200)
-        .query(Field::all::<ListOwnInvitationsRequest>(&[]))
+        .query(Field::all::<ListOwnInvitationsRequest>(&["user_id"]))
         .answers::<ListOwnInvitationsResponse>()
+}
+
+fn about_list_of_user() -> Operation {
+    Operation::new("listUserInvitations", "List the invitations to a person", 200)
+        .query(Field::all::<ListOwnInvitationsRequest>(&["user_id"]))
+        .answers::<ListOwnInvitationsResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
 }
 
 fn service(call: &Call) -> InvitationServiceClient<Peer> {
@@ -260,7 +327,7 @@ fn offer() -> Vec<Field> {
     ]);
     fields.push(Field::text(
         "role",
-        "The role's key, instead of `roles`; the organisation's default role if left out.",
+        "The role's key, instead of `roles`; the default role if left out, unless the policy requires one.",
     ));
     fields
 }

@@ -20,6 +20,7 @@ pub(super) fn routes() -> Routes<Gateway> {
         .post("/api/me/password", change_password, about_change_password())
         .post("/api/me/email", change_email, about_change_email())
         .post("/api/me/erase", erase, about_erase())
+        .get("/api/me/sign-ins", super::users::list_sign_ins, about_list_sign_ins())
         .get("/api/me/sessions", list_sessions, about_list_sessions())
         .delete("/api/me/sessions", end_other_sessions, about_end_other_sessions())
         .delete("/api/me/sessions/{id}", end_session, about_end_session())
@@ -118,6 +119,10 @@ fn about_list_sessions() -> Operation {
     Operation::new("listOwnSessions", "List the caller's sessions", 200)
         .query(Field::all::<ListSessionsRequest>(&[]))
         .answers::<ListSessionsResponse>()
+}
+
+fn about_list_sign_ins() -> Operation {
+    super::users::about_sign_ins("listOwnSignIns", "List the caller's sign-ins")
 }
 
 /// `DELETE /api/me/sessions`: ends all own sessions except that of this request.

@@ -2,7 +2,8 @@
 
 use api::organisation::v1::{
     CreateMembershipRequest, ListMembershipsRequest, ListMembershipsResponse,
-    ListSubjectMembershipsRequest, Membership, membership_service_client::MembershipServiceClient,
+    ListSubjectMembershipsRequest, Membership, ProposeMemberNameRequest, RemoveMembershipRequest,
+    RemoveMembershipResponse, membership_service_client::MembershipServiceClient,
 };
 use serde_json::json;
 use service::Peer;
@@ -20,6 +21,12 @@ pub(super) fn routes() -> Routes<Gateway> {
         .get("/api/organisations/{id}/members/{user_id}", get, about_get())
         .patch("/api/organisations/{id}/members/{user_id}", update, about_update())
         .delete("/api/organisations/{id}/members/{user_id}", remove, about_remove())
+        .post("/api/organisations/{id}/members/{user_id}/remove", remove, about_remove_below())
+        .post(
+            "/api/organisations/{id}/members/{user_id}/propose-name",
+            propose_name,
+            about_propose_name(),
+        )
         .get("/api/me/memberships", list_own, about_list_own())
         .tagged("members")
 }
@@ -143,6 +150,8 @@ fn about_update() -> Operation {
 /// `DELETE /api/organisations/{id}/members/{user_id}`: ends a membership and all rights that come from it.
 ///
 /// The user's account stays. `me` as `user_id` means the caller, who leaves the organisation.
+///
+/// `POST …/remove` does the same, and answers with the memberships below. With `recursive`, it ends them too.
 async fn remove(mut call: Call) -> Reply {
     resolve_me(&mut call);
     let response = service(&call).remove_membership(call.request()?).await;
@@ -155,6 +164,39 @@ fn about_remove() -> Operation {
         .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED"])
         .refuses(404, &["ORGANISATION_NOT_FOUND", "MEMBERSHIP_NOT_FOUND"])
         .refuses(409, &["LAST_OWNER", "ORGANISATION_ARCHIVED"])
+}
+
+fn about_remove_below() -> Operation {
+    Operation::new(
+        "removeMemberBelow",
+        "Remove a member, and list or end their memberships below",
+        200,
+    )
+    .idempotent()
+    .body(Field::some::<RemoveMembershipRequest>(&["recursive"]))
+    .answers::<RemoveMembershipResponse>()
+    .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED"])
+    .refuses(404, &["ORGANISATION_NOT_FOUND"])
+    .refuses(409, &["LAST_OWNER", "ORGANISATION_ARCHIVED"])
+}
+
+/// `POST /api/organisations/{id}/members/{user_id}/propose-name`: proposes a corrected name, which counts once the
+/// member confirms it with an emailed link.
+async fn propose_name(mut call: Call) -> Reply {
+    let response = service(&call).propose_member_name(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_propose_name() -> Operation {
+    Operation::new("proposeMemberName", "Propose a corrected name to a member", 204)
+        .idempotent()
+        .body(Field::some::<ProposeMemberNameRequest>(&["display_name"]))
+        .body_example(json!({"display_name": "Ada Lovelace"}))
+        .required(&["display_name"])
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["ORGANISATION_NOT_FOUND", "MEMBERSHIP_NOT_FOUND"])
+        .refuses(409, &["ORGANISATION_ARCHIVED"])
+        .refuses(429, &["TOO_MANY_NAME_PROPOSALS"])
 }
 
 /// `GET /api/me/memberships`: lists the caller's own memberships, that of the oldest organisation first.
@@ -171,7 +213,7 @@ async fn list_own(mut call: Call) -> Reply {
 
 fn about_list_own() -> Operation {
     Operation::new("listOwnMemberships", "List the caller's own memberships", 200)
-        .query(Field::all::<ListSubjectMembershipsRequest>(&["user_id"]))
+        .query(Field::all::<ListSubjectMembershipsRequest>(&["user_id", "show_ended"]))
         .answers::<ListMembershipsResponse>()
 }
 

@@ -3,8 +3,8 @@
 
 use api::identity::v1::{
     DecideEmailDisputeRequest, DisposeUnusedUsersRequest, DisposeUnusedUsersResponse,
-    ListUsersRequest, ListUsersResponse, UpdateUserRequest, User,
-    user_service_client::UserServiceClient,
+    ListSignInsRequest, ListSignInsResponse, ListUsersRequest, ListUsersResponse, SignInStatus,
+    UpdateUserRequest, User, user_service_client::UserServiceClient,
 };
 use serde_json::json;
 use service::Peer;
@@ -22,6 +22,10 @@ pub(super) fn routes() -> Routes<Gateway> {
         .patch("/api/users/{id}", update, about_update())
         .delete("/api/users/{id}", erase, about_erase())
         .delete("/api/users/{id}/sessions", sign_out, about_sign_out())
+        .get("/api/users/{id}/sign-ins", list_sign_ins, about_list_sign_ins())
+        .get("/api/users/{id}/sign-in-status", get_sign_in_status, about_get_sign_in_status())
+        .post("/api/users/{id}/unlock", unlock, about_unlock())
+        .post("/api/users/{id}/password-reset", send_password_reset, about_send_password_reset())
         .post("/api/users/dispose-unused", dispose_unused, about_dispose_unused())
         .tagged("users")
 }
@@ -111,6 +115,65 @@ fn about_sign_out() -> Operation {
     Operation::new("endUserSessions", "Revoke all sessions of a user", 204)
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["USER_NOT_FOUND"])
+}
+
+/// `GET /api/users/{id}/sign-ins` and `GET /api/me/sign-ins`: lists the sign-in history, the newest first.
+pub(super) async fn list_sign_ins(mut call: Call) -> Reply {
+    let mut sessions = call.gateway.sessions(call.auth.clone());
+    let response = sessions.list_sign_ins(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_list_sign_ins() -> Operation {
+    about_sign_ins("listUserSignIns", "List the sign-ins of a user")
+        .refuses(403, &["PERMISSION_MISSING"])
+}
+
+pub(super) fn about_sign_ins(id: &'static str, summary: &'static str) -> Operation {
+    Operation::new(id, summary, 200)
+        .query(Field::all::<ListSignInsRequest>(&["user_id"]))
+        .answers::<ListSignInsResponse>()
+}
+
+/// `GET /api/users/{id}/sign-in-status`: returns what keeps a person from signing in.
+async fn get_sign_in_status(mut call: Call) -> Reply {
+    let response = service(&call).get_sign_in_status(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_get_sign_in_status() -> Operation {
+    Operation::new("getSignInStatus", "Read what keeps a user from signing in", 200)
+        .answers::<SignInStatus>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["USER_NOT_FOUND"])
+}
+
+/// `POST /api/users/{id}/unlock`: lifts the lockouts of an account.
+async fn unlock(mut call: Call) -> Reply {
+    let response = service(&call).unlock_user(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_unlock() -> Operation {
+    Operation::new("unlockUser", "Lift the lockouts of an account", 204)
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["USER_NOT_FOUND"])
+        .refuses(429, &["TOO_MANY_ATTEMPTS"])
+}
+
+/// `POST /api/users/{id}/password-reset`: emails a password reset link to a person.
+async fn send_password_reset(mut call: Call) -> Reply {
+    let response = service(&call).send_password_reset(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_send_password_reset() -> Operation {
+    let unusable = &["USER_NOT_ENROLLED", "USER_SUSPENDED", "EMAIL_DISPUTED", "DIRECTORY_REQUIRED"];
+    Operation::new("sendPasswordReset", "Email a password reset link to a user", 204)
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["USER_NOT_FOUND"])
+        .refuses(409, unusable)
+        .refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 
 /// `POST /api/users/dispose-unused`: removes the accounts that were never used, or only lists them.

@@ -1,6 +1,7 @@
 //! The pages of one's own account.
 
 mod addresses;
+mod data;
 mod directory;
 mod erase;
 mod factors;
@@ -52,6 +53,7 @@ pub(super) fn routes() -> Router<Gateway> {
         .route("/account/sessions", get(show).post(sessions::revoke))
         .route("/account/waiting-address", get(show).post(waiting_address::change))
         .route("/account/mails", get(show).post(mails::allow))
+        .route("/account/data", get(show).post(data::download))
         .route("/account/erase", get(show).post(erase::erase))
         .merge(addresses::link_routes())
 }
@@ -217,6 +219,9 @@ async fn show(
     let mut account = Account::read(&gateway, &person, FormErrors::default()).await?;
     if !query.text("erase").is_empty() {
         account.notice = Some(translate("erase-once-more"));
+    }
+    if !query.text("data").is_empty() {
+        account.notice = Some(translate("account-data.once-more"));
     }
     if !query.text("password").is_empty() {
         account.notice = Some(translate("password-once-more"));

@@ -12,7 +12,7 @@ use crate::{
 };
 
 /// Rows that one bulk action on a page changes.
-const MAX_SELECTED_ROWS: usize = 100;
+pub(super) const MAX_SELECTED_ROWS: usize = 100;
 /// The calls that one form makes at the same time.
 pub(super) const CONCURRENT_CALLS: usize = 8;
 
@@ -22,6 +22,8 @@ pub(super) struct FormResults {
     pub answers: Vec<Answer>,
     /// True if the answers are about removals, which can be undone.
     pub is_removal: bool,
+    /// The keys of the removed people who are still members below.
+    pub members_below: Vec<String>,
     pub errors: FormErrors,
 }
 
@@ -69,10 +71,10 @@ pub(super) fn action(form: &Form) -> &str {
 
 /// Does something for each ticked row, or for the one whose button was pressed. A refusal for one does not stop the
 /// others. The key of a row is one identifier, or several with spaces between them.
-pub(super) async fn for_each_ticked<F: Future<Output = Answer>>(
+pub(super) async fn for_each_ticked<F: Future>(
     form: &Form,
     act: impl Fn(String) -> F,
-) -> Result<Vec<Answer>, FormRejection> {
+) -> Result<Vec<F::Output>, FormRejection> {
     let field = if form.text("all").is_empty() { "ticked" } else { "shown" };
     let given: Vec<_> = match form.text("row").split_once(' ') {
         Some((_, key)) => vec![key.to_owned()],

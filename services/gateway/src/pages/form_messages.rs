@@ -105,6 +105,23 @@ pub(super) const EXISTING_INVITATION: &[Row] = &[
     ("PERMISSION_MISSING", "changed", "problem-forbidden"),
 ];
 
+/// Correcting the address of an invitation, before the rows of [`INVITED_ADDRESS`] and [`EXISTING_INVITATION`].
+pub(super) const CORRECTED_EMAIL: &[Row] = &[
+    ("email", "email", "invitation-correct-wrong"),
+    ("INVALID_ARGUMENT", "email", "invitation-correct-outdated"),
+    ("APPLICATION_NOT_FOUND", "email", "invitation-correct-outdated"),
+    ("APPLICATION_WITHOUT_REDIRECT", "email", "invitation-correct-outdated"),
+    ("CALLBACK_NOT_REGISTERED", "email", "invitation-correct-outdated"),
+    ("GRANT_CEILING_EXCEEDED", "email", "invite-above-ceiling"),
+    ("REQUEST_ID_REUSED", "email", "invitation-settled"),
+];
+
+/// Proposing a name to a member.
+pub(super) const PROPOSED_NAME: &[Row] = &[
+    ("display_name", "display_name", "name-propose-wrong"),
+    ("TOO_MANY_NAME_PROPOSALS", "display_name", "name-propose-too-many"),
+];
+
 /// The file of an import.
 pub(super) const IMPORT_FILE: &[Row] = &[
     ("content", "file", "import-file-large"),
@@ -244,6 +261,7 @@ pub(super) const USER: &[Row] = &[
     ("LAST_OWNER", "actions", "user-last-owner"),
     ("USER_NOT_ENROLLED", "actions", "user-not-enrolled"),
     ("FACTOR_NOT_FOUND", "actions", "factor-gone"),
+    ("NO_SECOND_ADMINISTRATOR", "actions", "factor-reset-alone"),
     ("PLATFORM_OWNER", "actions", "user-platform-owner"),
     ("PERMISSION_MISSING", "actions", "problem-forbidden"),
 ];

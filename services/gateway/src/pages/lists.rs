@@ -35,6 +35,13 @@ pub(super) const BY_DATE: Orders = &["created_at desc", "created_at"];
 /// The choices of a filter: each value with its words for people.
 pub(super) type Choices = Vec<(String, String)>;
 
+/// The choices of `sign_in`: its value, its message, and the request's `inactive_days` and `without_mfa`.
+pub(super) const SIGN_INS: [(&str, &str, (i32, bool)); 3] = [
+    ("", "members-any-sign-in", (0, false)),
+    ("inactive", "members-inactive", (90, false)),
+    ("without-mfa", "members-without-mfa", (0, true)),
+];
+
 /// One page of a list, without its rows.
 pub(super) struct List {
     pub path: String,

@@ -1,19 +1,21 @@
 //! The pages of one organisation, or of the platform. People see only the tabs and buttons that they may use.
 
 mod applications;
-mod audit_log;
+pub(super) mod audit_log;
 mod below;
 mod import;
 mod invitation;
-mod invitations;
+pub(super) mod invitations;
 mod invite;
 mod member;
-mod members;
+pub(super) mod members;
 mod overview;
 mod own;
+mod propose_name;
 mod requests;
 mod settings;
 mod sources;
+mod typos;
 
 use axum::{Router, routing::get};
 
@@ -25,6 +27,10 @@ pub(super) fn routes() -> Router<Gateway> {
         .route("/organisations/{id}/members", get(members::list).post(members::change::change))
         .route("/organisations/{id}/members.csv", get(members::export::export))
         .route("/organisations/{id}/members/{user_id}", get(member::show).post(member::change))
+        .route(
+            "/organisations/{id}/members/{user_id}/name",
+            get(propose_name::show).post(propose_name::propose),
+        )
         .route("/organisations/{id}/organisations", get(below::list).post(below::create))
         // The path of the same page in earlier releases.
         .route("/organisations/{id}/settings/organisations", get(below::list).post(below::create))
@@ -38,6 +44,10 @@ pub(super) fn routes() -> Router<Gateway> {
         .route(
             "/organisations/{id}/invitations/{invitation_id}/change",
             get(invitation::edit::show).post(invitation::edit::save),
+        )
+        .route(
+            "/organisations/{id}/invitations/{invitation_id}/email",
+            get(invitation::correct::show).post(invitation::correct::correct),
         )
         .merge(applications::routes())
         .merge(audit_log::routes())

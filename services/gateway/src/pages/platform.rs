@@ -3,7 +3,7 @@
 //! Its members, invitations, requests and audit log are shown by the pages of an organisation, because the
 //! platform is the one with the nil UUID.
 
-mod deliveries;
+pub(super) mod deliveries;
 mod delivery;
 mod directories;
 mod directory;

@@ -1,7 +1,13 @@
 //! The one search for people and organisations, which the navbar of every page has.
 
-use api::organisation::v1::{
-    ListMembershipsRequest, ListOrganisationsRequest, Membership, Organisation,
+use std::collections::HashSet;
+
+use api::{
+    identity::v1::{ListUsersRequest, User},
+    organisation::v1::{
+        Invitation, InvitationState, ListInvitationsRequest, ListMembershipsRequest,
+        ListOrganisationsRequest, Membership, Organisation,
+    },
 };
 use askama::Template;
 use axum::{
@@ -36,12 +42,56 @@ struct SearchResults {
     people: Vec<Membership>,
     organisations: Vec<Organisation>,
     has_more: bool,
-    /// True if the person may also search the accounts that belong to no organisation.
-    manages_users: bool,
+    /// True if the person may see all accounts.
+    is_staff: bool,
 }
 
-/// `GET /search?query=`: finds members, invited people and organisations wherever the person may see them. A single
-/// match leads to its page (303).
+impl SearchResults {
+    /// Adds the accounts that are in none of the memberships, and keeps one row for each person.
+    fn add_accounts(&mut self, users: Vec<User>) {
+        self.people.extend(users.into_iter().map(|user| Membership {
+            user_id: user.id,
+            email: user.email,
+            display_name: user.display_name,
+            ..Default::default()
+        }));
+        let mut seen = HashSet::new();
+        self.people.retain(|it| it.is_service_account || seen.insert(it.user_id.clone()));
+    }
+
+    /// Adds the invitees whose unused account was removed after their invitation had expired.
+    fn add_expired(&mut self, invitations: Vec<Invitation>) {
+        let mut seen: HashSet<_> =
+            self.people.iter().flat_map(|it| [it.email.clone(), it.user_id.clone()]).collect();
+        let missing = invitations.into_iter().filter(|it| {
+            !it.email.is_empty()
+                && seen.insert(it.invitee_id.clone())
+                && seen.insert(it.email.clone())
+        });
+        self.people.extend(missing.map(|it| Membership {
+            user_id: it.invitee_id,
+            email: it.email,
+            display_name: it.display_name,
+            invitation_id: it.id,
+            ..Default::default()
+        }));
+    }
+
+    /// Returns the path of a person's page for staff. For others, that of the member or of the invitation.
+    fn path(&self, member: &Membership) -> String {
+        let Membership { organisation_id, user_id, invitation_id, .. } = member;
+        if self.is_staff && !member.is_service_account {
+            format!("/platform/users/{user_id}")
+        } else if invitation_id.is_empty() {
+            format!("/organisations/{organisation_id}/members/{user_id}")
+        } else {
+            format!("/organisations/{organisation_id}/invitations/{invitation_id}")
+        }
+    }
+}
+
+/// `GET /search?query=`: finds members, invited people and organisations wherever the person may see them. Staff
+/// also find people who belong nowhere. A single match leads to its page (303).
 ///
 /// Errors: 303 to the sign-in page without a session.
 async fn search(
@@ -70,36 +120,39 @@ async fn search(
     };
     let mut memberships = gateway.memberships(person.clone());
     let mut organisations = gateway.organisations(person.clone());
-    let (people, places, manages_users) = tokio::try_join!(
-        memberships.list_memberships(of_people),
-        organisations.list_organisations(of_organisations),
-        gateway.allows_at_platform(person, "users.manage"),
+    let (people, places, is_staff) = tokio::try_join!(
+        async { Ok(memberships.list_memberships(of_people).await?.into_inner()) },
+        async { Ok(organisations.list_organisations(of_organisations).await?.into_inner()) },
+        gateway.allows_at_platform(person.clone(), "users.support"),
     )?;
-    let people = people.into_inner();
-    let places = places.into_inner();
-    Ok(match (&*people.memberships, &*places.organisations) {
-        ([only], []) => Redirect::to(&path(only)).into_response(),
-        ([], [only]) => Redirect::to(&format!("/organisations/{}", only.id)).into_response(),
-        _ => {
-            let has_more = !people.next_page_token.is_empty() || !places.next_page_token.is_empty();
-            page(
-                StatusCode::OK,
-                SearchResults {
-                    query,
-                    people: people.memberships,
-                    organisations: places.organisations,
-                    has_more,
-                    manages_users,
-                },
-            )
-        }
-    })
-}
-
-/// Returns the path of a member's page, or of the invitation.
-fn path(member: &Membership) -> String {
-    match &*member.invitation_id {
-        "" => format!("/organisations/{}/members/{}", member.organisation_id, member.user_id),
-        invitation => format!("/organisations/{}/invitations/{invitation}", member.organisation_id),
+    let mut found = SearchResults {
+        query: query.clone(),
+        people: people.memberships,
+        organisations: places.organisations,
+        has_more: !people.next_page_token.is_empty() || !places.next_page_token.is_empty(),
+        is_staff,
+    };
+    if is_staff {
+        let of_expired = ListInvitationsRequest {
+            organisation_id: kernel::Uuid::nil().to_string(),
+            recursive: true,
+            states: vec![InvitationState::Expired.into()],
+            query: query.clone(),
+            order_by: "created_at desc".to_owned(),
+            page_size: MAX_SEARCH_RESULTS,
+            ..Default::default()
+        };
+        let of_users =
+            ListUsersRequest { query, page_size: MAX_SEARCH_RESULTS, ..Default::default() };
+        let accounts = gateway.users(person.clone()).list_users(of_users).await?.into_inner();
+        let expired = gateway.invitations(person).list_invitations(of_expired).await?.into_inner();
+        found.has_more |= !accounts.next_page_token.is_empty();
+        found.add_accounts(accounts.users);
+        found.add_expired(expired.invitations);
     }
+    Ok(match (&*found.people, &*found.organisations) {
+        ([only], []) => Redirect::to(&found.path(only)).into_response(),
+        ([], [only]) => Redirect::to(&format!("/organisations/{}", only.id)).into_response(),
+        _ => page(StatusCode::OK, found),
+    })
 }

@@ -199,14 +199,15 @@ async fn refused(
     }
     // The page keeps the branding of the application.
     application_of(gateway, typed.text("next")).await;
-    let contact = gateway
-        .help_contact
-        .as_deref()
-        .map_or_else(|| translate("sign-in-operators"), str::to_owned);
-    problem.metadata.insert("contact".to_owned(), contact);
+    problem.metadata.insert("contact".to_owned(), help_contact(gateway));
     show_again(problem, form_messages::SIGN_IN, |errors| {
         form_again(gateway, errors.status(), typed, errors)
     })
+}
+
+/// Returns whom a person asks for help if they cannot sign in.
+pub(super) fn help_contact(gateway: &Gateway) -> String {
+    gateway.help_contact.as_deref().map_or_else(|| translate("sign-in-operators"), str::to_owned)
 }
 
 fn form_again(gateway: &Gateway, status: StatusCode, typed: &Form, errors: FormErrors) -> Response {

@@ -71,7 +71,12 @@ pub(super) const OWNER_ALONE: &str = "service_accounts.manage";
 
 /// The tabs of the platform. The first one that a person may use is where they begin.
 static PLATFORM_TABS: [Tab; 10] = [
-    Tab { name: "users", icon: "people", path: "/platform/users", permissions: &["users.manage"] },
+    Tab {
+        name: "users",
+        icon: "people",
+        path: "/platform/users",
+        permissions: &["users.manage", "users.support"],
+    },
     Tab {
         name: "requests",
         icon: "inbox",
@@ -112,7 +117,7 @@ static PLATFORM_TABS: [Tab; 10] = [
         name: "deliveries",
         icon: "mail",
         path: "/platform/deliveries",
-        permissions: &["operations.manage"],
+        permissions: &["operations.manage", "users.support"],
     },
     Tab {
         name: "settings",

@@ -82,6 +82,22 @@ async fn errors_stand_beside_their_fields_and_no_text_is_lost() {
 }
 
 #[tokio::test]
+async fn the_download_of_ones_data_may_ask_for_a_second_factor_first() {
+    let double = Double::start().await;
+    let file = submit_signed_in(&double.gateway, "/account/data", "").await;
+    assert_eq!(file.header("content-disposition"), "attachment; filename=\"personal-data.json\"");
+    assert_eq!(file.header("cache-control"), "no-store");
+    assert_eq!(file.json()["user"]["email"], "ada@example.com");
+
+    let about = [("challenge", "c1".to_owned())];
+    let refused = refusal(Code::FailedPrecondition, "SECOND_FACTOR_REQUIRED", &about);
+    double.refuse("CheckRecentSignIn", refused);
+    let answer = submit_signed_in(&double.gateway, "/account/data", "").await;
+    assert_eq!(answer.header("location"), "/second-factor?next=/account%3Fdata%3D1");
+    browse_signed_in(&double.gateway, "/account?data=1").await.says("within five minutes");
+}
+
+#[tokio::test]
 async fn an_erased_account_is_signed_out() {
     let double = Double::start().await;
     let page = submit_signed_in(&double.gateway, "/account/erase", "erase_password=x").await;

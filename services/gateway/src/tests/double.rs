@@ -125,6 +125,18 @@ struct State {
     sender: notification::GetSenderResponse,
     authorisation: identity::AuthoriseResponse,
     logout: identity::CheckLogoutResponse,
+    person: Person,
+}
+
+/// What staff read about a person.
+#[derive(Clone, Default)]
+pub(super) struct Person {
+    /// The account. Without one, it is that of the signed-in person.
+    pub user: Option<User>,
+    pub sign_in: identity::SignInStatus,
+    pub factors: identity::ListFactorsResponse,
+    /// Without them, the person is a member of ABC Holdings.
+    pub memberships: Option<organisation::ListSubjectMembershipsResponse>,
 }
 
 /// The details of an invitation's link that are not part of the invitation.
@@ -265,6 +277,10 @@ impl Double {
 
     pub fn change_user(&self, change: impl FnOnce(&mut User)) {
         change(&mut self.world.0.lock().unwrap().user);
+    }
+
+    pub fn change_person(&self, change: impl FnOnce(&mut Person)) {
+        change(&mut self.world.0.lock().unwrap().person);
     }
 
     pub fn invitation_is(&self, state: InvitationState) {
@@ -409,6 +425,10 @@ impl FakeServices {
     fn access_request(&self) -> Option<AccessRequest> {
         let request = self.0.lock().unwrap().access_request.clone();
         Some(AccessRequest { role_display_names: request.roles.clone(), ..request })
+    }
+
+    fn person(&self) -> Person {
+        self.0.lock().unwrap().person.clone()
     }
 
     fn user(&self) -> Option<User> {

@@ -154,6 +154,17 @@ async fn a_finished_import_with_wrong_rows_says_how_to_correct_them() {
 }
 
 #[tokio::test]
+async fn an_import_warns_of_a_typo_in_a_domain_and_can_still_start() {
+    let double = Double::start().await;
+    let domains = ["example.com", "example.org", "exmaple.com"].map(str::to_owned).into();
+    double.import_is(InvitationImport { domains, ..import(InvitationImportState::Ready) });
+    let page = browse_signed_in(&double.gateway, &format!("{PATH}/f1")).await;
+    page.says("Check the spelling of exmaple.com. Did you mean example.com?");
+    page.does_not_say("example.org");
+    page.says("value=\"start\"");
+}
+
+#[tokio::test]
 async fn the_results_are_a_file_without_formulas() {
     let double = Double::start().await;
     let file = browse_signed_in(&double.gateway, &format!("{PATH}/f1/results.csv")).await;

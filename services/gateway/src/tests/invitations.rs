@@ -36,7 +36,7 @@ async fn one_person_is_invited_with_everything_that_was_typed() {
     let answer = submit_signed_in(&double.gateway, "/invite/o1", FORM).await;
     let calls = double.calls();
     assert_eq!(
-        calls[..2],
+        calls[2..],
         ["list_memberships as dean", "CreateInvitation o1 ada@example.com [teacher] as dean"]
     );
     assert!(!calls.iter().any(|call| call.starts_with("list_roles")), "no form is shown");

@@ -22,8 +22,22 @@ async fn the_list_counts_people_and_keeps_its_filter_on_the_next_page() {
     page.says("12 people");
     page.says("<option value=\"invited\" selected>");
     page.says(
-        "role=teacher&#38;application=&#38;state=invited&#38;below=&#38;order=&amp;page_token=next",
+        "role=teacher&#38;application=&#38;state=invited&#38;sign_in=&#38;below=&#38;order=\
+         &amp;page_token=next",
     );
+}
+
+#[tokio::test]
+async fn the_list_shows_and_filters_by_sign_in_and_two_step_verification() {
+    let double = Double::start().await;
+    for (choice, sent) in [("", (0, false)), ("inactive", (90, false)), ("without-mfa", (0, true))]
+    {
+        let path = format!("/organisations/o1/members?sign_in={choice}");
+        let page = browse_signed_in(&double.gateway, &path).await;
+        let request = double.last_request::<ListMembershipsRequest>();
+        assert_eq!((request.inactive_days, request.without_mfa), sent);
+        page.says("28 May 2024<span class=\"hint\">Without two-step verification</span>");
+    }
 }
 
 #[tokio::test]

@@ -49,6 +49,24 @@ async fn the_overview_shows_what_needs_attention_with_its_action() {
 }
 
 #[tokio::test]
+async fn the_overview_leads_to_inactive_members_and_those_without_mfa() {
+    let double = Double::start().await;
+    double.permissions_are(&READS);
+    browse_signed_in(&double.gateway, PATH).await.does_not_say("sign_in=");
+    let counted =
+        GetOrganisationOverviewResponse { inactive_members: 7, members_without_mfa: 31, ..busy() };
+    double.overview_is(counted);
+    let page = browse_signed_in(&double.gateway, PATH).await;
+    for (choice, words, number) in [
+        ("inactive", "Not signed in for 90 days", 7),
+        ("without-mfa", "Without two-step verification", 31),
+    ] {
+        page.says(&format!("/o1/members?sign_in={choice}&amp;below=1\">{words}</a>"));
+        page.says(&format!("<p class=\"number\">{number}</p>"));
+    }
+}
+
+#[tokio::test]
 async fn the_overview_of_a_group_begins_with_its_sub_organisations() {
     let double = Double::start().await;
     double.permissions_are(&READS);

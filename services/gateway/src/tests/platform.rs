@@ -34,12 +34,60 @@ async fn staff_see_only_the_tabs_that_they_may_use() {
 }
 
 #[tokio::test]
+async fn the_help_desk_reads_the_lists_of_the_platform_without_buttons() {
+    let double = Double::start().await;
+    double.change_user(|user| user.set_status(UserStatus::Suspended));
+    double.permissions_are(&["organisations.read", "users.support", "users.manage"]);
+    browse_signed_in(&double.gateway, "/platform/users").await.says("value=\"resume");
+
+    double.permissions_are(&["organisations.read", "users.support"]);
+    let start = browse_signed_in(&double.gateway, "/platform").await;
+    assert_eq!(start.header("location"), "/platform/users");
+    for path in ["/platform/users", "/platform/deliveries"] {
+        let page = browse_signed_in(&double.gateway, path).await;
+        page.is_page(StatusCode::OK);
+        page.says(&format!("<a href=\"{path}\" aria-current=\"page\">"));
+        for hidden in ["name=\"all\"", "value=\"resume", "value=\"resend", "/suppressions"] {
+            page.does_not_say(hidden);
+        }
+    }
+}
+
+#[tokio::test]
 async fn the_platform_has_no_page_that_offers_to_close_it() {
     let double = Double::start().await;
     let settings = "/organisations/00000000-0000-0000-0000-000000000000/settings";
     let answer = browse_signed_in(&double.gateway, settings).await;
     assert_eq!(answer.status, StatusCode::SEE_OTHER);
     assert_eq!(answer.header("location"), format!("{settings}/look"));
+}
+
+#[tokio::test]
+async fn the_list_of_users_finds_people_who_do_not_sign_in() {
+    let double = Double::start().await;
+    for (choice, expected) in [("inactive", (90, false)), ("without-mfa", (0, true))] {
+        let path = format!("/platform/users?sign_in={choice}");
+        browse_signed_in(&double.gateway, &path).await.says("Last sign-in");
+        let request = double.last_request::<ListUsersRequest>();
+        assert_eq!((request.inactive_days, request.without_mfa), expected);
+    }
+}
+
+#[tokio::test]
+async fn sign_ins_are_shown_to_the_person_and_to_staff() {
+    let double = Double::start().await;
+    let id = kernel::Uuid::from_u128(7).to_string();
+    let of_user = format!("/platform/users/{id}/sign-ins");
+    for (path, user_id) in [("/account/sign-ins", ""), (&of_user, &id)] {
+        let page = browse_signed_in(&double.gateway, &format!("{path}?page_token=p")).await;
+        page.is_page(StatusCode::OK);
+        page.says("192.0.2.7");
+        page.says("Wrong password, 10 times");
+        page.says("Signed in to &#60;Gradebook&#62;");
+        page.says("?page_token=older");
+        let request = double.last_request::<ListSignInsRequest>();
+        assert_eq!((&*request.user_id, &*request.page_token), (user_id, "p"));
+    }
 }
 
 #[tokio::test]
@@ -69,7 +117,7 @@ async fn a_manager_finds_a_person_and_signs_them_out() {
     let double = Double::start().await;
     let page = browse_signed_in(&double.gateway, "/platform/users?query=ada&status=invited").await;
     page.says("<a href=\"/platform/users/u1\">ada@example.com</a>");
-    page.says("?query=ada&#38;status=invited&#38;order=&amp;page_token=next");
+    page.says("?query=ada&#38;status=invited&#38;sign_in=&#38;order=&amp;page_token=next");
     assert_eq!(double.last_request::<ListUsersRequest>().status(), UserStatus::Invited);
     let path = "/platform/users/u1";
     browse_signed_in(&double.gateway, path).await.says("ABC Holdings</a>");
@@ -89,6 +137,7 @@ async fn a_manager_finds_a_person_and_signs_them_out() {
 #[tokio::test]
 async fn a_manager_decides_which_address_gets_an_account() {
     let double = Double::start().await;
+    double.permissions_are(&["users.support", "users.manage"]);
     let former_email = "ada@old.example".to_owned();
     let dispute = EmailDispute { former_email, ends_at: None };
     double.change_user(|user| user.email_dispute = Some(dispute));

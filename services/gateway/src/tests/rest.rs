@@ -1,9 +1,14 @@
 use super::{double::Double, *};
 
 /// Endpoints that need a token, each with a valid body.
-const GUARDED: [(&str, &str, &str); 47] = [
+const GUARDED: [(&str, &str, &str); 54] = [
     ("DELETE", "/api/sessions/current", ""),
     ("GET", "/api/me", ""),
+    ("GET", "/api/me/sign-ins", ""),
+    ("GET", "/api/users/1/sign-ins", ""),
+    ("GET", "/api/users/1/sign-in-status", ""),
+    ("POST", "/api/users/1/unlock", ""),
+    ("POST", "/api/users/1/password-reset", ""),
     ("GET", "/api/me/memberships", ""),
     ("GET", "/api/me/invitations", ""),
     ("GET", "/api/me/access-requests", ""),
@@ -38,6 +43,8 @@ const GUARDED: [(&str, &str, &str); 47] = [
     ("PATCH", "/api/organisation-invitations/1", r#"{"status":"revoked"}"#),
     ("PATCH", "/api/organisation-invitations/1", r#"{"locale":"de"}"#),
     ("POST", "/api/organisation-invitations/1/reissue", ""),
+    ("POST", "/api/organisation-invitations/1/resend", ""),
+    ("GET", "/api/users/1/invitations", ""),
     ("POST", "/api/access-requests", r#"{"role":"approver"}"#),
     ("GET", "/api/access-requests", ""),
     ("GET", "/api/access-requests/1", ""),

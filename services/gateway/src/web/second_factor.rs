@@ -1,8 +1,11 @@
 //! The way from any page to an MFA challenge.
 
+use std::borrow::Borrow;
+
+use askama::Template;
 use axum::response::{IntoResponse, Redirect, Response};
 
-use super::{form_rejection::FormRejection, session::path_with_next};
+use super::{form_rejection::FormRejection, language::translate_count, session::path_with_next};
 use crate::http::{
     clients::Gateway,
     cookies,
@@ -14,6 +17,25 @@ use crate::http::{
 pub(crate) const SCRIPT: &str = include_str!("../../assets/passkey.js");
 
 pub(crate) const PATH: &str = "/second-factor";
+
+/// The number of a person's unused recovery codes, with a warning if they are running out.
+#[derive(Template)]
+#[template(path = "second_factor/codes_left.html")]
+pub(crate) struct CodesLeft(usize);
+
+impl CodesLeft {
+    pub(crate) fn of(count: impl Borrow<i32>) -> Self {
+        Self(usize::try_from(*count.borrow()).unwrap_or_default())
+    }
+
+    fn are_few(&self) -> bool {
+        self.0 <= 2
+    }
+
+    fn sentence(&self) -> String {
+        translate_count("recovery-codes-left", self.0)
+    }
+}
 
 /// Lets a page run [`SCRIPT`].
 pub(crate) fn allow_passkeys(page: Response) -> Response {

@@ -86,6 +86,7 @@ async fn sign_in(
     let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
     identity.publish_email(&tx, AccountMail::NewDevice, session.id).await?;
     tx.commit().await?;
+    identity.record_sign_in(&session, &device);
     Ok(Some(FinishDeviceLoginResponse {
         state: DeviceLoginState::Approved.into(),
         tokens: Some(identity.session_tokens(&user, &session)?),

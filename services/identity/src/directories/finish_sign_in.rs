@@ -1,7 +1,7 @@
 use api::identity::v1::{
     CreateSessionResponse,
     DirectoryFailure::{AccountUnusable, AddressReused, AnswerInvalid, Denied},
-    FinishDirectorySignInRequest, FinishDirectorySignInResponse,
+    FinishDirectorySignInRequest, FinishDirectorySignInResponse, SignInOutcome,
 };
 use kernel::Duration;
 use sea_orm::EntityTrait;
@@ -51,7 +51,20 @@ pub(crate) async fn finish_sign_in(
         .await?
         .ok_or(Error::ChallengeInvalid)?;
     let outcome = match read_answer(identity, &row, &pending, request).await {
-        Ok(claims) => sign_in(identity, &row, &pending, claims, device).await,
+        Ok(claims) => {
+            let linked = user::of_subject(row.id, &claims.subject);
+            let outcome = sign_in(identity, &row, &pending, claims, &device).await;
+            if let Ok(Err(_)) = outcome
+                && let Some(user) = linked.one(identity.database.read()).await?
+            {
+                let refusal = match user.status {
+                    user::Status::Suspended => SignInOutcome::Suspended,
+                    _ => SignInOutcome::SsoRefused,
+                };
+                identity.record_failure(user.id, &device, Some(Method::Directory), refusal);
+            }
+            outcome
+        }
         Err(failure) => Ok(Err(failure)),
     };
     let answer = FinishDirectorySignInResponse {
@@ -130,7 +143,7 @@ async fn sign_in(
     row: &directory::Model,
     pending: &PendingAuthorisation,
     claims: Claims,
-    device: Device,
+    device: &Device,
 ) -> Result<Result<CreateSessionResponse, Failure>, Error> {
     if row.has_address_claim != Some(claims.is_verified.is_some()) {
         directory::set_address_claim(&identity.database, row.id, claims.is_verified.is_some())
@@ -201,6 +214,6 @@ async fn sign_in(
     });
     let mut challenge = Challenge::new(identity, user, progress);
     challenge.row.locale.clone_from(&pending.locale);
-    remembered_browsers::apply(identity, &tx, &mut challenge, &device).await?;
+    remembered_browsers::apply(identity, &tx, &mut challenge, device).await?;
     admit(identity, sign_in::authenticate(identity, tx, challenge).await?, device).await.map(Ok)
 }

@@ -15,6 +15,7 @@ use crate::{
 };
 
 testkit::on_both_databases!(
+    the_help_desk_sees_that_a_domain_was_removed,
     one_answer_names_every_wrong_field_of_a_directory,
     a_domain_and_an_issuer_have_one_directory,
     another_ldap_server_needs_its_password_again,
@@ -386,4 +387,21 @@ async fn the_secrets_are_reencrypted_after_a_change_of_the_key(test_infra: TestI
     let row = directory::all(fixture.database.read()).await.unwrap().remove(0);
     assert!(!String::from_utf8_lossy(&row.client_secret).contains(Issuer::CLIENT_SECRET));
     assert!(super::findings::examine(&identity, &row).await.iter().all(|it| it.ok));
+}
+
+async fn the_help_desk_sees_that_a_domain_was_removed(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (issuer, directory) = fixture.with_directory(false).await;
+    let id = fixture.sign_in_at(&issuer, staff()).await.user.unwrap().id;
+    assert_eq!(fixture.sign_ins(&id, 1).await[0].methods, ["directory"]);
+    let status = fixture.sign_in_status(&id).await;
+    assert_eq!(status.directory_display_name, directory.display_name);
+    assert!(!status.is_domain_removed);
+    let request = SendPasswordResetRequest { id: id.clone() };
+    let answer = fixture.helpdesk().users().send_password_reset(request).await;
+    assert_eq!(reason(answer), "DIRECTORY_REQUIRED");
+
+    let moved = Directory { domains: vec!["other.example".to_owned()], ..directory };
+    update(&fixture, moved, &["domains"]).await.unwrap();
+    assert!(fixture.sign_in_status(&id).await.is_domain_removed);
 }

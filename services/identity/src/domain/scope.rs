@@ -6,7 +6,7 @@ pub(crate) const BOUND: &[&str] = &["verifications.create"];
 /// The scopes of a service's own account. `None` if there is no service with this name.
 pub(crate) fn built_in(account: &str) -> Option<&'static [&'static str]> {
     Some(match account {
-        "organisation" => &["users.invite", "users.read", "deliveries.read"],
+        "organisation" => &["users.invite", "users.read", "deliveries.read", "names.propose"],
         "notification" => &["permissions.check", "invitations.mail"],
         "mailer" => &[
             "invitations.mail",

@@ -1,16 +1,16 @@
 use api::identity::v1::{ListEmailChangesRequest, ListEmailChangesResponse};
 use service::Caller;
 
-use crate::{Identity, entity::ticket, error::Error, permissions::own_or_managed};
+use crate::{Identity, entity::ticket, error::Error, permissions::own_or_supported};
 
-/// Returns the changes of an account's addresses that wait. Those of others need `users.manage` at the platform.
+/// Returns the changes of an account's addresses that wait. Those of others need `users.support` or `users.manage`.
 pub(crate) async fn list(
     identity: &Identity,
     caller: &Caller,
     request: ListEmailChangesRequest,
 ) -> Result<ListEmailChangesResponse, Error> {
     let ListEmailChangesRequest { user_id } = request;
-    let user = own_or_managed(identity, caller, &user_id).await?;
+    let user = own_or_supported(identity, caller, &user_id).await?;
     let now = identity.clock.now();
     let waiting = ticket::email_changes(identity.database.read(), user, now).await?;
     Ok(ListEmailChangesResponse {

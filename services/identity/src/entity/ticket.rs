@@ -19,6 +19,8 @@ const PENDING_SSO_LIFETIME: Duration = Duration::minutes(15);
 const KEEP_FACTORS_LIFETIME: Duration = Duration::days(1);
 /// Lifetime of an emailed sign-up or registration link.
 const SIGN_UP_LINK_LIFETIME: Duration = Duration::hours(48);
+/// Lifetime of a link that confirms a proposed name.
+const NAME_LINK_LIFETIME: Duration = Duration::days(7);
 
 /// Retention of an expired link or code. Until then, the link says that it has expired.
 const EXPIRED_LINK_RETENTION: Duration = Duration::days(7);
@@ -35,7 +37,7 @@ pub(crate) struct Model {
     pub purpose: Purpose,
     /// The email address or the phone number that the message is sent to. Normalised.
     pub address: String,
-    /// The name of the recipient; may be empty.
+    /// The name of the recipient, or the one that is proposed to them. May be empty.
     pub display_name: String,
     pub locale: String,
     /// The page of the gateway, or the URL of the application, to which the person goes afterwards. May be
@@ -80,6 +82,8 @@ pub(crate) enum Purpose {
     Registration,
     /// A link with which a person creates their own account.
     SignUp,
+    /// A link that confirms the name that an organisation proposes.
+    Name,
     /// An MFA challenge.
     SecondFactor,
     /// A code for a step of an MFA challenge.
@@ -99,6 +103,7 @@ impl Purpose {
             Self::Password => PASSWORD_RESET_LIFETIME,
             Self::Email | Self::RecoveryEmail => EMAIL_CONFIRMATION_LIFETIME,
             Self::UndoEmail => UNDO_LINK_LIFETIME,
+            Self::Name => NAME_LINK_LIFETIME,
             Self::Code | Self::SignInCode => CODE_LIFETIME,
             Self::SecondFactor => CHALLENGE_LIFETIME,
             Self::Directory => PENDING_SSO_LIFETIME,
@@ -159,6 +164,7 @@ impl Model {
             Purpose::UndoEmail => proto::ChallengePurpose::UndoEmail,
             Purpose::Registration => proto::ChallengePurpose::Registration,
             Purpose::SignUp => proto::ChallengePurpose::SignUp,
+            Purpose::Name => proto::ChallengePurpose::Name,
             Purpose::KeepFactors => proto::ChallengePurpose::KeepFactors,
             // These have no link.
             Purpose::Code
@@ -183,6 +189,10 @@ impl Model {
             application_display_name: self.application_name,
             email_dispute: None,
             new_email: self.replacement,
+            proposed_name: match self.purpose {
+                Purpose::Name => self.display_name,
+                _ => String::new(),
+            },
             application_id: self.application_id.map(|id| id.to_string()).unwrap_or_default(),
         }
     }

@@ -68,6 +68,9 @@ pub(crate) struct Model {
     pub directory_subject: String,
     /// False if `password_hash` is random, because a directory has replaced the password.
     pub has_password: bool,
+    pub last_sign_in_at: Option<DateTimeUtc>,
+    /// The number of times that the lockouts were lifted. Wrong passwords are counted anew for each.
+    pub unlocks: i32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
@@ -242,6 +245,8 @@ impl From<Model> for proto::User {
             email_dispute: user.dispute(),
             password_since: user.password_since().map(api::timestamp),
             phone_confirmed: user.is_phone_confirmed(),
+            last_sign_in_at: user.last_sign_in_at.map(api::timestamp),
+            has_mfa: Some(user.has_strong_factor()),
             sign_up: user.signed_up_with.map(|id| proto::SignUp {
                 application_id: id.to_string(),
                 created_at: user.signed_up_at.map(api::timestamp),

@@ -7,18 +7,18 @@ use crate::{
     Identity,
     entity::{factor, remembered_browser, user},
     error::Error,
-    permissions::own_or_managed,
+    permissions::own_or_supported,
     sign_in::Policy,
 };
 
-/// Returns the factors of the caller. Those of another person need `users.manage` at the platform.
+/// Returns the factors of the caller. Those of another person need `users.support` or `users.manage`.
 pub(crate) async fn list(
     identity: &Identity,
     caller: &Caller,
     request: ListFactorsRequest,
 ) -> Result<ListFactorsResponse, Error> {
     let ListFactorsRequest { user_id } = request;
-    let id = own_or_managed(identity, caller, &user_id).await?;
+    let id = own_or_supported(identity, caller, &user_id).await?;
 
     let database = identity.database.read();
     let now = identity.clock.now();
@@ -35,11 +35,15 @@ pub(crate) async fn list(
         })
     };
     let factors: Vec<_> = rows.iter().filter_map(convert).collect();
+    let reset_needs_operator = id != caller.subject
+        && resets::can_begin(&user, now)
+        && resets::needs_operator(identity, id).await?;
     Ok(ListFactorsResponse {
         recovery_codes: i32::try_from(rows.len() - factors.len()).unwrap_or(i32::MAX),
         factors,
         remembered_browsers: i32::try_from(browsers).unwrap_or(i32::MAX),
         sign_in_policy: Some(Policy::fetch_proto(identity, id, None).await?),
         reset: resets::of(&user, now),
+        reset_needs_operator,
     })
 }

@@ -16,7 +16,8 @@ use crate::{
 /// Asks to remove all factors of a person who has lost them.
 ///
 /// It takes two different people with `users.manage` at the platform, because one can be deceived. After the second
-/// call, all addresses of the person get a link that stops it for 24 hours ([`super::reset_due`]).
+/// call, all addresses of the person get a link that stops it for 24 hours ([`super::reset_due`]). A reset that nobody
+/// could confirm does not begin.
 ///
 /// Events: `identity.user.changed.v1`, `identity.account.mail.v1`.
 pub(crate) async fn request_reset(
@@ -31,14 +32,16 @@ pub(crate) async fn request_reset(
     if id == caller.subject {
         return Err(Fields::rejected("user_id", Malformed("another person than you")).into());
     }
+    let needs_operator = resets::needs_operator(identity, id).await?;
 
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;
     let mut user = user::lock(&tx, id).await?.ok_or(Error::UserNotFound)?;
-    // A suspended person gets no email, so they could not stop it.
-    let has_factors = user.has_strong_factor() || user.is_phone_confirmed();
-    if !has_factors || user.status != user::Status::Active {
+    if !resets::has_factors(&user) {
         return Err(Error::FactorNotFound);
+    }
+    if needs_operator && resets::can_begin(&user, now) {
+        return Err(Error::NoSecondAdministrator);
     }
     let requester = resets::requester(&user, now);
     if user.reset_due_at.is_none() && requester != Some(caller.subject) {

@@ -1,10 +1,16 @@
 //! MFA resets: a person has lost all their factors. The user's row must be locked for every change.
 
-use api::identity::v1::{FactorReset, UserChange};
+use api::{
+    identity::v1::{FactorReset, UserChange},
+    organisation::v1::{
+        CountAccountManagersRequest, membership_service_client::MembershipServiceClient,
+    },
+};
 use db::Transaction;
 use kernel::{Duration, Time, Uuid};
 use sea_orm::{ColumnTrait, DbErr, EntityTrait, QueryFilter};
 use service::Caller;
+use tonic::Code;
 
 use crate::{
     Identity,
@@ -14,6 +20,7 @@ use crate::{
         ticket::{self, Purpose},
         user,
     },
+    error::Error,
     events::publish_names,
 };
 
@@ -33,6 +40,32 @@ pub(super) fn of(user: &user::Model, now: Time) -> Option<FactorReset> {
 pub(super) fn requester(user: &user::Model, now: Time) -> Option<Uuid> {
     user.reset_requester_id
         .filter(|_| user.reset_requested_at.is_some_and(|at| now < at + RESET_REQUEST_LIFETIME))
+}
+
+/// Returns true if a reset could begin: the user has a factor, and no reset waits.
+pub(super) fn can_begin(user: &user::Model, now: Time) -> bool {
+    has_factors(user) && of(user, now).is_none()
+}
+
+/// Returns true if the user has factors that a reset would remove.
+///
+/// Those of a suspended person do not count: they get no email, so they could not stop it.
+pub(super) fn has_factors(user: &user::Model) -> bool {
+    (user.has_strong_factor() || user.is_phone_confirmed()) && user.status == user::Status::Active
+}
+
+/// Returns true if there are no two administrators who could agree on a reset for this user. No transaction may be
+/// open.
+pub(super) async fn needs_operator(identity: &Identity, user: Uuid) -> Result<bool, Error> {
+    let auth = identity.own_auth("clients.read")?;
+    let mut memberships = MembershipServiceClient::new(identity.peers.organisation(auth));
+    let request = CountAccountManagersRequest { excluded_user_id: user.to_string() };
+    match memberships.count_account_managers(request).await {
+        Ok(answer) => Ok(answer.into_inner().count < 2),
+        // During an upgrade, an earlier release may answer.
+        Err(status) if status.code() == Code::Unimplemented => Ok(false),
+        Err(status) => Err(Error::Peer(Box::new(status))),
+    }
 }
 
 /// Stores that a reset was requested, agreed to or stopped. Event: `identity.user.changed.v1`.

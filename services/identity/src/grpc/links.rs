@@ -7,7 +7,7 @@ use tonic::{Request, Response, Status};
 use crate::{
     Identity,
     device::{Device, network::ClientNetwork},
-    email_changes, links, password_resets, sign_up,
+    email_changes, links, password_resets, sign_up, users,
 };
 
 #[tonic::async_trait]
@@ -55,6 +55,22 @@ impl ChallengeService for Identity {
         let device = Device::of(&request, request.get_ref().device.as_ref())?;
         let answer = sign_up::complete::complete(self, device, request.into_inner());
         Ok(Response::new(answer.await?))
+    }
+
+    async fn propose_name(
+        &self,
+        request: Request<ProposeNameRequest>,
+    ) -> Result<Response<ProposeNameResponse>, Status> {
+        let caller = Caller::of(&request)?;
+        let answer = users::propose_name::propose_name(self, &caller, request.into_inner());
+        Ok(Response::new(answer.await?))
+    }
+
+    async fn confirm_name(
+        &self,
+        request: Request<ConfirmNameRequest>,
+    ) -> Result<Response<ConfirmNameResponse>, Status> {
+        Ok(Response::new(users::confirm_name::confirm_name(self, request.into_inner()).await?))
     }
 
     async fn list_email_changes(

@@ -2,7 +2,7 @@ use api::identity::v1::{session_service_server::SessionService, *};
 use service::Caller;
 use tonic::{Request, Response, Status};
 
-use crate::{Identity, device::Device, sessions, sign_in};
+use crate::{Identity, device::Device, sessions, sign_in, sign_in_history};
 
 #[tonic::async_trait]
 impl SessionService for Identity {
@@ -43,12 +43,29 @@ impl SessionService for Identity {
         ))
     }
 
+    async fn check_recent_sign_in(
+        &self,
+        request: Request<CheckRecentSignInRequest>,
+    ) -> Result<Response<CheckRecentSignInResponse>, Status> {
+        let caller = Caller::of(&request)?;
+        Ok(Response::new(sign_in::check_recent::check_recent(self, &caller).await?))
+    }
+
     async fn list_sessions(
         &self,
         request: Request<ListSessionsRequest>,
     ) -> Result<Response<ListSessionsResponse>, Status> {
         let caller = Caller::of(&request)?;
         Ok(Response::new(sessions::list::list(self, &caller, request.into_inner()).await?))
+    }
+
+    async fn list_sign_ins(
+        &self,
+        request: Request<ListSignInsRequest>,
+    ) -> Result<Response<ListSignInsResponse>, Status> {
+        let caller = Caller::of(&request)?;
+        let answer = sign_in_history::list::list(self, &caller, request.into_inner());
+        Ok(Response::new(answer.await?))
     }
 
     async fn revoke_session(

@@ -12,7 +12,7 @@ use crate::{
 };
 
 /// The purposes that have links.
-const WITH_LINKS: [Purpose; 7] = [
+const WITH_LINKS: [Purpose; 8] = [
     Purpose::Password,
     Purpose::Email,
     Purpose::RecoveryEmail,
@@ -20,6 +20,7 @@ const WITH_LINKS: [Purpose; 7] = [
     Purpose::Registration,
     Purpose::SignUp,
     Purpose::KeepFactors,
+    Purpose::Name,
 ];
 
 /// Returns the ticket that an emailed link belongs to, with its state. This changes nothing.

@@ -1,7 +1,30 @@
--- The column has no default, so no row is rewritten. The table is locked for a moment.
+-- Each column has a constant default or none, so adding it rewrites no row.
 
 -- The time of the first password, once the person has changed it. Until then, `password_changed_at` is that time.
 ALTER TABLE users ADD COLUMN first_password_at timestamptz;
 
 -- For the list of users. Changes of users wait while the index is built.
 CREATE INDEX users_created_at ON users (created_at, id);
+
+ALTER TABLE users ADD COLUMN last_sign_in_at timestamptz;
+-- Open sessions are all that is known of earlier sign-ins.
+UPDATE users SET last_sign_in_at = (SELECT max(created_at) FROM sessions WHERE sessions.user_id = users.id)
+    WHERE id IN (SELECT user_id FROM sessions);
+
+-- The number of times that the account's lockouts were lifted.
+ALTER TABLE users ADD COLUMN unlocks integer NOT NULL DEFAULT 0;
+
+CREATE TABLE sign_ins (
+    id uuid NOT NULL PRIMARY KEY,
+    user_id uuid NOT NULL REFERENCES users (id) ON DELETE CASCADE,
+    attempted_at timestamptz NOT NULL,
+    attempts integer NOT NULL,
+    outcome integer NOT NULL,
+    methods text NOT NULL,
+    application_id uuid,
+    application_name text NOT NULL,
+    device_name text NOT NULL,
+    device_number integer,
+    network text NOT NULL
+);
+CREATE INDEX sign_ins_of_user ON sign_ins (user_id, attempted_at, id);

@@ -1,7 +1,7 @@
 use api::{
     identity::v1::{
         AccessNeeded, AuthoriseRequest, AuthoriseResponse, ConfirmationNeeded, OrganisationNeeded,
-        SignInNeeded, authorise_response::Next,
+        SignInNeeded, SignInOutcome, authorise_response::Next,
     },
     organisation::v1::GetClientRequest,
 };
@@ -76,6 +76,7 @@ async fn next_step(
         Err(sign_in) => return Ok(sign_in),
     };
     if let Some(refusal) = refuse_access(identity, client, client_request, &wanted).await? {
+        record(identity, client, &session, SignInOutcome::NoAccess);
         return Ok(refusal);
     }
     let policy = client.policy.and(Policy::of(wanted.strength));
@@ -228,7 +229,7 @@ async fn admit(
         code_challenge: wanted.code_challenge,
         signed_in_at: session.signed_in_at(),
         ends_at: session.ends_at,
-        methods: session.methods,
+        methods: session.methods.clone(),
         created_at: now,
         generation: 0,
         refreshed_at: None,
@@ -239,7 +240,13 @@ async fn admit(
     };
     let insert = client_session::Entity::insert(row.into_active_model());
     insert.exec_without_returning(identity.database.write()).await?;
+    record(identity, client, &session, SignInOutcome::Succeeded);
     Ok(Next::Code(identity.openid.codes.seal(Sealed { id, generation: 0 })))
+}
+
+fn record(identity: &Identity, client: &Client, session: &session::Model, outcome: SignInOutcome) {
+    let application = (client.id, client.application.display_name.as_str());
+    identity.record_application_sign_in(session, application, outcome);
 }
 
 /// Returns true if the person must agree before the application gets a code.

@@ -16,7 +16,7 @@ use crate::{
 ///
 /// The answer does not reveal whether there is such an account. So the work is the same in both cases: one ticket and
 /// one event. The mailer learns from [`crate::users::get_mail`] that an unknown address gets no email. An account of a
-/// directory gets none either.
+/// directory gets none either. A person who has not enrolled gets the link of their pending invitation instead.
 ///
 /// If the address must wait for its next email ([`admit`]), the answer is the same, too. The last link still works in
 /// that time, so nobody is locked out. The recovery address of an account gets the link as well.
@@ -44,7 +44,8 @@ pub(crate) async fn request(
         user.status == user::Status::Active && !user.is_disputed() && !user.needs_directory()
     };
     let active = || holders.iter().filter(can_sign_in);
-    let user = active().find(|user| user.email == email.as_str()).or(active().next());
+    let invited = holders.iter().find(|user| user.status == user::Status::Invited);
+    let user = active().find(|user| user.email == email.as_str()).or(active().next()).or(invited);
 
     let (id, now) = (identity.clock.new_id(), identity.clock.now());
     // Without an account, nobody needs to know the address later.

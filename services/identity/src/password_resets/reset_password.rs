@@ -67,6 +67,7 @@ pub(crate) async fn reset_password(
     publish_change(identity, &tx, user.id, UserChange::Password, None, None).await?;
     identity.publish_email(&tx, AccountMail::PasswordChanged, user.id).await?;
     tx.commit().await?;
+    identity.record_sign_in(&session, &device);
 
     identity.mark_ended(&ended).await;
     let tokens = identity.session_tokens(&user, &session)?;

@@ -18,6 +18,7 @@ testkit::on_both_databases!(
     t14_only_a_link_that_works_sets_a_password,
     t17_of_fifty_submissions_of_one_link_one_succeeds,
     t18_an_unknown_address_causes_the_same_work,
+    t18_an_invited_address_causes_the_same_work,
     t25_a_link_sets_only_the_password_of_its_own_account,
     many_requests_for_one_address_send_few_emails,
     an_account_email_is_only_for_the_mailer,
@@ -186,6 +187,20 @@ async fn t18_an_unknown_address_causes_the_same_work(test_infra: TestInfra) {
     // Nothing is kept about a person who has no account.
     let row = ticket::Entity::find_by_id(newest).one(fixture.database.read()).await.unwrap();
     assert_eq!(row.unwrap().address, "");
+}
+
+async fn t18_an_invited_address_causes_the_same_work(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let email = "ada@example.com";
+    let invited = CreateInvitedUserRequest { email: email.to_owned(), ..Default::default() };
+    fixture.account("users.invite").users().create_invited_user(invited).await.unwrap();
+    for _ in 0..10 {
+        request(&fixture, email).await.unwrap();
+    }
+    let tickets = tickets(&fixture).await;
+    assert_eq!(tickets.len(), 3, "the limit of an address counts");
+    // This organisation service cannot find invitations, like that of the last release.
+    assert!(mail(&fixture, AccountMail::PasswordReset, tickets[0]).await.superseded);
 }
 
 async fn t25_a_link_sets_only_the_password_of_its_own_account(test_infra: TestInfra) {

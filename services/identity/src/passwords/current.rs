@@ -100,7 +100,8 @@ impl Identity {
         // nothing.
         let [.., a, b, c, d] = session.into_bytes();
         let session = i32::from_be_bytes([a, b, c, d]);
-        let attempt = Attempt::begin(&self.cache, email, from, Some(session), &[]).await?;
+        let attempt = Attempt::new(&self.cache, (email.as_str(), 0), from, Some(session), &[]);
+        let attempt = attempt.begin().await?;
         let user = user::Entity::find_by_id(user).one(self.database.read()).await?;
         let user = user.filter(|user| user.status == Status::Active);
         let chosen_at = user.as_ref().and_then(|user| user.password_changed_at);

@@ -12,7 +12,6 @@ use std::time::Duration;
 
 use cache::Cache;
 use ipnet::IpNet;
-use kernel::EmailAddress;
 use service::rate_limits::hashed;
 
 use crate::{
@@ -47,76 +46,75 @@ pub(crate) struct Attempt<'a> {
 }
 
 impl<'a> Attempt<'a> {
-    /// Counts an attempt, and refuses it if there were too many.
-    ///
-    /// Errors: [`Error::TooManyAttempts`] with the time to wait.
-    pub(crate) async fn begin(
+    /// Describes an attempt at an account: its address, and the number of times that its lockouts were lifted.
+    pub(crate) fn new(
         cache: &'a Cache,
-        email: &EmailAddress,
+        (email, unlocks): (&str, i32),
         from: ClientNetwork,
         device: Option<i32>,
         unlimited: &[IpNet],
-    ) -> Result<Self, Error> {
-        let email = email.as_str();
+    ) -> Self {
+        // Nobody can list the counters of an account. So lifting its lockouts gives it new ones.
+        let account = if unlocks == 0 { email.to_owned() } else { format!("{email} #{unlocks}") };
         let mut per_network = ACCOUNTS_PER_NETWORK;
         if from.is_in(unlimited) {
             per_network.maximum = u64::MAX;
         }
         let (own, others) = match device {
             Some(device) => {
-                (Backoff::new(PASSWORDS_PER_DEVICE, &format!("{email} by {device}")), None)
+                (Backoff::new(PASSWORDS_PER_DEVICE, &format!("{account} by {device}")), None)
             }
             None => (
-                Backoff::new(PASSWORDS_PER_ACCOUNT_AND_NETWORK, &format!("{email} from {from}")),
+                Backoff::new(PASSWORDS_PER_ACCOUNT_AND_NETWORK, &format!("{account} from {from}")),
                 Some([
-                    Backoff::new(PASSWORDS_PER_ACCOUNT, email),
+                    Backoff::new(PASSWORDS_PER_ACCOUNT, &account),
                     Backoff::new(per_network, &from.to_string()),
                 ]),
             ),
         };
         let familiar = per_network.key(hashed(&format!("{email} known at {from}")));
         let networks = per_network.key(hashed(&format!("sources of {email}")));
-        let mut attempt = Self {
-            cache,
-            own,
-            others,
-            count: 0,
-            familiar,
-            networks,
-            skipped_lockout: Duration::ZERO,
-        };
-        match attempt.admit().await {
-            Duration::ZERO => Ok(attempt),
+        Self { cache, own, others, count: 0, familiar, networks, skipped_lockout: Duration::ZERO }
+    }
+
+    /// Counts the attempt, and refuses it if there were too many.
+    ///
+    /// Errors: [`Error::TooManyAttempts`] with the time to wait.
+    pub(crate) async fn begin(mut self) -> Result<Self, Error> {
+        match self.admit().await {
+            Duration::ZERO => Ok(self),
             retry_after => Err(Error::TooManyAttempts { retry_after }),
         }
     }
 
-    /// Returns how long the attempt must wait.
-    async fn admit(&mut self) -> Duration {
-        let Self { cache, own, others, count, familiar, skipped_lockout, .. } = self;
-        let Some([account, network]) = others else {
-            let (counted, left) = own.enter(cache).await;
-            *count = counted;
-            return left;
-        };
+    /// Returns the rest of the lockout that this attempt would meet, and counts nothing.
+    pub(crate) async fn remaining(&mut self) -> Duration {
+        let Self { cache, own, others, familiar, skipped_lockout, .. } = self;
         let limits = cache.counters();
+        let Some([account, network]) = others else {
+            return limits.remaining(&own.lockout_key()).await;
+        };
         let lockouts = [own.lockout_key(), account.lockout_key(), network.lockout_key()];
         let [first, second, third] = lockouts.each_ref().map(|lockout| limits.remaining(lockout));
         let (first, second, third) = tokio::join!(first, second, third);
-        let mut left = first.max(second);
         if !third.is_zero() && limits.value(familiar).await > 0 {
             *skipped_lockout = third;
-        } else {
-            left = left.max(third);
+            return first.max(second);
         }
+        first.max(second).max(third)
+    }
+
+    /// Returns how long the attempt must wait.
+    async fn admit(&mut self) -> Duration {
+        let left = self.remaining().await;
         if !left.is_zero() {
             return left;
         }
+        let Self { cache, own, others, count, .. } = self;
+        let limits = cache.counters();
         *count = limits.count(&own.key, own.limit.window).await;
         let left = own.admit(cache, *count).await;
-        if !left.is_zero() {
-            return left;
-        }
+        let Some([account, _]) = others.as_ref().filter(|_| left.is_zero()) else { return left };
         // An attempt that was refused above is no guess at the account's password.
         let all = limits.count(&account.key, account.limit.window).await;
         account.admit(cache, all).await
@@ -161,6 +159,16 @@ impl<'a> Attempt<'a> {
         }
     }
 
+    /// Exempts the account from the rest of the network's lockout, if there is one.
+    pub(crate) async fn exempt(&self) {
+        let Some([_, network]) = &self.others else { return };
+        let limits = self.cache.counters();
+        let left = limits.remaining(&network.lockout_key()).await;
+        if !left.is_zero() {
+            limits.count(&self.familiar, left).await;
+        }
+    }
+
     /// Remembers the network for the account. These are counters, because marks must keep their room in the cache.
     async fn become_familiar(&self) {
         let Self { cache, familiar, networks, .. } = self;
@@ -184,16 +192,17 @@ mod tests {
     #[tokio::test]
     async fn an_attempt_that_is_taken_back_does_not_count() {
         let cache = Cache::open(&CacheUrl::Memory, None).unwrap();
-        let ada = EmailAddress::parse("ada@example.com").unwrap();
+        let ada = ("ada@example.com", 0);
         let from = ClientNetwork::from(IpAddr::from([192, 0, 2, 7]));
         for device in [None, Some(1)] {
+            let begin = || Attempt::new(&cache, ada, from, device, &[]).begin();
             for _ in 0..20 {
-                Attempt::begin(&cache, &ada, from, device, &[]).await.unwrap().refund().await;
+                begin().await.unwrap().refund().await;
             }
             for _ in 0..10 {
-                Attempt::begin(&cache, &ada, from, device, &[]).await.unwrap().fail().await;
+                begin().await.unwrap().fail().await;
             }
-            let eleventh = Attempt::begin(&cache, &ada, from, device, &[]).await;
+            let eleventh = begin().await;
             assert!(matches!(eleventh, Err(Error::TooManyAttempts { .. })), "{device:?}");
         }
     }
@@ -206,14 +215,16 @@ mod tests {
         {
             let cache = Cache::open(&CacheUrl::Memory, None).unwrap();
             let begin = async |name: &str| {
-                let email = EmailAddress::parse(&format!("{name}@example.com")).unwrap();
-                Attempt::begin(&cache, &email, from, None, &networks).await
+                let email = format!("{name}@example.com");
+                Attempt::new(&cache, (&email, 0), from, None, &networks).begin().await
             };
             begin("ada").await.unwrap().succeed().await;
             for number in 0..30 {
                 begin(&format!("stranger{number}")).await.unwrap().fail().await;
             }
             assert_eq!(begin("newcomer").await.is_err(), is_limited);
+            Attempt::new(&cache, ("unlocked@example.com", 0), from, None, &networks).exempt().await;
+            begin("unlocked").await.unwrap().refund().await;
             begin("ada").await.unwrap().succeed().await;
             // A wrong password does not tell that the account is known here. Its own limit stays.
             for _ in 0..10 {

@@ -50,36 +50,29 @@ pub(crate) async fn require_usable(
     Err(Error::PasswordChangeRequired)
 }
 
-/// Returns the number of a device on which this user has signed in before.
-pub(crate) fn known_device(
-    identity: &Identity,
-    device: &Device,
-    user: &user::Model,
-) -> Option<i32> {
-    let known = identity.device_key(device.is_browser).open(&device.token)?;
-    (known.id == user.id).then_some(known.generation)
-}
-
 /// Begins the session of a person who has been authenticated, and commits.
 ///
 /// Event: `identity.account.mail.v1`, if a browser is new and the account is not.
 pub(crate) async fn admit(
     identity: &Identity,
     authenticated: Authenticated,
-    device: Device,
+    device: &Device,
 ) -> Result<CreateSessionResponse, Error> {
     let Authenticated { tx, user, proof, ended, is_new } = authenticated;
-    let is_known = known_device(identity, &device, &user).is_some();
-    let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
+    let is_known = identity.known_device(device, user.id).is_some();
+    let session = identity.begin_session(&tx, user.id, device, &proof).await?;
     if device.is_browser && !is_known && !is_new {
         identity.publish_email(&tx, AccountMail::NewDevice, session.id).await?;
     }
     tx.commit().await?;
+    identity.record_sign_in(&session, device);
     identity.mark_ended(&ended).await;
 
     let tokens = identity.session_tokens(&user, &session)?;
-    let device_token =
-        if is_known { device.token } else { identity.new_device(user.id, device.is_browser) };
+    let device_token = match is_known {
+        true => device.token.clone(),
+        false => identity.new_device(user.id, device.is_browser),
+    };
     Ok(CreateSessionResponse { tokens: Some(tokens), user: Some(user.into()), device_token })
 }
 

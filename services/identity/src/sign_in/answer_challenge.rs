@@ -1,5 +1,5 @@
 use api::identity::v1::{
-    AnswerFactorChallengeRequest, AnswerFactorChallengeResponse,
+    AnswerFactorChallengeRequest, AnswerFactorChallengeResponse, SignInOutcome,
     answer_factor_challenge_request::Answer,
 };
 use db::Transaction;
@@ -64,7 +64,16 @@ pub(crate) async fn answer_challenge(
         }
     };
     let had_new_factor = !challenge.progress.new_factors.is_empty();
-    if !apply(identity, &tx, &mut challenge, answer).await? {
+    let is_right = apply(identity, &tx, &mut challenge, answer).await;
+    let failure = match is_right {
+        Ok(false) => Some(SignInOutcome::WrongCode),
+        Err(Error::TooManyAttempts { .. }) => Some(SignInOutcome::LockedOut),
+        _ => None,
+    };
+    if let Some(failure) = failure {
+        identity.record_failure(challenge.user.id, &device, None, failure);
+    }
+    if !is_right? {
         tx.commit().await?;
         return Err(Error::CodeWrong);
     }
@@ -96,6 +105,11 @@ async fn apply(
             let Some(method) = codes::use_code(identity, tx, challenge, step, &code).await? else {
                 return Ok(false);
             };
+            if method == Method::RecoveryCode {
+                let rows = factor::of_user(tx, challenge.user.id).await?;
+                let left = rows.iter().filter(|it| it.kind == factor::Kind::RecoveryCode).count();
+                challenge.progress.recovery_codes_left = i32::try_from(left).ok();
+            }
             challenge.progress.is_phone_confirmed |= step == Step::ConfirmPhone;
             challenge.progress.prove(method, now);
         }

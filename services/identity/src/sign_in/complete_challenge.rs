@@ -58,7 +58,7 @@ pub(crate) async fn complete_challenge(
     };
     let Some(session) = found.row.session_id else {
         let CreateSessionResponse { tokens, user, device_token } =
-            admit(identity, authenticated, device).await?;
+            admit(identity, authenticated, &device).await?;
         return Ok(CompleteFactorChallengeResponse {
             tokens,
             user,

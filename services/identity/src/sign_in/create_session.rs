@@ -9,7 +9,7 @@ use secrecy::SecretString;
 
 use super::{
     Challenge, ChallengeProgress, Policy,
-    admission::{admit, known_device, may_email_link, require_usable},
+    admission::{admit, may_email_link, require_usable},
     authenticate, remembered_browsers,
 };
 use crate::{
@@ -20,6 +20,7 @@ use crate::{
     error::Error,
     passwords::{current::parse_current, hashing::is_outdated, lockout::Attempt},
     sessions::methods::Method,
+    sign_in_history::entries::outcome_of,
 };
 
 /// Signs a user in with email address and password.
@@ -47,13 +48,30 @@ pub(crate) async fn create_session(
     };
     identity.hashing.ensure_place()?;
     let user = user::of_email(&email).one(identity.database.read()).await?;
-    let number = user.as_ref().and_then(|user| known_device(identity, &device, user));
-    let attempt =
-        Attempt::begin(&identity.cache, &email, device.from, number, &identity.unlimited_networks)
-            .await?;
+    let answer = sign_in(identity, &device, &email, password, user.as_ref()).await;
+    if let (Err(error), Some(user)) = (&answer, user)
+        && let Some(outcome) = outcome_of(error, &user)
+    {
+        identity.record_failure(user.id, &device, Some(Method::Password), outcome);
+    }
+    answer
+}
+
+async fn sign_in(
+    identity: &Identity,
+    device: &Device,
+    email: &EmailAddress,
+    password: SecretString,
+    user: Option<&user::Model>,
+) -> Result<CreateSessionResponse, Error> {
+    let number = user.and_then(|user| identity.known_device(device, user.id));
+    let account = (email.as_str(), user.map_or(0, |user| user.unlocks));
+    let unlimited = &identity.unlimited_networks;
+    let attempt = Attempt::new(&identity.cache, account, device.from, number, unlimited);
+    let attempt = attempt.begin().await?;
 
     let user = user.filter(|user| user.status != user::Status::Invited);
-    let hash = user.as_ref().and_then(|user| user.password_hash.clone());
+    let hash = user.and_then(|user| user.password_hash.clone());
     let matches = match identity.hashing.verify(device.from, password.clone(), hash).await {
         Ok(matches) => matches,
         Err(error) => {
@@ -70,12 +88,12 @@ pub(crate) async fn create_session(
     }
 
     attempt.succeed().await;
-    if let Err(error) = renew_hash(identity, &device, &user, password).await {
+    if let Err(error) = renew_hash(identity, device, user, password).await {
         // The next sign-in can do it.
         tracing::warn!(?error, "a password could not be rehashed");
     }
     let policy = Policy::fetch(identity, user.id, None).await?;
-    let may_email = may_email_link(identity, &user, &device).await;
+    let may_email = may_email_link(identity, user, device).await;
 
     let tx = identity.database.begin().await?;
     // The account may have been suspended, or got another password, while this one was hashed.
@@ -90,7 +108,7 @@ pub(crate) async fn create_session(
     let progress =
         ChallengeProgress::new(Goal::SignIn, policy, &[Method::Password], identity.clock.now());
     let mut challenge = Challenge::new(identity, user, progress);
-    remembered_browsers::apply(identity, &tx, &mut challenge, &device).await?;
+    remembered_browsers::apply(identity, &tx, &mut challenge, device).await?;
     admit(identity, authenticate(identity, tx, challenge).await?, device).await
 }
 

@@ -27,6 +27,9 @@ pub(crate) struct ChallengeProgress {
     pub proved_at: Option<Time>,
     /// The tickets of the codes that were sent for the present step.
     pub codes: Vec<Uuid>,
+    /// The number of recovery codes that were left after one was used in this challenge.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recovery_codes_left: Option<i32>,
     /// The WebAuthn ceremony that a passkey must answer.
     pub ceremony: Option<Ceremony>,
     /// The number that the person has entered. An empty one removes the number.

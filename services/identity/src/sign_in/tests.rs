@@ -23,6 +23,7 @@ mod codes;
 mod factor_changes;
 mod factor_resets;
 mod passkeys;
+mod recent;
 mod sso;
 
 const ORIGIN: &str = "https://id.example.com";

@@ -26,6 +26,8 @@ pub(super) async fn describe(
         goal: FactorGoal::from(progress.goal).into(),
         user_id: user.id.to_string(),
         phone_required: progress.policy.requires_phone,
+        used_recovery_code: progress.recovery_codes_left.is_some(),
+        recovery_codes_left: progress.recovery_codes_left.unwrap_or_default(),
         demanded_by: demanded_by(identity, challenge, step).await.unwrap_or_default(),
         ..Default::default()
     };

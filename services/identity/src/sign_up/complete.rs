@@ -84,6 +84,7 @@ pub(crate) async fn complete(
         sign_in::authenticate(identity, tx, Challenge::new(identity, user, progress)).await?;
     let session = identity.begin_session(&tx, id, &device, &proof).await?;
     tx.commit().await?;
+    identity.record_sign_in(&session, &device);
     let tokens = identity.session_tokens(&user, &session)?;
     let device_token = identity.new_device(id, device.is_browser);
     Ok(CompleteSignUpResponse { user: Some(user.into()), tokens: Some(tokens), device_token })

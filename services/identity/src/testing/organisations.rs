@@ -23,6 +23,10 @@ pub(super) struct FakeOrganisations(Arc<Mutex<Organisations>>);
 pub(crate) struct Organisations {
     /// The callers who have the permission `users.manage` at the platform.
     pub managers: HashSet<Uuid>,
+    /// The callers who have the permission `users.support` there.
+    pub helpdesk: HashSet<Uuid>,
+    /// True if only one person could agree to an MFA reset.
+    pub has_sole_manager: bool,
     /// The organisation whose last owner every user is; empty if there is none.
     pub last_owner_of: String,
     /// The policy for the sign-in of every person.
@@ -73,9 +77,12 @@ impl PermissionService for FakeOrganisations {
         request: Request<CheckPermissionRequest>,
     ) -> Answer<CheckPermissionResponse> {
         let subject = service::Caller::of(&request)?.subject;
-        assert_eq!(request.get_ref().permission, "users.manage");
         assert_eq!(request.get_ref().organisation_id, Uuid::nil().to_string());
-        let allowed = self.state().managers.contains(&subject);
+        let allowed = match request.get_ref().permission.as_str() {
+            "users.manage" => self.state().managers.contains(&subject),
+            "users.support" => self.state().helpdesk.contains(&subject),
+            other => panic!("no use case needs {other}"),
+        };
         Ok(Response::new(CheckPermissionResponse { allowed }))
     }
 }
@@ -112,6 +119,15 @@ impl MembershipService for FakeOrganisations {
                 phone_demanded_by: "School B".to_owned(),
             })),
         }
+    }
+
+    async fn count_account_managers(
+        &self,
+        request: Request<CountAccountManagersRequest>,
+    ) -> Answer<CountAccountManagersResponse> {
+        assert!(service::Caller::of(&request)?.has_scope("clients.read"));
+        let count = if self.state().has_sole_manager { 1 } else { 2 };
+        Ok(Response::new(CountAccountManagersResponse { count }))
     }
 
     async fn find_unused_users(

@@ -63,6 +63,7 @@ pub(crate) async fn enrol(
     let user = activate(identity, &tx, user.id, &name, hash, &locale).await?;
     let session = identity.begin_session(&tx, user.id, &device, &proof).await?;
     tx.commit().await?;
+    identity.record_sign_in(&session, &device);
 
     let tokens = identity.session_tokens(&user, &session)?;
     let device_token = identity.new_device(user.id, device.is_browser);

@@ -11,11 +11,11 @@ use crate::{
     Identity,
     entity::{former_user, user},
     error::Error,
-    permissions::require_manager,
+    permissions::require_support,
 };
 
 /// Returns one user by id. Of a removed account, only the identifier is known. For the accounts of others,
-/// needs the scope `users.read` or the permission `users.manage` at the platform.
+/// needs the scope `users.read` or `users.support` or `users.manage` at the platform.
 pub(crate) async fn get(
     identity: &Identity,
     caller: &Caller,
@@ -24,7 +24,7 @@ pub(crate) async fn get(
     let GetUserRequest { id } = request;
     let id = Fields::only("id", parse_id(&id))?;
     if id != caller.subject && !caller.has_scope("users.read") {
-        require_manager(identity, caller).await?;
+        require_support(identity, caller).await?;
     }
     let user = find_all(identity, &[id]).await?.remove(&id).ok_or(Error::UserNotFound)?;
     Ok(GetUserResponse { user: Some(user) })

@@ -1,14 +1,18 @@
 use api::identity::v1::{ListUsersRequest, ListUsersResponse, UserStatus};
 use db::PageRequest;
-use kernel::{EmailAddress, Fields, Malformed, words};
-use sea_orm::entity::prelude::*;
+use kernel::{Duration, EmailAddress, Fields, Malformed, words};
+use sea_orm::{
+    ExprTrait as _,
+    entity::prelude::*,
+    sea_query::{Expr, Func},
+};
 use service::Caller;
 
 use crate::{
     Identity,
     entity::user::{self, Column, Status},
     error::Error,
-    permissions::require_manager,
+    permissions::require_support,
 };
 
 /// Characters of a search for users.
@@ -19,13 +23,22 @@ const MAX_QUERY_LENGTH: usize = 200;
 /// A search for a text with `@` finds the account with exactly this address. Any other text finds the people
 /// whose names have words with these beginnings.
 ///
-/// Needs `users.manage` at the platform. For an address, the scope `users.suspend` is enough.
+/// Needs `users.support` or `users.manage` at the platform. For an address, the scope `users.suspend` is enough.
 pub(crate) async fn list(
     identity: &Identity,
     caller: &Caller,
     request: ListUsersRequest,
 ) -> Result<ListUsersResponse, Error> {
-    let ListUsersRequest { query, status, page_size, page_token, order_by, show_total } = request;
+    let ListUsersRequest {
+        query,
+        status,
+        page_size,
+        page_token,
+        order_by,
+        show_total,
+        inactive_days,
+        without_mfa,
+    } = request;
     let mut fields = Fields::default();
     // The identifiers of users are random.
     let keys = &[db::CREATED_AT];
@@ -45,16 +58,29 @@ pub(crate) async fn list(
         Err(Malformed("at most 200 characters"))
     };
     let query = fields.read("query", query);
-    let (Some(page), Some(status), Some(query)) = (page, status, query) else {
+    let days = Some(inactive_days).filter(|days| (0..=3650).contains(days));
+    let days = fields.read("inactive_days", days.ok_or(Malformed("1 to 3650, or 0 for no filter")));
+    let (Some(page), Some(status), Some(query), Some(days)) = (page, status, query, days) else {
         return Err(Error::Invalid(fields));
     };
     if !(query.contains('@') && caller.has_scope(super::SUSPEND)) {
-        require_manager(identity, caller).await?;
+        require_support(identity, caller).await?;
     }
 
     let mut found = user::Entity::find();
     if let Some(status) = status {
         found = found.filter(Column::Status.eq(status));
+    }
+    if days > 0 || without_mfa {
+        found = found.filter(Column::Status.ne(Status::Invited));
+    }
+    if days > 0 {
+        let last = Func::coalesce([Expr::col(Column::LastSignInAt), Expr::col(Column::CreatedAt)]);
+        let since = identity.clock.now() - Duration::days(days.into());
+        found = found.filter(Expr::from(last).lt(since));
+    }
+    if without_mfa {
+        found = found.filter(Column::FirstFactorAt.is_null());
     }
     if query.contains('@') {
         // An address that is not valid finds nobody.

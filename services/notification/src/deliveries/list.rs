@@ -1,4 +1,6 @@
-use api::notification::v1::{DeliveryState, ListDeliveriesRequest, ListDeliveriesResponse};
+use api::notification::v1::{
+    Delivery, DeliveryState, ListDeliveriesRequest, ListDeliveriesResponse,
+};
 use db::PageRequest;
 use kernel::{EmailAddress, Fields, Malformed, parse_id};
 use service::Caller;
@@ -8,7 +10,7 @@ use crate::{
     Notification,
     entity::delivery::{self, DeliveryFilter, State},
     error::Error,
-    rights::require_operator,
+    rights::{OPERATE, is_help_desk, is_operator},
 };
 
 /// Returns the deliveries of an organisation or of the whole platform. Filters: invitation, state, recipient.
@@ -17,7 +19,7 @@ use crate::{
 /// or not it has any. Only workers and platform operators see `Message-ID`s.
 ///
 /// Needs `deliveries.read` at the organisation, or `operations.manage` at the platform for the whole
-/// platform. The scope of the same name is enough, too.
+/// platform. The scope of the same name is enough, too, and so is `users.support` at the platform.
 pub(crate) async fn list_deliveries(
     notification: &Notification,
     caller: &Caller,
@@ -44,23 +46,26 @@ pub(crate) async fn list_deliveries(
     else {
         return Err(Error::Invalid(fields));
     };
-    let sees_all = match organisation_id {
-        None => {
-            require_operator(notification, caller).await?;
-            true
-        }
-        Some(id) if may_read(notification, caller, id).await? => {
-            may_see_all(notification, caller).await?
-        }
-        Some(_) => return Err(Error::DeliveryNotFound),
+    let (sees_replies, refusal) = match organisation_id {
+        None => (is_operator(notification, caller).await?, Error::PermissionMissing(OPERATE)),
+        Some(id) => (may_read(notification, caller, id).await?, Error::DeliveryNotFound),
     };
+    if !sees_replies && !is_help_desk(notification, caller).await? {
+        return Err(refusal);
+    }
+    let sees_all =
+        sees_replies && (organisation_id.is_none() || may_see_all(notification, caller).await?);
     let filter = DeliveryFilter { organisation_id, invitation_id, state, recipient };
     let database = notification.database.read();
     let total_size = if show_total { db::count(database, filter.select()).await? } else { 0 };
     let rows = delivery::list(database, filter, &page).await?;
     let page = page.cut(rows, |row| row.id);
+    let show = |row| match sees_replies {
+        true => to_api(row, sees_all),
+        false => Delivery { last_error: String::new(), ..to_api(row, sees_all) },
+    };
     Ok(ListDeliveriesResponse {
-        deliveries: page.rows.into_iter().map(|row| to_api(row, sees_all)).collect(),
+        deliveries: page.rows.into_iter().map(show).collect(),
         next_page_token: page.next_page_token,
         total_size,
     })
@@ -82,9 +87,7 @@ fn parse_state(state: i32) -> Result<Option<State>, Malformed> {
 
 #[cfg(test)]
 mod tests {
-    use api::notification::v1::{
-        AttemptOutcome, ClaimDeliveryRequest, Delivery, RecordAttemptRequest,
-    };
+    use api::notification::v1::{AttemptOutcome, ClaimDeliveryRequest, RecordAttemptRequest};
     use testkit::TestInfra;
     use tonic_types::StatusExt as _;
 

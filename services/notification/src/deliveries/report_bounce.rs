@@ -13,6 +13,7 @@ use crate::{
     domain::{
         bounce::Verdict,
         delivery::{delivery_id_of, without_brackets},
+        template::Template,
     },
     entity::{
         delivery::{self, Model, State},
@@ -88,7 +89,9 @@ async fn process_report(
             row.last_error = words;
             delivery::save(&tx, row.clone()).await?;
             publish(&tx, notification, &row).await?;
-            suppresses.then_some(suppression::Reason::Bounced)
+            // Inviters can see a suppression, and must not learn that the person has asked for this email.
+            let is_private = row.template == Template::EnrolmentPending.key();
+            (suppresses && !is_private).then_some(suppression::Reason::Bounced)
         }
         (BounceOutcome::Complained, _) => Some(suppression::Reason::Complained),
         _ => None,
@@ -128,6 +131,7 @@ mod tests {
 
     testkit::on_both_databases!(
         a_bounced_mail_suppresses_its_address,
+        a_bounce_of_an_invitees_account_email_stays_hidden_from_inviters,
         a_mail_with_a_replaced_message_id_is_known_by_its_return_address,
         a_full_mailbox_or_a_policy_does_not_suppress_the_address,
         a_report_of_a_delay_or_an_arrival_changes_nothing,
@@ -199,6 +203,19 @@ mod tests {
         assert_eq!(list[0].delivery_id, delivery.id);
         let next = fixture.claim(&fixture.new_mail()).await.delivery.unwrap();
         assert_eq!((next.state(), next.reason.as_str()), (DeliveryState::Suppressed, "bounced"));
+    }
+
+    async fn a_bounce_of_an_invitees_account_email_stays_hidden_from_inviters(
+        test_infra: TestInfra,
+    ) {
+        let fixture = TestService::set(test_infra).await;
+        let mut mail = fixture.new_mail();
+        mail.user_id = std::mem::take(&mut mail.invitation_id);
+        mail.template = "enrolment-pending".to_owned();
+        let delivery = fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
+        let raw = dsn(&delivery.message_id, "ada@example.com", "failed", "5.1.1");
+        assert_eq!(report(&fixture, raw).await, BounceOutcome::Bounced);
+        assert_eq!(suppressions(&fixture).await, []);
     }
 
     async fn a_full_mailbox_or_a_policy_does_not_suppress_the_address(test_infra: TestInfra) {

@@ -21,6 +21,8 @@ pub(crate) enum Template {
     VerificationCode,
     /// A password reset link.
     PasswordReset,
+    /// To a person who asks for a password reset, but has not enrolled: the link of their pending invitation.
+    EnrolmentPending,
     /// The password of an account was changed.
     PasswordChanged,
     /// A person has signed in with a new browser.
@@ -35,6 +37,8 @@ pub(crate) enum Template {
     DirectoryJoined,
     /// Wrong codes have caused an MFA lockout.
     CodeLockout,
+    /// A link that confirms the name that an organisation proposes.
+    NameProposed,
     /// A link that confirms another address of an account.
     AddressConfirmation,
     /// To the earlier address: the account has another one. With a link to undo that.
@@ -67,7 +71,7 @@ pub(crate) enum Template {
 
 impl Template {
     /// Every template.
-    pub(crate) const ALL: [Self; 29] = [
+    pub(crate) const ALL: [Self; 31] = [
         Self::InvitationNewUser,
         Self::InvitationExistingUser,
         Self::InvitationReminder,
@@ -76,6 +80,7 @@ impl Template {
         Self::RegistrationExpired,
         Self::VerificationCode,
         Self::PasswordReset,
+        Self::EnrolmentPending,
         Self::PasswordChanged,
         Self::NewDevice,
         Self::SignInCode,
@@ -83,6 +88,7 @@ impl Template {
         Self::FactorReset,
         Self::DirectoryJoined,
         Self::CodeLockout,
+        Self::NameProposed,
         Self::AddressConfirmation,
         Self::AddressChanged,
         Self::AddressReplaced,
@@ -110,6 +116,7 @@ impl Template {
             Self::RegistrationExpired => "registration-expired",
             Self::VerificationCode => "verification-code",
             Self::PasswordReset => "password-reset",
+            Self::EnrolmentPending => "enrolment-pending",
             Self::PasswordChanged => "password-changed",
             Self::NewDevice => "new-device",
             Self::SignInCode => "sign-in-code",
@@ -117,6 +124,7 @@ impl Template {
             Self::FactorReset => "factor-reset",
             Self::DirectoryJoined => "directory-joined",
             Self::CodeLockout => "code-lockout",
+            Self::NameProposed => "name-proposed",
             Self::AddressConfirmation => "address-confirmation",
             Self::AddressChanged => "address-changed",
             Self::AddressReplaced => "address-replaced",

@@ -137,10 +137,28 @@ const RESET: &[Variable] = &[
     ACCOUNT,
 ];
 
+const UNENROLLED: &[Variable] = &[
+    required("organisation_name", Kind::Line),
+    required("link", Kind::Link),
+    required("expires_at", Kind::Timestamp),
+    PLATFORM,
+    ACCOUNT,
+];
+
 const CHANGED: &[Variable] = &[
     required("changed_at", Kind::Timestamp),
     optional("recipient_name", Kind::Line),
     optional("link", Kind::Link),
+    PLATFORM,
+    ACCOUNT,
+];
+
+const NAME: &[Variable] = &[
+    required("organisation_name", Kind::Line),
+    required("proposed_name", Kind::Line),
+    required("link", Kind::Link),
+    required("expires_at", Kind::Timestamp),
+    optional("recipient_name", Kind::Line),
     PLATFORM,
     ACCOUNT,
 ];
@@ -241,6 +259,8 @@ impl Template {
             Self::RegistrationExpired => UNFINISHED,
             Self::VerificationCode => CODE,
             Self::PasswordReset | Self::AddressConfirmation => RESET,
+            Self::EnrolmentPending => UNENROLLED,
+            Self::NameProposed => NAME,
             Self::AddressChanged => MOVED,
             Self::AddressReplaced => REPLACED,
             Self::AddressReclaimed => RECLAIMED,

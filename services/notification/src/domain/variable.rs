@@ -193,6 +193,7 @@ const SAMPLES: &[(&str, &str)] = &[
     ("codes_renewed", "yes"),
     ("code_used", "yes"),
     ("all_removed", "yes"),
+    ("proposed_name", "Ada King"),
     ("new_address", "ada@new.example"),
     ("other_address", "ada@old.example"),
     ("settled_at", "2026-06-01T12:00:00Z"),

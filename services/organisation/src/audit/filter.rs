@@ -128,7 +128,7 @@ impl Filter {
 }
 
 /// Returns the condition that a person did something, or that it was done to them.
-fn is_about(person: Uuid) -> Condition {
+pub(super) fn is_about(person: Uuid) -> Condition {
     let invitations = invitation::Entity::find().select_only().column(invitation::Column::Id);
     let invitations = invitations.filter(invitation::Column::InviteeId.eq(person));
     let requests = access_request::Entity::find().select_only().column(access_request::Column::Id);

@@ -4,7 +4,7 @@ use api::identity::v1::{
 };
 use bus::Queue;
 use db::DbErr;
-use kernel::{Uuid, parse_id};
+use kernel::{Time, Uuid, parse_id};
 use prost::Message as _;
 use service::{Consumer, HandlerError, Message};
 
@@ -29,9 +29,9 @@ const CHANGE_CLAIMS: [&str; 4] =
 
 /// Returns the consumer that follows changes of accounts.
 ///
-/// It updates the copy of the name and the address, and deletes them with the account. The memberships of a
-/// suspended user give no rights, until the account is resumed. The change is written into the audit log of the
-/// platform.
+/// It updates the copy of the name, the address and the MFA status, and deletes them with the account. The
+/// memberships of a suspended user give no rights, until the account is resumed. The change is written into the audit
+/// log of the platform.
 pub(crate) fn consumer(service: Organisations) -> Consumer {
     Consumer::new(QUEUE, move |message| {
         let service = service.clone();
@@ -43,9 +43,10 @@ async fn handle(service: &Organisations, message: Message) -> Result<(), Handler
     let event = UserChanged::decode(message.payload.as_slice());
     let event = event.map_err(|_| HandlerError::unreadable())?;
     let (id, action) = decode(&event, &message).ok_or_else(HandlerError::unreadable)?;
+    let read_at = service.clock.now();
     let user = read(service, id).await?;
     let replaced_by = parse_id(&event.replaced_by_id).ok();
-    let followed = follow(service, message.id, id, replaced_by, &user, action).await;
+    let followed = follow(service, message.id, id, replaced_by, &user, read_at, action).await;
     followed.map_err(|error| HandlerError::Retry(error.to_string()))
 }
 
@@ -54,6 +55,8 @@ fn decode(event: &UserChanged, message: &Message) -> Option<(Uuid, RemoteAction)
     let user = parse_id(&event.user_id).ok()?;
     let action = match event.change() {
         UserChange::Unspecified => return None,
+        UserChange::Updated if event.fields == ["lockout"] => "users.unlock",
+        UserChange::Updated if event.fields == ["password_reset"] => "users.send_password_reset",
         UserChange::Updated => "users.update",
         UserChange::Password => "users.change_password",
         UserChange::Suspended => "users.suspend",
@@ -106,6 +109,7 @@ async fn follow(
     id: Uuid,
     replaced_by: Option<Uuid>,
     user: &User,
+    read_at: Time,
     action: RemoteAction,
 ) -> Result<(), DbErr> {
     let change = service.begin_as_usher(action.action).await?;
@@ -114,6 +118,7 @@ async fn follow(
         people::remember(&change, id, &user.email, &user.display_name, as_of).await?;
         let is_suspended = user.status() == UserStatus::Suspended;
         people::suspend(&change, id, is_suspended, as_of).await?;
+        people::sign_in::store(&change, id, user, read_at).await?;
         if CHANGE_CLAIMS.contains(&action.action) {
             access_webhooks::about_person(&change, id).await?;
         }
@@ -152,6 +157,8 @@ mod tests {
     testkit::on_both_databases!(
         a_suspended_account_has_no_rights_anywhere,
         an_older_event_changes_nothing,
+        the_help_of_staff_has_its_own_actions_in_the_audit_log,
+        the_mfa_status_follows_the_account_and_is_erased_with_it,
         a_suspension_calls_the_applications_of_the_person,
         a_removed_account_leaves_no_name_and_no_membership,
         invitations_go_to_the_user_who_has_taken_the_address,
@@ -186,6 +193,24 @@ mod tests {
         fixture.set_account_status(who, status);
         let user_id = who.id.to_string();
         report(fixture, UserChanged { user_id, change: change.into(), ..Default::default() }).await;
+    }
+
+    async fn the_help_of_staff_has_its_own_actions_in_the_audit_log(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let user_id = fixture.person("ada@example.com").id.to_string();
+        for (field, action) in
+            [("lockout", "users.unlock"), ("password_reset", "users.send_password_reset")]
+        {
+            let event = UserChanged {
+                user_id: user_id.clone(),
+                change: UserChange::Updated.into(),
+                fields: vec![field.to_owned()],
+                ..Default::default()
+            };
+            report(&fixture, event).await;
+            assert_eq!(fixture.history(action, &user_id).await, 1, "{action}");
+        }
+        assert_eq!(fixture.history("users.update", &user_id).await, 0);
     }
 
     async fn a_suspended_account_has_no_rights_anywhere(test_infra: TestInfra) {
@@ -239,6 +264,27 @@ mod tests {
         set_status(&fixture, &ada, UserStatus::Suspended, UserChange::Suspended).await;
         let second = eventually("the second call", async || sink.got().into_iter().nth(1)).await;
         assert!(second.body.contains(&ada.id.to_string()));
+    }
+
+    async fn the_mfa_status_follows_the_account_and_is_erased_with_it(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (_, root) = fixture.root("ABC").await;
+        let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+        let copy = async || {
+            let known = crate::entity::person::of(fixture.service.database.read(), &[ada.id]).await;
+            let known = known.unwrap().remove(&ada.id).unwrap();
+            (known.has_mfa, known.last_sign_in_on.is_some())
+        };
+        for has_mfa in [true, false] {
+            fixture.change_account(&ada, |user| {
+                user.has_mfa = Some(has_mfa);
+                user.last_sign_in_at = Some(api::timestamp(fixture.now()));
+            });
+            set_status(&fixture, &ada, UserStatus::Active, UserChange::Updated).await;
+            assert_eq!(copy().await, (Some(has_mfa), true));
+        }
+        set_status(&fixture, &ada, UserStatus::Disposed, UserChange::Erased).await;
+        assert_eq!(copy().await, (None, false));
     }
 
     async fn an_older_event_changes_nothing(test_infra: TestInfra) {

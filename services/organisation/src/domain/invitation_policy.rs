@@ -1,7 +1,7 @@
 use kernel::{Duration, EmailAddress};
 
 /// The fields of an invitation that an organisation can require.
-pub(crate) const REQUIRABLE_FIELDS: [&str; 3] = ["first_name", "last_name", "institution"];
+pub(crate) const REQUIRABLE_FIELDS: [&str; 4] = ["first_name", "last_name", "institution", "role"];
 
 /// The settings of one organisation for invitations to it and below it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -38,6 +38,7 @@ pub(crate) enum Permission {
     DeliveriesResend = 25,
     OperationsManage = 26,
     UsersManage = 27,
+    UsersSupport = 28,
 }
 
 use Permission::*;
@@ -71,6 +72,7 @@ pub(crate) const CATALOGUE: &[(Permission, &str, &str)] = &[
     (TemplatesUpdate, "templates.update", "Change email templates and the sender. A new sender address needs it at the platform."),
     (AuditRead, "audit.read", "Read and export the audit log."),
     (OperationsManage, "operations.manage", "Manage dead letters, outboxes, delivery retries and the suppression list. Applies only at the platform."),
+    (UsersSupport, "users.support", "See all accounts with their sign-ins and emails, resend invitations, send password resets and lift lockouts. Applies only at the platform."),
     (UsersManage, "users.manage", "See, change, suspend and erase all accounts, and reset their MFA. Applies only at the platform."),
     (OwnersManage, "owners.manage", "Grant and remove the role owner."),
 ];
@@ -110,6 +112,17 @@ impl Permission {
     pub(crate) const fn bit(self) -> i64 {
         1 << self as u8
     }
+
+    /// The bits of which a stored set needs one to have this permission.
+    ///
+    /// `users.manage` includes `users.support`. So a role that had all permissions before that one existed can
+    /// still grant the role `owner`.
+    pub(crate) const fn stored_bits(self) -> i64 {
+        match self {
+            UsersSupport => self.bit() | UsersManage.bit(),
+            _ => self.bit(),
+        }
+    }
 }
 
 /// A set of permissions.
@@ -137,7 +150,8 @@ impl Permissions {
     ///
     /// Unknown bits come from a later version of Usher. They are dropped and grant nothing.
     pub(crate) fn from_bits(bits: i64) -> Self {
-        Self(bits).intersection(Self::all())
+        let implied = if bits & UsersSupport.stored_bits() == 0 { 0 } else { UsersSupport.bit() };
+        Self(bits | implied).intersection(Self::all())
     }
 
     pub(crate) fn bits(self) -> i64 {

@@ -39,11 +39,13 @@ pub(crate) enum BuiltIn {
     User = 4,
     /// Sees and decides the access requests of all organisations. It can be granted only at the platform.
     Support = 5,
+    /// Sees why people cannot sign in or get no email, and helps them. It can be granted only at the platform.
+    Helpdesk = 6,
 }
 
 impl BuiltIn {
-    pub(crate) const ALL: [Self; 5] =
-        [Self::Owner, Self::Admin, Self::Approver, Self::User, Self::Support];
+    pub(crate) const ALL: [Self; 6] =
+        [Self::Owner, Self::Admin, Self::Approver, Self::User, Self::Support, Self::Helpdesk];
 
     /// The identifier of the role's row.
     pub(crate) const fn id(self) -> Uuid {
@@ -68,7 +70,14 @@ impl BuiltIn {
             Self::Approver => "approver",
             Self::User => "user",
             Self::Support => "support",
+            Self::Helpdesk => "helpdesk",
         }
+    }
+
+    /// Returns true if a root cannot have a role of its own with this key. Roots could use `helpdesk` before it
+    /// was built in.
+    pub(crate) fn reserves(folded_key: &str) -> bool {
+        [Self::Owner, Self::Admin, Self::Support].into_iter().any(|role| role.key() == folded_key)
     }
 
     /// Returns true if the role can be granted: with `at_platform` at the platform, otherwise at organisations.
@@ -78,7 +87,7 @@ impl BuiltIn {
         match self {
             Self::Owner | Self::Admin => true,
             Self::Approver | Self::User => !at_platform,
-            Self::Support => at_platform,
+            Self::Support | Self::Helpdesk => at_platform,
         }
     }
 
@@ -150,6 +159,17 @@ impl BuiltIn {
                 }
             }
             Self::User => const { Permissions::of(&[OrganisationsRead]) },
+            Self::Helpdesk => {
+                const {
+                    Permissions::of(&[
+                        OrganisationsRead,
+                        MembersRead,
+                        InvitationsRead,
+                        AuditRead,
+                        UsersSupport,
+                    ])
+                }
+            }
         }
     }
 
@@ -290,6 +310,8 @@ mod tests {
             .iter()
             .filter(|it| !BuiltIn::Admin.permissions().contains(*it))
             .collect();
-        assert_eq!(lacks, [OrganisationsMove, OperationsManage, UsersManage, OwnersManage]);
+        let expected =
+            [OrganisationsMove, OperationsManage, UsersSupport, UsersManage, OwnersManage];
+        assert_eq!(lacks, expected);
     }
 }

@@ -122,6 +122,7 @@ impl Model {
             skipped_line_count: self.skipped_line_count,
             unknown_languages: self.unknown_languages.lines().map(str::to_owned).collect(),
             role_counts: Vec::new(),
+            domains: Vec::new(),
             paused_until: self.paused_until.filter(|until| *until > now).map(api::timestamp),
             created_at: Some(api::timestamp(self.created_at)),
             expires_at: Some(api::timestamp(self.expires_at)),

@@ -16,9 +16,11 @@ use crate::domain::{
 
 mod batch;
 mod rights;
+mod sign_in;
 
 pub(crate) use batch::{rights_of_all, roles_not_ended};
 pub(crate) use rights::{join_held_roles, join_membership, lock_rights, rights};
+pub(crate) use sign_in::{is_inactive, lacks_mfa};
 
 /// The membership of a user or service account in an organisation.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -155,13 +157,21 @@ pub(crate) async fn has_permanent_owner(
     organisation: Uuid,
     now: Time,
 ) -> Result<bool, DbErr> {
+    Ok(permanent_owners(connection, organisation, now).one(connection).await?.is_some())
+}
+
+/// Selects the active owners of an organisation whose membership does not end.
+pub(crate) fn permanent_owners(
+    connection: &db::Connection,
+    organisation: Uuid,
+    now: Time,
+) -> Select<membership_role::Entity> {
     let owner = membership_role::Entity::find()
         .filter(membership_role::Column::RoleId.eq(BuiltIn::Owner.id()))
         .filter(membership_role::Column::OrganisationId.eq(organisation))
         .filter(is_active(now))
         .filter(Column::ExpiresAt.is_null());
-    let owner = join_membership(connection, owner);
-    Ok(owner.one(connection).await?.is_some())
+    join_membership(connection, owner)
 }
 
 /// Returns true if the platform has a permanent owner.

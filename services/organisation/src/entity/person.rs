@@ -23,6 +23,14 @@ pub(crate) struct Model {
     pub is_suspended: bool,
     /// The time of the account change that `is_suspended` comes from.
     pub suspension_as_of: Option<DateTimeUtc>,
+    /// The start of the day (UTC) of the last sign-in.
+    pub last_sign_in_on: Option<DateTimeUtc>,
+    /// The start of the day of the first copy. Without `last_sign_in_on`, the person has not signed in since.
+    pub observed_since: Option<DateTimeUtc>,
+    /// True if the person has a passkey or an authenticator app. `None` if that is not known.
+    pub has_mfa: Option<bool>,
+    /// The time at which `last_sign_in_on` and `has_mfa` were read. The Unix epoch if they are still to be read.
+    pub sign_in_as_of: DateTimeUtc,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]

@@ -25,7 +25,7 @@ pub(crate) use by_place::{ByPlace, RoleSource, find_at_each};
 pub(crate) struct Model {
     #[sea_orm(primary_key, auto_increment = false)]
     pub id: Uuid,
-    /// The identifier of the platform, the root organisation or the application.
+    /// The identifier of the root organisation or the application. For a built-in role, see [`owner_of`].
     pub owner_id: Uuid,
     pub is_application_role: bool,
     pub key: String,
@@ -50,6 +50,14 @@ pub(crate) struct Model {
 pub(crate) enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
+
+/// Returns the `owner_id` of a built-in role: the platform, except that `helpdesk` owns itself.
+///
+/// That hides it from Usher 0.2.0 during an upgrade. It would take it for a role without permissions, which any
+/// administrator can grant, change and delete.
+pub(crate) fn owner_of(role: BuiltIn) -> Uuid {
+    if role == BuiltIn::Helpdesk { role.id() } else { PLATFORM }
+}
 
 /// Returns the permissions of a role. Those of a built-in role come from the code, not from its row.
 pub(crate) fn permissions_of(id: Uuid, bits: i64) -> Permissions {
@@ -137,8 +145,12 @@ fn known_at(organisation: Uuid, given_at_platform: bool) -> Select<Entity> {
         .filter(Column::IsApplicationRole.eq(false))
         .into_query();
     let others = BuiltIn::ALL.into_iter().filter(|role| !role.can_be_given(given_at_platform));
+    let mut is_known = Column::OwnerId.in_subquery(above);
+    if given_at_platform {
+        is_known = is_known.or(Column::Id.eq(BuiltIn::Helpdesk.id()));
+    }
     Entity::find()
-        .filter(Column::OwnerId.in_subquery(above))
+        .filter(is_known)
         .filter(Column::IsApplicationRole.eq(false))
         .filter(Column::Id.is_not_in(others.map(BuiltIn::id)))
         .filter(Column::OwnerId.ne(PLATFORM).or(Column::FoldedKey.not_in_subquery(own)))
@@ -193,13 +205,13 @@ pub(crate) async fn find_one(
 /// If [`depends_on_root`] is true, the query needs a row of `organisations`: the one where the permission counts.
 pub(crate) fn allowing(permission: Permission) -> Condition {
     let built_in = BuiltIn::ALL.into_iter().filter(|role| role.permissions().contains(permission));
-    let bits = Expr::col((Entity, Column::Permissions)).bit_and(permission.bit());
+    let bits = Expr::col((Entity, Column::Permissions)).bit_and(permission.stored_bits());
     let any = Condition::any().add(Column::Id.is_in(built_in.map(BuiltIn::id))).add(bits.ne(0));
     if !depends_on_root(permission) {
         return any;
     }
     let include_users = BuiltIn::ALL.into_iter().filter(|role| role.includes_users());
-    let user_permissions = user_bits().bit_and(permission.bit());
+    let user_permissions = user_bits().bit_and(permission.stored_bits());
     any.add(Column::Id.is_in(include_users.map(BuiltIn::id)).and(user_permissions.ne(0)))
 }
 

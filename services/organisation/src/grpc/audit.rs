@@ -33,4 +33,12 @@ impl AuditService for Organisations {
         let (call, request) = Call::read(request, "audit.list")?;
         self.answer(&call, crate::audit::find_people::find_people(self, &call, request)).await
     }
+
+    async fn list_own_audit_records(
+        &self,
+        request: Request<ListOwnAuditRecordsRequest>,
+    ) -> Answer<ListOwnAuditRecordsResponse> {
+        let (call, request) = Call::read(request, "audit.list")?;
+        self.answer(&call, slices::list_own::list_own(self, &call, request)).await
+    }
 }

@@ -57,12 +57,29 @@ impl InvitationService for Organisations {
         self.answer(&call, slices::reissue::reissue(self, &call, request)).await
     }
 
+    async fn resend_invitation(
+        &self,
+        request: Request<ResendInvitationRequest>,
+    ) -> Answer<ResendInvitationResponse> {
+        let (call, request) = Call::change(request, "invitations.resend", |it| &it.request_id)?;
+        self.answer(&call, slices::resend::resend(self, &call, request)).await
+    }
+
     async fn revoke_invitation(
         &self,
         request: Request<RevokeInvitationRequest>,
     ) -> Answer<RevokeInvitationResponse> {
         let (call, request) = Call::change(request, "invitations.revoke", |it| &it.request_id)?;
         self.answer(&call, slices::revoke::revoke(self, &call, request)).await
+    }
+
+    async fn correct_invitation_email(
+        &self,
+        request: Request<CorrectInvitationEmailRequest>,
+    ) -> Answer<CorrectInvitationEmailResponse> {
+        let (call, request) =
+            Call::change(request, "invitations.correct_email", |it| &it.request_id)?;
+        self.answer(&call, slices::correct_email::correct_email(self, &call, request)).await
     }
 
     async fn decline_invitation(
@@ -125,6 +142,14 @@ impl InvitationService for Organisations {
     ) -> Answer<GetInvitationMailResponse> {
         let (call, request) = Call::read(request, "invitations.get_mail")?;
         self.answer(&call, slices::get_mail::get_mail(self, &call, request)).await
+    }
+
+    async fn find_invitation_link(
+        &self,
+        request: Request<FindInvitationLinkRequest>,
+    ) -> Answer<FindInvitationLinkResponse> {
+        let (call, request) = Call::read(request, "invitations.get_mail")?;
+        self.answer(&call, slices::find_link::find_link(self, &call, request)).await
     }
 
     async fn renew_invitation_link(

@@ -70,6 +70,14 @@ impl MembershipService for Organisations {
         self.answer(&call, slices::remove::remove(self, &call, request)).await
     }
 
+    async fn propose_member_name(
+        &self,
+        request: Request<ProposeMemberNameRequest>,
+    ) -> Answer<ProposeMemberNameResponse> {
+        let (call, request) = Call::change(request, "members.propose_name", |it| &it.request_id)?;
+        self.answer(&call, slices::propose_name::propose_name(self, &call, request)).await
+    }
+
     async fn get_membership_mail(
         &self,
         request: Request<GetMembershipMailRequest>,
@@ -92,6 +100,14 @@ impl MembershipService for Organisations {
     ) -> Answer<FindUnusedUsersResponse> {
         let (call, request) = Call::read(request, "users.find_unused")?;
         self.answer(&call, slices::find_unused::find_unused(self, &call, request)).await
+    }
+
+    async fn count_account_managers(
+        &self,
+        request: Request<CountAccountManagersRequest>,
+    ) -> Answer<CountAccountManagersResponse> {
+        let (call, request) = Call::read(request, "members.count_managers")?;
+        self.answer(&call, slices::count_managers::count_managers(self, &call, request)).await
     }
 
     async fn get_sign_in_policy(

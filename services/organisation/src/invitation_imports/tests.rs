@@ -105,6 +105,7 @@ async fn a_file_is_checked_first_and_then_its_people_are_invited(test_infra: Tes
     let counts = (import.invitable_rows, import.existing_rows, import.refused_rows);
     assert_eq!((counts, import.ignored_columns), ((2, 1, 4), vec!["Alter".to_owned()]));
     assert_eq!(invitations(&fixture).await, 1, "nobody is invited yet");
+    assert_eq!(import.domains, ["example.com"]);
     let refused = rows(&owner, &import.id, &[RowState::Refused, RowState::Differing]).await;
     let refused: Vec<_> =
         refused.iter().map(|row| (row.line, &*row.reason, &*row.column, &*row.email)).collect();

@@ -181,7 +181,7 @@ impl AcceptanceContext {
             .all(connection)
             .await?;
         let roots = chains.values().filter_map(|chain| chain.last()).map(|root| root.id);
-        let roots: BTreeSet<_> = roots.chain([PLATFORM]).collect();
+        let roots: BTreeSet<_> = roots.chain(BuiltIn::ALL.map(role::owner_of)).collect();
         let keys = offers.iter().flat_map(|it| it.roles.split_whitespace());
         let keys: BTreeSet<_> = keys.map(str::to_ascii_lowercase).collect();
         let roles = role::Entity::find()
@@ -280,7 +280,7 @@ impl AcceptanceContext {
             });
             // A role of the root takes the place of a built-in one.
             let own = named.clone().find(|it| it.owner_id == root);
-            own.or_else(|| named.find(|it| it.owner_id == PLATFORM)).map(|it| it.role())
+            own.or_else(|| named.find(|it| BuiltIn::of(it.id).is_some())).map(|it| it.role())
         };
         let roles: Option<Roles> = offer.roles.split_whitespace().map(role).collect();
         let place = (offer.organisation_id, offer.application_id.unwrap_or_default());

@@ -119,7 +119,8 @@ async fn read_offer(
     offer.check(fields, "invitation.");
     // An invitation from before the rule can still be changed in other ways.
     let policy = organisation::invitation_policy(change, found.organisation_id).await?;
-    offer.require(policy.required_fields().filter(|field| names(field)), fields, "invitation.");
+    let is_changed = |field: &&str| names(if *field == "role" { "roles" } else { field });
+    offer.require(policy.required_fields().filter(is_changed), fields, "invitation.");
     Ok(offer)
 }
 

@@ -8,19 +8,25 @@ use db::PageRequest;
 use kernel::{Fields, Malformed, Uuid, parse_id};
 use sea_orm::entity::prelude::*;
 
-use super::acceptance::{self, for_invitee};
+use super::{
+    acceptance::{self, for_invitee},
+    rotate_link,
+};
 use crate::{
     Organisations,
     call::Call,
+    domain::permission::Permission,
     entity::{
         application,
         invitation::{self, Column},
-        organisation, person,
+        organisation::{self, PLATFORM},
+        person,
     },
     error::Error,
 };
 
-/// Lists the invitations of the caller, oldest first, with the names of organisations and inviters.
+/// Lists the invitations of the caller, with the names of organisations and inviters. Those of others need
+/// `users.support` at the platform.
 ///
 /// They are found by the caller's account, not by an address that the caller claims: the identity service
 /// verifies addresses. Service accounts have no invitations.
@@ -29,19 +35,34 @@ pub(crate) async fn list_own(
     call: &Call,
     request: ListOwnInvitationsRequest,
 ) -> Result<ListOwnInvitationsResponse, Error> {
-    let ListOwnInvitationsRequest { state, page_size, page_token, application_id } = request;
+    let ListOwnInvitationsRequest {
+        state,
+        page_size,
+        page_token,
+        application_id,
+        user_id,
+        order_by,
+    } = request;
     let mut fields = Fields::default();
     let state = InvitationState::try_from(state).map_err(|_| Malformed("a state of an invitation"));
     let state = fields.read("state", state);
-    let page = PageRequest::parse(&mut fields, page_size, &page_token);
+    let page = PageRequest::parse_ordered(&mut fields, page_size, &page_token, &order_by, &[]);
+    let invitee = fields.read_optional("user_id", &user_id, parse_id);
     let application = fields.read_optional("application_id", &application_id, parse_id);
-    let (Some(state), Some(page), Some(application)) = (state, page, application) else {
+    let (Some(state), Some(page), Some(invitee), Some(application)) =
+        (state, page, invitee, application)
+    else {
         return Err(Error::Invalid(fields));
     };
     let database = service.database.read();
+    let other = invitee.filter(|id| *id != call.subject);
+    if other.is_some() {
+        let rights = service.rights(call, database, PLATFORM).await?;
+        rights.require_at_known(Permission::UsersSupport)?;
+    }
     let now = service.clock.now();
     let rows = invitation::Entity::find()
-        .filter(Column::InviteeId.eq(call.subject))
+        .filter(Column::InviteeId.eq(other.unwrap_or(call.subject)))
         .filter(invitation::is_in_state(state, now));
     let rows = page.apply(rows, None::<Column>, Column::Id);
     let rows = rows.find_also_related(organisation::Entity).all(database).await?;
@@ -54,10 +75,20 @@ pub(crate) async fn list_own(
     }
     let names = find_names(database, &page.rows).await?;
     let (rows, organisations): (Vec<_>, Vec<_>) = page.rows.into_iter().unzip();
-    let rows =
-        acceptance::build_protos(database, rows, None, now).await?.into_iter().zip(organisations);
-    let invitations = rows.map(|row| build_own(row, &names)).collect();
+    let protos = acceptance::build_protos(database, rows.clone(), None, now).await?;
+    let mut invitations = Vec::new();
+    for (row, shown) in rows.iter().zip(protos.into_iter().zip(organisations)) {
+        let may_resend = other.is_some() && can_be_resent(service, row).await?;
+        invitations.push(OwnInvitation { may_resend, ..build_own(shown, &names) });
+    }
     Ok(ListOwnInvitationsResponse { invitations, next_page_token: page.next_page_token })
+}
+
+async fn can_be_resent(service: &Organisations, row: &invitation::Model) -> Result<bool, Error> {
+    match rotate_link::keep_inviter(service, service.database.read(), row).await {
+        Err(error @ Error::Database(_)) => Err(error),
+        checked => Ok(checked.is_ok()),
+    }
 }
 
 type Row = (invitation::Model, Option<organisation::Model>);
@@ -97,6 +128,7 @@ fn build_own(
         inviter_display_name: inviter,
         root_id,
         application_display_name: application.unwrap_or_default(),
+        may_resend: false,
     }
 }
 

@@ -167,13 +167,14 @@ impl Offer {
         prefix: &str,
     ) {
         for field in required {
-            let text = match field {
-                "first_name" => &self.first_name,
-                "last_name" => &self.last_name,
-                _ => &self.institution,
+            let (name, is_empty) = match field {
+                "first_name" => (field, self.first_name.is_empty()),
+                "last_name" => (field, self.last_name.is_empty()),
+                "role" => ("roles", self.roles.is_empty()),
+                _ => (field, self.institution.is_empty()),
             };
-            let path = format!("{prefix}{field}");
-            if text.is_empty() && !fields.violations().iter().any(|it| it.field == path) {
+            let path = format!("{prefix}{name}");
+            if is_empty && !fields.violations().iter().any(|it| it.field.starts_with(&path)) {
                 fields.reject(path, Malformed("a value: the organisation requires this field"));
             }
         }

@@ -2,17 +2,12 @@ use api::organisation::v1::{RenewInvitationLinkRequest, RenewInvitationLinkRespo
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
 use super::{
-    acceptance::{self, InviterRights},
     draft,
     rotate_link::{self, Inviter},
 };
 use crate::{
     Organisations,
-    entity::{
-        audit_record,
-        invitation::{Column, Entity, Model, State},
-        membership,
-    },
+    entity::invitation::{Entity, Model, State},
     error::Error,
 };
 
@@ -57,42 +52,14 @@ async fn authorise(
     found: &Model,
     issue: i32,
 ) -> Result<Option<Inviter>, Error> {
-    let now = service.clock.now();
-    match found.state_at(now) {
+    match found.state_at(service.clock.now()) {
         State::Pending if found.issue - issue == 1 => return Ok(None),
         _ if found.issue != issue => return Err(Error::LinkInvalid),
         State::Pending => return Err(Error::LinkInvalid),
         State::Expired => {}
         state => return Err(Error::NotPending(state)),
     }
-    if found.email.is_empty() || is_superseded(connection, found).await? {
-        return Err(Error::InvitationSuperseded);
-    }
-    let rights =
-        membership::rights(connection, found.inviter_id, found.organisation_id, now).await?;
-    let inviters =
-        InviterRights::from([((found.inviter_id, found.organisation_id), rights.clone())]);
-    let renewed =
-        Model { state: State::Pending, expires_at: now + service.link_lifetime, ..found.clone() };
-    acceptance::evaluate(connection, &[renewed], &inviters, now).await?.pop().transpose()?;
-    Ok(Some(Inviter { id: found.inviter_id, kind: found.inviter_kind, rights }))
-}
-
-/// Returns true if the organisation has decided about the invitee since: by another invitation, or by a change of
-/// their membership. An old email must not undo that.
-async fn is_superseded(connection: &db::Connection, found: &Model) -> Result<bool, DbErr> {
-    let later = Entity::find()
-        .filter(Column::OrganisationId.eq(found.organisation_id))
-        .filter(Column::Email.eq(&found.email))
-        .filter(Column::Id.gt(found.id));
-    Ok(later.one(connection).await?.is_some()
-        || audit_record::has_changed_member(
-            connection,
-            found.invitee_id,
-            found.organisation_id,
-            found.id,
-        )
-        .await?)
+    rotate_link::keep_inviter(service, connection, found).await.map(Some)
 }
 
 #[cfg(test)]

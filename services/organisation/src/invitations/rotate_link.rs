@@ -1,4 +1,4 @@
-//! The next link of an invitation. An administrator or the invitee can ask for it.
+//! The next link of an invitation. An administrator, the help desk or the invitee can ask for it.
 
 use kernel::Time;
 use sea_orm::{ExprTrait as _, entity::prelude::*, sea_query::Expr};
@@ -10,8 +10,9 @@ use crate::{
     change::Change,
     domain::rights::Rights,
     entity::{
+        audit_record,
         invitation::{self, Column, DeliveryState, InviterKind, Model, State},
-        organisation,
+        membership, organisation,
     },
     error::Error,
     offers::{self, settlement},
@@ -22,6 +23,50 @@ pub(super) struct Inviter {
     pub id: Uuid,
     pub kind: InviterKind,
     pub rights: Rights,
+}
+
+/// Checks that an invitation may get a new link in the name of its inviter, and returns them.
+///
+/// Errors: it is neither pending nor expired, it is superseded, or nobody could accept it with a new link.
+pub(super) async fn keep_inviter(
+    service: &Organisations,
+    connection: &db::Connection,
+    found: &Model,
+) -> Result<Inviter, Error> {
+    let now = service.clock.now();
+    let has_expired = match found.state_at(now) {
+        State::Pending => false,
+        State::Expired => true,
+        state => return Err(Error::NotPending(state)),
+    };
+    if found.email.is_empty() || has_expired && is_superseded(connection, found).await? {
+        return Err(Error::InvitationSuperseded);
+    }
+    let rights =
+        membership::rights(connection, found.inviter_id, found.organisation_id, now).await?;
+    let inviters =
+        InviterRights::from([((found.inviter_id, found.organisation_id), rights.clone())]);
+    let renewed =
+        Model { state: State::Pending, expires_at: now + service.link_lifetime, ..found.clone() };
+    acceptance::evaluate(connection, &[renewed], &inviters, now).await?.pop().transpose()?;
+    Ok(Inviter { id: found.inviter_id, kind: found.inviter_kind, rights })
+}
+
+/// Returns true if the organisation has decided about the invitee since: by another invitation, or by a change of
+/// their membership. An old email must not undo that.
+async fn is_superseded(connection: &db::Connection, found: &Model) -> Result<bool, DbErr> {
+    let later = invitation::Entity::find()
+        .filter(Column::OrganisationId.eq(found.organisation_id))
+        .filter(Column::Email.eq(&found.email))
+        .filter(Column::Id.gt(found.id));
+    Ok(later.one(connection).await?.is_some()
+        || audit_record::has_changed_member(
+            connection,
+            found.invitee_id,
+            found.organisation_id,
+            found.id,
+        )
+        .await?)
 }
 
 /// Gives a locked invitation a new link, and asks for its email. Returns the change and the invitation.

@@ -31,14 +31,38 @@ pub(crate) async fn lock_and_check_owner(
     roles: &Roles,
     now: Time,
 ) -> Result<bool, DbErr> {
-    if !before.is_permanent_owner(roles, now) {
-        return Ok(true);
-    }
-    let node = organisation::lock_organisation(tx, before.organisation_id).await?;
-    if node.is_none_or(|node| node.depth > 1) {
+    if !lock_if_owner_is_needed(tx, before, roles, now).await? {
         return Ok(true);
     }
     membership::has_permanent_owner(tx, before.organisation_id, now).await
+}
+
+/// Does what [`lock_and_check_owner`] does, but before a membership ends.
+pub(super) async fn lock_and_check_other_owner(
+    change: &Change<'_>,
+    found: &Model,
+    roles: &Roles,
+) -> Result<bool, DbErr> {
+    if !lock_if_owner_is_needed(change, found, roles, change.now).await? {
+        return Ok(true);
+    }
+    let others = membership::permanent_owners(change, found.organisation_id, change.now)
+        .filter(Column::SubjectId.ne(found.subject_id));
+    Ok(others.one(change.connection()).await?.is_some())
+}
+
+/// Returns true if this is a permanent owner of an organisation that needs one.
+async fn lock_if_owner_is_needed(
+    tx: &db::Transaction,
+    member: &Model,
+    roles: &Roles,
+    now: Time,
+) -> Result<bool, DbErr> {
+    if !member.is_permanent_owner(roles, now) {
+        return Ok(false);
+    }
+    let node = organisation::lock_organisation(tx, member.organisation_id).await?;
+    Ok(node.is_some_and(|node| node.depth <= 1))
 }
 
 /// Ends a locked membership, with the pending invitations and access requests of the member. Returns false if

@@ -1,3 +1,5 @@
+mod row;
+
 use api::organisation::v1::{
     ListMembershipsRequest, ListMembershipsResponse, Membership, MembershipState,
 };
@@ -9,6 +11,7 @@ use sea_orm::{
     sea_query::{Expr, SelectStatement, SimpleExpr},
 };
 
+use self::row::{Row, as_membership};
 use super::view;
 use crate::{
     Organisations,
@@ -17,7 +20,6 @@ use crate::{
         permission::Permission,
         rights::Denied,
         role::{Role, RoleKey},
-        validity::Validity,
     },
     entity::{
         application, application_access, invitation, invitation_word, membership, membership_role,
@@ -42,7 +44,10 @@ use crate::{
 /// - application: `application_access_users`;
 /// - role: `membership_roles_holders`, if the planner sees that the role is rare;
 /// - words of a name: `person_words` for members, `invitation_words` for invitations;
-/// - address: `people_search_email` for members, `invitation_words` for invitations.
+/// - address: `people_search_email` for members, `invitation_words` for invitations;
+/// - user: the primary key.
+///
+/// The filters for sign-ins and MFA look up the person of each membership.
 pub(crate) async fn list(
     service: &Organisations,
     call: &Call,
@@ -60,6 +65,9 @@ pub(crate) async fn list(
         recursive,
         show_applications,
         application_id,
+        user_id,
+        inactive_days,
+        without_mfa,
     } = request;
     let mut fields = Fields::default();
     let query = Query::of(&query);
@@ -77,6 +85,9 @@ pub(crate) async fn list(
     let state = fields.read("state", state);
     let key = fields.read_optional("role", &role, RoleKey::parse);
     let application = fields.read_optional("application_id", &application_id, parse_id);
+    let user = fields.read_optional("user_id", &user_id, parse_id);
+    let days = Some(inactive_days).filter(|days| (0..=3_650).contains(days));
+    let days = fields.read("inactive_days", days.ok_or(Malformed("at most 3650 days")));
     // An application must not learn who uses the others.
     if call.acts_only_in.is_some() && (show_applications || !application_id.is_empty()) {
         return Err(Denied::Missing(Permission::ApplicationsGrant).into());
@@ -103,11 +114,18 @@ pub(crate) async fn list(
         (Some(id), Some(Some(key))) => find_role(database, id, &key, &mut fields).await?.map(Some),
         (_, key) => key.map(|_| None),
     };
-    let (Some(page), Some(state), Some(role), Some(application)) = (page, state, role, application)
+    let (Some(page), Some(state), Some(role), Some(application), Some(user), Some(days)) =
+        (page, state, role, application, user, days)
     else {
         return Err(Error::Invalid(fields));
     };
-    let filter = Filter { place, state, role, application, query, now };
+    let of_members = [
+        user.map(|id| membership::Column::SubjectId.eq(id)),
+        (days > 0).then(|| membership::is_inactive(days, now)),
+        without_mfa.then(membership::lacks_mfa),
+    ];
+    let of_members = of_members.into_iter().flatten().collect();
+    let filter = Filter { place, state, role, application, of_members, query, now };
     let rows = filter.rows(database, &page).await?;
     let total_size = if show_total { filter.count(database).await? } else { 0 };
     let page = page.cut_ordered(rows, Row::place);
@@ -152,6 +170,8 @@ struct Filter {
     role: Option<Role>,
     /// Only members have access, so with it no invited person matches.
     application: Option<Uuid>,
+    /// The conditions on the account. With one of them, no invited person matches.
+    of_members: Vec<Expr>,
     query: Option<Query>,
     now: Time,
 }
@@ -191,35 +211,6 @@ impl Query {
             _ if folded.contains('@') => Some(Self::Address(folded)),
             true => None,
             false => Some(Self::Name(words)),
-        }
-    }
-}
-
-/// An entry of the list.
-enum Row {
-    Member(membership::Model),
-    Invited(Box<invitation::Model>),
-}
-
-impl Row {
-    fn place(&self) -> (Vec<u8>, Uuid) {
-        match self {
-            Self::Member(row) => (row.search_name.clone(), row.id),
-            Self::Invited(row) => (row.search_name.clone(), row.id),
-        }
-    }
-
-    fn organisation(&self) -> Uuid {
-        match self {
-            Self::Member(row) => row.organisation_id,
-            Self::Invited(row) => row.organisation_id,
-        }
-    }
-
-    fn member(&self) -> Option<&membership::Model> {
-        match self {
-            Self::Member(row) => Some(row),
-            Self::Invited(_) => None,
         }
     }
 }
@@ -272,6 +263,7 @@ impl Filter {
     fn has_invited(&self) -> bool {
         matches!(self.state, MembershipState::Invited | MembershipState::Unspecified)
             && self.application.is_none()
+            && self.of_members.is_empty()
     }
 
     fn members(&self) -> Select<membership::Entity> {
@@ -279,6 +271,7 @@ impl Filter {
         let mut rows = Entity::find()
             .filter(self.place.contains(Column::OrganisationId))
             .filter(self.in_state());
+        rows = self.of_members.iter().cloned().fold(rows, QueryFilter::filter);
         if let Some(role) = &self.role {
             let held = Entity::belongs_to(membership_role::Entity)
                 .from((Column::SubjectId, Column::OrganisationId))
@@ -375,22 +368,4 @@ fn column(column: impl ColumnTrait) -> Expr {
 
 fn constant(text: &str) -> SimpleExpr {
     SimpleExpr::Constant(Value::from(text))
-}
-
-/// Converts an invitation to the membership that it offers.
-fn as_membership(invitation: invitation::Model) -> Membership {
-    let Validity { valid_from, expires_at } = invitation.validity();
-    Membership {
-        organisation_id: invitation.organisation_id.to_string(),
-        user_id: invitation.invitee_id.to_string(),
-        email: invitation.email,
-        display_name: invitation.display_name,
-        roles: invitation.roles.split_whitespace().map(str::to_owned).collect(),
-        created_at: Some(api::timestamp(invitation.created_at)),
-        state: MembershipState::Invited.into(),
-        valid_from: valid_from.map(api::timestamp),
-        expires_at: expires_at.map(api::timestamp),
-        invitation_id: invitation.id.to_string(),
-        ..Default::default()
-    }
 }

@@ -1,9 +1,9 @@
 use api::organisation::v1::{
-    ListSubjectMembershipsRequest, ListSubjectMembershipsResponse, MembershipState,
+    ListSubjectMembershipsRequest, ListSubjectMembershipsResponse, Membership, MembershipState,
 };
 use db::PageRequest;
-use kernel::{Fields, parse_id};
-use sea_orm::entity::prelude::*;
+use kernel::{Fields, Uuid, parse_id};
+use sea_orm::{QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use super::view;
 use crate::{
@@ -18,16 +18,27 @@ use crate::{
     error::Error,
 };
 
+/// Ended memberships that are listed for one person.
+const MAX_ENDED_MEMBERSHIPS: u64 = 20;
+
 /// Lists the memberships of a subject in any state, ordered by when the organisations were created.
 ///
-/// Everybody can list their own memberships. Those of others need `users.manage` at the platform, or the
-/// scope `permissions.check`. The primary key serves each page in its order.
+/// Everybody can list their own memberships. Those of others need `users.support` at the platform, or the
+/// scope `permissions.check`, which shows no applications and no ended memberships. The primary key serves each page in
+/// its order.
 pub(crate) async fn list_own(
     service: &Organisations,
     call: &Call,
     request: ListSubjectMembershipsRequest,
 ) -> Result<ListSubjectMembershipsResponse, Error> {
-    let ListSubjectMembershipsRequest { user_id, page_size, page_token, application_id } = request;
+    let ListSubjectMembershipsRequest {
+        user_id,
+        page_size,
+        page_token,
+        application_id,
+        show_applications,
+        show_ended,
+    } = request;
     let mut fields = Fields::default();
     let subject = fields.read_optional("user_id", &user_id, parse_id);
     let page = PageRequest::parse(&mut fields, page_size, &page_token);
@@ -38,9 +49,10 @@ pub(crate) async fn list_own(
     let subject = subject.unwrap_or(call.subject);
     let database = service.database.read();
     let is_own = subject == call.subject;
-    if !is_own && !call.has_scope("permissions.check") {
+    let is_check = call.has_scope("permissions.check") && !show_applications && !show_ended;
+    if !is_own && !is_check {
         let rights = service.rights(call, database, PLATFORM).await?;
-        rights.require_at_known(Permission::UsersManage)?;
+        rights.require_at_known(Permission::UsersSupport)?;
     }
     let own = membership::Entity::find().filter(Column::SubjectId.eq(subject));
     let rows = page.apply(own, None::<Column>, Column::OrganisationId).all(database).await?;
@@ -53,15 +65,63 @@ pub(crate) async fn list_own(
     }
     let organisations: Vec<_> = page.rows.iter().map(|row| row.organisation_id).collect();
     let names = organisation::names(database, &organisations).await?;
+    let applications = match show_applications {
+        true => view::applications_of(database, &page.rows).await?,
+        false => Vec::new(),
+    };
     let mut memberships = view::build_protos(database, page.rows, service.clock.now()).await?;
+    for (membership, applications) in memberships.iter_mut().zip(applications) {
+        membership.applications = applications;
+    }
     for (membership, organisation) in memberships.iter_mut().zip(organisations) {
         membership.organisation_display_name =
             names.get(&organisation).cloned().unwrap_or_default();
+        if !is_own {
+            // The scope `permissions.check` is no right to read members.
+            (membership.last_sign_in_date, membership.has_mfa) = (String::new(), None);
+        }
         if membership.state() == MembershipState::Suspended {
             let at =
                 audit_record::last_time(database, "members.suspend", subject, organisation).await?;
             membership.suspended_at = at.map(api::timestamp);
         }
     }
-    Ok(ListSubjectMembershipsResponse { memberships, next_page_token: page.next_page_token })
+    Ok(ListSubjectMembershipsResponse {
+        memberships,
+        next_page_token: page.next_page_token,
+        ended_memberships: if show_ended { ended(database, subject).await? } else { Vec::new() },
+    })
+}
+
+/// Returns the last end at each organisation that a subject no longer belongs to. Only the audit log remembers it.
+async fn ended(connection: &db::Connection, subject: Uuid) -> Result<Vec<Membership>, DbErr> {
+    use audit_record::Column as Record;
+    let current = membership::Entity::find()
+        .select_only()
+        .column(Column::OrganisationId)
+        .filter(Column::SubjectId.eq(subject));
+    let records = audit_record::Entity::find()
+        .filter(Record::TargetId.eq(subject))
+        .filter(Record::Action.is_in(["members.remove", "members.end"]))
+        .filter(Record::Refusal.eq(""))
+        .filter(Record::OrganisationId.not_in_subquery(current.into_query()))
+        .order_by_desc(Record::Id)
+        .limit(MAX_ENDED_MEMBERSHIPS)
+        .all(connection)
+        .await?;
+    let organisations: Vec<_> = records.iter().filter_map(|it| it.organisation_id).collect();
+    let mut names = organisation::names(connection, &organisations).await?;
+    let to_proto = |record: audit_record::Model| {
+        let organisation = record.organisation_id?;
+        Some(Membership {
+            organisation_id: organisation.to_string(),
+            // Taking the name leaves out the earlier ends at the same organisation.
+            organisation_display_name: names.remove(&organisation)?,
+            user_id: subject.to_string(),
+            state: MembershipState::Expired.into(),
+            expires_at: Some(api::timestamp(record.at)),
+            ..Default::default()
+        })
+    };
+    Ok(records.into_iter().filter_map(to_proto).collect())
 }

@@ -1,17 +1,28 @@
-use api::organisation::v1::{RemoveMembershipRequest, RemoveMembershipResponse};
+use api::organisation::v1::{MembershipBelow, RemoveMembershipRequest, RemoveMembershipResponse};
 use kernel::Time;
-use sea_orm::{IntoActiveModel as _, entity::prelude::*};
+use sea_orm::{IntoActiveModel as _, QueryOrder as _, QuerySelect as _, entity::prelude::*};
 
 use super::{changes, parse_own_or_other_key, rules::Rules};
 use crate::{
     Organisations,
     call::Call,
-    domain::permission::Permission,
-    entity::removal,
+    change::Change,
+    domain::{
+        permission::Permission,
+        rights::{Denied, Rights},
+    },
+    entity::{
+        ancestor,
+        membership::{self, Column},
+        organisation, removal,
+    },
     error::Error,
     grants::{Holding, Member},
     offers::settlement,
 };
+
+/// Memberships in sub-organisations that one removal lists or ends.
+const MAX_MEMBERSHIPS_BELOW: usize = 100;
 
 /// Removes a member from an organisation. If there is no such membership, it succeeds without a change.
 ///
@@ -19,35 +30,130 @@ use crate::{
 /// requests at the organisation and below it end, too. The account stays. For a day, a removal by
 /// another person can be undone.
 ///
+/// With `recursive`, the memberships below end too, except those whose own removal would be refused.
+///
 /// Needs `members.remove` at the organisation and every permission of the member's roles. Members can always
-/// leave, except for the last owner of a root. Event: `organisation.membership.removed.v1`.
+/// leave, except for the last owner of a root. Event for each membership: `organisation.membership.removed.v1`.
 pub(crate) async fn remove(
     service: &Organisations,
     call: &Call,
     request: RemoveMembershipRequest,
 ) -> Result<RemoveMembershipResponse, Error> {
-    let RemoveMembershipRequest { organisation_id, user_id, request_id: _ } = request;
+    let RemoveMembershipRequest { organisation_id, user_id, request_id: _, recursive } = request;
     let (organisation, subject) = parse_own_or_other_key(call, &organisation_id, &user_id)?;
     let is_leaving = call.is_about_caller(subject);
+    // An application has no rights below its organisation.
+    let is_application = call.acts_only_in.is_some();
 
     let change = service.begin(call).await?;
     let rights = service.rights(call, &change, organisation).await?;
     if !is_leaving {
         rights.require(Permission::MembersRemove)?;
     }
-    settlement::lock_offered_below(&change, subject, organisation).await?;
-    if let Some(member) = &Member::lock(&change, subject, organisation).await? {
-        Rules { call, rights: &rights, member, now: change.now }.remove()?;
-        if !changes::end(&change, member.row(), &member.holding().roles).await? {
-            return Err(Error::LastOwner);
+    if recursive && is_application {
+        return Err(Denied::Missing(Permission::MembersRemove).into());
+    }
+    let mut below = match recursive || (rights.allow(Permission::MembersRead) && !is_application) {
+        true => organisations_below(&change, subject, organisation).await?,
+        false => Vec::new(),
+    };
+    let has_more = below.len() > MAX_MEMBERSHIPS_BELOW;
+    below.truncate(MAX_MEMBERSHIPS_BELOW);
+
+    let ending = if recursive { below.as_slice() } else { &[] };
+    lock(&change, subject, organisation, ending).await?;
+    end(call, &change, &rights, subject, organisation).await?;
+    let mut names = organisation::names(&change, &below).await?;
+    let mut memberships_below = Vec::new();
+    for place in below {
+        let there = service.rights(call, &change, place).await?;
+        let mut entry = MembershipBelow::default();
+        if is_leaving || there.allow(Permission::OrganisationsRead) {
+            entry.organisation_id = place.to_string();
+            entry.organisation_display_name = names.remove(&place).unwrap_or_default();
         }
-        if subject != call.subject {
-            removal::Entity::insert(describe(call, member, change.now).into_active_model())
-                .exec_without_returning(change.connection())
-                .await?;
+        if recursive {
+            match end(call, &change, &there, subject, place).await {
+                Ok(()) => entry.is_removed = true,
+                // Rights are inherited, so only archiving hides an organisation below.
+                Err(Error::Denied(Denied::Hidden)) => {
+                    entry.reason = reason(Denied::Archived.into())?
+                }
+                Err(error) => entry.reason = reason(error)?,
+            }
+        }
+        memberships_below.push(entry);
+    }
+    change.commit(RemoveMembershipResponse { memberships_below, has_more }).await
+}
+
+/// Returns the organisations below one in which a subject is a member: one more than the limit, if there are more.
+async fn organisations_below(
+    change: &Change<'_>,
+    subject: Uuid,
+    organisation: Uuid,
+) -> Result<Vec<Uuid>, DbErr> {
+    membership::Entity::find()
+        .select_only()
+        .column(Column::OrganisationId)
+        .filter(Column::SubjectId.eq(subject))
+        .filter(Column::OrganisationId.ne(organisation))
+        .filter(Column::OrganisationId.in_subquery(ancestor::subtree(organisation)))
+        .order_by_asc(Column::OrganisationId)
+        .limit(MAX_MEMBERSHIPS_BELOW as u64 + 1)
+        .into_tuple()
+        .all(change.connection())
+        .await
+}
+
+/// Locks roles, invitations and memberships, in the order of all other calls.
+async fn lock(
+    change: &Change<'_>,
+    subject: Uuid,
+    organisation: Uuid,
+    below: &[Uuid],
+) -> Result<(), DbErr> {
+    // Below the platform, each root has its own roles.
+    for place in below.iter().filter(|_| organisation == organisation::PLATFORM) {
+        organisation::lock_roles(change, *place, false).await?;
+    }
+    settlement::lock_offered_below(change, subject, organisation).await?;
+    if !below.is_empty() {
+        let mut places = [below, &[organisation]].concat();
+        places.sort_unstable();
+        for place in places {
+            membership::lock_membership(change, subject, place).await?;
         }
     }
-    change.commit(RemoveMembershipResponse {}).await
+    Ok(())
+}
+
+/// Ends one membership, if there is one. `rights` are the caller's there. A refusal has written nothing.
+async fn end(
+    call: &Call,
+    change: &Change<'_>,
+    rights: &Rights,
+    subject: Uuid,
+    organisation: Uuid,
+) -> Result<(), Error> {
+    let Some(member) = &Member::lock(change, subject, organisation).await? else { return Ok(()) };
+    Rules { call, rights, member, now: change.now }.remove()?;
+    let roles = &member.holding().roles;
+    if !changes::lock_and_check_other_owner(change, member.row(), roles).await? {
+        return Err(Error::LastOwner);
+    }
+    changes::end(change, member.row(), roles).await?;
+    if subject != call.subject {
+        removal::Entity::insert(describe(call, member, change.now).into_active_model())
+            .exec_without_returning(change.connection())
+            .await?;
+    }
+    Ok(())
+}
+
+/// Returns the reason of a refusal. Any other error ends the call.
+fn reason(error: Error) -> Result<String, Error> {
+    error.reason().map(str::to_owned).ok_or(error)
 }
 
 /// Returns all that undoing the removal needs.

@@ -7,8 +7,10 @@ mod changing;
 mod consent;
 mod extending;
 mod last_owner;
+mod leavers;
 mod listing;
 mod mail;
+mod names;
 mod promises;
 mod restoring;
 mod searching;
@@ -113,7 +115,7 @@ async fn remove(by: &Account, organisation: &str, member: &Account) -> Result<()
     let request = RemoveMembershipRequest {
         organisation_id: organisation.to_owned(),
         user_id: member.id.to_string(),
-        request_id: String::new(),
+        ..Default::default()
     };
     by.memberships().remove_membership(request).await.map(|_| ())
 }

@@ -38,6 +38,8 @@ pub(crate) async fn build_protos(
     let show = |row: Model| {
         let roles = roles.remove(&(row.subject_id, row.organisation_id)).unwrap_or_default();
         let person = people.get(&row.subject_id);
+        let shown = person.filter(|_| row.shows_sign_in());
+        let signed_in_on = shown.and_then(|person| person.last_sign_in_on);
         proto::Membership {
             organisation_id: row.organisation_id.to_string(),
             user_id: row.subject_id.to_string(),
@@ -55,6 +57,10 @@ pub(crate) async fn build_protos(
             organisation_display_name: String::new(),
             suspended_at: None,
             applications: Vec::new(),
+            last_sign_in_date: signed_in_on
+                .map(|it| it.date_naive().to_string())
+                .unwrap_or_default(),
+            has_mfa: shown.and_then(|person| person.has_mfa),
         }
     };
     Ok(rows.into_iter().map(show).collect())

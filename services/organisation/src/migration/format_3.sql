@@ -32,3 +32,11 @@ ALTER TABLE invitation_import_rows ADD COLUMN reserved_for text NOT NULL DEFAULT
 
 -- True if replies to invitation emails go to the inviter.
 ALTER TABLE organisations ADD COLUMN reply_to_inviter boolean NOT NULL DEFAULT false;
+
+-- The day of a person's last sign-in, the day since which sign-ins would be known, and whether they have MFA. A timer
+-- reads them from the identity service, the oldest copy first. Building the index locks the table for writing.
+ALTER TABLE people ADD COLUMN last_sign_in_on timestamptz;
+ALTER TABLE people ADD COLUMN observed_since timestamptz;
+ALTER TABLE people ADD COLUMN has_mfa boolean;
+ALTER TABLE people ADD COLUMN sign_in_as_of timestamptz NOT NULL DEFAULT '1970-01-01T00:00:00+00:00';
+CREATE INDEX people_sign_in_as_of ON people (sign_in_as_of);

@@ -25,6 +25,9 @@ const MAX_OVERVIEW_COUNT: u64 = 10_000;
 /// Sub-organisations that one overview counts separately.
 const MAX_OVERVIEW_ROWS: usize = 100;
 
+/// The days without a sign-in after which the overview counts a member as inactive.
+const INACTIVE_DAYS: i32 = 90;
+
 /// Counts members, invitations and access requests at an organisation and below it.
 ///
 /// Needs `organisations.read` there, and for each count the permission to read what it counts. The number of
@@ -57,6 +60,14 @@ pub(crate) async fn get_overview(
         let counted = database.query_one(&count(capped(own.clone(), OrganisationId))).await?;
         answer.own_members = counted.map_or(Ok(0), |row| number(&row, 0))?;
         answer.only_administrators = without_administrators(own).one(database).await?.is_none();
+        // These counts look at every member, however few match.
+        let members = answer.counts.get(&id.to_string()).map_or(0, |it| it.members);
+        if u64::from(members.unsigned_abs()) < MAX_OVERVIEW_COUNT {
+            let inactive = membership::is_inactive(INACTIVE_DAYS, now);
+            answer.inactive_members = count_members(database, id, inactive).await?;
+            answer.members_without_mfa =
+                count_members(database, id, membership::lacks_mfa()).await?;
+        }
     }
     if rights.allow(Permission::InvitationsRead) {
         use InvitationDeliveryState::{Bounced, Failed, Queued, Sent, Suppressed, Unspecified};
@@ -107,6 +118,17 @@ async fn count_each(
         Ok((row.try_get_by_index::<Uuid>(0)?.to_string(), counts))
     };
     connection.query_all(&query).await?.iter().map(read).collect()
+}
+
+/// Counts the memberships that meet a condition, at an organisation and below it.
+async fn count_members(
+    connection: &db::Connection,
+    id: Uuid,
+    condition: Expr,
+) -> Result<i32, DbErr> {
+    let members = membership::Entity::find().filter(condition);
+    let rows = in_subtree(connection, members, membership::Column::OrganisationId, Expr::value(id));
+    connection.query_one(&count(rows)).await?.map_or(Ok(0), |row| number(&row, 0))
 }
 
 /// Counts the invitations in a state at an organisation and below it, and finds the organisation with most of them.

@@ -85,7 +85,7 @@ impl PolicyChange {
                 .into_iter()
                 .filter(|field| required_fields.iter().any(|it| it == field));
             let text = is_known.then(|| Vec::from_iter(named).join(" "));
-            let expected = Malformed("any of first_name, last_name and institution");
+            let expected = Malformed("any of first_name, last_name, institution and role");
             change.required_fields =
                 fields.read(format!("{path}.required_fields"), text.ok_or(expected));
         }

@@ -127,7 +127,7 @@ async fn of_support(
     connection: &db::Connection,
     permission: Permission,
 ) -> Result<Vec<GivenRole>, DbErr> {
-    let bits = permission.bit() | Permission::OrganisationsArchive.bit();
+    let bits = permission.stored_bits() | Permission::OrganisationsArchive.bit();
     let bits = bits & !BuiltIn::Support.permissions().bits();
     if bits == 0 {
         return Ok(Vec::new());

@@ -337,7 +337,7 @@ async fn a_removed_permission_is_gone_at_the_next_check(test_infra: TestInfra) {
         let request = RemoveMembershipRequest {
             organisation_id: root.clone(),
             user_id: ada.id.to_string(),
-            request_id: String::new(),
+            ..Default::default()
         };
         owner.memberships().remove_membership(request).await.unwrap();
         assert!(!fixture.allows(&ada, &child, "members.read").await);

@@ -39,7 +39,7 @@ enum Owner {
 /// tree with the built-in role gets the new one at once, so the caller needs every permission of both.
 ///
 /// Only a person can mark a role as invitable. A key is unique in its root or application, ignoring case. A
-/// root cannot reuse the other keys of built-in roles. Event: `organisation.role.created.v1`.
+/// root cannot reuse `owner`, `admin` or `support`. Event: `organisation.role.created.v1`.
 pub(crate) async fn create(
     service: &Organisations,
     call: &Call,
@@ -183,9 +183,7 @@ async fn insert(
     created: &role::Model,
     replacement: Option<Replacement>,
 ) -> Result<(), Error> {
-    let mut built_in = BuiltIn::ALL.iter().map(|role| role.key());
-    let is_taken = built_in.any(|key| key == created.folded_key) && created.replaces().is_none();
-    if !created.is_application_role && is_taken {
+    if !created.is_application_role && BuiltIn::reserves(&created.folded_key) {
         return Err(Error::RoleExists);
     }
     if created.replaces().is_some() {

@@ -2,6 +2,7 @@
 
 mod ceiling;
 mod delete;
+mod helpdesk;
 mod manage;
 mod replacing;
 

@@ -1,6 +1,9 @@
 use std::{
     collections::HashMap,
-    sync::{Arc, Mutex},
+    sync::{
+        Arc, Mutex,
+        atomic::{AtomicBool, Ordering},
+    },
 };
 
 use api::identity::v1::{
@@ -17,8 +20,12 @@ pub(super) struct Accounts {
     pub signer: Signer,
     /// The users by address.
     pub users: Arc<Mutex<HashMap<String, User>>>,
+    /// The names that were proposed to users.
+    pub proposed_names: Arc<Mutex<Vec<String>>>,
     /// The service accounts by identifier.
     pub services: Arc<Mutex<HashMap<String, ServiceAccount>>>,
+    /// False at first, so that the timer copies no sign-ins behind the back of a test.
+    pub answers_batches: Arc<AtomicBool>,
 }
 
 impl Accounts {
@@ -60,6 +67,21 @@ impl UserService for Accounts {
         Ok(Response::new(GetUserResponse { user: Some(user) }))
     }
 
+    async fn batch_get_users(
+        &self,
+        request: Request<BatchGetUsersRequest>,
+    ) -> Result<Response<BatchGetUsersResponse>, Status> {
+        if !self.answers_batches.load(Ordering::SeqCst) {
+            return Err(Status::unimplemented("not in this test"));
+        }
+        let users = self.users.lock().unwrap();
+        let responses = (0..).zip(request.into_inner().requests).filter_map(|(index, asked)| {
+            let user = users.values().find(|user| user.id == asked.id)?.clone();
+            Some((index, GetUserResponse { user: Some(user) }))
+        });
+        Ok(Response::new(BatchGetUsersResponse { responses: responses.collect() }))
+    }
+
     async fn create_invited_user(
         &self,
         request: Request<CreateInvitedUserRequest>,
@@ -75,6 +97,24 @@ impl UserService for Accounts {
         let requests = request.into_inner().requests;
         let users = requests.iter().map(|it| self.account(&it.email)).collect();
         Ok(Response::new(BatchCreateInvitedUsersResponse { users }))
+    }
+}
+
+#[tonic::async_trait]
+impl challenge_service_server::ChallengeService for Accounts {
+    async fn propose_name(
+        &self,
+        request: Request<ProposeNameRequest>,
+    ) -> Result<Response<ProposeNameResponse>, Status> {
+        self.proposed_names.lock().unwrap().push(request.into_inner().display_name);
+        Ok(Response::new(ProposeNameResponse {}))
+    }
+}
+
+impl super::TestService {
+    /// Returns the names that the identity service was asked to propose.
+    pub(crate) fn proposed_names(&self) -> Vec<String> {
+        self.accounts.proposed_names.lock().unwrap().clone()
     }
 }
 

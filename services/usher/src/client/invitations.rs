@@ -6,7 +6,7 @@ mod list;
 mod print;
 
 use api::organisation::v1::{
-    ReissueInvitationRequest, RevokeInvitationRequest,
+    CorrectInvitationEmailRequest, ReissueInvitationRequest, RevokeInvitationRequest,
     invitation_service_client::InvitationServiceClient,
 };
 use clap::{Args, Subcommand, ValueEnum};
@@ -64,6 +64,14 @@ pub enum InvitationsCommand {
     Revoke {
         /// ID of the invitation.
         id: String,
+    },
+    /// Revoke an invitation to a wrong address, and invite the correct one with the same offer.
+    CorrectEmail {
+        /// ID of the invitation.
+        id: String,
+        /// The correct email address.
+        #[arg(value_name = "ADDRESS")]
+        invitee: String,
     },
     /// Resend an invitation with a new link. The previous link stops working.
     Reissue {
@@ -166,6 +174,12 @@ impl InvitationsCommand {
                 let request = RevokeInvitationRequest { id, ..Default::default() };
                 let answer = client.revoke_invitation(request).await.map_err(|it| to_error(&it))?;
                 answer.into_inner().invitation
+            }
+            Self::CorrectEmail { id, invitee } => {
+                let request =
+                    CorrectInvitationEmailRequest { id, email: invitee, ..Default::default() };
+                let answer = client.correct_invitation_email(request).await;
+                answer.map_err(|it| to_error(&it))?.into_inner().invitation
             }
             Self::Reissue { id } => {
                 let request = ReissueInvitationRequest { id, ..Default::default() };

@@ -17,6 +17,8 @@ use crate::{outcome::Outcome, scene::Scene};
 /// counts audit records, not mails.
 pub async fn deliver_to_inbox_twice(changes: usize, disabled_guard: &str) -> Outcome {
     let mut scene = Scene::start().await;
+    // The event about the owner's sign-in would cause the first crash.
+    assert!(scene.becomes_idle().await, "the events of the start are consumed");
     for number in 0..changes {
         let crash = [(FAULT_OFF, disabled_guard), ("FAULT_ABORT", "before-acknowledgement")];
         scene.restart("organisation", &crash).await;

@@ -180,6 +180,9 @@ async fn an_invitee_sets_up_an_app_without_scripts_in_german() {
     browser.fill("code", recovery_code.as_str().expect("a code")).await;
     browser.tick("1").await;
     browser.press("Weiter").await;
+    browser.sees("Sie haben einen Notfallcode benutzt").await;
+    browser.check("recovery-code-used").await;
+    browser.press("Weiter").await;
     browser.press("Abmelden").await;
     browser.open(&owner.url("/account")).await;
     browser.sign_in(ADA).await;

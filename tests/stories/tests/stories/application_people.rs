@@ -304,8 +304,8 @@ async fn who_has_access_to_what_is_one_page_and_one_download() {
     assert!(page.contains("One person") && page.contains(">Wiki: editor<"), "{page}");
     let file = open(&format!("{members}.csv{filter}")).await;
     let lines: Vec<_> = file.lines().collect();
-    assert!(lines[0].ends_with(",Until,Organisation,Applications"), "{file}");
-    assert!(lines.len() == 2 && lines[1].ends_with(",School,Wiki: editor"), "{file}");
+    assert!(lines[0].contains(",Until,Organisation,Applications,"), "{file}");
+    assert!(lines.len() == 2 && lines[1].contains(",School,Wiki: editor,"), "{file}");
 
     // The list of the trust changes a member of the school.
     let url = scene.owner.url(&format!("{members}{filter}"));

@@ -46,6 +46,11 @@ async fn support_can_follow_every_link_and_press_every_button() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_help_desk_can_follow_every_link_and_press_every_button() {
+    crawl("helpdesk@example.com", "en").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_admin_can_follow_every_link_and_press_every_button() {
     crawl("admin@example.com", "en").await;
 }

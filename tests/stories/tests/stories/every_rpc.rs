@@ -2,6 +2,8 @@
 //!
 //! All of them must refuse, except those in the documented lists.
 
+mod help_desk;
+
 use api::identity::v1::{ExchangeAccessTokenRequest, open_id_service_client::OpenIdServiceClient};
 use bytes::Bytes;
 use prost_reflect::{DescriptorPool, MethodDescriptor};
@@ -19,6 +21,7 @@ use tonic_types::StatusExt as _;
 /// RPCs that need no token: the credential is in the request.
 pub const PUBLIC: &[&str] = &[
     "usher.identity.v1.ChallengeService/CompleteSignUp",
+    "usher.identity.v1.ChallengeService/ConfirmName",
     "usher.identity.v1.ChallengeService/InspectChallengeLink",
     "usher.identity.v1.ChallengeService/RequestPasswordReset",
     "usher.identity.v1.ChallengeService/RequestSignUp",
@@ -69,15 +72,19 @@ const ANY_TOKEN: &[&str] = &[
     "usher.identity.v1.FactorService/BeginFactorChallenge",
     "usher.identity.v1.FactorService/RemoveFactor",
     "usher.identity.v1.FactorService/RenewRecoveryCodes",
+    "usher.identity.v1.SessionService/CheckRecentSignIn",
     "usher.identity.v1.SessionService/CheckSession",
     "usher.identity.v1.SessionService/ListSessions",
+    "usher.identity.v1.SessionService/ListSignIns",
     "usher.identity.v1.SessionService/RevokeCurrentSession",
     "usher.identity.v1.SessionService/RevokeOtherSessions",
     "usher.identity.v1.SessionService/RevokeSession",
     "usher.identity.v1.UserService/ChangePassword",
     "usher.identity.v1.UserService/GetCurrentUser",
+    "usher.notification.v1.DeliveryService/ListOwnDeliveries",
     "usher.organisation.v1.AccessRequestService/ListOwnAccessRequests",
     "usher.organisation.v1.ApplicationService/ListOwnApplications",
+    "usher.organisation.v1.AuditService/ListOwnAuditRecords",
     "usher.organisation.v1.InvitationService/ListOwnInvitations",
     "usher.organisation.v1.OrganisationService/ListOrganisations",
     "usher.organisation.v1.PermissionService/CheckPermission",
@@ -333,6 +340,8 @@ fn plausible_request(method: &MethodDescriptor, organisation: &str, invitation: 
         "member_id" if method.name() == "CreateAccessRequest" => "",
         // A role belongs either to an organisation or to an application.
         "application_id" if ["CreateRole", "ListRoles"].contains(&method.name()) => "",
+        // A key that one call has used would refuse all others, whatever the caller's rights.
+        "request_id" => "",
         field if field == "id" || field.ends_with("_id") => invitation,
         // A code goes either to a mail address or to a phone.
         "phone" if method.name().ends_with("VerificationCode") => "",

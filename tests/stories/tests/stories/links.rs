@@ -17,7 +17,8 @@ use stories::{Client, PASSWORD, Platform, stopped_clock};
 use testkit::{SmtpSink, eventually, with_token};
 
 /// The templates without a link, and those whose links `acceptance`, `sign_up`, `directories` and the browser open.
-const WITHOUT_LINKS: [&str; 12] = [
+const WITHOUT_LINKS: [&str; 13] = [
+    "name-proposed",
     "directory-joined",
     "code-lockout",
     "sign-in-code",
@@ -81,6 +82,10 @@ async fn an_inviter_hears_that_nobody_can_approve(scene: &mut Scene) -> String {
 
     owner.invite(&root, "ada@example.com", "user").await;
     scene.open_links("ada@example.com", 1).await;
+    owner.invite(&owner.create_organisation("Club", None).await, "emmy@example.com", "user").await;
+    scene.open_links("emmy@example.com", 1).await;
+    scene.visitor.post("/api/forgotten-password", &json!({ "email": "emmy@example.com" })).await;
+    scene.open_links("emmy@example.com", 2).await;
     scene.pass(Duration::hours(25)).await;
     // The reminder also has a link to unsubscribe from reminders.
     let reminder = scene.open_links("ada@example.com", 2).await;

@@ -3,6 +3,7 @@
 use kernel::{Duration, Uuid};
 use serde_json::{Value, json};
 use stories::{OWNER, PASSWORD};
+use testkit::eventually;
 
 use crate::openid::scene::{ADA, Scene, text};
 
@@ -167,6 +168,66 @@ async fn an_organisation_requires_fields_of_invitations() {
     let earlier = format!("/api/organisation-invitations/{earlier}");
     scene.owner.patch(&earlier, &json!({ "first_name": "Earl" })).await.expect(200);
     scene.owner.patch(&earlier, &json!({ "first_name": "" })).await.expect(400);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_required_role_must_be_chosen_on_the_pages_and_in_the_api() {
+    let scene = Scene::set().await;
+    let cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
+    let open = async |path: &str| scene.owner.open_with_cookie(path, &cookie).await;
+    let forms =
+        [format!("/invite/{}", scene.school), format!("/organisations/{}/imports", scene.school)];
+    for form in &forms {
+        assert!(open(form).await.contains("value=\"user\" checked"), "{form}");
+    }
+    let policy = json!({ "invitation_policy": { "required_fields": ["role"] } });
+    scene.owner.patch(&format!("/api/organisations/{}", scene.trust), &policy).await.expect(200);
+    let settings = open(&format!("/organisations/{}/settings/invitations", scene.trust)).await;
+    assert!(settings.contains("value=\"role\" checked"), "{settings}");
+    for form in &forms {
+        assert!(!open(form).await.contains("value=\"user\" checked"), "{form}");
+    }
+
+    let page = scene.owner.url(&forms[0]);
+    let page = scene.owner.submit_with_cookie(&page, &[("email", EVE)], &cookie).await;
+    assert_eq!(page.status, 422, "{page:?}");
+    let invitation = json!({ "organisation_id": scene.school, "email": EVE });
+    let refused = scene.owner.post("/api/organisation-invitations", &invitation).await.expect(400);
+    assert_eq!(texts(&refused["errors"], "field"), ["roles"]);
+    scene.owner.invite(&scene.school, EVE, "user").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_sign_in_reaches_the_members_and_their_export_still_imports() {
+    let mut scene = Scene::set().await;
+    let members = format!("/organisations/{}/members", scene.school);
+    let day_of_ada = async |scene: &Scene, earlier: &str| {
+        let path = format!("/api{members}?user_id={}&without_mfa=true", scene.ada);
+        eventually("the day of the sign-in", async || {
+            let listed = scene.owner.get(&path).await.expect(200);
+            let day = listed["members"][0]["last_sign_in_date"].as_str();
+            day.filter(|day| *day > earlier).map(str::to_owned)
+        })
+        .await
+    };
+    let first = day_of_ada(&scene, "").await;
+    // The copy is too new for the timer, so only the event can bring the next day.
+    scene.pass(Duration::days(2)).await;
+    scene.owner.sign_in(ADA, PASSWORD).await;
+    let second = day_of_ada(&scene, &first).await;
+
+    let cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
+    let file = scene.owner.open_with_cookie(&format!("{members}.csv?query=ada"), &cookie).await;
+    assert!(file.contains(&format!(",{second},Not set up")), "{file}");
+    let imports = format!("/api/organisations/{}/invitation-imports", scene.school);
+    let upload = json!({ "file_name": "members.csv", "content": file });
+    let import = scene.owner.post(&imports, &upload).await.expect(201);
+    let ignored = import["ignored_columns"].as_array().expect("a list");
+    assert!(
+        ignored.ends_with(&[json!("Last sign-in"), json!("Two-step verification")]),
+        "{import}"
+    );
+    assert_eq!(import["refused_rows"], 0, "{import}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

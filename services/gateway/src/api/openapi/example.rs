@@ -87,6 +87,7 @@ fn text(name: &str) -> &'static str {
         "password" => "a brass difference engine",
         "phone" => "+442079460000",
         "locale" => "en",
+        "last_sign_in_date" => "2024-05-28",
         "etag" => "v3",
         "page_token" | "next_page_token" => "",
         "allowed_domain" | "callback_host" => "example.com",

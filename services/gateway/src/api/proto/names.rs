@@ -138,7 +138,7 @@ pub(crate) fn is_nullable(field: &FieldDescriptor) -> bool {
             &["organisation_id", "invitation_id", "reason", "column", "message"]
         }
         "InvitationPolicy" => &["default_role"],
-        "Membership" => &["invitation_id"],
+        "Membership" => &["invitation_id", "last_sign_in_date", "has_mfa"],
         "MoveOrganisationRequest" => &["new_parent_id"],
         "Organisation" => &[
             "parent_id",

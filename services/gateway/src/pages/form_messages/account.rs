@@ -153,3 +153,23 @@ pub(in crate::pages) const ERASE_ACCOUNT: &[Row] = &[
     ("PLATFORM_OWNER", "erase_password", "erase-platform-owner"),
     ("RECENT_SIGN_IN_REQUIRED", "erase_password", "directory-sign-in-again"),
 ];
+
+/// Lifting the lockouts of an account.
+pub(in crate::pages) const UNLOCK: &[Row] =
+    &[("TOO_MANY_ATTEMPTS", "actions", "user-unlock-too-often")];
+
+/// A password reset that staff send.
+pub(in crate::pages) const SENT_RESET: &[Row] = &[
+    ("TOO_MANY_ATTEMPTS", "actions", "user-reset-too-often"),
+    ("USER_NOT_ENROLLED", "actions", "user-reset-useless"),
+    ("USER_SUSPENDED", "actions", "user-reset-useless"),
+    ("DIRECTORY_REQUIRED", "actions", "user-reset-useless"),
+    ("EMAIL_DISPUTED", "actions", "user-reset-useless"),
+];
+
+/// An invitation that staff resend in the name of its inviter.
+pub(in crate::pages) const RESENT_INVITATION: &[Row] = &[
+    ("INVITER_LOST_RIGHT", "actions", "user-resend-refused"),
+    ("INVITATION_SUPERSEDED", "actions", "user-resend-refused"),
+    ("ORGANISATION_ARCHIVED", "actions", "user-resend-refused"),
+];

@@ -7,7 +7,9 @@ mod note;
 mod part;
 mod sentence;
 
-use api::organisation::v1::{AuditPerson, AuditRecord, ListAuditRecordsRequest};
+use api::organisation::v1::{
+    AuditPerson, AuditRecord, ListAuditRecordsRequest, ListAuditRecordsResponse,
+};
 use askama::Template;
 use axum::{
     Router,
@@ -16,6 +18,7 @@ use axum::{
     response::Response,
     routing::get,
 };
+use prost_types::Timestamp;
 
 use self::{filter::Choice, names::Names, part::Part};
 use crate::{
@@ -95,6 +98,15 @@ async fn list(
         content.next_page_token = listed.next_page_token;
     }
     Ok(page(StatusCode::OK, content))
+}
+
+/// Writes records as sentences without links, each with its time.
+pub(in crate::pages) fn in_words(
+    listed: ListAuditRecordsResponse,
+) -> Vec<(String, Option<Timestamp>)> {
+    let names = Names { names: listed.names, members: listed.members };
+    let text = |record| names.sentence(record).into_iter().map(|part| part.text).collect();
+    listed.records.iter().map(|record| (text(record), record.at)).collect()
 }
 
 fn by_day(names: &Names, organisation: &str, records: &[AuditRecord]) -> Vec<Day> {

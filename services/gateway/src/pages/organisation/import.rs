@@ -74,6 +74,7 @@ fn row_in_words(row: &InvitationImportRow) -> String {
         ("INVALID", "application_id") => translate("import-wrong-application"),
         ("INVALID", "email") if row.email.is_empty() => translate("import-wrong-no-email"),
         ("INVALID", "email") => translate("import-wrong-email"),
+        ("INVALID", "roles") if row.roles.is_empty() => translate("import-wrong-no-role"),
         ("INVALID", "role" | "roles") | ("ROLE_NOT_FOUND", _) => {
             // The name of a role may have spaces, where its key has none.
             translate_with("import-wrong-role", "role", &row.roles.join(" "))

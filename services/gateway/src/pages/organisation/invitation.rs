@@ -1,3 +1,4 @@
+pub(super) mod correct;
 pub(super) mod edit;
 mod mails;
 

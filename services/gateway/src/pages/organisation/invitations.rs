@@ -1,7 +1,7 @@
 mod apply;
 pub(super) mod export;
 mod groups;
-mod words;
+pub(in crate::pages) mod words;
 
 use api::organisation::v1::{
     GetInvitationRequest, Invitation, ListInvitationsRequest, ListInvitationsResponse,

@@ -15,17 +15,19 @@ use axum::{
     http::{StatusCode, header::LOCATION},
     response::{IntoResponse as _, Response},
 };
-use kernel::parse_id;
 use service::Auth;
 
 use self::{
     earlier::read_earlier,
     offers::{Offers, is_default},
     recipients::{MAX_PEOPLE, Recipient, read_recipients},
-    results::{Results, invite},
+    results::{Results, invite, next_page},
     search::Search,
 };
-use super::invitations::{mail_in_words, until_in_words, valid_until};
+use super::{
+    invitations::{mail_in_words, until_in_words, valid_until},
+    typos::Spelling,
+};
 use crate::{
     http::{
         clients::Gateway,
@@ -52,6 +54,7 @@ struct Invite {
     typed: TypedInvitation,
     search: Search,
     results: Results,
+    spelling: Spelling,
     has_mailbox: bool,
     errors: FormErrors,
 }
@@ -156,7 +159,7 @@ impl Invite {
             Offers::read(gateway, person, organisation),
             async { Ok(Search::offer(gateway, person, organisation).await) },
         )?;
-        let (results, errors) = Default::default();
+        let (results, spelling, errors) = Default::default();
         let request = ListRolesRequest {
             organisation_id: organisation.to_owned(),
             application_id: typed.application.clone(),
@@ -175,6 +178,7 @@ impl Invite {
             typed,
             search,
             results,
+            spelling,
             has_mailbox: gateway.has_mailbox,
             errors,
         })
@@ -212,7 +216,8 @@ impl Invite {
             let is_empty = match field {
                 "first_name" => typed.first_name.is_empty(),
                 "last_name" => typed.last_name.is_empty(),
-                _ => typed.institution.is_empty(),
+                "institution" => typed.institution.is_empty(),
+                _ => false,
             };
             let is_missing = is_empty && self.is_required(field);
             errors.add(
@@ -322,7 +327,7 @@ pub(super) async fn show(
 /// Where a directory can be searched, any text but addresses shows the form again, with the people who were found.
 ///
 /// Errors: 422 if something must be corrected. Then the form has the people who were not invited, and the
-/// page also says who was. Other errors have their own page.
+/// page also says who was. After a likely typo in a domain, nobody is invited yet. Other errors have their own page.
 pub(super) async fn create(
     State(gateway): State<Gateway>,
     Path(organisation): Path<String>,
@@ -343,9 +348,13 @@ pub(super) async fn create(
         }
         return Ok(page(content.errors.status(), content));
     }
+    let tabs = Tabs::read(&gateway, &person, &organisation, "invitations").await?;
+    let mut spelling = Spelling::read(&form);
     let send = async {
         let recipients = read_recipients(&typed.email);
         typed.errors(&recipients).require_none()?;
+        let emails: Vec<_> = recipients.iter().map(|it| it.email.as_str()).collect();
+        spelling.check(&gateway, &person, &tabs, &emails).await?;
         Ok::<_, FormRejection>(invite(&gateway, &person, &organisation, &typed, recipients).await?)
     };
     let mut results = match form.submit(send).await {
@@ -353,7 +362,7 @@ pub(super) async fn create(
         Err(rejection) => {
             let errors = rejection.explain(&[])?;
             let content = Invite::read(&gateway, &person, &organisation, typed).await?;
-            return Ok(page(errors.status(), Invite { errors, ..content }));
+            return Ok(page(errors.status(), Invite { spelling, errors, ..content }));
         }
     };
     let errors = std::mem::take(&mut results.errors);
@@ -362,31 +371,9 @@ pub(super) async fn create(
     typed.request_id = gateway.clock.new_id().to_string();
     let status =
         if errors.is_empty() { StatusCode::CREATED } else { StatusCode::UNPROCESSABLE_ENTITY };
-    let tabs = Tabs::read(&gateway, &person, &organisation, "invitations").await?;
     if let Some(next) = next_page(&tabs, &typed, &results) {
         return Ok((StatusCode::SEE_OTHER, [(LOCATION, next)]).into_response());
     }
     let content = Invite::read(&gateway, &person, &organisation, typed).await?;
-    Ok(page(status, Invite { results, errors, ..content }.name_missing()))
-}
-
-/// Returns the page to go on with if everybody was invited: the list of invitations, or the people of the
-/// application.
-///
-/// `None` if the results have more to say, or if the person may not see the list.
-fn next_page(tabs: &Tabs, typed: &TypedInvitation, results: &Results) -> Option<String> {
-    let Results { invited, pending, members, changed, left, .. } = results;
-    if typed.is_for_application && left.is_empty() && pending.is_empty() && tabs.may("members.read")
-    {
-        let people = format!(
-            "/organisations/{}/applications/{}",
-            tabs.organisation.id,
-            parse_id(&typed.application).ok()?
-        );
-        return Some(format!("{people}?done=invite"));
-    }
-    let is_all = left.is_empty() && pending.is_empty() && members.is_empty() && changed.is_empty();
-    let first = invited.first().filter(|_| is_all && tabs.may("invitations.read"))?;
-    let list = format!("/organisations/{}/invitations", tabs.organisation.id);
-    Some(format!("{list}?done=invite&invitation={}&people={}", first.id, invited.len()))
+    Ok(page(status, Invite { results, spelling, errors, ..content }.name_missing()))
 }

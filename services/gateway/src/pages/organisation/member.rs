@@ -1,4 +1,4 @@
-//! The page of a member.
+//! The page of a person, as the administrators of an organisation see it.
 
 mod change;
 mod offer;
@@ -6,13 +6,10 @@ mod snapshot;
 
 use std::collections::HashMap;
 
-use api::{
-    notification::v1::ListDeliveriesRequest,
-    organisation::v1::{
-        AccessRequestState, AllowedMembershipChanges, GetMembershipRequest, GetMembershipResponse,
-        ListAccessRequestsRequest, ListRolesRequest, ListSubjectPermissionsRequest, Membership,
-        MembershipState, Role,
-    },
+use api::organisation::v1::{
+    AccessRequestState, AllowedMembershipChanges, GetMembershipRequest, GetMembershipResponse,
+    ListAccessRequestsRequest, ListRolesRequest, ListSubjectPermissionsRequest, Membership,
+    MembershipState, Role, SignInFactor,
 };
 use askama::Template;
 use axum::{
@@ -20,25 +17,30 @@ use axum::{
     http::StatusCode,
     response::Response,
 };
-use service::{Auth, deadline};
+use service::Auth;
 use tonic::Status;
 
 use self::{offer::Offer, snapshot::MemberSnapshot};
 use super::{
-    members::{begun_on, state_in_words},
+    members::{
+        begun_on,
+        sign_in::{last_sign_in, two_step},
+        state_in_words,
+    },
     sources::{Source, sources},
 };
 use crate::{
     http::{
-        clients::{Gateway, OPTIONAL_CALL_TIMEOUT},
+        clients::Gateway,
         input::{Query, ensure_valid},
         problem::Problem,
         timestamp::moment,
     },
     markup, markup_with,
     pages::{
+        person::{Diagnosis, Profile},
         rights::{list_roles, role_in_words, role_names},
-        tabs::{Tabs, name_or_address},
+        tabs::Tabs,
     },
     translate,
     web::{FormErrors, SignedIn, language, notice::notice, page, request_context::user, time},
@@ -47,19 +49,20 @@ use crate::{
 pub(super) use change::change;
 
 #[derive(Template)]
-#[template(path = "organisation/member.html")]
+#[template(path = "person/member.html")]
 struct Member {
     tabs: Tabs,
     /// A sentence about what the person has just done, as markup.
     notice: Option<String>,
+    profile: Profile,
     member: Membership,
     is_oneself: bool,
+    /// True if the signed-in person may also see the account.
+    is_staff: bool,
     /// The roles that can be granted here, each with what the signed-in person may do with it.
     roles: Vec<(Role, Offer)>,
     allowed: AllowedMembershipChanges,
     sources: Vec<Source>,
-    /// The newest email to the member, if it came back and the signed-in person may allow emails again.
-    bounced_mail: Option<String>,
     /// The version that the forms of the page change.
     snapshot: MemberSnapshot,
     /// The typed last day and the typed reason.
@@ -97,7 +100,11 @@ impl Member {
         let GetMembershipResponse { membership, allowed_changes } = member.into_inner();
         let member = membership.ok_or_else(Problem::internal)?;
         let allowed = allowed_changes.unwrap_or_default();
-        let waiting = waiting_requests(gateway, person, &tabs, user_id).await?;
+        let (profile, waiting, is_staff) = tokio::try_join!(
+            Profile::of_member(gateway, person, &tabs, &member, allowed.may_resume),
+            waiting_requests(gateway, person, &tabs, user_id),
+            gateway.allows_at_platform(person.clone(), "users.support"),
+        )?;
         let is_oneself = user().is_some_and(|user| user.id == *user_id);
         let sources = sources(&tabs, user_id, rights.into_inner().permissions, &roles);
         let offered = roles.into_iter().map(|role| {
@@ -106,10 +113,11 @@ impl Member {
         });
         Ok(Self {
             roles: offered.collect(),
-            bounced_mail: bounced_mail(gateway, person, &tabs, &member.email).await,
+            profile,
             tabs,
             notice: None,
             is_oneself,
+            is_staff,
             allowed,
             sources,
             snapshot: MemberSnapshot::of(&member),
@@ -121,14 +129,30 @@ impl Member {
         })
     }
 
-    fn name(&self) -> &str {
-        name_or_address(&self.member.display_name, &self.member.email)
+    fn status(&self) -> String {
+        state_in_words(&self.member)
+    }
+
+    fn diagnoses(&self) -> Vec<Diagnosis> {
+        let organisation = &self.tabs.organisation;
+        let policy = organisation.effective_sign_in_policy.unwrap_or_default();
+        let mut diagnoses = self.profile.diagnoses(&self.tabs);
+        if policy.sign_in_factor() == SignInFactor::Strong && self.member.has_mfa == Some(false) {
+            diagnoses.push(Diagnosis::new("shield", "diagnosis-mfa", &[]));
+        }
+        diagnoses
+    }
+
+    /// Returns the names of the organisations below in which the person is a member, too.
+    fn organisations_below(&self) -> String {
+        let below = self.profile.memberships.iter().skip(1);
+        below.map(|it| &*it.organisation_display_name).collect::<Vec<_>>().join(", ")
     }
 
     /// Says what has just been changed. The values come from the URL, so they only choose among sentences and
     /// roles.
     fn translate_changed(&self, saved: &str, role: &str) -> Option<String> {
-        let name = self.name();
+        let name = &*self.profile.name;
         let is_suspended = self.is_suspended();
         let role = self.roles.iter().map(|(it, _)| it).find(|it| it.key == role);
         Some(match (saved, role) {
@@ -192,32 +216,8 @@ async fn waiting_requests(
     Ok(here.flat_map(|it| it.roles.into_iter().map(move |role| (role, it.id.clone()))).collect())
 }
 
-/// Returns the newest email to an address, if it came back and the person may allow emails again.
-async fn bounced_mail(
-    gateway: &Gateway,
-    person: &Auth,
-    tabs: &Tabs,
-    email: &str,
-) -> Option<String> {
-    if email.is_empty() || !tabs.may("deliveries.resend") {
-        return None;
-    }
-    let request = ListDeliveriesRequest {
-        organisation_id: tabs.organisation.id.clone(),
-        recipient: email.to_owned(),
-        order_by: "created_at desc".to_owned(),
-        page_size: 1,
-        ..Default::default()
-    };
-    let mut deliveries = gateway.deliveries(person.clone());
-    let listed =
-        deadline::within(OPTIONAL_CALL_TIMEOUT, deliveries.list_deliveries(request)).await?.ok()?;
-    let newest = listed.into_inner().deliveries.pop()?;
-    super::has_bounced(&newest.reason).then_some(newest.id)
-}
-
-/// `GET /organisations/{id}/members/{user_id}?saved=&role=`: shows a member, with a button for each role, and
-/// where the member's rights come from.
+/// `GET /organisations/{id}/members/{user_id}?saved=&role=`: shows a member here and below, with a button for
+/// each role, and where the member's rights come from.
 ///
 /// Errors: 303 to the sign-in page without a session; 404 if the person may not see the member.
 pub(super) async fn show(
@@ -234,7 +234,7 @@ pub(super) async fn show(
         Err(problem) => return gone(&ids.0, problem),
     };
     content.notice = content.translate_changed(&saved, &role);
-    content.bounced_mail.take_if(|_| saved == "mails");
+    content.profile.lost_email.take_if(|_| saved == "mails");
     Ok(page(StatusCode::OK, content))
 }
 

@@ -1,5 +1,7 @@
 pub(super) mod change;
 pub(super) mod export;
+pub(in crate::pages) mod removal;
+pub(in crate::pages) mod sign_in;
 
 use api::organisation::v1::{
     ListMembershipsRequest, ListMembershipsResponse, ListRemovedMembershipsRequest,
@@ -16,8 +18,8 @@ use super::own;
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem, timestamp::moment},
     pages::{
-        answers::{Answer, FormResults},
-        lists::{self, BY_NAME, Choices, List},
+        answers::{Answer, FormResults, MAX_SELECTED_ROWS},
+        lists::{self, BY_NAME, Choices, List, SIGN_INS},
         rights::{application_role_list, list_roles, role_names},
         tabs::{Tabs, name_or_address},
     },
@@ -53,11 +55,12 @@ struct Members {
 
 /// Reads the filter of the list. With `below`, it has the people of the organisations below, too.
 pub(super) fn read(id: &str, parameters: Query) -> Result<List, Problem> {
-    let names = ["query", "role", "application", "state", "below"];
+    let names = ["query", "role", "application", "state", "sign_in", "below"];
     List::read(format!("/organisations/{id}/members"), parameters, &names, BY_NAME)
 }
 
 fn request(id: &str, list: &List) -> ListMembershipsRequest {
+    let (inactive_days, without_mfa) = lists::chosen(&SIGN_INS, list.get("sign_in"));
     ListMembershipsRequest {
         organisation_id: id.to_owned(),
         state: lists::chosen(&STATES, list.get("state")).into(),
@@ -65,6 +68,8 @@ fn request(id: &str, list: &List) -> ListMembershipsRequest {
         role: list.get("role").to_owned(),
         application_id: list.get("application").to_owned(),
         recursive: !list.get("below").is_empty(),
+        inactive_days,
+        without_mfa,
         show_applications: true,
         page_token: list.page_token.clone(),
         order_by: list.order().to_owned(),
@@ -118,14 +123,24 @@ impl Members {
         is_changeable(member) && self.offered.len() > 1 && member.roles.iter().all(is_offered)
     }
 
-    /// Returns the people whose removal was just done.
+    /// Returns the removals that were just done, if one form can undo them all.
     fn removed(&self) -> Vec<&Answer> {
         let may_undo = self.done.is_removal && self.tabs.may("members.create");
-        self.done.answers.iter().filter(|answer| may_undo && answer.is_done).collect()
+        let removed = self.done.answers.iter().filter(|answer| may_undo && answer.is_done);
+        if removed.clone().count() > MAX_SELECTED_ROWS { Vec::new() } else { removed.collect() }
     }
 
     fn states(&self) -> Choices {
         lists::choices(&STATES)
+    }
+
+    fn sign_ins(&self) -> Choices {
+        lists::choices(&SIGN_INS)
+    }
+
+    /// Returns true if the row is that of a person who is a member.
+    fn has_sign_in(&self, member: &Membership) -> bool {
+        member.invitation_id.is_empty() && !member.is_service_account && !self.shows_removed()
     }
 
     fn role_choices(&self) -> Choices {
@@ -139,8 +154,13 @@ fn access_in_words(application: &MemberApplication) -> String {
     format!("{name}: {}", application_role_list(&application.role_display_names))
 }
 
+/// Says whether a member has two-step verification, where that is known.
+fn mfa_in_words(member: &Membership) -> String {
+    translate(if member.has_mfa() { "members-with-mfa" } else { "members-without-mfa" })
+}
+
 /// Says in which state a membership is. Empty for an active one.
-pub(super) fn state_in_words(member: &Membership) -> String {
+pub(in crate::pages) fn state_in_words(member: &Membership) -> String {
     match member.state() {
         MembershipState::Active | MembershipState::Unspecified => String::new(),
         MembershipState::Suspended => translate("member-suspended"),
@@ -157,7 +177,7 @@ pub(super) fn begun_on(member: &Membership) -> String {
 }
 
 /// Says when a person was invited, has joined or was removed, as markup.
-fn since(member: &Membership) -> String {
+pub(in crate::pages) fn since(member: &Membership) -> String {
     match member.state() {
         MembershipState::Invited => time::said("when-invited", &member.created_at),
         MembershipState::NotYetValid => time::said("when-begins", &member.valid_from),
@@ -171,8 +191,8 @@ fn is_changeable(member: &Membership) -> bool {
     member.invitation_id.is_empty() && user().is_some_and(|user| user.id != member.user_id)
 }
 
-/// `GET /organisations/{id}/members?query=&role=&application=&state=&below=&order=&page_token=`: lists the members
-/// with their roles and applications.
+/// `GET /organisations/{id}/members?query=&role=&application=&state=&sign_in=&below=&order=&page_token=`: lists the
+/// members with their roles and applications.
 ///
 /// Without the permission `members.read`, the page shows the person's own roles instead.
 ///

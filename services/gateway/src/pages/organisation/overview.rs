@@ -53,6 +53,16 @@ struct Task {
 }
 
 impl Overview {
+    /// Returns the figures about sign-ins that are not zero, each with its message and its filter of the members.
+    fn sign_ins(&self) -> Vec<(&'static str, &'static str, String)> {
+        let figures = [
+            ("members-inactive", "inactive", self.counted.inactive_members),
+            ("members-without-mfa", "without-mfa", self.counted.members_without_mfa),
+        ];
+        let shown = figures.into_iter().filter(|(.., number)| *number > 0);
+        shown.map(|(message, filter, number)| (message, filter, figure(number))).collect()
+    }
+
     /// Says how many of the members belong to the organisation itself.
     fn own_members(&self) -> String {
         translate_with("overview-own-members", "number", &figure(self.counted.own_members))

@@ -64,13 +64,13 @@ impl Deliveries {
 }
 
 /// Says what became of an email.
-pub(super) fn state_in_words(delivery: &Delivery) -> String {
+pub(in crate::pages) fn state_in_words(delivery: &Delivery) -> String {
     let found = CHOICES.iter().find(|(.., state)| *state == delivery.state());
     translate(found.map_or("mail-queued", |(_, message, _)| message))
 }
 
 /// Says what an email is about, by its template.
-pub(super) fn subject_in_words(delivery: &Delivery) -> String {
+pub(in crate::pages) fn subject_in_words(delivery: &Delivery) -> String {
     let template = &delivery.template;
     find_message(&format!("mail-template-{template}")).unwrap_or_else(|| template.clone())
 }

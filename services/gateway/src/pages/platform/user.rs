@@ -1,49 +1,64 @@
-use api::{
-    identity::v1::{
-        CancelEmailChangeRequest, CancelFactorResetRequest, Challenge, ChallengePurpose,
-        DecideEmailDisputeRequest, EraseUserRequest, GetUserRequest, ListFactorsResponse,
-        RemoveDirectoryIdentityRequest, ReplaceEmailRequest, RequestFactorResetRequest,
-        ResumeUserRequest, RevokeUserSessionsRequest, SuspendUserRequest, UpdateUserRequest, User,
-        UserStatus,
-    },
-    organisation::v1::{ListSubjectMembershipsRequest, Membership},
+//! The page of a person, as staff see it.
+
+mod change;
+
+use api::identity::v1::{
+    Challenge, GetSignInStatusRequest, GetUserRequest, ListFactorsResponse, SignInStatus, User,
+    UserStatus,
 };
 use askama::Template;
 use axum::{
     extract::{Path, State},
     http::StatusCode,
-    response::{IntoResponse as _, Redirect, Response},
+    response::Response,
 };
-use prost_types::FieldMask;
 use service::Auth;
-use tonic::Status;
 
+pub(super) use self::change::{apply, change};
 use super::{
     tabs,
     users::{may_change, status_in_words},
 };
 use crate::{
-    http::{clients::Gateway, problem::Problem, timestamp::moment},
+    http::{
+        clients::Gateway,
+        input::{Query, ensure_valid},
+        problem::Problem,
+        timestamp::moment,
+    },
+    markup,
     pages::{
         challenge::{email_changes, list_factors},
-        form_messages,
-        tabs::{Tabs, name_or_address},
+        person::{Diagnosis, NEWEST, Profile},
+        sign_ins::SignIns,
+        tabs::{OWNER_ALONE, Tabs},
     },
-    web::{Form, FormErrors, SignedIn, Submitted, language, page, request_context},
+    translate,
+    web::{FormErrors, SignedIn, language, page, request_context},
 };
 
+/// The actions of the help desk, each with the message that confirms it.
+const CONFIRMATIONS: [(&str, &str); 3] = [
+    ("unlock", "user-unlocked"),
+    ("send-reset", "user-reset-sent"),
+    ("resend", "user-invitation-resent"),
+];
+
 #[derive(Template)]
-#[template(path = "platform/user.html")]
+#[template(path = "person/account.html")]
 struct OneUser {
     tabs: Tabs,
+    /// A sentence about what the reader has just done, as markup.
+    notice: Option<String>,
+    profile: Profile,
     user: User,
-    /// The first hundred memberships.
-    memberships: Vec<Membership>,
-    has_more: bool,
+    sign_in: SignInStatus,
+    sign_ins: SignIns,
     /// The address that the account gets soon, if nobody objects.
     replacement: Option<Challenge>,
     factors: ListFactorsResponse,
-    /// The typed new address.
+    /// The typed name and the typed new address.
+    display_name: String,
     new_email: String,
     errors: FormErrors,
 }
@@ -56,37 +71,103 @@ impl OneUser {
         errors: FormErrors,
     ) -> Result<Self, Problem> {
         let mut users = gateway.users(person.clone());
-        let mut memberships = gateway.memberships(person.clone());
-        let of_user = ListSubjectMembershipsRequest {
-            user_id: id.to_owned(),
-            page_size: 100,
-            ..Default::default()
-        };
-        let (tabs, user, listed) = tokio::try_join!(
-            tabs(gateway, person, "users"),
-            async { Ok(users.get_user(GetUserRequest { id: id.to_owned() }).await?.into_inner()) },
-            async { Ok(memberships.list_subject_memberships(of_user).await?.into_inner()) },
-        )?;
+        let (tabs, user) = tokio::try_join!(tabs(gateway, person, "users"), async {
+            Ok(users.get_user(GetUserRequest { id: id.to_owned() }).await?.into_inner())
+        })?;
         let user = user.user.ok_or_else(Problem::internal)?;
-        let has_more = !listed.next_page_token.is_empty();
-        let replacement = email_changes(gateway, person, id)
-            .await
-            .into_iter()
-            .find(|it| !it.new_email.is_empty());
+        let status = async {
+            if user.status() == UserStatus::Disposed {
+                return Ok(None);
+            }
+            let request = GetSignInStatusRequest { id: id.to_owned() };
+            Ok(users.get_sign_in_status(request).await?.into_inner().sign_in_status)
+        };
+        let (profile, status, sign_ins, changes, factors) = tokio::try_join!(
+            Profile::of_account(gateway, person, &tabs, &user),
+            status,
+            SignIns::read(gateway, person, id, NEWEST),
+            async { Ok(email_changes(gateway, person, id).await) },
+            async { Ok(list_factors(gateway, person, id).await) },
+        )?;
         Ok(Self {
             tabs,
-            user,
-            memberships: listed.memberships,
-            has_more,
-            replacement,
-            factors: list_factors(gateway, person, id).await.unwrap_or_default(),
+            notice: None,
+            profile,
+            sign_in: status.unwrap_or_default(),
+            sign_ins,
+            replacement: changes.into_iter().find(|it| !it.new_email.is_empty()),
+            factors: factors.unwrap_or_default(),
+            display_name: user.display_name.clone(),
             new_email: String::new(),
+            user,
             errors,
         })
     }
 
+    fn status(&self) -> String {
+        match self.user.status() {
+            UserStatus::Active if self.sign_in.locked_until.is_some() => translate("user-locked"),
+            UserStatus::Disposed => translate("user-no-account"),
+            _ => status_in_words(&self.user),
+        }
+    }
+
+    /// Returns what keeps the person from signing in, and then what is wrong in their organisations.
+    fn diagnoses(&self) -> Vec<Diagnosis> {
+        let Self { sign_in, profile: Profile { path, .. }, .. } = self;
+        let mut diagnoses = Vec::new();
+        if self.user.status() == UserStatus::Suspended {
+            diagnoses.push(
+                Diagnosis::new("alert", "diagnosis-suspended", &[])
+                    .advice(!self.may_change(), "diagnosis-ask-platform")
+                    .button(self.may_change(), "member-resume", path, ("action", "resume")),
+            );
+        }
+        if let Some(until) = moment(sign_in.locked_until) {
+            let by_codes = sign_in.is_locked_by_codes;
+            // A lockout after wrong passwords ends within the hour.
+            let (message, time) = match by_codes {
+                true => ("diagnosis-locked-codes", language::date_and_time(&until)),
+                false => ("diagnosis-locked", language::time(&until)),
+            };
+            let offers_reset = !by_codes && self.may_send_reset();
+            diagnoses.push(
+                Diagnosis::new("key", message, &[("time", &time)])
+                    .button(true, "user-unlock", path, ("action", "unlock"))
+                    .button(offers_reset, "user-send-reset", path, ("action", "send-reset")),
+            );
+        }
+        if sign_in.is_domain_removed {
+            let domain = self.user.email.rsplit('@').next().unwrap_or_default();
+            let values = [("domain", domain), ("directory", &*sign_in.directory_display_name)];
+            let directory = format!("/platform/directories/{}", self.user.directory_id);
+            diagnoses.push(
+                Diagnosis::new("shield", "diagnosis-domain", &values)
+                    .advice(!self.is_manager(), "diagnosis-ask-platform")
+                    .link(self.tabs.may(OWNER_ALONE), "user-open-directory", &directory),
+            );
+        }
+        if sign_in.lacks_required_mfa {
+            diagnoses.push(Diagnosis::new("shield", "diagnosis-mfa", &[]));
+        }
+        diagnoses.extend(self.profile.diagnoses(&self.tabs));
+        diagnoses
+    }
+
+    /// Returns false for the help desk, which changes no account.
+    fn is_manager(&self) -> bool {
+        self.tabs.may("users.manage")
+    }
+
     fn may_change(&self) -> bool {
-        may_change(&self.user)
+        self.is_manager() && may_change(&self.user)
+    }
+
+    /// Returns true if a new password would let the person in.
+    fn may_send_reset(&self) -> bool {
+        self.is_active()
+            && self.user.email_dispute.is_none()
+            && self.sign_in.directory_display_name.is_empty()
     }
 
     /// Returns true if the signed-in person may give the account another address.
@@ -99,143 +180,39 @@ impl OneUser {
     /// Returns true if the signed-in person may ask to remove all factors, or agree as the second one.
     fn may_reset_factors(&self) -> bool {
         let own = request_context::user().unwrap_or_default().id;
-        let is_open = self
-            .factors
-            .reset
-            .as_ref()
-            .is_none_or(|it| it.due_at.is_none() && it.requester_id != own);
-        own != self.user.id && self.is_active() && is_open
+        let is_open = match &self.factors.reset {
+            Some(reset) => reset.due_at.is_none() && reset.requester_id != own,
+            None => !self.factors.reset_needs_operator,
+        };
+        self.is_manager() && own != self.user.id && self.is_active() && is_open
+    }
+
+    fn has_mfa(&self) -> bool {
+        !self.factors.factors.is_empty()
     }
 
     fn is_active(&self) -> bool {
         self.user.status() == UserStatus::Active
     }
 
-    fn is_suspended(&self) -> bool {
-        self.user.status() == UserStatus::Suspended
-    }
-
-    fn since(&self) -> String {
-        moment(self.user.created_at).map(|at| language::date(&at)).unwrap_or_default()
+    fn has_account(&self) -> bool {
+        self.user.status() != UserStatus::Disposed
     }
 }
 
-/// `GET /platform/users/{id}`: shows the account of a person, and where they are a member.
+/// `GET /platform/users/{id}?done=`: shows a person with their account, and what has just been done.
 ///
-/// Errors: 303 to the sign-in page without a session; 403 or 404 for people who may not manage accounts.
+/// Errors: 303 to the sign-in page without a session; 403 or 404 for people who may not see accounts.
 pub(super) async fn show(
     State(gateway): State<Gateway>,
     SignedIn(person): SignedIn,
     Path(id): Path<String>,
+    mut parameters: Query,
 ) -> Result<Response, Problem> {
+    let done = parameters.text("done");
+    ensure_valid([parameters.fields])?;
     let content = OneUser::read(&gateway, &person, &id, FormErrors::default()).await?;
-    Ok(page(StatusCode::OK, content))
-}
-
-/// `POST /platform/users/{id}`: does what the pressed button says, and leads back to the page, or to the list
-/// if the account was erased (303).
-///
-/// Errors: 422 with the page and the reason.
-pub(super) async fn change(
-    State(gateway): State<Gateway>,
-    Path(id): Path<String>,
-    Submitted { person, form }: Submitted,
-) -> Result<Response, Problem> {
-    let action = form.text("action");
-    let of_address =
-        [form_messages::REPLACED_ADDRESS, &form_messages::password("own_password")].concat();
-    let (outcome, rows) = match form.text("winner") {
-        _ if action == "address" => {
-            (form.submit(replace_address(&gateway, &person, &id, &form)).await, &*of_address)
-        }
-        "" => (form.submit(apply(&gateway, &person, &id, action)).await, form_messages::USER),
-        email => (form.submit(decide(&gateway, &person, &id, email)).await, form_messages::DISPUTE),
-    };
-    let Err(rejection) = outcome else {
-        let next = match action {
-            "erase" => "/platform/users".to_owned(),
-            _ => format!("/platform/users/{id}"),
-        };
-        return Ok(Redirect::to(&format!("{next}?saved=1")).into_response());
-    };
-    let errors = rejection.explain(rows)?;
-    let content = OneUser::read(&gateway, &person, &id, errors).await?;
-    Ok(page(
-        content.errors.status(),
-        OneUser { new_email: form.text("new_email").to_owned(), ..content },
-    ))
-}
-
-async fn replace_address(
-    gateway: &Gateway,
-    person: &Auth,
-    id: &str,
-    form: &Form,
-) -> Result<(), Status> {
-    let request = ReplaceEmailRequest {
-        user_id: id.to_owned(),
-        email: form.text("new_email").trim().to_owned(),
-        password: form.text("own_password").to_owned(),
-    };
-    gateway.challenges(person.clone()).replace_email(request).await.map(drop)
-}
-
-/// Gives the account to one of the two addresses that want it.
-async fn decide(gateway: &Gateway, person: &Auth, id: &str, email: &str) -> Result<(), Status> {
-    let request = DecideEmailDisputeRequest { id: id.to_owned(), email: email.to_owned() };
-    gateway.users(person.clone()).decide_email_dispute(request).await.map(|_| ())
-}
-
-pub(super) async fn apply(
-    gateway: &Gateway,
-    person: &Auth,
-    id: &str,
-    action: &str,
-) -> Result<(), Status> {
-    let mut users = gateway.users(person.clone());
-    let id = id.to_owned();
-    match action {
-        "suspend" => users.suspend_user(SuspendUserRequest { id }).await.map(|_| ()),
-        "resume" => users.resume_user(ResumeUserRequest { id }).await.map(|_| ()),
-        "sign-out" => {
-            let request = RevokeUserSessionsRequest { user_id: id };
-            gateway.sessions(person.clone()).revoke_user_sessions(request).await.map(|_| ())
-        }
-        "password" => {
-            let user = User { id, must_change_password: true, ..User::default() };
-            let paths = vec!["must_change_password".to_owned()];
-            let request = UpdateUserRequest {
-                user: Some(user),
-                update_mask: Some(FieldMask { paths }),
-                ..Default::default()
-            };
-            users.update_user(request).await.map(|_| ())
-        }
-        "keep-address" => {
-            let request = CancelEmailChangeRequest {
-                user_id: id,
-                purpose: ChallengePurpose::ReplaceEmail.into(),
-            };
-            gateway.challenges(person.clone()).cancel_email_change(request).await.map(drop)
-        }
-        "reset-factors" => gateway
-            .factors(person.clone())
-            .request_factor_reset(RequestFactorResetRequest { user_id: id })
-            .await
-            .map(drop),
-        "keep-factors" => {
-            let request = CancelFactorResetRequest { user_id: id, link_token: String::new() };
-            gateway.factors(person.clone()).cancel_factor_reset(request).await.map(drop)
-        }
-        "separate" => gateway
-            .directories(person.clone())
-            .remove_directory_identity(RemoveDirectoryIdentityRequest { user_id: id })
-            .await
-            .map(drop),
-        "erase" => {
-            users.erase_user(EraseUserRequest { id, password: String::new() }).await.map(|_| ())
-        }
-        // No button sends anything else.
-        _ => Ok(()),
-    }
+    let confirmation = CONFIRMATIONS.iter().find(|(action, _)| *action == done);
+    let notice = confirmation.map(|(_, message)| markup(message, "email", &content.user.email));
+    Ok(page(StatusCode::OK, OneUser { notice, ..content }))
 }

@@ -9,7 +9,7 @@ use crate::{
     pages::{
         answers::{self, Answer, FormResults, for_each_ticked},
         form_messages,
-        lists::{self, BY_DATE, Choices, List, day},
+        lists::{self, BY_DATE, Choices, List, SIGN_INS, day},
         tabs::{Tabs, name_or_address},
     },
     translate,
@@ -38,6 +38,10 @@ impl Users {
     fn choices(&self) -> Choices {
         lists::choices(&CHOICES)
     }
+
+    fn sign_ins(&self) -> Choices {
+        lists::choices(&SIGN_INS)
+    }
 }
 
 /// Returns true if the staff can suspend or erase an account. People manage their own account on its own page, and
@@ -45,6 +49,15 @@ impl Users {
 pub(super) fn may_change(user: &User) -> bool {
     let is_own = request_context::user().is_some_and(|own| own.id == user.id);
     !is_own && !user.is_platform_owner && user.status() != UserStatus::Disposed
+}
+
+/// Says whether an enrolled person has set up two-step verification.
+fn mfa_in_words(user: &User) -> String {
+    match user.has_mfa.filter(|_| user.status() != UserStatus::Invited) {
+        Some(true) => translate("member-two-step-on"),
+        Some(false) => translate("member-two-step-off"),
+        None => String::new(),
+    }
 }
 
 /// Says the status of an account. Empty if the person can sign in.
@@ -58,11 +71,14 @@ pub(super) fn status_in_words(user: &User) -> String {
 }
 
 fn read(parameters: Query) -> Result<List, Problem> {
-    List::read("/platform/users".to_owned(), parameters, &["query", "status"], BY_DATE)
+    List::read("/platform/users".to_owned(), parameters, &["query", "status", "sign_in"], BY_DATE)
 }
 
 fn request(list: &List) -> ListUsersRequest {
+    let (inactive_days, without_mfa) = lists::chosen(&SIGN_INS, list.get("sign_in"));
     ListUsersRequest {
+        inactive_days,
+        without_mfa,
         query: list.get("query").to_owned(),
         status: lists::chosen(&CHOICES, list.get("status")).into(),
         order_by: list.order().to_owned(),
@@ -71,7 +87,7 @@ fn request(list: &List) -> ListUsersRequest {
     }
 }
 
-/// `GET /platform/users?query=&status=&order=&page_token=`: lists the accounts of people.
+/// `GET /platform/users?query=&status=&sign_in=&order=&page_token=`: lists the accounts of people.
 ///
 /// Errors: 303 to the sign-in page without a session; 403 or 404 for people who may not manage accounts.
 pub(super) async fn list(
@@ -154,7 +170,11 @@ pub(super) async fn export(
     let cells = |user: User, zone| {
         let status = Some(status_in_words(&user)).filter(|it| !it.is_empty());
         let status = status.unwrap_or_else(|| translate("member-active"));
-        [user.display_name, user.email, status, day(user.created_at, zone)]
+        let mfa = mfa_in_words(&user);
+        let since = day(user.created_at, zone);
+        [user.display_name, user.email, status, since, day(user.last_sign_in_at, zone), mfa]
     };
-    lists::export("users", ["import-name", "address", "state", "user-since"], page, cells).await
+    let titles =
+        ["import-name", "address", "state", "user-since", "member-last-sign-in", "member-two-step"];
+    lists::export("users", titles, page, cells).await
 }

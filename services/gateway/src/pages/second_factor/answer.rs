@@ -1,13 +1,17 @@
-use api::identity::v1::{
-    AnswerFactorChallengeRequest, CompleteFactorChallengeRequest, FactorChallenge, FactorGoal,
-    FactorStep, answer_factor_challenge_request::Answer,
+use api::{
+    identity::v1::{
+        AnswerFactorChallengeRequest, CompleteFactorChallengeRequest, FactorChallenge, FactorGoal,
+        FactorStep, RevokeOtherSessionsRequest, answer_factor_challenge_request::Answer,
+    },
+    organisation::v1::SignInFactor,
 };
 use axum::{
     extract::State,
     response::{IntoResponse, Redirect, Response},
 };
+use service::Auth;
 
-use super::{Question, ReturnTo, ask, over, read, send_code};
+use super::{Question, ReturnTo, ask, begin, over, read, send_code};
 use crate::{
     http::{clients::Gateway, cookies, problem::Problem, visitor::Visitor},
     pages::form_messages,
@@ -21,7 +25,8 @@ use crate::{
 
 /// `POST /second-factor`: answers a step, or sends its code. Shows the next step, or leads on if none is left (303).
 ///
-/// A form that was kept goes on to its page (307). New recovery codes are shown first.
+/// A form that was kept goes on to its page (307). New recovery codes are shown first, and so are the offers after
+/// a recovery code was used.
 ///
 /// Errors: 422 with the page for a wrong answer; 429 with the page and the waiting time; 410 if the challenge is over.
 pub(super) async fn answer(
@@ -47,7 +52,8 @@ pub(in crate::pages) async fn sign_in_with_passkey(
     if challenge.step() != FactorStep::Done {
         return super::lead(gateway, &challenge.token, ReturnTo::of(form)).await;
     }
-    finish(gateway, visitor, earlier, Question::new(challenge, ReturnTo::of(form))).await
+    let question = Question::new(gateway, challenge, ReturnTo::of(form));
+    finish(gateway, visitor, earlier, form, question).await
 }
 
 async fn take_step(
@@ -58,7 +64,7 @@ async fn take_step(
     return_to: ReturnTo,
 ) -> Result<Response, Problem> {
     let token = &visitor.challenge_token;
-    let mut question = Question::new(read(gateway, token).await?, return_to);
+    let mut question = Question::new(gateway, read(gateway, token).await?, return_to);
     form.text("method").clone_into(&mut question.method);
     question.remember = !form.text("remember").is_empty();
     form.text("display_name").trim().clone_into(&mut question.display_name);
@@ -89,10 +95,12 @@ async fn take_step(
             }
         }
     }
-    let has_seen_codes =
-        question.challenge.recovery_codes.is_empty() || form.text("action") == "finish";
-    match question.challenge.step() {
-        FactorStep::Done if has_seen_codes => finish(gateway, visitor, earlier, question).await,
+    let Question { challenge, .. } = &question;
+    let has_news = !challenge.recovery_codes.is_empty() || challenge.used_recovery_code;
+    match challenge.step() {
+        FactorStep::Done if !has_news || ["finish", "add"].contains(&form.text("action")) => {
+            finish(gateway, visitor, earlier, form, question).await
+        }
         _ => ask(gateway, question).await,
     }
 }
@@ -137,6 +145,7 @@ async fn finish(
     gateway: &Gateway,
     visitor: &Visitor,
     earlier: Session,
+    form: &Form,
     question: Question,
 ) -> Result<Response, Problem> {
     let Question { challenge, mut return_to, remember, .. } = question;
@@ -158,7 +167,16 @@ async fn finish(
     if is_other_person && !return_to.next.starts_with("/invitations/") {
         return_to.kept.clear();
     }
-    let mut response = second_factor::forget(gateway, go_on(&return_to));
+    let session = match completed.tokens {
+        None => None,
+        tokens => Some(NewSession::new(tokens, completed.device_token, completed.user)?),
+    };
+    let person = session.as_ref().map(|it| &it.auth).or(earlier.0.as_ref());
+    let mut response = match person.filter(|_| challenge.used_recovery_code) {
+        // The code is used up, so the person is signed in even if this fails.
+        Some(person) => secure_account(gateway, person, form, return_to).await.into_response(),
+        None => second_factor::forget(gateway, go_on(&return_to)),
+    };
     if !completed.remembered_token.is_empty() {
         let name = cookies::remembered_name(gateway);
         cookies::set(
@@ -169,11 +187,27 @@ async fn finish(
             cookies::REMEMBERED_COOKIE_LIFETIME,
         );
     }
-    if completed.tokens.is_none() {
-        return Ok(response);
+    Ok(match session {
+        Some(session) => session.keep(gateway, earlier, response).await,
+        None => response,
+    })
+}
+
+/// Does what the person has chosen after a recovery code: ends their other sessions, and leads to a new factor.
+async fn secure_account(
+    gateway: &Gateway,
+    person: &Auth,
+    form: &Form,
+    return_to: ReturnTo,
+) -> Result<Response, Problem> {
+    if !form.text("end_others").is_empty() {
+        let mut sessions = gateway.sessions(person.clone());
+        sessions.revoke_other_sessions(RevokeOtherSessionsRequest {}).await?;
     }
-    let session = NewSession::new(completed.tokens, completed.device_token, completed.user)?;
-    Ok(session.keep(gateway, earlier, response).await)
+    if form.text("action") != "add" {
+        return Ok(second_factor::forget(gateway, go_on(&return_to)));
+    }
+    begin(gateway, person, FactorGoal::AddFactor, SignInFactor::Unspecified, return_to).await
 }
 
 fn go_on(return_to: &ReturnTo) -> Response {

@@ -7,11 +7,14 @@ use qrcodegen::{QrCode, QrCodeEcc};
 
 use super::ReturnTo;
 use crate::{
-    http::headers::allow_redirects,
-    pages::invitation::{link::Link, steps::Steps},
+    http::{clients::Gateway, headers::allow_redirects},
+    pages::{
+        invitation::{link::Link, steps::Steps},
+        sign_in::help_contact,
+    },
     translate,
     web::{
-        FormErrors, page,
+        FormErrors, page, request_context,
         second_factor::{PATH, allow_passkeys},
         session::path_with_next,
     },
@@ -31,11 +34,12 @@ pub(super) struct Question {
     pub display_name: String,
     /// True if the person has just asked for another code.
     pub is_sent_again: bool,
+    pub help_contact: String,
     pub errors: FormErrors,
 }
 
 impl Question {
-    pub(super) fn new(challenge: FactorChallenge, return_to: ReturnTo) -> Self {
+    pub(super) fn new(gateway: &Gateway, challenge: FactorChallenge, return_to: ReturnTo) -> Self {
         Self {
             challenge,
             return_to,
@@ -43,6 +47,7 @@ impl Question {
             method: String::new(),
             display_name: String::new(),
             is_sent_again: false,
+            help_contact: help_contact(gateway),
             errors: FormErrors::default(),
         }
     }
@@ -65,6 +70,7 @@ impl Question {
                 _ => "factor-set-up",
             },
             FactorStep::Done if !self.challenge.recovery_codes.is_empty() => "recovery-codes",
+            FactorStep::Done if self.challenge.used_recovery_code => "recovery-code-used",
             FactorStep::Done => "factor-done",
             FactorStep::Password | FactorStep::Strong | FactorStep::Unspecified => "factor-prove",
         })
@@ -124,6 +130,15 @@ impl Question {
     /// Returns true if the person wants to get in, and does not change their account.
     fn is_sign_in(&self) -> bool {
         [FactorGoal::SignIn, FactorGoal::Strengthen].contains(&self.challenge.goal())
+    }
+
+    /// Returns true if the challenge ends in a session, with which the person can secure their account at once.
+    fn has_session(&self) -> bool {
+        match self.challenge.goal() {
+            FactorGoal::SignIn => true,
+            FactorGoal::UseLink => false,
+            _ => request_context::user().is_some(),
+        }
     }
 
     /// Returns the secret of a new authenticator app (TOTP) in groups of four characters, for people who cannot scan it.

@@ -66,6 +66,14 @@ impl DeliveryService for FakeServices {
         }))
     }
 
+    async fn list_own_deliveries(
+        &self,
+        request: Request<notification::ListOwnDeliveriesRequest>,
+    ) -> Answer<notification::ListOwnDeliveriesResponse> {
+        self.keep("ListOwnDeliveries", request)?;
+        Ok(Response::new(notification::ListOwnDeliveriesResponse::default()))
+    }
+
     async fn get_delivery(
         &self,
         request: Request<notification::GetDeliveryRequest>,

@@ -5,7 +5,7 @@ use tonic::{Request, Response, Status};
 
 use super::{FakeServices, answering};
 
-answering!(FactorService {
+answering!(FactorService as services {
     begin_factor_challenge(BeginFactorChallengeRequest) -> BeginFactorChallengeResponse =
         BeginFactorChallengeResponse { challenge: Some(Default::default()) };
     get_factor_challenge(GetFactorChallengeRequest) -> GetFactorChallengeResponse =
@@ -17,7 +17,7 @@ answering!(FactorService {
     complete_factor_challenge(CompleteFactorChallengeRequest) -> CompleteFactorChallengeResponse =
         CompleteFactorChallengeResponse::default();
     list_factors(ListFactorsRequest) -> ListFactorsResponse =
-        ListFactorsResponse::default();
+        services.person().factors;
     renew_recovery_codes(RenewRecoveryCodesRequest) -> RenewRecoveryCodesResponse =
         RenewRecoveryCodesResponse::default();
     request_factor_reset(RequestFactorResetRequest) -> RequestFactorResetResponse =

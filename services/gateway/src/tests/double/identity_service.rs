@@ -24,7 +24,7 @@ impl UserService for FakeServices {
         request: Request<identity::GetUserRequest>,
     ) -> Answer<identity::GetUserResponse> {
         self.note("GetUser", &request.get_ref().id, &request)?;
-        Ok(Response::new(identity::GetUserResponse { user: self.user() }))
+        Ok(Response::new(identity::GetUserResponse { user: self.person().user.or(self.user()) }))
     }
 
     async fn get_current_user(
@@ -74,6 +74,31 @@ impl UserService for FakeServices {
     ) -> Answer<identity::SuspendUserResponse> {
         self.keep("SuspendUser", request)?;
         Ok(Response::new(identity::SuspendUserResponse { user: self.user() }))
+    }
+
+    async fn get_sign_in_status(
+        &self,
+        request: Request<identity::GetSignInStatusRequest>,
+    ) -> Answer<identity::GetSignInStatusResponse> {
+        self.keep("GetSignInStatus", request)?;
+        let sign_in_status = Some(self.person().sign_in);
+        Ok(Response::new(identity::GetSignInStatusResponse { sign_in_status }))
+    }
+
+    async fn unlock_user(
+        &self,
+        request: Request<identity::UnlockUserRequest>,
+    ) -> Answer<identity::UnlockUserResponse> {
+        self.keep("UnlockUser", request)?;
+        Ok(Response::new(identity::UnlockUserResponse {}))
+    }
+
+    async fn send_password_reset(
+        &self,
+        request: Request<identity::SendPasswordResetRequest>,
+    ) -> Answer<identity::SendPasswordResetResponse> {
+        self.keep("SendPasswordReset", request)?;
+        Ok(Response::new(identity::SendPasswordResetResponse {}))
     }
 
     async fn resume_user(
@@ -149,6 +174,40 @@ impl SessionService for FakeServices {
     ) -> Answer<identity::RevokeCurrentSessionResponse> {
         self.keep("RevokeCurrentSession", request)?;
         Ok(Response::new(identity::RevokeCurrentSessionResponse {}))
+    }
+
+    async fn list_sign_ins(
+        &self,
+        request: Request<identity::ListSignInsRequest>,
+    ) -> Answer<identity::ListSignInsResponse> {
+        self.keep("ListSignIns", request)?;
+        let sign_in =
+            |outcome: identity::SignInOutcome, attempts, application: &str| identity::SignIn {
+                attempted_at: Some(prost_types::Timestamp { seconds: 1_700_000_000, nanos: 0 }),
+                attempts,
+                outcome: outcome.into(),
+                methods: vec!["password".to_owned()],
+                application_display_name: application.to_owned(),
+                device_name: "Firefox, Linux".to_owned(),
+                network: "192.0.2.7".to_owned(),
+                ..Default::default()
+            };
+        let sign_ins = vec![
+            sign_in(identity::SignInOutcome::WrongPassword, 10, ""),
+            sign_in(identity::SignInOutcome::Succeeded, 1, "<Gradebook>"),
+            sign_in(identity::SignInOutcome::Succeeded, 1, ""),
+        ];
+        let next_page_token = "older".to_owned();
+        Ok(Response::new(identity::ListSignInsResponse { sign_ins, next_page_token }))
+    }
+
+    async fn check_recent_sign_in(
+        &self,
+        request: Request<identity::CheckRecentSignInRequest>,
+    ) -> Answer<identity::CheckRecentSignInResponse> {
+        self.keep("CheckRecentSignIn", request)?;
+        let user = Some(self.0.lock().unwrap().user.clone());
+        Ok(Response::new(identity::CheckRecentSignInResponse { user }))
     }
 
     async fn list_sessions(

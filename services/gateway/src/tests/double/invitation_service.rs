@@ -58,6 +58,24 @@ impl InvitationService for FakeServices {
         Ok(Response::new(organisation::ReissueInvitationResponse { invitation }))
     }
 
+    async fn resend_invitation(
+        &self,
+        request: Request<organisation::ResendInvitationRequest>,
+    ) -> Answer<organisation::ResendInvitationResponse> {
+        self.keep("ResendInvitation", request)?;
+        let invitation = self.invitation();
+        Ok(Response::new(organisation::ResendInvitationResponse { invitation }))
+    }
+
+    async fn correct_invitation_email(
+        &self,
+        request: Request<organisation::CorrectInvitationEmailRequest>,
+    ) -> Answer<organisation::CorrectInvitationEmailResponse> {
+        self.keep("CorrectInvitationEmail", request)?;
+        let invitation = self.invitation();
+        Ok(Response::new(organisation::CorrectInvitationEmailResponse { invitation }))
+    }
+
     async fn revoke_invitation(
         &self,
         request: Request<organisation::RevokeInvitationRequest>,
@@ -76,6 +94,7 @@ impl InvitationService for FakeServices {
             invitations: vec![organisation::OwnInvitation {
                 invitation: self.invitation(),
                 organisation_display_name: "ABC Holdings".to_owned(),
+                may_resend: self.invitation().is_some_and(|it| it.may_reissue),
                 ..Default::default()
             }],
             ..Default::default()

@@ -110,7 +110,7 @@ answering!(OrganisationService as services {
         MoveOrganisationResponse { organisation: organisation() };
 });
 
-answering!(MembershipService {
+answering!(MembershipService as services {
     create_membership(CreateMembershipRequest) -> CreateMembershipResponse =
         CreateMembershipResponse { membership: membership() };
     get_membership(GetMembershipRequest) -> GetMembershipResponse =
@@ -126,19 +126,24 @@ answering!(MembershipService {
         };
     list_memberships(ListMembershipsRequest) -> ListMembershipsResponse =
         ListMembershipsResponse {
-            memberships: membership().into_iter().collect(),
+            memberships: vec![Membership {
+                last_sign_in_date: "2024-05-28".to_owned(),
+                has_mfa: Some(false),
+                ..membership().unwrap_or_default()
+            }],
             next_page_token: next(),
             total_size: 12,
         };
     list_subject_memberships(ListSubjectMembershipsRequest) -> ListSubjectMembershipsResponse =
-        ListSubjectMembershipsResponse {
+        services.person().memberships.unwrap_or_else(|| ListSubjectMembershipsResponse {
             memberships: vec![Membership {
                 organisation_display_name: "ABC Holdings".to_owned(),
                 state: MembershipState::Active.into(),
                 ..membership().unwrap_or_default()
             }],
             next_page_token: next(),
-        };
+            ..Default::default()
+        });
     update_membership(UpdateMembershipRequest) -> UpdateMembershipResponse =
         UpdateMembershipResponse { membership: membership() };
     suspend_membership(SuspendMembershipRequest) -> SuspendMembershipResponse =
@@ -146,7 +151,9 @@ answering!(MembershipService {
     resume_membership(ResumeMembershipRequest) -> ResumeMembershipResponse =
         ResumeMembershipResponse { membership: membership() };
     remove_membership(RemoveMembershipRequest) -> RemoveMembershipResponse =
-        RemoveMembershipResponse {};
+        RemoveMembershipResponse::default();
+    propose_member_name(ProposeMemberNameRequest) -> ProposeMemberNameResponse =
+        ProposeMemberNameResponse {};
 });
 
 answering!(RoleService as services {
@@ -321,6 +328,14 @@ impl AuditService for FakeServices {
         let mut state = self.0.lock().unwrap();
         state.history_filter = filter;
         Ok(Response::new(state.history.clone()))
+    }
+
+    async fn list_own_audit_records(
+        &self,
+        request: Request<ListOwnAuditRecordsRequest>,
+    ) -> Result<Response<ListOwnAuditRecordsResponse>, Status> {
+        self.keep("list_own_audit_records", request)?;
+        Ok(Response::new(ListOwnAuditRecordsResponse::default()))
     }
 
     async fn export_audit_records(

@@ -12,6 +12,7 @@ testkit::on_both_databases!(
     without_a_page_the_application_gets_an_error,
     an_application_can_expect_one_person,
     only_people_with_access_are_signed_in,
+    the_sign_in_history_names_the_application,
     a_person_signs_in_on_behalf_of_one_organisation,
     no_site_can_find_out_who_visits_it,
     a_person_has_agreed_to_whole_scopes,
@@ -187,6 +188,23 @@ async fn an_application_can_expect_one_person(test_infra: TestInfra) {
     scene.code(old.clone()).await;
     let silent = AuthoriseRequest { prompt: "none".to_owned(), ..old };
     assert_eq!(error(&scene, silent).await, "login_required");
+}
+
+async fn the_sign_in_history_names_the_application(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    scene.fixture.pass(Duration::seconds(1));
+    scene.code(request()).await;
+    scene.fixture.pass(Duration::seconds(1));
+    scene.change(|portal| portal.access.clear());
+    scene.next(request()).await;
+    let found = scene.fixture.sign_ins(&scene.fixture.id_of(OWNER.0).await, 3).await;
+    let found = found.iter().map(|it| (it.outcome(), &*it.application_display_name));
+    let expected = [
+        (SignInOutcome::NoAccess, "Portal"),
+        (SignInOutcome::Succeeded, "Portal"),
+        (SignInOutcome::Succeeded, ""),
+    ];
+    assert_eq!(Vec::from_iter(found), expected);
 }
 
 async fn only_people_with_access_are_signed_in(test_infra: TestInfra) {

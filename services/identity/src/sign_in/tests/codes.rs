@@ -2,6 +2,8 @@ use super::*;
 
 testkit::on_both_databases!(
     a_recovery_code_works_during_a_lockout,
+    the_help_desk_sees_a_missing_factor_and_lifts_a_code_lockout,
+    a_challenge_says_that_a_recovery_code_was_used_and_what_is_left,
     a_number_that_nobody_has_confirmed_gets_few_codes,
     t17_of_50_submissions_of_an_emailed_code_one_wins,
     t17_of_50_submissions_of_an_app_or_recovery_code_one_wins,
@@ -128,6 +130,29 @@ async fn an_account_gets_ten_codes_an_hour(test_infra: TestInfra) {
     fixture.send(&fixture.challenge().await).await.unwrap();
 }
 
+async fn the_help_desk_sees_a_missing_factor_and_lifts_a_code_lockout(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    let id = fixture.id_of(OWNER.0).await;
+    assert!(!fixture.sign_in_status(&id).await.lacks_required_mfa);
+    fixture.want_factor(SignInFactor::Strong);
+    assert!(fixture.sign_in_status(&id).await.lacks_required_mfa);
+    fixture.want_factor(SignInFactor::None);
+    let WithApp { app, .. } = fixture.with_app().await;
+    fixture.want_factor(SignInFactor::Strong);
+    let token = fixture.challenge().await;
+    for _ in 0..5 {
+        fixture.answer(&token, code("00000x")).await.unwrap_err();
+    }
+    let status = fixture.sign_in_status(&id).await;
+    assert!(status.locked_until.is_some() && status.is_locked_by_codes, "{status:?}");
+    assert!(!status.lacks_required_mfa);
+    let found = fixture.sign_ins(&id, 6).await;
+    assert!(found.iter().any(|it| (it.outcome(), it.attempts) == (SignInOutcome::WrongCode, 5)));
+
+    fixture.helpdesk().users().unlock_user(UnlockUserRequest { id }).await.unwrap();
+    fixture.answer(&token, fixture.shown_by(&app)).await.unwrap();
+}
+
 async fn a_recovery_code_works_during_a_lockout(test_infra: TestInfra) {
     let fixture = fixture(test_infra).await;
     let WithApp { app, recovery_codes, .. } = fixture.with_app().await;
@@ -164,4 +189,22 @@ async fn only_the_first_lockout_sends_an_email(test_infra: TestInfra) {
         );
         fixture.pass(Duration::minutes(2));
     }
+}
+
+async fn a_challenge_says_that_a_recovery_code_was_used_and_what_is_left(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    let WithApp { app, recovery_codes, .. } = fixture.with_app().await;
+    let told = async |token: &str| {
+        let challenge = fixture.read(token).await.unwrap();
+        (challenge.used_recovery_code, challenge.recovery_codes_left)
+    };
+    let by_app = fixture.challenge().await;
+    fixture.answer(&by_app, fixture.shown_by(&app)).await.unwrap();
+    assert_eq!(told(&by_app).await, (false, 0));
+    let by_code = fixture.challenge().await;
+    fixture.answer(&by_code, code(&recovery_codes[0])).await.unwrap();
+    assert_eq!(told(&by_code).await, (true, 9));
+    let tokens = fixture.complete(&by_code).await.unwrap().tokens.unwrap();
+    let adding = fixture.begin(&tokens, FactorGoal::AddFactor).await;
+    assert_eq!((fixture.step(&adding).await, told(&adding).await), (FactorStep::SetUp, (false, 0)));
 }

@@ -7,6 +7,7 @@ testkit::on_both_databases!(
     the_emailed_link_stops_a_reset_whatever_administrators_do,
     a_request_waits_a_week_and_a_program_is_no_administrator,
     an_operator_removes_all_factors_at_once,
+    a_reset_that_nobody_could_confirm_does_not_begin,
 );
 
 async fn request(by: &Caller, user: &str) -> Result<FactorReset, Status> {
@@ -93,4 +94,28 @@ async fn an_operator_removes_all_factors_at_once(test_infra: TestInfra) {
     fixture.sign_in(OWNER).await.unwrap();
     let again = crate::reset_factors_at_once(&fixture.test_infra.infra, OWNER.0).await;
     assert_eq!(again.unwrap_err().to_string(), "this person has no second factor");
+}
+
+async fn a_reset_that_nobody_could_confirm_does_not_begin(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    let WithApp { tokens, .. } = fixture.with_app().await;
+    let id = owner_id(&fixture).await;
+    let manager = fixture.manager();
+    let listed = async || {
+        let request = ListFactorsRequest { user_id: id.clone() };
+        let listed = manager.factors().list_factors(request).await.unwrap().into_inner();
+        (listed.reset_needs_operator, listed.reset.is_some())
+    };
+    fixture.organisations().has_sole_manager = true;
+    assert_eq!(reason(request(&manager, &id).await), "NO_SECOND_ADMINISTRATOR");
+    assert_eq!(listed().await, (true, false));
+    assert!(!fixture.list(&tokens).await.reset_needs_operator, "only staff learn this");
+
+    fixture.organisations().has_sole_manager = false;
+    assert_eq!(listed().await, (false, false));
+    request(&manager, &id).await.unwrap();
+    // The first administrator has left since.
+    fixture.organisations().has_sole_manager = true;
+    assert_eq!(listed().await, (false, true));
+    assert!(request(&fixture.manager(), &id).await.unwrap().due_at.is_some());
 }

@@ -266,6 +266,7 @@ impl World {
                         organisation_id,
                         user_id,
                         request_id,
+                        recursive: false,
                     })
                     .await,
             ),

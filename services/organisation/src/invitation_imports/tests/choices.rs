@@ -1,11 +1,13 @@
 //! Files of other systems, and the choices that say how to read them.
 
 use super::*;
+use crate::invitations::tests::policy;
 
 testkit::on_both_databases!(
     a_role_above_the_default_that_is_named_in_words_is_given_only_if_confirmed,
     skipped_lines_and_unknown_languages_are_named,
     columns_and_the_encoding_can_be_chosen,
+    a_required_role_comes_from_the_row_or_from_the_upload,
     a_chosen_column_invites_into_the_organisations_below,
     an_erased_person_is_forgotten_in_the_file_of_an_organisation_above,
 );
@@ -146,4 +148,18 @@ async fn an_erased_person_is_forgotten_in_the_file_of_an_organisation_above(test
     tx.commit().await.unwrap();
     let row = rows(&owner, &import.id, &[]).await.remove(0);
     assert_eq!((&*row.email, &*row.display_name), ("", ""));
+}
+
+async fn a_required_role_comes_from_the_row_or_from_the_upload(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    policy(&fixture, &root, |row| row.required_fields = "role".to_owned()).await;
+    let file = request(&root, b"email,role\na@example.com,user\nb@example.com,\n", &[]);
+    let import = checked(&owner, file.clone()).await;
+    let refused = rows(&owner, &import.id, &[RowState::Refused]).await;
+    let refused: Vec<_> = refused.iter().map(|row| (row.line, &*row.column)).collect();
+    assert_eq!(refused, [(3, "roles")]);
+    let defaults = Some(Invitation { roles: vec!["user".to_owned()], ..Default::default() });
+    let import = checked(&owner, CreateInvitationImportRequest { defaults, ..file }).await;
+    assert_eq!(import.invitable_rows, 2);
 }

@@ -4,7 +4,8 @@ use testkit::TestInfra;
 
 use crate::{
     invitations::tests::{
-        EventCounter, accept, application, get, invite, invite_with, membership_of, revoke, update,
+        EventCounter, accept, application, get, invite, invite_with, membership_of, policy, revoke,
+        update,
     },
     testing::{TestService, reason, violations},
 };
@@ -16,6 +17,7 @@ testkit::on_both_databases!(
     t06_nobody_updates_an_invitation_that_they_could_not_offer,
     only_a_pending_invitation_can_be_updated,
     a_stale_etag_is_refused,
+    a_required_role_must_be_named_and_cannot_be_cleared,
     a_callback_keeps_its_application,
     t10_an_invitation_of_another_organisation_is_not_found,
 );
@@ -204,4 +206,19 @@ async fn a_callback_keeps_its_application(test_infra: TestInfra) {
     let refused = update(&owner, without.clone(), &["application_id"]).await;
     assert_eq!(violations(refused), ["invitation.application_id"]);
     update(&owner, without, &["application_id", "callback_url"]).await.unwrap();
+}
+
+async fn a_required_role_must_be_named_and_cannot_be_cleared(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC").await;
+    let school = fixture.organisation(&owner, "School", &root).await;
+    let earlier = invite(&owner, &school, "ada@example.com", &[]).await.unwrap();
+    policy(&fixture, &root, |row| row.required_fields = "role".to_owned()).await;
+    let bob = async |roles: &[&str]| invite(&owner, &school, "bob@example.com", roles).await;
+    assert_eq!(violations(bob(&[]).await), ["invitation.roles"]);
+    assert_eq!(violations(bob(&["no role"]).await), ["invitation.roles[0]"]);
+    bob(&["user"]).await.unwrap();
+    let empty = Invitation { id: earlier.id, ..Default::default() };
+    assert_eq!(violations(update(&owner, empty.clone(), &["roles"]).await), ["invitation.roles"]);
+    update(&owner, empty, &["first_name"]).await.unwrap();
 }

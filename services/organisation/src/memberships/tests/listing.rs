@@ -185,10 +185,10 @@ async fn everybody_lists_their_own_memberships(test_infra: TestInfra) {
     suspend(&owner, &child, &ada).await.unwrap();
     let own = async |by: &Account, of: &str, token: &str| {
         let request = ListSubjectMembershipsRequest {
-            application_id: String::new(),
             user_id: of.to_owned(),
             page_size: 1,
             page_token: token.to_owned(),
+            ..Default::default()
         };
         Ok::<_, Status>(by.memberships().list_subject_memberships(request).await?.into_inner())
     };

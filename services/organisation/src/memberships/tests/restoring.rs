@@ -18,7 +18,11 @@ testkit::on_both_databases!(
     t06_undoing_a_removal_is_checked_like_giving_its_rights,
 );
 
-async fn restore(by: &Account, organisation: &str, member: &Account) -> Result<Membership, Status> {
+pub(super) async fn restore(
+    by: &Account,
+    organisation: &str,
+    member: &Account,
+) -> Result<Membership, Status> {
     let request = RestoreMembershipRequest {
         organisation_id: organisation.to_owned(),
         user_id: member.id.to_string(),

@@ -2,8 +2,9 @@
 
 use api::organisation::v1::{
     ArchiveOrganisationRequest, GetInvitationMailRequest, GetOrganisationRequest,
-    ListApplicationsRequest, ListInvitationsRequest, ListMembershipsRequest, ListRolesRequest,
-    ListSubjectMembershipsRequest, Organisation, UpdateOrganisationRequest,
+    GrantApplicationAccessRequest, ListApplicationsRequest, ListInvitationsRequest,
+    ListMembershipsRequest, ListRolesRequest, ListSubjectMembershipsRequest, Organisation,
+    UpdateOrganisationRequest,
 };
 use prost_types::FieldMask;
 use testkit::TestInfra;
@@ -11,7 +12,7 @@ use testkit::TestInfra;
 use super::{create, remove};
 use crate::{
     entity::organisation::PLATFORM,
-    invitations::tests::{accept, invite},
+    invitations::tests::{accept, application, invite},
     testing::{Account, TestService, reason, violations},
 };
 
@@ -22,6 +23,7 @@ testkit::on_both_databases!(
     an_offer_to_the_platform_ends_with_the_rights_of_its_inviter,
     staff_read_the_platform_like_an_organisation_but_nobody_changes_it,
     managers_of_users_see_their_memberships,
+    the_help_desk_sees_applications_and_ended_memberships,
 );
 
 async fn support_staff_are_invited_like_everybody_else(test_infra: TestInfra) {
@@ -144,4 +146,42 @@ async fn managers_of_users_see_their_memberships(test_infra: TestInfra) {
     let found = list(&fixture.platform_owner().await).await.unwrap().into_inner().memberships;
     let names: Vec<_> = found.iter().map(|it| it.organisation_display_name.as_str()).collect();
     assert_eq!(names, ["ABC Holdings"]);
+}
+
+async fn the_help_desk_sees_applications_and_ended_memberships(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let school = fixture.organisation(&owner, "School", &root).await;
+    let office = fixture.organisation(&owner, "Office", &root).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    let access = GrantApplicationAccessRequest {
+        application_id: application(&fixture, &root, "Portal", false).await,
+        organisation_id: root,
+        user_id: ada.id.to_string(),
+        ..Default::default()
+    };
+    owner.applications().grant_application_access(access).await.unwrap();
+    // She leaves the school twice, and comes back to the office.
+    for organisation in [&school, &school, &office] {
+        create(&owner, organisation, &ada, &["user"]).await.unwrap();
+        remove(&owner, organisation, &ada).await.unwrap();
+    }
+    create(&owner, &office, &ada, &["user"]).await.unwrap();
+
+    let hal = fixture.member("hal@example.com", &PLATFORM.to_string(), &["helpdesk"]).await;
+    let request = ListSubjectMembershipsRequest {
+        user_id: ada.id.to_string(),
+        show_applications: true,
+        show_ended: true,
+        ..Default::default()
+    };
+    let checker = fixture.account("checker", "permissions.check");
+    checker.memberships().list_subject_memberships(request.clone()).await.unwrap_err();
+    let found = hal.memberships().list_subject_memberships(request).await.unwrap().into_inner();
+    assert_eq!(found.memberships.len(), 2);
+    let applications = found.memberships.iter().flat_map(|it| &it.applications);
+    assert_eq!(Vec::from_iter(applications.map(|it| &it.display_name)), ["Portal"]);
+    let ended = found.ended_memberships.iter();
+    let ended = ended.map(|it| (&*it.organisation_display_name, it.expires_at));
+    assert_eq!(Vec::from_iter(ended), [("School", Some(api::timestamp(fixture.now())))]);
 }

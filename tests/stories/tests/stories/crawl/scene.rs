@@ -27,6 +27,7 @@ pub(super) async fn set(platform: &Platform) -> Vec<String> {
     let id = support.get("/api/me").await.expect(200)["id"].clone();
     let member = json!({ "user_id": id, "roles": ["support"] });
     owner.post(&format!("/api/organisations/{PLATFORM}/members"), &member).await.expect(201);
+    enrol(PLATFORM, "helpdesk@example.com", "Hal Jones", "helpdesk").await;
     fill(&admin, &user, &root, &office).await;
     let mut invitations = Vec::new();
     for email in ["eve@example.com", "mallory@example.com"] {

@@ -76,6 +76,9 @@ fn message(record: &AuditRecord) -> &'static str {
         ("invitation", _) if detail(record, "reason") == "joined" => "history-invitation-joined",
         ("invitation", _) if noun != "invitations" && was_accepted => "history-needless",
         ("invitation", "invitations.accept") => "history-needless",
+        ("invitation", "invitations.correct_email") if detail(record, "state") == "revoked" => {
+            "history-invitations-revoke"
+        }
         ("organisation", "invitations.import") => "history-accounts-told",
         ("invitation", _) if noun != "invitations" => "history-invitation-ended",
         ("access_request", _) if detail(record, "reason") == "granted" => "history-request-granted",
@@ -254,6 +257,12 @@ mod tests {
                 &["accounts_told=7"],
                 "Grace Hopper checked which people of a list have an account.",
             ),
+            (
+                "invitations.correct_email",
+                invitation,
+                &["state=revoked"],
+                "Grace Hopper revoked the invitation of eve@example.com.",
+            ),
             ("members.remove", ("membership", "g"), &[], "Grace Hopper left the organisation."),
             // Another person can have the same name.
             ("members.remove", ("membership", "h"), &[], "Grace Hopper removed Grace Hopper."),
@@ -323,6 +332,24 @@ mod tests {
                 ("organisation", "o"),
                 &["to=x"],
                 "Grace Hopper moved Office below another organisation.",
+            ),
+            (
+                "invitations.resend",
+                invitation,
+                &["issue=2"],
+                "Grace Hopper resent the invitation of eve@example.com in the name of its inviter.",
+            ),
+            (
+                "users.unlock",
+                ("user", "a"),
+                &["field=lockout"],
+                "Grace Hopper lifted the lockout of Ada Lovelace.",
+            ),
+            (
+                "users.send_password_reset",
+                ("user", "a"),
+                &["field=password_reset"],
+                "Grace Hopper sent Ada Lovelace a password reset link.",
             ),
             ("roles.delete", ("role", "r"), &["key=old"], "Grace Hopper deleted the role old."),
             ("members.remove", ("membership", "gone"), &[], "Grace Hopper removed somebody."),

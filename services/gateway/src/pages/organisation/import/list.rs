@@ -55,8 +55,9 @@ impl Imports {
         )?;
         let imports = imports.into_inner();
         let (imports, next_page_token) = (imports.invitation_imports, imports.next_page_token);
-        if chosen.roles.is_empty() {
-            chosen.roles.push(offers.first_choice(&tabs.organisation).to_owned());
+        let role = offers.first_choice(&tabs.organisation);
+        if chosen.roles.is_empty() && !role.is_empty() {
+            chosen.roles.push(role.to_owned());
         }
         if chosen.locale.is_empty() {
             language::tag().clone_into(&mut chosen.locale);

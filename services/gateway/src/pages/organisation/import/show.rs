@@ -23,6 +23,7 @@ use crate::{
         timestamp::moment,
     },
     pages::{
+        organisation::typos::{self, Typo},
         rights::{list_roles, role_names},
         tabs::Tabs,
     },
@@ -53,6 +54,7 @@ struct Import {
     /// The chosen value of [`PARTS`].
     chosen: &'static str,
     rows: Vec<InvitationImportRow>,
+    typos: Vec<Typo>,
     next_page_token: String,
     /// True if the page loads itself again while the import is being processed.
     refreshes: bool,
@@ -212,11 +214,12 @@ pub(super) async fn show(
         page_size: 0,
     };
     let listed = imports.list_invitation_import_rows(request).await?.into_inner();
+    let typos = typos::find(&gateway, &person, &tabs, file.domains.iter().cloned().collect()).await;
     let request_id = gateway.clock.new_id().to_string();
     let rows = listed.rows;
     let next_page_token = listed.next_page_token;
     let content =
-        Import { tabs, file, roles, chosen, rows, next_page_token, refreshes, request_id };
+        Import { tabs, file, roles, chosen, rows, typos, next_page_token, refreshes, request_id };
     let is_running = content.progress().is_some();
     let is_paused = content.file.paused_until.is_some();
     let mut answer = page(StatusCode::OK, content);

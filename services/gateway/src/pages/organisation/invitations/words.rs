@@ -23,7 +23,7 @@ pub(in crate::pages::organisation) fn state_in_words(invitation: &Invitation) ->
 }
 
 /// Says what became of the newest email of an invitation, with the reason if there is one.
-pub(in crate::pages::organisation) fn mail_in_words(invitation: &Invitation) -> String {
+pub(in crate::pages) fn mail_in_words(invitation: &Invitation) -> String {
     let state = match invitation.delivery_state() {
         InvitationDeliveryState::Unspecified | InvitationDeliveryState::Queued => "mail-queued",
         InvitationDeliveryState::Sent => return translate("mail-sent"),
@@ -35,7 +35,7 @@ pub(in crate::pages::organisation) fn mail_in_words(invitation: &Invitation) -> 
 }
 
 /// Adds the reason to the state of an email, if there are words for it.
-pub(in crate::pages::organisation) fn with_reason(state: String, reason: &str) -> String {
+pub(in crate::pages) fn with_reason(state: String, reason: &str) -> String {
     match find_message(&format!("mail-reason-{reason}")) {
         Some(reason) => format!("{state}: {reason}"),
         None => state,
@@ -48,7 +48,7 @@ pub(in crate::pages::organisation) fn valid_until(invitation: &Invitation) -> St
 }
 
 /// Says when the link of an invitation expires, or when a settled invitation was last changed. Returns markup.
-pub(in crate::pages::organisation) fn until_in_words(invitation: &Invitation) -> String {
+pub(in crate::pages) fn until_in_words(invitation: &Invitation) -> String {
     match invitation.state() {
         InvitationState::Pending => time::said("when-expires", &invitation.expires_at),
         InvitationState::Expired => time::said("when-expired", &invitation.expires_at),

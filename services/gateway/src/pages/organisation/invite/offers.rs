@@ -47,12 +47,14 @@ impl Offers {
     }
 }
 
-/// Returns true if this is the role of invitations that name none. The platform has no such role.
+/// Returns true if this is the role of invitations that name none. The platform has no such role, and neither has an
+/// organisation that requires one to be named.
 pub(in super::super) fn is_default(organisation: &Organisation, role: &Role) -> bool {
-    if organisation.id == kernel::Uuid::nil().to_string() {
+    let policy = organisation.effective_invitation_policy.as_ref();
+    let is_required = policy.is_some_and(|it| it.required_fields.iter().any(|it| it == "role"));
+    if is_required || organisation.id == kernel::Uuid::nil().to_string() {
         return false;
     }
-    let policy = organisation.effective_invitation_policy.as_ref();
     let default = policy.map(|it| it.default_role.as_str()).filter(|key| !key.is_empty());
     role.key.eq_ignore_ascii_case(default.unwrap_or("user"))
 }

@@ -4,12 +4,13 @@ use api::organisation::v1::{
     CreateInvitationRequest, GetInvitationRequest, Invitation, Membership,
 };
 use futures::{StreamExt as _, stream};
+use kernel::parse_id;
 use service::Auth;
 
 use super::{TypedInvitation, member::give_at_once, recipients::Recipient};
 use crate::{
     http::{clients::Gateway, problem::Problem},
-    pages::form_messages,
+    pages::{form_messages, tabs::Tabs},
     translate_with,
     web::{FormErrors, form::request_id_for, form_rejection::sentences},
 };
@@ -166,4 +167,25 @@ async fn create(
     let pending = invitations.get_invitation(GetInvitationRequest { id }).await;
     let pending = pending.ok().and_then(|answer| answer.into_inner().invitation);
     pending.map(Outcome::Pending).ok_or(refused)
+}
+
+/// Returns the page to go on with if everybody was invited: the list of invitations, or the people of the
+/// application.
+///
+/// `None` if the results have more to say, or if the person may not see the list.
+pub(super) fn next_page(tabs: &Tabs, typed: &TypedInvitation, results: &Results) -> Option<String> {
+    let Results { invited, pending, members, changed, left, .. } = results;
+    if typed.is_for_application && left.is_empty() && pending.is_empty() && tabs.may("members.read")
+    {
+        let people = format!(
+            "/organisations/{}/applications/{}",
+            tabs.organisation.id,
+            parse_id(&typed.application).ok()?
+        );
+        return Some(format!("{people}?done=invite"));
+    }
+    let is_all = left.is_empty() && pending.is_empty() && members.is_empty() && changed.is_empty();
+    let first = invited.first().filter(|_| is_all && tabs.may("invitations.read"))?;
+    let list = format!("/organisations/{}/invitations", tabs.organisation.id);
+    Some(format!("{list}?done=invite&invitation={}&people={}", first.id, invited.len()))
 }

@@ -2,7 +2,8 @@ use api::{
     notification::v1::AllowMailsRequest,
     organisation::v1::{
         CreateAccessRequestRequest, GetMembershipRequest, Membership, RemoveMembershipRequest,
-        ResumeMembershipRequest, SuspendMembershipRequest, UpdateMembershipRequest,
+        RemoveMembershipResponse, ResumeMembershipRequest, SuspendMembershipRequest,
+        UpdateMembershipRequest,
     },
 };
 use axum::{
@@ -33,21 +34,22 @@ pub(in crate::pages::organisation) async fn change(
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
     let is_oneself = user().is_some_and(|user| user.id == ids.1);
-    let removes_another = form.text("action") == "remove" && !is_oneself;
-    // Nobody can look up the name after the removal.
-    let removed = if removes_another { find_name(&gateway, &person, &ids).await } else { None };
-    let Err(rejection) = form.submit(apply(&gateway, &person, &ids, &form)).await else {
-        if removes_another {
-            let outcome = Ok(translate("answer-removed"));
-            let answer = Answer::of(&ids.1, &removed.unwrap_or_default(), outcome, &[]);
-            let done = crate::pages::answers::FormResults {
-                answers: vec![answer],
-                is_removal: true,
-                ..Default::default()
-            };
-            let list = members::read(&ids.0, Default::default())?;
-            return members::show(&gateway, &person, &ids.0, list, done).await;
+    let outcome = if form.text("action") == "remove" && !is_oneself {
+        // Nobody can look up the name after the removal.
+        let name = find_name(&gateway, &person, &ids).await.unwrap_or_default();
+        match form.submit(remove(&gateway, &person, &ids, &form)).await {
+            Ok(response) => {
+                let answer = Answer::of(&ids.1, &name, Ok(translate("answer-removed")), &[]);
+                let done = members::removal::results(vec![(answer, response)]);
+                let list = members::read(&ids.0, Default::default())?;
+                return members::show(&gateway, &person, &ids.0, list, done).await;
+            }
+            Err(rejection) => Err(rejection),
         }
+    } else {
+        form.submit(apply(&gateway, &person, &ids, &form)).await
+    };
+    let Err(rejection) = outcome else {
         let next = if form.text("action") == "remove" {
             // The person no longer sees the organisation.
             "/".to_owned()
@@ -66,6 +68,21 @@ pub(in crate::pages::organisation) async fn change(
     }
     content.errors = explain(rejection, &form, &content)?;
     Ok(page(content.errors.status(), content))
+}
+
+async fn remove(
+    gateway: &Gateway,
+    person: &Auth,
+    (organisation, user): &(String, String),
+    form: &Form,
+) -> Result<RemoveMembershipResponse, Problem> {
+    let request = RemoveMembershipRequest {
+        organisation_id: organisation.clone(),
+        user_id: user.clone(),
+        request_id: form.text("request_id").to_owned(),
+        recursive: !form.text("recursive").is_empty(),
+    };
+    Ok(gateway.memberships(person.clone()).remove_membership(request).await?.into_inner())
 }
 
 /// Returns the name of a member, or the address if there is no name.
@@ -153,8 +170,7 @@ async fn apply(
             memberships.resume_membership(request).await?;
         }
         "remove" => {
-            let request = RemoveMembershipRequest { organisation_id, user_id, request_id };
-            memberships.remove_membership(request).await?;
+            remove(gateway, person, &(organisation_id, user_id), form).await?;
         }
         _ => {
             let (path, changed) = read_change(form)?;

@@ -1,6 +1,6 @@
 use api::organisation::v1::{
-    GetMembershipRequest, Membership, RemoveMembershipRequest, RestoreMembershipRequest,
-    UpdateMembershipRequest,
+    GetMembershipRequest, Membership, RemoveMembershipRequest, RemoveMembershipResponse,
+    RestoreMembershipRequest, UpdateMembershipRequest,
 };
 
 use axum::{
@@ -10,7 +10,7 @@ use axum::{
 use prost_types::FieldMask;
 use service::Auth;
 
-use super::{read, show};
+use super::{read, removal, show};
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
     pages::{
@@ -31,7 +31,8 @@ use crate::{
 /// list with an answer for each person.
 ///
 /// The buttons of the bar are for all ticked people: `give` or `take` a role, `remove`, `restore`. The button `only`
-/// in a row replaces the roles of one member, and `undo` restores one.
+/// in a row replaces the roles of one member, and `undo` restores one. With `recursive`, a removal also ends the
+/// memberships below.
 ///
 /// Errors: 422 with the list if nobody is ticked.
 pub(in crate::pages::organisation) async fn change(
@@ -43,6 +44,13 @@ pub(in crate::pages::organisation) async fn change(
     let list = read(&id, parameters)?;
     let calls = Calls { gateway: &gateway, person: &person, organisation: &id, form: &form };
     let action = answers::action(&form);
+    if action == "remove" {
+        let done = match form.submit(for_each_ticked(&form, |member| calls.remove(member))).await {
+            Ok(removals) => removal::results(removals),
+            Err(rejection) => FormResults::of(Err(rejection))?,
+        };
+        return show(&gateway, &person, &id, list, done).await;
+    }
     let change = async {
         match form.text("only").split(' ').collect::<Vec<_>>()[..] {
             [member, etag, role] => {
@@ -58,18 +66,17 @@ pub(in crate::pages::organisation) async fn change(
                 for_each_ticked(&form, |member| calls.restore(member)).await
             }
             _ => {
-                let change = match action {
-                    _ if !form.text("give").is_empty() => Change::Give(form.text("give")),
-                    _ if !form.text("take").is_empty() => Change::Take(form.text("take")),
-                    "remove" => Change::Remove,
-                    _ => return Err(FormRejection::Kept),
+                let change = match (form.text("give"), form.text("take")) {
+                    ("", "") => return Err(FormRejection::Kept),
+                    ("", role) => Change::Take(role),
+                    (role, _) => Change::Give(role),
                 };
                 for_each_ticked(&form, |member| calls.change(member, change)).await
             }
         }
     };
     let done = FormResults::of(form.submit(change).await)?;
-    show(&gateway, &person, &id, list, FormResults { is_removal: action == "remove", ..done }).await
+    show(&gateway, &person, &id, list, done).await
 }
 
 #[derive(Clone, Copy)]
@@ -81,7 +88,6 @@ enum Change<'a> {
         role: &'a str,
         etag: &'a str,
     },
-    Remove,
 }
 
 /// The calls that one form makes.
@@ -99,24 +105,51 @@ impl Calls<'_> {
         (user.to_owned(), organisation.to_owned())
     }
 
-    async fn change(&self, key: String, change: Change<'_>) -> Answer {
-        let (user_id, organisation_id) = self.member(&key);
+    async fn get(&self, key: &str) -> Result<Membership, Problem> {
+        let (user_id, organisation_id) = self.member(key);
         let request =
             GetMembershipRequest { organisation_id, user_id, show_allowed_changes: false };
-        let found = self.gateway.memberships(self.person.clone()).get_membership(request).await;
-        let member = match found {
-            Ok(answer) => answer.into_inner().membership.unwrap_or_default(),
-            Err(status) => return Answer::of(&key, "", Err(status.into()), &rows()),
+        let found = self.gateway.memberships(self.person.clone()).get_membership(request).await?;
+        Ok(found.into_inner().membership.unwrap_or_default())
+    }
+
+    async fn change(&self, key: String, change: Change<'_>) -> Answer {
+        let member = match self.get(&key).await {
+            Ok(member) => member,
+            Err(problem) => return Answer::of(&key, "", Err(problem), &rows()),
         };
         let name = name_or_address(&member.display_name, &member.email).to_owned();
         Answer::of(&key, &name, self.apply(member, change).await, &rows())
     }
 
+    async fn remove(&self, key: String) -> (Answer, RemoveMembershipResponse) {
+        // A removed person cannot be looked up, so the form that ends their memberships below has their name.
+        let mut name = self.form.text(&format!("name-{key}")).to_owned();
+        let mut response = RemoveMembershipResponse::default();
+        let outcome = async {
+            if name.is_empty() {
+                let member = self.get(&key).await?;
+                name_or_address(&member.display_name, &member.email).clone_into(&mut name);
+            }
+            let (user_id, organisation_id) = self.member(&key);
+            require_another(&user_id)?;
+            let request = RemoveMembershipRequest {
+                request_id: self.request_id("remove", &format!("{user_id} {organisation_id}")),
+                organisation_id,
+                user_id,
+                recursive: !self.form.text("recursive").is_empty(),
+            };
+            let mut memberships = self.gateway.memberships(self.person.clone());
+            response = memberships.remove_membership(request).await?.into_inner();
+            Ok::<_, Problem>(translate("answer-removed"))
+        }
+        .await;
+        (Answer::of(&key, &name, outcome, &rows()), response)
+    }
+
     /// Makes a change, and says what the member has now.
     async fn apply(&self, mut member: Membership, change: Change<'_>) -> Result<String, Problem> {
-        if user().is_some_and(|user| user.id == member.user_id) {
-            return Err(Problem::malformed("Change your own membership on its page."));
-        }
+        require_another(&member.user_id)?;
         let mut memberships = self.gateway.memberships(self.person.clone());
         let before = member.roles.clone();
         match change {
@@ -126,18 +159,6 @@ impl Calls<'_> {
             Change::Only { role, etag } => {
                 member.roles = vec![role.to_owned()];
                 etag.clone_into(&mut member.etag);
-            }
-            Change::Remove => {
-                let Membership { organisation_id, user_id, .. } = member;
-                let request_id = self.request_id("remove", &format!("{user_id} {organisation_id}"));
-                memberships
-                    .remove_membership(RemoveMembershipRequest {
-                        organisation_id,
-                        user_id,
-                        request_id,
-                    })
-                    .await?;
-                return Ok(translate("answer-removed"));
             }
         }
         if member.roles != before {
@@ -179,6 +200,13 @@ impl Calls<'_> {
 
     fn request_id(&self, action: &str, member: &str) -> String {
         request_id_for(self.form.text("request_id"), &format!("{action} {member}"))
+    }
+}
+
+fn require_another(member: &str) -> Result<(), Problem> {
+    match user().is_some_and(|user| user.id == member) {
+        true => Err(Problem::malformed("Change your own membership on its page.")),
+        false => Ok(()),
     }
 }
 

@@ -5,7 +5,7 @@ use axum::{
 };
 use kernel::fold;
 
-use super::{access_in_words, read, request, state_in_words};
+use super::{access_in_words, read, request, sign_in::two_step, state_in_words};
 use crate::{
     http::{clients::Gateway, input::Query, problem::Problem},
     pages::{
@@ -50,10 +50,13 @@ pub(in crate::pages::organisation) async fn export(
         "member-until",
         "organisation",
         "applications",
+        "member-last-sign-in",
+        "member-two-step",
     ];
     let here = tabs.organisation.display_name;
     let cells = move |member: Membership, zone| {
         let state = Some(state_in_words(&member)).filter(|it| !it.is_empty());
+        let mfa = member.has_mfa.map(|_| two_step(&member));
         let organisation = Some(member.organisation_display_name).filter(|it| !it.is_empty());
         [
             member.display_name,
@@ -64,6 +67,8 @@ pub(in crate::pages::organisation) async fn export(
             day(member.expires_at, zone),
             organisation.unwrap_or_else(|| here.clone()),
             member.applications.iter().map(access_in_words).collect::<Vec<_>>().join("; "),
+            member.last_sign_in_date,
+            mfa.unwrap_or_default(),
         ]
     };
     lists::export("members", titles, page, cells).await

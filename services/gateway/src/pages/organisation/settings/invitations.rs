@@ -22,10 +22,11 @@ use crate::{
 };
 
 /// The fields of an invitation that can be required, each with its message.
-const FIELDS: [(&str, &str); 3] = [
+const FIELDS: [(&str, &str); 4] = [
     ("first_name", "first-name"),
     ("last_name", "last-name"),
     ("institution", "invitation-institution"),
+    ("role", "role"),
 ];
 
 #[derive(Template)]

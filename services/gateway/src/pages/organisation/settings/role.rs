@@ -23,7 +23,7 @@ use crate::{
 };
 
 /// The permissions that have an effect only at the platform.
-const AT_PLATFORM: &[&str] = &["operations.manage", "users.manage"];
+const AT_PLATFORM: &[&str] = &["operations.manage", "users.manage", "users.support"];
 
 /// The page of one role, or of a new one.
 #[derive(Template)]

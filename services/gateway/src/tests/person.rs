@@ -1,0 +1,309 @@
+//! The page of a person, for staff and for an organisation's administrators.
+
+use api::{identity::v1::*, notification::v1::ListDeliveriesRequest, organisation::v1::*};
+use prost_types::Timestamp;
+use tonic::Code;
+
+use super::{
+    double::Double,
+    invite::{browse_signed_in, refusal, submit_signed_in},
+    *,
+};
+
+const ACCOUNT: &str = "/platform/users/u2";
+const MEMBER: &str = "/organisations/o1/members/u2";
+const HELP_DESK: [&str; 5] =
+    ["organisations.read", "members.read", "invitations.read", "audit.read", "users.support"];
+/// 1 January 2020, 14:25 UTC.
+const LONG_AGO: Option<Timestamp> = Some(Timestamp { seconds: 1_577_888_700, nanos: 0 });
+
+/// Starts a double in which the help desk looks at Tom, an active member without an open invitation.
+async fn help_desk() -> Double {
+    let double = Double::start().await;
+    double.permissions_are(&HELP_DESK);
+    double.invitation_is(InvitationState::Accepted);
+    let tom = User {
+        id: "u2".to_owned(),
+        email: "tom@example.com".to_owned(),
+        display_name: "Tom <A>".to_owned(),
+        status: UserStatus::Active.into(),
+        ..Default::default()
+    };
+    double.change_person(|person| person.user = Some(tom));
+    double
+}
+
+async fn manager() -> Double {
+    let double = help_desk().await;
+    double.permissions_are(&[&HELP_DESK[..], &["users.manage", "invitations.create"]].concat());
+    double
+}
+
+fn change_tom(double: &Double, change: impl FnOnce(&mut User)) {
+    double.change_person(|person| change(person.user.as_mut().unwrap()));
+}
+
+fn membership(name: &str, state: MembershipState) -> Membership {
+    Membership {
+        organisation_id: name.to_lowercase(),
+        organisation_display_name: name.to_owned(),
+        state: state.into(),
+        ..Default::default()
+    }
+}
+
+fn memberships_are(double: &Double, memberships: &[Membership], ended: &[Membership]) {
+    let listed = ListSubjectMembershipsResponse {
+        memberships: memberships.to_vec(),
+        ended_memberships: ended.to_vec(),
+        ..Default::default()
+    };
+    double.change_person(|person| person.memberships = Some(listed));
+}
+
+async fn account(double: &Double) -> Answer {
+    let page = browse_signed_in(&double.gateway, ACCOUNT).await;
+    page.is_page(StatusCode::OK);
+    page
+}
+
+#[tokio::test]
+async fn staff_see_memberships_applications_sign_ins_emails_and_activity() {
+    let double = help_desk().await;
+    let application = MemberApplication {
+        display_name: "Timetable".to_owned(),
+        role_display_names: vec!["Head of year".to_owned()],
+        ..Default::default()
+    };
+    let hillside = membership("Hillside", MembershipState::Active);
+    memberships_are(&double, &[Membership { applications: vec![application], ..hillside }], &[]);
+    let page = account(&double).await;
+    for text in [
+        "<h1 id=\"actions\">Tom &#60;A&#62;</h1>",
+        "<a href=\"/organisations/hillside/members/u2\">Hillside</a>",
+        "<strong>Timetable</strong>",
+        "<span class=\"role\">Head of year</span>",
+        "192.0.2.7",
+        "<a href=\"/platform/deliveries/d1\">Link to choose a new password</a>",
+        "The last email did not arrive",
+        "<li>Usher changed something.",
+    ] {
+        page.says(text);
+    }
+    assert_eq!(double.last_request::<ListDeliveriesRequest>().recipient, "tom@example.com");
+    assert_eq!(double.history_filter().person_id, "u2");
+
+    double.refuse("ListDeliveries", refusal(Code::Unavailable, "UNAVAILABLE", &[]));
+    account(&double).await.says("The emails are unavailable at the moment.");
+}
+
+#[tokio::test]
+async fn the_help_desk_unlocks_an_account_and_sends_a_reset() {
+    let double = help_desk().await;
+    account(&double).await.does_not_say("value=\"unlock\"");
+    double.change_person(|person| person.sign_in.locked_until = LONG_AGO);
+    let page = account(&double).await;
+    page.says("Locked after wrong passwords until 14:25");
+    for (action, rpc, done, refused) in [
+        ("unlock", "UnlockUser", "tom@example.com is unlocked", "already unlocked three times"),
+        ("send-reset", "SendPasswordReset", "on its way to tom@example.com", "Too many links"),
+    ] {
+        page.says(&format!("name=\"action\" value=\"{action}\""));
+        let form = format!("action={action}");
+        let answer = submit_signed_in(&double.gateway, ACCOUNT, &form).await;
+        browse_signed_in(&double.gateway, answer.header("location")).await.says(done);
+        double.refuse(rpc, refusal(Code::ResourceExhausted, "TOO_MANY_ATTEMPTS", &[]));
+        submit_signed_in(&double.gateway, ACCOUNT, &form).await.says(refused);
+    }
+    assert_eq!(double.last_request::<UnlockUserRequest>().id, "u2");
+    assert_eq!(double.last_request::<SendPasswordResetRequest>().id, "u2");
+    double.change_person(|person| person.sign_in.is_locked_by_codes = true);
+    account(&double).await.says("Locked after wrong codes until 1 January 2020");
+}
+
+#[tokio::test]
+async fn the_help_desk_gets_no_button_that_changes_an_account() {
+    for (double, is_offered) in [(help_desk().await, false), (manager().await, true)] {
+        let offers = |page: &Answer, value: &str| {
+            assert_eq!(page.text.contains(&format!("value=\"{value}\"")), is_offered, "{value}");
+        };
+        double.change_person(|person| {
+            person.factors.factors = vec![Factor::default()];
+            person.factors.reset = Some(FactorReset::default());
+        });
+        let page = account(&double).await;
+        for value in
+            ["name", "sign-out", "password", "suspend", "erase", "reset-factors", "keep-factors"]
+        {
+            offers(&page, value);
+        }
+        change_tom(&double, |tom| {
+            tom.set_status(UserStatus::Suspended);
+            tom.directory_id = "d1".to_owned();
+            let former_email = "tom@old.example".to_owned();
+            tom.email_dispute = Some(EmailDispute { former_email, ends_at: None });
+        });
+        memberships_are(&double, &[membership("Hillside", MembershipState::Suspended)], &[]);
+        let page = account(&double).await;
+        page.says("The account is suspended");
+        page.does_not_say("The membership in Hillside is suspended");
+        page.does_not_say("value=\"send-reset\"");
+        for value in ["resume", "separate", "tom@old.example"] {
+            offers(&page, value);
+        }
+    }
+}
+
+#[tokio::test]
+async fn a_missing_factor_and_a_removed_domain_are_diagnosed() {
+    let double = help_desk().await;
+    double.change_person(|person| {
+        person.sign_in.lacks_required_mfa = true;
+        person.sign_in.is_domain_removed = true;
+        person.sign_in.directory_display_name = "Entra <1>".to_owned();
+    });
+    let page = account(&double).await;
+    page.says("Two-step verification is required, but not set up");
+    page.says("example.com was removed from the directory Entra &#60;1&#62;");
+    page.does_not_say("value=\"send-reset\"");
+    page.does_not_say("Open the directory");
+    double.change_user(|reader| reader.is_platform_owner = true);
+    account(&double).await.says("Open the directory");
+}
+
+#[tokio::test]
+async fn an_old_end_is_a_diagnosis_only_for_somebody_who_belongs_nowhere() {
+    let double = manager().await;
+    let ended =
+        |expires_at| [Membership { expires_at, ..membership("Oak", MembershipState::Expired) }];
+    memberships_are(&double, &[], &ended(LONG_AGO));
+    let page = account(&double).await;
+    page.says("The membership in Oak ended on 1 January 2020");
+    page.says("href=\"/invite/oak\">Invite again</a>");
+    let hillside = [membership("Hillside", MembershipState::Suspended)];
+    memberships_are(&double, &hillside, &ended(LONG_AGO));
+    let page = account(&double).await;
+    page.says("The membership in Hillside is suspended");
+    page.does_not_say("The membership in Oak");
+    memberships_are(&double, &hillside, &ended(Some(api::timestamp(Clock::System.now()))));
+    account(&double).await.says("The membership in Oak ended");
+}
+
+#[tokio::test]
+async fn the_help_desk_sees_and_resends_the_invitation_of_an_invitee() {
+    let double = help_desk().await;
+    change_tom(&double, |tom| tom.set_status(UserStatus::Invited));
+    memberships_are(&double, &[], &[]);
+    let resend = "name=\"resend\" value=\"i1\">Resend</button>";
+    for (state, reason, diagnosis, helps) in [
+        (InvitationState::Pending, "", "ABC Holdings is not accepted yet", true),
+        (InvitationState::Expired, "", "ABC Holdings expired on 28 May 2026", true),
+        (InvitationState::Pending, "mailbox_full", "The email bounced: the mailbox is full.", true),
+        (InvitationState::Pending, "address", "needs an administrator of that organisation", false),
+    ] {
+        double.change(|invitation| {
+            invitation.set_state(state);
+            invitation.delivery_reason = reason.to_owned();
+            if !reason.is_empty() {
+                invitation.set_delivery_state(InvitationDeliveryState::Bounced);
+            }
+        });
+        let page = account(&double).await;
+        page.says(diagnosis);
+        page.does_not_say("belongs to no organisation");
+        assert_eq!(page.text.contains(resend), helps, "{diagnosis}");
+    }
+    // The invitation has another account now.
+    let answer = submit_signed_in(&double.gateway, ACCOUNT, "resend=i1").await;
+    assert_eq!(answer.header("location"), "/platform/users/u1?done=resend");
+    assert_eq!(double.last_request::<ResendInvitationRequest>().id, "i1");
+    double.refuse("ResendInvitation", refusal(Code::FailedPrecondition, "INVITER_LOST_RIGHT", &[]));
+    let page = submit_signed_in(&double.gateway, ACCOUNT, "resend=i1").await;
+    page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
+    page.says("Ask an administrator of the organisation.");
+    double.deny_permissions();
+    account(&double).await.does_not_say("name=\"resend\"");
+}
+
+#[tokio::test]
+async fn an_invitee_is_found_after_their_unused_account_was_removed() {
+    let double = help_desk().await;
+    let removed =
+        User { id: "u2".to_owned(), status: UserStatus::Disposed.into(), ..Default::default() };
+    double.change_person(|person| person.user = Some(removed));
+    double.refuse("GetSignInStatus", refusal(Code::NotFound, "USER_NOT_FOUND", &[]));
+    memberships_are(&double, &[], &[]);
+    double.change(|invitation| {
+        invitation.set_state(InvitationState::Expired);
+        invitation.invitee_id = "u2".to_owned();
+        invitation.email = "tom@example.com".to_owned();
+    });
+    let found = browse_signed_in(&double.gateway, "/search?query=tom").await;
+    found.says(&format!("<a href=\"{ACCOUNT}\">Ada</a>"));
+    let page = account(&double).await;
+    page.says("Ada <span class=\"mark wait\">no account</span></h1>");
+    page.says("The link to join ABC Holdings expired");
+    assert_eq!(double.last_request::<ListDeliveriesRequest>().recipient, "tom@example.com");
+}
+
+#[tokio::test]
+async fn a_manager_corrects_a_name() {
+    let double = manager().await;
+    account(&double).await.says("value=\"Tom &#60;A&#62;\"");
+    let form = "action=name&display_name=+Tom+Adeyemi";
+    let answer = submit_signed_in(&double.gateway, ACCOUNT, form).await;
+    assert_eq!(answer.header("location"), format!("{ACCOUNT}?saved=1"));
+    let request = double.last_request::<UpdateUserRequest>();
+    let user = request.user.unwrap();
+    assert_eq!((&*user.id, &*user.display_name), ("u2", "Tom Adeyemi"));
+    assert_eq!(request.update_mask.unwrap().paths, ["display_name"]);
+    let wrong = kernel::Fields::rejected("user.display_name", "expected a name");
+    double.refuse("UpdateUser", service::invalid(&wrong));
+    let page = submit_signed_in(&double.gateway, ACCOUNT, form).await;
+    page.is_page(StatusCode::UNPROCESSABLE_ENTITY);
+    page.says("Enter a name of at most 200 characters");
+    page.says("value=\" Tom Adeyemi\"");
+}
+
+#[tokio::test]
+async fn a_sole_owner_is_told_of_the_command_that_resets_factors() {
+    let double = manager().await;
+    double.change_person(|person| person.factors.factors = vec![Factor::default()]);
+    account(&double).await.says("value=\"reset-factors\"");
+    double.change_person(|person| person.factors.reset_needs_operator = true);
+    let page = account(&double).await;
+    page.says("<code>usher accounts reset-factors tom@example.com</code>");
+    page.does_not_say("value=\"reset-factors\"");
+    let alone = refusal(Code::FailedPrecondition, "NO_SECOND_ADMINISTRATOR", &[]);
+    double.refuse("request_factor_reset", alone);
+    let page = submit_signed_in(&double.gateway, ACCOUNT, "action=reset-factors").await;
+    page.says("No second administrator could agree");
+}
+
+#[tokio::test]
+async fn the_page_of_a_member_reads_the_subtree_and_not_the_account() {
+    let double = Double::start().await;
+    double.deny_permissions();
+    let page = browse_signed_in(&double.gateway, MEMBER).await;
+    page.says("The membership in ABC Holdings is suspended");
+    page.says("<dt>Last sign-in</dt>");
+    page.does_not_say("/platform/users");
+    let request = double.last_request::<ListMembershipsRequest>();
+    assert_eq!((&*request.organisation_id, &*request.user_id), ("o1", "u1"));
+    assert!(request.recursive && request.show_applications);
+    let calls = double.calls().join(" ");
+    for rpc in ["GetUser", "GetSignInStatus", "ListSignIns", "list_factors", "ListOwnInvitations"] {
+        assert!(!calls.contains(rpc), "{calls}");
+    }
+}
+
+#[tokio::test]
+async fn the_pages_about_a_member_lead_to_the_person() {
+    let double = Double::start().await;
+    double.permissions_are(&["organisations.read", "members.read", "applications.grant"]);
+    let access = "/organisations/o1/applications/a1/members/u1";
+    let page = browse_signed_in(&double.gateway, access).await;
+    page.says("<a href=\"/organisations/o1/members/u1\">All about this person</a>");
+    let page = browse_signed_in(&double.gateway, MEMBER).await;
+    page.says("href=\"/platform/users/u1\">Open the account</a>");
+}

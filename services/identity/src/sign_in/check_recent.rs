@@ -1,0 +1,33 @@
+use api::identity::v1::CheckRecentSignInResponse;
+use service::Caller;
+
+use super::{
+    Policy,
+    step_up::{begin_own, store},
+};
+use crate::{
+    Identity,
+    domain::next_step::{Goal, Step},
+    error::Error,
+    sessions::methods::Methods,
+};
+
+/// Returns the caller's account if they have signed in, or proved their second factor, in the last five minutes.
+///
+/// A remembered browser does not count, and neither does a device login, which any session can approve.
+///
+/// Errors: [`Error::SecondFactorRequired`] with a challenge; [`Error::RecentSignInRequired`] without a second factor.
+pub(crate) async fn check_recent(
+    identity: &Identity,
+    caller: &Caller,
+) -> Result<CheckRecentSignInResponse, Error> {
+    let challenge = begin_own(identity, caller, Goal::Confirm, Policy::default()).await?;
+    if challenge.step(identity) != Step::Done {
+        return Err(Error::SecondFactorRequired(store(identity, challenge).await?.token(identity)));
+    }
+    // A new challenge has only the methods that its session has proved in the last minutes.
+    if challenge.progress.methods == Methods::default() {
+        return Err(Error::RecentSignInRequired);
+    }
+    Ok(CheckRecentSignInResponse { user: Some(challenge.user.into()) })
+}

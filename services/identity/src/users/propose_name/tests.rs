@@ -1,0 +1,97 @@
+use api::identity::v1::{ConfirmNameRequest, GetAccountMailRequest, GetAccountMailResponse};
+use kernel::{Duration, Uuid};
+use sea_orm::{EntityTrait as _, QueryFilter as _, QueryOrder as _, sea_query::Expr};
+use testkit::TestInfra;
+
+use super::*;
+use crate::testing::{OWNER, TestService, reason};
+
+testkit::on_both_databases!(
+    a_proposed_name_counts_only_after_its_link_is_used,
+    a_proposed_name_is_dropped_silently_above_the_limit,
+    a_proposed_name_ends_with_its_time_or_the_address,
+);
+
+async fn owner(fixture: &TestService) -> user::Model {
+    let found = user::Entity::find().filter(user::Column::IsPlatformOwner.eq(true));
+    found.one(fixture.database.read()).await.unwrap().unwrap()
+}
+
+async fn propose(fixture: &TestService, scope: &str, organisation: Uuid, name: &str) -> String {
+    let request = ProposeNameRequest {
+        user_id: owner(fixture).await.id.to_string(),
+        display_name: name.to_owned(),
+        organisation_id: organisation.to_string(),
+        organisation_display_name: "Hillside".to_owned(),
+    };
+    reason(fixture.account(scope).links().propose_name(request).await)
+}
+
+/// Returns the emails of all proposals, the oldest first.
+async fn mails(fixture: &TestService) -> Vec<GetAccountMailResponse> {
+    let links = ticket::Entity::find().filter(Column::Purpose.eq(Purpose::Name));
+    let mut mails = Vec::new();
+    for link in links.order_by_asc(Column::Id).all(fixture.database.read()).await.unwrap() {
+        let mail = AccountMail::NameProposed.into();
+        let request = GetAccountMailRequest { mail, subject_id: link.id.to_string() };
+        let answer = fixture.account("accounts.mail").users().get_account_mail(request).await;
+        mails.push(answer.unwrap().into_inner());
+    }
+    mails
+}
+
+async fn confirm(fixture: &TestService, mail: &GetAccountMailResponse) -> String {
+    let link_token = mail.variables["link"].rsplit('/').next().unwrap().to_owned();
+    reason(fixture.links().confirm_name(ConfirmNameRequest { link_token }).await)
+}
+
+async fn change(fixture: &TestService, column: user::Column, value: &str) {
+    let update = user::Entity::update_many().col_expr(column, Expr::value(value));
+    update.exec(fixture.database.write()).await.unwrap();
+}
+
+async fn a_proposed_name_counts_only_after_its_link_is_used(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (school, before) = (fixture.new_id(), owner(&fixture).await.display_name);
+    assert_eq!(propose(&fixture, "users.invite", school, "Eve").await, "SCOPE_MISSING");
+    assert_eq!(propose(&fixture, SCOPE, school, "Ada Lovelance").await, "OK");
+    let earlier = mails(&fixture).await.remove(0);
+    assert_eq!(propose(&fixture, SCOPE, school, "Ada Lovelace").await, "OK");
+    let mail = mails(&fixture).await.remove(1);
+    assert_eq!((&*mail.template, &*mail.recipient_email), ("name-proposed", OWNER.0));
+    assert_eq!(mail.variables["proposed_name"], "Ada Lovelace");
+    assert_eq!(mail.recipient_display_name, before);
+    assert!(mail.organisation_path.is_empty(), "the organisation can neither word nor see it");
+
+    assert_eq!(confirm(&fixture, &earlier).await, "LINK_USED");
+    assert_eq!(owner(&fixture).await.display_name, before);
+    assert_eq!(confirm(&fixture, &mail).await, "OK");
+    assert_eq!(owner(&fixture).await.display_name, "Ada Lovelace");
+    assert_eq!(confirm(&fixture, &mail).await, "LINK_USED");
+}
+
+async fn a_proposed_name_is_dropped_silently_above_the_limit(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    for _ in 0..7 {
+        assert_eq!(propose(&fixture, SCOPE, fixture.new_id(), "Ada").await, "OK");
+    }
+    let mails = mails(&fixture).await;
+    assert_eq!(mails.len(), 5);
+    assert!(mails.iter().all(|mail| !mail.superseded), "no organisation ends another's link");
+}
+
+async fn a_proposed_name_ends_with_its_time_or_the_address(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    propose(&fixture, SCOPE, fixture.new_id(), "Ada").await;
+    let mail = mails(&fixture).await.remove(0);
+    change(&fixture, user::Column::Email, "moved@example.com").await;
+    assert_eq!(confirm(&fixture, &mail).await, "LINK_USED");
+    change(&fixture, user::Column::Email, OWNER.0).await;
+    change(&fixture, user::Column::Status, "suspended").await;
+    assert_eq!(confirm(&fixture, &mail).await, "LINK_INVALID");
+    assert_eq!(propose(&fixture, SCOPE, fixture.new_id(), "Ada").await, "OK");
+    assert_eq!(mails(&fixture).await.len(), 1);
+    change(&fixture, user::Column::Status, "active").await;
+    fixture.pass(Duration::days(7));
+    assert_eq!(confirm(&fixture, &mail).await, "LINK_EXPIRED");
+}

@@ -1,0 +1,67 @@
+use api::{
+    identity::v1::{CheckRecentSignInRequest, session_service_client::SessionServiceClient},
+    notification::v1::{
+        DeliveryState, ListOwnDeliveriesRequest, ListOwnDeliveriesResponse, OwnDelivery,
+    },
+};
+use db::PageRequest;
+use kernel::Fields;
+use sea_orm::{ColumnTrait as _, Condition, EntityTrait as _, QueryFilter as _};
+use service::Caller;
+use tonic::Code;
+
+use crate::{
+    Notification,
+    entity::delivery::{self, Column},
+    error::Error,
+};
+
+/// Returns the emails to the caller's address and recovery address, the newest first.
+///
+/// An address may have belonged to somebody else. So emails about other accounts are left out, and those from before
+/// the caller's account. Needs no permission, but a recent sign-in, which the identity service confirms.
+pub(crate) async fn list_own_deliveries(
+    notification: &Notification,
+    caller: &Caller,
+    request: ListOwnDeliveriesRequest,
+) -> Result<ListOwnDeliveriesResponse, Error> {
+    let ListOwnDeliveriesRequest { page_size, page_token } = request;
+    let mut fields = Fields::default();
+    let page =
+        PageRequest::parse_ordered(&mut fields, page_size, &page_token, "created_at desc", &[]);
+    let Some(page) = page else { return Err(Error::Invalid(fields)) };
+    let mut sessions = SessionServiceClient::new(notification.peers.identity(caller.auth()));
+    let user = match sessions.check_recent_sign_in(CheckRecentSignInRequest {}).await {
+        Ok(answer) => answer.into_inner().user.unwrap_or_default(),
+        Err(status) => {
+            return Err(match status.code() {
+                Code::FailedPrecondition | Code::Unauthenticated => Error::RecentSignInRequired,
+                code => Error::PeerUnavailable(code),
+            });
+        }
+    };
+
+    let since = user.created_at.as_ref().and_then(api::time).unwrap_or_default();
+    // Emails about invitations and access requests name no account. Only the main address gets them.
+    let is_unnamed =
+        Condition::all().add(Column::UserId.is_null()).add(Column::Recipient.eq(&user.email));
+    let own = delivery::Entity::find()
+        .filter(Column::Recipient.is_in([&user.email, &user.recovery_email]))
+        .filter(Condition::any().add(Column::UserId.eq(caller.subject)).add(is_unnamed))
+        .filter(Column::CreatedAt.gte(since));
+    let database = notification.database.read();
+    let rows = page.apply(own, None::<Column>, Column::Id).all(database).await?;
+    let page = page.cut(rows, |row| row.id);
+    let deliveries = page.rows.into_iter().map(|row| OwnDelivery {
+        id: row.id.to_string(),
+        recipient: row.recipient,
+        template: row.template,
+        state: DeliveryState::from(row.state).into(),
+        reason: row.reason,
+        created_at: Some(api::timestamp(row.created_at)),
+    });
+    Ok(ListOwnDeliveriesResponse {
+        deliveries: deliveries.collect(),
+        next_page_token: page.next_page_token,
+    })
+}

@@ -1,0 +1,65 @@
+use api::{
+    identity::v1::{CheckRecentSignInRequest, session_service_client::SessionServiceClient},
+    organisation::v1::{ListOwnAuditRecordsRequest, ListOwnAuditRecordsResponse, OwnAuditRecord},
+};
+use db::PageRequest;
+use kernel::{Fields, Uuid, parse_id};
+use sea_orm::{EntityTrait as _, QueryFilter as _};
+use tonic::Code;
+
+use super::filter::is_about;
+use crate::{
+    Organisations,
+    call::Call,
+    entity::audit_record::{self, Column},
+    error::Error,
+};
+
+/// Lists what the caller has done, and what was done to them, the newest first. No record identifies anybody else.
+///
+/// Needs no permission, but a recent sign-in, which the identity service confirms.
+pub(crate) async fn list_own(
+    service: &Organisations,
+    call: &Call,
+    request: ListOwnAuditRecordsRequest,
+) -> Result<ListOwnAuditRecordsResponse, Error> {
+    let ListOwnAuditRecordsRequest { page_size, page_token } = request;
+    let mut fields = Fields::default();
+    let page =
+        PageRequest::parse_ordered(&mut fields, page_size, &page_token, "created_at desc", &[]);
+    let Some(page) = page else { return Err(Error::Invalid(fields)) };
+    let mut sessions = SessionServiceClient::new(service.peers.identity(call.auth()));
+    if let Err(status) = sessions.check_recent_sign_in(CheckRecentSignInRequest {}).await {
+        return Err(match status.code() {
+            Code::FailedPrecondition | Code::Unauthenticated => Error::RecentSignInRequired,
+            _ => Error::Peer(Box::new(status)),
+        });
+    }
+
+    let own = audit_record::Entity::find().filter(is_about(call.subject));
+    let rows = page.apply(own, None::<Column>, Column::Id).all(service.database.read()).await?;
+    let page = page.cut(rows, |row| row.id);
+    Ok(ListOwnAuditRecordsResponse {
+        records: page.rows.into_iter().map(|row| build_own(row, call.subject)).collect(),
+        next_page_token: page.next_page_token,
+    })
+}
+
+fn build_own(row: audit_record::Model, person: Uuid) -> OwnAuditRecord {
+    let is_own_action = row.actor_id == Some(person);
+    // The details of what the person has done to others, such as their roles, are the data of those people.
+    let is_about_person = !is_own_action || row.target_id == Some(person);
+    let has_identifier = |line: &str| line.split(['=', ' ']).any(|word| parse_id(word).is_ok());
+    let details = row.details.lines().filter(|line| is_about_person && !has_identifier(line));
+    // The place of a refusal would reveal a resource that the person may not see.
+    let organisation = row.organisation_id.filter(|_| row.refusal.is_empty());
+    OwnAuditRecord {
+        id: row.id.to_string(),
+        at: Some(api::timestamp(row.at)),
+        organisation_id: organisation.map(|id| id.to_string()).unwrap_or_default(),
+        is_own_action,
+        details: details.map(str::to_owned).collect(),
+        action: row.action,
+        refusal: row.refusal,
+    }
+}

@@ -1,0 +1,38 @@
+use api::identity::v1::UserSignedIn;
+use bus::Queue;
+use db::DbErr;
+use kernel::parse_id;
+use prost::Message as _;
+use service::{Consumer, HandlerError, Message};
+
+use crate::{Organisations, entity::person, people::sign_in};
+
+const QUEUE: Queue = Queue {
+    name: "organisation.sign-ins",
+    bindings: &["identity.user.signed_in.v1"],
+    concurrency: 4,
+};
+
+/// Returns the consumer that keeps the day of a person's last sign-in.
+///
+/// It reads the account, because an enrolment sets up MFA without another event. So it needs no inbox, and the order
+/// of the events does not matter.
+pub(crate) fn consumer(service: Organisations) -> Consumer {
+    Consumer::new(QUEUE, move |message| {
+        let service = service.clone();
+        async move { handle(&service, message).await }
+    })
+}
+
+async fn handle(service: &Organisations, message: Message) -> Result<(), HandlerError> {
+    let event = UserSignedIn::decode(message.payload.as_slice()).ok();
+    let id = event.and_then(|it| parse_id(&it.user_id).ok());
+    let id = id.ok_or_else(HandlerError::unreadable)?;
+    let retry = |error: DbErr| HandlerError::Retry(error.to_string());
+    // The timer reads a person who gets a copy later.
+    let known = person::of(service.database.read(), &[id]).await.map_err(retry)?;
+    sign_in::refresh(service, known.into_keys().collect()).await.map_err(retry)
+}
+
+#[cfg(test)]
+mod tests;

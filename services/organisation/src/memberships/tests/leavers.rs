@@ -1,0 +1,128 @@
+//! A removal lists the memberships below, and can end them too.
+
+use api::organisation::v1::*;
+use kernel::Uuid;
+use testkit::TestInfra;
+use tonic::Status;
+
+use super::{restoring::restore, *};
+use crate::testing::{TestService, reason};
+
+testkit::on_both_databases!(
+    a_leaver_leaves_below_too_except_above_the_ceiling,
+    a_leaver_stays_the_last_owner_of_a_root,
+    a_leavers_memberships_are_named_only_to_those_who_may_see_them,
+    a_leavers_list_says_that_there_are_more_memberships,
+);
+
+async fn leave(
+    by: &Account,
+    organisation: &str,
+    member: &Account,
+    recursive: bool,
+) -> Result<RemoveMembershipResponse, Status> {
+    let request = RemoveMembershipRequest {
+        organisation_id: organisation.to_owned(),
+        user_id: member.id.to_string(),
+        request_id: String::new(),
+        recursive,
+    };
+    Ok(by.memberships().remove_membership(request).await?.into_inner())
+}
+
+/// Returns each membership below as the name of its organisation and its outcome, sorted.
+fn outcomes(response: Result<RemoveMembershipResponse, Status>) -> Vec<String> {
+    let write = |it: MembershipBelow| {
+        let outcome = if it.is_removed { "removed" } else { &it.reason };
+        format!("{}:{outcome}", it.organisation_display_name)
+    };
+    let mut all: Vec<_> = response.unwrap().memberships_below.into_iter().map(write).collect();
+    all.sort();
+    all
+}
+
+async fn a_leaver_leaves_below_too_except_above_the_ceiling(test_infra: TestInfra) {
+    let fixture = TestService::of_depth(test_infra, 3).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let (_, other) = fixture.root("XYZ").await;
+    let school = fixture.organisation(&owner, "School", &root).await;
+    let class = fixture.organisation(&owner, "Class", &school).await;
+    let office = fixture.organisation(&owner, "Office", &root).await;
+    let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
+    let ada = fixture.member("ada@example.com", &root, &["user"]).await;
+    for (place, role) in
+        [(&school, "user"), (&class, "admin"), (&office, "owner"), (&other, "user")]
+    {
+        fixture.grant(&ada, place.parse().unwrap(), &[role]).await;
+    }
+
+    assert_eq!(outcomes(leave(&admin, &root, &ada, false).await), ["Class:", "Office:", "School:"]);
+    assert!(fixture.allows(&ada, &school, "organisations.read").await);
+    assert_eq!(
+        outcomes(leave(&admin, &root, &ada, true).await),
+        ["Class:removed", "Office:GRANT_CEILING_EXCEEDED", "School:removed"]
+    );
+    for (place, is_member) in [(&root, false), (&class, false), (&office, true), (&other, true)] {
+        assert_eq!(fixture.allows(&ada, place, "organisations.read").await, is_member);
+    }
+    assert_eq!(fixture.history("members.remove", &ada.id.to_string()).await, 3);
+
+    assert_eq!(outcomes(leave(&owner, &root, &ada, true).await), ["Office:removed"]);
+    assert_eq!(restore(&admin, &class, &ada).await.unwrap().roles, ["admin"]);
+    assert_eq!(reason(restore(&admin, &office, &ada).await), "GRANT_CEILING_EXCEEDED");
+
+    // If the removal itself is refused, nothing ends below.
+    fixture.grant(&ada, root.parse().unwrap(), &["owner"]).await;
+    assert_eq!(reason(leave(&admin, &root, &ada, true).await), "GRANT_CEILING_EXCEEDED");
+    get(&admin, &class, &ada).await.unwrap();
+}
+
+async fn a_leaver_stays_the_last_owner_of_a_root(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (ada, root) = fixture.root("ABC Holdings").await;
+    let (_, other) = fixture.root("XYZ").await;
+    fixture.grant(&ada, other.parse().unwrap(), &["owner"]).await;
+    let operator = fixture.platform_owner().await;
+    remove(&operator, &root, &operator).await.unwrap();
+
+    let everywhere = leave(&operator, &Uuid::nil().to_string(), &ada, true).await;
+    assert_eq!(outcomes(everywhere), ["ABC Holdings:LAST_OWNER", "XYZ:removed"]);
+    assert!(fixture.allows(&ada, &root, "owners.manage").await);
+}
+
+async fn a_leavers_memberships_are_named_only_to_those_who_may_see_them(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let role = CreateRoleRequest {
+        organisation_id: root.clone(),
+        key: "remover".to_owned(),
+        display_name: "Remover".to_owned(),
+        permissions: keys(&["organisations.read", "members.remove"]),
+        ..Default::default()
+    };
+    owner.roles().create_role(role).await.unwrap();
+    let remover = fixture.member("remover@example.com", &root, &["remover", "user"]).await;
+    let closed = fixture.organisation(&owner, "Closed", &root).await;
+    let ada = fixture.member("ada@example.com", &closed, &["user"]).await;
+    let archive = ArchiveOrganisationRequest { id: closed, ..Default::default() };
+    owner.organisations().archive_organisation(archive).await.unwrap();
+
+    assert_eq!(outcomes(leave(&remover, &root, &ada, false).await), [""; 0]);
+    assert_eq!(outcomes(leave(&remover, &root, &ada, true).await), [":ORGANISATION_ARCHIVED"]);
+    assert_eq!(outcomes(leave(&owner, &root, &ada, true).await), ["Closed:ORGANISATION_ARCHIVED"]);
+    let application = fixture.application_for(&owner, &root);
+    assert_eq!(outcomes(leave(&application, &root, &ada, false).await), [""; 0]);
+    assert_eq!(reason(leave(&application, &root, &ada, true).await), "PERMISSION_MISSING");
+}
+
+async fn a_leavers_list_says_that_there_are_more_memberships(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let ada = fixture.person("ada@example.com");
+    for number in 0..101 {
+        let school = fixture.organisation(&owner, &format!("School {number}"), &root).await;
+        fixture.grant(&ada, school.parse().unwrap(), &["user"]).await;
+    }
+    let response = leave(&owner, &root, &ada, false).await.unwrap();
+    assert_eq!((response.memberships_below.len(), response.has_more), (100, true));
+}

@@ -1,0 +1,91 @@
+//! The built-in role `helpdesk`, and what it must not take from roots.
+
+use api::organisation::v1::{ListOrganisationsRequest, ListPermittedOrganisationsRequest};
+use sea_orm::entity::prelude::*;
+use testkit::TestInfra;
+
+use super::{create, delete, keys};
+use crate::{
+    domain::{
+        permission::{Permission, Permissions},
+        role::BuiltIn,
+    },
+    entity::{organisation::PLATFORM, role},
+    invitations::tests::{accept, invite},
+    testing::{TestService, reason, violations},
+};
+
+testkit::on_both_databases!(
+    only_an_owner_grants_helpdesk_and_only_at_the_platform,
+    a_root_keeps_its_own_role_with_the_key_helpdesk,
+    a_role_with_all_earlier_permissions_still_makes_owners,
+    the_last_release_does_not_see_the_role_helpdesk,
+);
+
+async fn only_an_owner_grants_helpdesk_and_only_at_the_platform(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (_, root) = fixture.root("ABC Holdings").await;
+    let (platform, top) = (fixture.platform_owner().await, PLATFORM.to_string());
+    let admin = fixture.member("admin@example.com", &top, &["admin"]).await;
+    let by_admin = invite(&admin, &top, "ada@example.com", &["helpdesk"]).await;
+    assert_eq!(reason(by_admin), "GRANT_CEILING_EXCEEDED");
+    let at_root = invite(&platform, &root, "ada@example.com", &["helpdesk"]).await;
+    assert_eq!(violations(at_root), ["invitation.roles[0]"]);
+
+    let offered = invite(&platform, &top, "ada@example.com", &["helpdesk"]).await.unwrap();
+    let ada = fixture.person("ada@example.com");
+    accept(&ada, &offered.id).await.unwrap();
+    assert!(fixture.allows(&ada, &top, "users.support").await);
+    assert!(!fixture.allows(&ada, &top, "users.manage").await);
+    let id = BuiltIn::Helpdesk.id().to_string();
+    assert_eq!(reason(delete(&platform, &id, "").await), "ROLE_BUILT_IN");
+}
+
+async fn a_root_keeps_its_own_role_with_the_key_helpdesk(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let permissions = ["organisations.read", "invitations.create"];
+    let own = create(&owner, &root, "helpdesk", &permissions).await.unwrap();
+    assert!(!own.built_in);
+    let listed = keys(&owner, &root).await.unwrap();
+    assert_eq!(listed, ["owner", "admin", "approver", "user", "helpdesk"]);
+
+    let offered = invite(&owner, &root, "ada@example.com", &["helpdesk"]).await.unwrap();
+    let ada = fixture.person("ada@example.com");
+    accept(&ada, &offered.id).await.unwrap();
+    assert!(fixture.allows(&ada, &root, "invitations.create").await);
+    assert!(!fixture.allows(&ada, &root, "users.support").await);
+    let staff = fixture.member("hal@example.com", &PLATFORM.to_string(), &["helpdesk"]).await;
+    assert!(!fixture.allows(&staff, &root, "invitations.create").await);
+    delete(&owner, &own.id, "user").await.unwrap();
+}
+
+async fn a_role_with_all_earlier_permissions_still_makes_owners(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("ABC Holdings").await;
+    let earlier = Permissions::all().iter().filter(|it| *it != Permission::UsersSupport);
+    let permissions: Vec<_> = earlier.map(Permission::as_str).collect();
+    create(&owner, &root, "director", &permissions).await.unwrap();
+    let ada = fixture.member("ada@example.com", &root, &["director"]).await;
+    invite(&ada, &root, "eve@example.com", &["owner"]).await.unwrap();
+
+    // Lists decide like checks.
+    let permission = "users.support".to_owned();
+    let permitted =
+        ListPermittedOrganisationsRequest { permission: permission.clone(), ..Default::default() };
+    let permitted = ada.permissions().list_permitted_organisations(permitted).await.unwrap();
+    assert_eq!(permitted.into_inner().organisation_ids, [root]);
+    let request = ListOrganisationsRequest { permission, recursive: true, ..Default::default() };
+    let listed = ada.organisations().list_organisations(request).await.unwrap().into_inner();
+    assert_eq!(listed.organisations.len(), 1);
+}
+
+/// Usher 0.2.0 offers every role of the platform, and lets any administrator grant one that it does not know.
+async fn the_last_release_does_not_see_the_role_helpdesk(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let rows = role::Entity::find().filter(role::Column::OwnerId.eq(PLATFORM));
+    let rows = rows.all(fixture.service.database.read()).await.unwrap();
+    let mut known: Vec<_> = rows.iter().map(|row| row.key.as_str()).collect();
+    known.sort_unstable();
+    assert_eq!(known, ["admin", "approver", "owner", "support", "user"]);
+}
