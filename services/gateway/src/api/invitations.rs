@@ -231,8 +231,8 @@ fn about_resend() -> Operation {
         .refuses(429, &["TOO_MANY_INVITATIONS"])
 }
 
-/// `POST /api/organisation-invitations/{id}/correct-email`: revokes an invitation, and invites another address with
-/// the same offer. The response has the new invitation.
+/// `POST /api/organisation-invitations/{id}/correct-email`: replaces an invitation with one to a corrected address.
+/// Returns the new invitation.
 async fn correct_email(mut call: Call) -> Reply {
     let view = View::read(&mut call.query);
     let response = service(&call).correct_invitation_email(call.request()?).await;

@@ -15,7 +15,7 @@ const KEPT_ENTRIES: u64 = 1_000;
 #[derive(Clone, Debug, Default, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "sign_ins")]
 pub(crate) struct Model {
-    /// The same for equal attempts. It begins with a time, as a UUIDv7 does.
+    /// The start of the quarter of an hour, then a hash of the attempt. Equal attempts therefore share a row.
     #[sea_orm(primary_key, auto_increment = false)]
     pub id: Uuid,
     pub user_id: Uuid,

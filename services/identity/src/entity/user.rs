@@ -69,7 +69,7 @@ pub(crate) struct Model {
     /// False if `password_hash` is random, because a directory has replaced the password.
     pub has_password: bool,
     pub last_sign_in_at: Option<DateTimeUtc>,
-    /// The number of times that the lockouts were lifted. Wrong passwords are counted anew for each.
+    /// The number of times that the lockouts were lifted. Each time resets the counts of wrong passwords.
     pub unlocks: i32,
 }
 

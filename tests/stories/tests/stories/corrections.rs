@@ -33,7 +33,8 @@ async fn corrections_work_over_rest() {
         mails.as_array()?.iter().find(|it| it.to_string().contains("/confirm-name/")).cloned()
     })
     .await;
-    let (text, html) = (mail["text"].as_str().expect("a text"), mail["html"].to_string());
+    let text = mail["text"].as_str().expect("a text");
+    let html = mail["html"].to_string();
     assert!(text.contains(&format!("“{name}”")), "{text}");
     assert!(!html.contains("<b>King") && !html.contains("\"https://evil"), "{html}");
     let link = text.split_whitespace().find(|it| it.contains("/confirm-name/")).expect("a link");

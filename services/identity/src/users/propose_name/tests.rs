@@ -52,7 +52,8 @@ async fn change(fixture: &TestService, column: user::Column, value: &str) {
 
 async fn a_proposed_name_counts_only_after_its_link_is_used(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
-    let (school, before) = (fixture.new_id(), owner(&fixture).await.display_name);
+    let school = fixture.new_id();
+    let before = owner(&fixture).await.display_name;
     assert_eq!(propose(&fixture, "users.invite", school, "Eve").await, "SCOPE_MISSING");
     assert_eq!(propose(&fixture, SCOPE, school, "Ada Lovelance").await, "OK");
     let earlier = mails(&fixture).await.remove(0);

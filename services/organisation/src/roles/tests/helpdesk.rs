@@ -25,7 +25,8 @@ testkit::on_both_databases!(
 async fn only_an_owner_grants_helpdesk_and_only_at_the_platform(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (_, root) = fixture.root("ABC Holdings").await;
-    let (platform, top) = (fixture.platform_owner().await, PLATFORM.to_string());
+    let platform = fixture.platform_owner().await;
+    let top = PLATFORM.to_string();
     let admin = fixture.member("admin@example.com", &top, &["admin"]).await;
     let by_admin = invite(&admin, &top, "ada@example.com", &["helpdesk"]).await;
     assert_eq!(reason(by_admin), "GRANT_CEILING_EXCEEDED");

@@ -50,7 +50,9 @@ async fn t06_the_help_desk_sees_no_link_changes_nothing_and_grants_nothing() {
     let clerk = owner.post(&format!("{path}/roles"), &clerk).await.expect(201);
     let wish = json!({ "organisation_id": root, "role": "approver" });
     let wish = ada.post("/api/access-requests", &wish).await.expect(201);
-    let (application, role, request) = (id_of(&portal["application"]), id_of(&clerk), id_of(&wish));
+    let application = id_of(&portal["application"]);
+    let role = id_of(&clerk);
+    let request = id_of(&wish);
     let delivery = delivery_to(&platform, hal.token(), "eve@example.com").await;
     // Each RPC is tried with every kind of thing as its target.
     let targets: [(&str, &str); 9] = [
@@ -69,7 +71,9 @@ async fn t06_the_help_desk_sees_no_link_changes_nothing_and_grants_nothing() {
         .into_iter()
         .filter(|it| !PUBLIC.contains(&name(it).as_str()))
         .partition(|it| READS.iter().any(|verb| it.name().starts_with(verb)));
-    let (mut answers, mut done, mut odd) = (Vec::new(), BTreeSet::new(), BTreeSet::new());
+    let mut answers = Vec::new();
+    let mut done = BTreeSet::new();
+    let mut odd = BTreeSet::new();
     // The others change only the caller's own account.
     for method in changes.iter().filter(|it| !ANY_TOKEN.contains(&name(it).as_str())) {
         for (place, thing) in targets {

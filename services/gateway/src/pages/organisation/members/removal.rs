@@ -18,7 +18,7 @@ pub(in crate::pages) fn results(removals: Vec<(Answer, RemoveMembershipResponse)
     for (mut answer, response) in removals {
         let user = answer.key.split(' ').next().unwrap_or_default();
         let key = |below: &MembershipBelow| format!("{user} {}", below.organisation_id);
-        // The same form may have removed a membership below, too.
+        // Skip the memberships below that were ticked, and so have their own answer.
         let below = response.memberships_below.iter().filter(|it| !removed.contains(&key(it)));
         let (tried, untouched): (Vec<_>, Vec<_>) =
             below.partition(|it| it.is_removed || !it.reason.is_empty());
