@@ -1,4 +1,3 @@
-{{- /* The folders `alerts` and `dashboards` are symbolic links, because Helm reads only files in the chart. */}}
 {{- $about := dict "root" . "component" "monitoring" }}
 {{- $example := "https://example.com/usher/runbooks.md" }}
 ---
