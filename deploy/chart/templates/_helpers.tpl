@@ -1,7 +1,21 @@
+{{- /* Most helpers take `root` and `component`. Those that compute data return it as YAML.
+
+After `helm upgrade --reuse-values`, all values that the earlier chart lacked are missing. Templates must allow for that. */}}
+
+{{- /* RELEASE-COMPONENT, in at most 63 characters. A hash keeps shortened names distinct. */}}
+{{- define "usher.name" -}}
+{{- $release := .root.Release.Name }}
+{{- $room := sub 62 (len .component) }}
+{{- if gt (len $release) $room }}
+{{- $release = print (trunc (sub $room 7 | int) $release | trimAll "-.") "-" (sha256sum $release | trunc 6) }}
+{{- end }}
+{{- $release }}-{{ .component }}
+{{- end }}
+
 {{- /* The labels by which Deployments find their pods. They can never change. */}}
 {{- define "usher.selector" -}}
 app.kubernetes.io/name: usher
-app.kubernetes.io/instance: {{ .root.Release.Name }}
+app.kubernetes.io/instance: {{ .root.Release.Name | quote }}
 app.kubernetes.io/component: {{ .component }}
 {{- end }}
 
@@ -14,70 +28,31 @@ helm.sh/chart: {{ .root.Chart.Name }}-{{ .root.Chart.Version }}
 
 {{- define "usher.image" -}}
 {{ required "set image.repository" .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
+{{- with .Values.image.digest }}@{{ . }}{{ end }}
 {{- end }}
 
-{{- /* Settings as environment variables. */}}
-{{- define "usher.variables" -}}
-{{- range $name, $value := . }}
-{{- if ne (toString $value) "" }}
-- { name: USHER_{{ upper $name }}, value: {{ toString $value | quote }} }
-{{- end }}
-{{- end }}
+{{- /* The listen address, as it is written before a port. */}}
+{{- define "usher.address" -}}
+{{- $address := .Values.listenAddress | default "0.0.0.0" | trimAll "[]" }}
+{{- ternary (printf "[%s]" $address) $address (contains ":" $address) }}
 {{- end }}
 
-{{- /* Entries of the Secret as environment variables. services.yaml explains the list. */}}
-{{- define "usher.secrets" -}}
-{{- range .entries }}
-{{- $pair := trimSuffix "?" . | splitList "=" }}
-- name: USHER_{{ first $pair | upper }}
-  valueFrom: { secretKeyRef: { name: {{ $.root.Values.secret }}, key: {{ last $pair }}, optional: {{ hasSuffix "?" . }} } }
-{{- end }}
+{{- /* The name of the pods' ServiceAccount, or nothing. */}}
+{{- define "usher.account" -}}
+{{- with .Values.serviceAccount }}{{ .name | default (ternary "" $.Release.Name (not .create)) }}{{ end }}
 {{- end }}
 
-{{- /* Fields that all pods share. */}}
-{{- define "usher.pod" -}}
-enableServiceLinks: false
-automountServiceAccountToken: false
-securityContext:
-  runAsNonRoot: true
-  runAsUser: 10001
-  runAsGroup: 10001
-  fsGroup: 10001
-  seccompProfile: { type: RuntimeDefault }
-{{- with .Values.image.pullSecrets }}
-imagePullSecrets:
-  {{- range . }}
-  - name: {{ . }}
-  {{- end }}
+{{- /* The values of a component: `services.COMPONENT` over the top level. */}}
+{{- define "usher.values" -}}
+{{- $all := .root.Values.AsMap }}
+{{- $own := get $all.services .component | default dict }}
+replicas: {{ dig "replicas" $all.replicas $own }}
+resources: {{ $own.resources | default $all.resources | toJson }}
+{{- range list "settings" "pod" "podLabels" "podAnnotations" "podSecurityContext" "securityContext"
+  "livenessProbe" "readinessProbe" "startupProbe" }}
+{{ . }}: {{ mergeOverwrite (get $all . | default dict | deepCopy) (get $own . | default dict) | toJson }}
 {{- end }}
-{{- with .Values.pod }}
-{{ toYaml . }}
+{{- range list "extraEnv" "extraEnvFrom" "extraVolumes" "extraVolumeMounts" "extraContainers" }}
+{{ . }}: {{ concat (get $all . | default list) (get $own . | default list) | default list | toJson }}
 {{- end }}
-{{- end }}
-
-{{- /* A mailer's termination grace period: smtp_shutdown_timeout, the preStop hook, and the rest of the process. */}}
-{{- define "usher.grace" -}}
-{{- if not (hasKey .root.Values.pod "terminationGracePeriodSeconds") }}
-{{- $span := .settings.smtp_shutdown_timeout | default "60s" | toString -}}
-terminationGracePeriodSeconds: {{ regexFind "[0-9]+" $span | atoi | mul (hasSuffix "m" $span | ternary 60 1) | add 20 }}
-{{- end }}
-{{- end }}
-
-{{- define "usher.container" -}}
-name: usher
-image: {{ include "usher.image" . }}
-imagePullPolicy: {{ .Values.image.pullPolicy }}
-securityContext:
-  allowPrivilegeEscalation: false
-  readOnlyRootFilesystem: true
-  capabilities: { drop: [ALL] }
-{{- end }}
-
-{{- /* The volume for the URL of PostgreSQL: sslrootcert=/run/authorities/database.crt */}}
-{{- define "usher.authorities" -}}
-- name: authorities
-  secret:
-    secretName: {{ .Values.secret }}
-    optional: true
-    items: [{ key: database_ca, path: database.crt }]
 {{- end }}

@@ -21,5 +21,10 @@ spec:
         paths:
           - path: /
             pathType: Prefix
-            backend: { service: { name: {{ .Release.Name }}-gateway, port: { name: api } } }
+            backend: { service: { name: {{ include "usher.name" (dict "root" $ "component" "gateway") }}, port: { name: api } } }
+          {{- if (.Values.services.keycloak).enabled }}
+          - path: /access
+            pathType: Exact
+            backend: { service: { name: {{ include "usher.name" (dict "root" $ "component" "keycloak") }}, port: { name: api } } }
+          {{- end }}
 {{- end }}

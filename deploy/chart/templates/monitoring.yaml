@@ -1,18 +1,18 @@
 {{- $about := dict "root" . "component" "monitoring" }}
 {{- $example := "https://example.com/usher/runbooks.md" }}
 ---
-# The management ports of all pods, for `usher status` and Prometheus. Pods that are not ready matter most.
+# The management ports of all pods, for the status page, `usher status` and Prometheus. Pods that are not ready matter most.
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}-management
+  name: {{ include "usher.name" (dict "root" $ "component" "management") }}
   labels: {{- include "usher.labels" $about | nindent 4 }}
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
   selector:
     app.kubernetes.io/name: usher
-    app.kubernetes.io/instance: {{ .Release.Name }}
+    app.kubernetes.io/instance: {{ .Release.Name | quote }}
   ports: [{ name: management, port: 9464, targetPort: management }]
 {{- with .Values.monitoring }}
 {{- if .metrics }}
