@@ -148,6 +148,8 @@ fn write_archive(program: &Path, contents: &Path, work: &Path, archive: &Path) -
         "architecture": architecture,
         "config": {
             "User": "10001:10001",
+            // `usher login` can store its session there, even if the root is read-only.
+            "Env": ["HOME=/dev/shm"],
             "Entrypoint": ["/usr/bin/usher"],
             "Labels": labels,
         },
@@ -169,10 +171,19 @@ fn write_archive(program: &Path, contents: &Path, work: &Path, archive: &Path) -
         "layers": [typed(layer, "layer.v1.tar+gzip")],
         "annotations": labels,
     });
+    // Without containerd's image store, `docker load` reads only this file.
+    let name = format!("docker.io/library/usher:{version}");
+    let path = |blob: &Value| Some(format!("blobs/{}", blob["digest"].as_str()?.replace(':', "/")));
+    let for_docker = json!([{
+        "Config": path(&manifest["config"]),
+        "Layers": [path(&manifest["layers"][0])],
+        "RepoTags": [name],
+    }]);
+    fs::write(image.join("manifest.json"), serde_json::to_vec(&for_docker)?)?;
     let mut manifest = typed(blob(&manifest)?, "manifest.v1+json");
     manifest["annotations"] = json!({
         "org.opencontainers.image.ref.name": version,
-        "io.containerd.image.name": format!("docker.io/library/usher:{version}"),
+        "io.containerd.image.name": name,
     });
     let index = json!({ "schemaVersion": 2, "manifests": [manifest] });
     fs::write(image.join("index.json"), serde_json::to_vec(&index)?)?;
