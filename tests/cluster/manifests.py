@@ -1,0 +1,259 @@
+"""Tests what the Helm chart and compose.yaml render, without a cluster: `bash .ci/run check_manifests`."""
+
+import functools
+import json
+import os
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+import yaml
+
+HERE = Path(__file__).resolve().parent
+CHART = HERE.parents[1] / "deploy/chart"
+SERVICES = ["identity", "organisation", "notification", "mailer", "gateway"]
+
+
+class Refused(Exception):
+    """A command failed, or printed a warning."""
+
+
+def run(*words, **options):
+    done = subprocess.run(words, capture_output=True, text=True, timeout=120, **options)
+    if done.returncode or done.stderr:
+        raise Refused(done.stderr)
+    return done.stdout
+
+
+@functools.cache
+class Release:
+    """The chart, rendered with an example from its folder `ci`, and with `--set` for each change."""
+
+    def __init__(self, example, *changes, name="usher", chart=CHART):
+        values = [f"--values={CHART}/ci/{example}.yaml", *(f"--set={it}" for it in changes)]
+        release = json.loads(run("helm", "install", name, chart, "--dry-run=client", "--output=json", *values))
+        manifests = [release["manifest"], *(hook["manifest"] for hook in release.get("hooks", []))]
+        self.objects = [it for text in manifests for it in yaml.load_all(text, yaml.CSafeLoader) if it]
+        self.notes = release["info"]["notes"]
+
+    def all(self, kind):
+        return [it for it in self.objects if it["kind"] == kind]
+
+    def one(self, kind, component):
+        [found] = [it for it in self.all(kind) if component_of(it["metadata"]["labels"]) == component]
+        return found
+
+    def pod(self, component):
+        return self.one("Job" if component == "migrate" else "Deployment", component)["spec"]["template"]
+
+    def container(self, component):
+        return self.pod(component)["spec"]["containers"][0]
+
+    def env(self, component):
+        variables = by_name(self.container(component)["env"])
+        return {name: it.get("value") or it["valueFrom"]["secretKeyRef"] for name, it in variables.items()}
+
+
+def component_of(labels):
+    return labels["app.kubernetes.io/component"]
+
+
+def by_name(items):
+    named = {it["name"]: it for it in items}
+    assert len(named) == len(items), f"a name appears twice: {items}"
+    return named
+
+
+class Chart(unittest.TestCase):
+    def test_large_numbers_and_false_reach_the_pods(self):
+        self.assertEqual(Release("company").env("gateway")["USHER_MESSAGE_BYTES"], "1048576")
+        self.assertEqual(repr(Release("company").pod("identity")["spec"]["securityContext"]["runAsUser"]), "1000680000")
+        self.assertEqual(Release("scaled").env("organisation")["USHER_CALLBACK_PRIVATE_NETWORKS"], "false")
+
+    def test_the_fixed_user_can_be_dropped(self):
+        rest = {"runAsNonRoot": True, "seccompProfile": {"type": "RuntimeDefault"}}
+        fixed = {"runAsUser": 10001, "runAsGroup": 10001, "fsGroup": 10001}
+        for component in ["mailer", "migrate"]:
+            self.assertEqual(Release("minimal").pod(component)["spec"]["securityContext"], rest | fixed)
+            self.assertEqual(Release("company").pod(component)["spec"]["securityContext"], rest)
+
+    def test_pods_can_listen_on_ipv6(self):
+        for example, address in [("minimal", "0.0.0.0"), ("company", "[::]")]:
+            self.assertEqual(Release(example).env("gateway")["USHER_LISTEN"], f"{address}:8080")
+            self.assertEqual(Release(example).env("gateway")["USHER_MANAGEMENT_LISTEN"], f"{address}:9468")
+        self.assertIn("[::]:9464", Release("trial", "listenAddress=::").container("trial")["args"])
+
+    def test_shared_values_reach_every_pod(self):
+        release = Release("company")
+        account = release.one("ServiceAccount", "account")["metadata"]
+        self.assertEqual(account["annotations"], {"example.com/role": "usher"})
+        for pod in [*map(release.pod, [*SERVICES, "keycloak", "migrate"]), *release.all("Pod")]:
+            container, *sidecars = pod["spec"]["containers"]
+            self.assertEqual(pod["metadata"]["labels"]["team"], "people")
+            self.assertEqual(pod["metadata"]["annotations"]["example.com/logs"], "json")
+            self.assertEqual(pod["spec"]["serviceAccountName"], account["name"])
+            self.assertIn("@sha256:0123", container["image"])
+            self.assertIn("TZ", by_name(container["env"]))
+            self.assertEqual(container["envFrom"], [{"configMapRef": {"name": "proxy"}}])
+            self.assertIn("scratch", by_name(container["volumeMounts"]))
+            self.assertIn("scratch", by_name(pod["spec"]["volumes"]))
+            # A sidecar would keep the migration and the doctor from completing.
+            self.assertEqual(len(sidecars), container["args"][0] == "serve")
+
+    def test_an_existing_service_account_is_not_created(self):
+        release = Release("minimal", "serviceAccount.name=ours")
+        self.assertEqual(release.pod("mailer")["spec"]["serviceAccountName"], "ours")
+        self.assertEqual(release.all("ServiceAccount"), [])
+
+    def test_the_values_of_a_service_apply_only_to_it(self):
+        release = Release("company")
+        for component in ["identity", "mailer"]:
+            pod = release.pod(component)
+            container = release.container(component)
+            applied = [
+                pod["spec"]["nodeSelector"] == {"kubernetes.io/os": "linux", "pool": "fast"},
+                pod["spec"]["automountServiceAccountToken"],
+                "tier" in pod["metadata"]["labels"],
+                not container["securityContext"]["readOnlyRootFilesystem"],
+                container["livenessProbe"].keys() == {"tcpSocket", "timeoutSeconds"},
+                container["readinessProbe"]["periodSeconds"] == 2,
+                "httpGet" in container.get("startupProbe", {}),
+                release.env(component)["TZ"] == "CET",
+                release.env(component)["USHER_LOG_FORMAT"] == "pretty",
+            ]
+            self.assertEqual(applied, [component == "identity"] * len(applied))
+
+    def test_routes_lead_to_the_gateway_and_to_keycloak(self):
+        release = Release("company", "ingress.enabled=true")
+        service = release.one("Service", "gateway")
+        self.assertEqual(service["spec"]["type"], "LoadBalancer")
+        self.assertEqual(service["metadata"]["annotations"], {"example.com/internal": "true"})
+        expected = {"/": "usher-gateway", "/access": "usher-keycloak"}
+        route = release.one("HTTPRoute", "gateway")["spec"]
+        self.assertEqual(route["hostnames"], ["people.example.com"])
+        self.assertEqual(route["parentRefs"], [{"name": "public"}])
+        self.assertEqual({it["matches"][0]["path"]["value"]: it["backendRefs"][0]["name"] for it in route["rules"]}, expected)
+        paths = release.one("Ingress", "gateway")["spec"]["rules"][0]["http"]["paths"]
+        self.assertEqual({it["path"]: it["backend"]["service"]["name"] for it in paths}, expected)
+
+    def test_zero_replicas_stop_services_and_their_autoscalers(self):
+        one = Release("scaled", "services.mailer.replicas=0")
+        self.assertEqual(one.one("Deployment", "mailer")["spec"]["replicas"], 0)
+        self.assertEqual(len(one.all("HorizontalPodAutoscaler")), 4)
+        for example in ["minimal", "trial"]:
+            stopped = Release(example, "replicas=0")
+            self.assertEqual({it["spec"]["replicas"] for it in stopped.all("Deployment")}, {0})
+            self.assertEqual(stopped.all("Job"), [])
+
+    def test_a_changed_migration_is_a_new_job(self):
+        releases = [Release("minimal"), Release("minimal", "services.migrate.podLabels.team=people")]
+        self.assertNotEqual(*(it.one("Job", "migrate")["metadata"]["name"] for it in releases))
+
+    def test_secrets_can_come_from_any_secret(self):
+        release = Release("company")
+        for component in ["identity", "migrate"]:
+            self.assertEqual(release.env(component)["USHER_DATABASE_URL"], {"name": "postgres-app", "key": "uri"})
+            secret = by_name(release.pod(component)["spec"]["volumes"])["authorities"]["secret"]
+            self.assertEqual([secret["secretName"], secret["items"][0]["key"]], ["postgres-ca", "ca.crt"])
+        self.assertNotIn("USHER_DATABASE_URL", release.env("gateway"))
+        self.assertEqual(release.env("identity")["USHER_SECRET_KEY"], {"name": "usher", "key": "identity_key", "optional": False})
+        trial = Release("trial", "secretRefs.secret_key.name=keys", "secretRefs.secret_key.key=first")
+        self.assertEqual(trial.env("trial")["USHER_SECRET_KEY"], {"name": "keys", "key": "first"})
+
+    def test_a_secret_in_the_settings_works_with_a_warning(self):
+        release = Release("minimal", "settings.cache_url=redis://hidden", "services.mailer.settings.smtp_url=smtp://hidden")
+        self.assertEqual(release.env("mailer")["USHER_CACHE_URL"], "redis://hidden")
+        self.assertEqual(release.env("mailer")["USHER_SMTP_URL"], "smtp://hidden")
+        self.assertEqual(re.findall(r"WARNING: (\S+)", release.notes), ["services.mailer.settings.smtp_url", "settings.cache_url"])
+        self.assertNotIn("hidden", release.notes)
+
+    def test_a_secret_from_a_file_needs_no_entry(self):
+        self.assertNotIn("USHER_SMTP_URL", Release("minimal", "settings.smtp_url_file=/vault/smtp").env("mailer"))
+
+    def test_mistakes_are_refused_by_name(self):
+        for change, message in [
+            ("secretRefs.databse_url.name=a,secretRefs.databse_url.key=b", "databse_url is none of these"),
+            ("httpRoute.enabled=true", "parentRefs"),
+            ("image.digest=latest", "digest"),
+            ("services.identity.service.type=NodePort", "service/type"),
+            ("services.mailer.enabled=false", "mailer/enabled"),
+        ]:
+            self.assertRaisesRegex(Refused, message, Release, "minimal", change)
+
+    def test_helm_test_runs_the_doctor_as_each_service(self):
+        release = Release("encrypted")
+        doctors = {pod["spec"]["containers"][0]["args"][1]: pod for pod in release.all("Pod")}
+        self.assertCountEqual(doctors, SERVICES)
+        for service, pod in doctors.items():
+            self.assertEqual(pod["metadata"]["annotations"]["helm.sh/hook"], "test")
+            self.assertEqual(component_of(pod["metadata"]["labels"]), "doctor")
+            self.assertEqual(pod["spec"]["containers"][0]["env"], release.container(service)["env"])
+            self.assertEqual(pod["spec"]["volumes"], release.pod(service)["spec"]["volumes"])
+
+    def test_network_policies_admit_the_status_page_the_doctor_and_keycloak(self):
+        release = Release("company")
+
+        def callers(service, port):
+            rules = release.one("NetworkPolicy", service)["spec"]["ingress"]
+            peers = [peer for rule in rules if {"port": port} in rule["ports"] for peer in rule["from"]]
+            return {component_of(peer["podSelector"]["matchLabels"]) for peer in peers}
+
+        self.assertEqual(release.env("gateway")["USHER_STATUS_TARGETS"], "usher-management")
+        for service in [*SERVICES, "keycloak"]:
+            for port in range(9464, 9470):
+                self.assertEqual(callers(service, port), {"gateway"})
+        self.assertLess({"doctor", "keycloak"}, callers("organisation", "api"))
+        self.assertNotIn("keycloak", callers("notification", "api"))
+
+    def test_the_home_folder_is_writable(self):
+        release = Release("minimal")
+        mount = {"name": "home", "mountPath": release.env("gateway")["HOME"]}
+        self.assertIn(mount, release.container("gateway")["volumeMounts"])
+
+    def test_the_trial_keeps_its_volume(self):
+        claim = Release("trial").one("PersistentVolumeClaim", "trial")
+        self.assertEqual(claim["metadata"]["annotations"], {"helm.sh/resource-policy": "keep"})
+
+    def test_long_release_names_give_short_distinct_names(self):
+        releases = [Release("company", name="x" * 52 + last) for last in "ab"]
+        names = [(it["kind"], it["metadata"]["name"]) for release in releases for it in release.objects]
+        self.assertEqual(len(set(names)), len(names))
+        self.assertLessEqual(max(len(name) for _, name in names), 63)
+        env = releases[0].env("gateway")
+        self.assertIn(("Service", env["USHER_STATUS_TARGETS"]), names)
+        self.assertIn(("Service", re.split("[/:]+", env["USHER_ORGANISATION_URL"])[1]), names)
+
+    def test_the_released_defaults_give_the_same_objects(self):
+        with tempfile.TemporaryDirectory() as folder:
+            chart = shutil.copytree(CHART, Path(folder, "chart"))
+            shutil.copy(HERE / "released-values.yaml", chart / "values.yaml")
+            for example in CHART.glob("ci/*.yaml"):
+                self.assertEqual(Release(example.stem, chart=chart).objects, Release(example.stem).objects)
+
+    def test_alerts_and_dashboards_need_no_symbolic_links(self):
+        self.assertEqual([path for path in CHART.rglob("*") if path.is_symlink()], [])
+        self.assertTrue(Release("scaled").one("PrometheusRule", "monitoring")["spec"]["groups"])
+        self.assertIn("usher-services.json", Release("scaled").one("ConfigMap", "monitoring")["data"])
+
+
+class Compose(unittest.TestCase):
+    def test_each_service_has_the_secrets_and_ports_of_the_chart(self):
+        file = CHART.with_name("compose.yaml")
+        secrets = dict.fromkeys(re.findall(r"\$\{(\w+):\?", file.read_text()), "secret")
+        config = run("docker-compose", "--file", file, "config", "--format=json", env=os.environ | secrets)
+        variables = {name: it.get("environment") for name, it in json.loads(config)["services"].items()}
+        for service in SERVICES:
+            for name, value in Release("minimal").env(service).items():
+                if name.endswith("_LISTEN"):
+                    self.assertEqual(variables[service][name], value)
+                elif isinstance(value, dict) and not value["optional"]:
+                    self.assertIn(name, variables[service])
+            target = variables[service]["USHER_MANAGEMENT_LISTEN"].replace("0.0.0.0", service)
+            self.assertIn(target, variables["gateway"]["USHER_STATUS_TARGETS"].split(","))
+
+
+if __name__ == "__main__":
+    unittest.main()
