@@ -3,13 +3,17 @@
 use std::{fmt, time::Duration};
 
 use kernel::{Clock, Malformed, Uuid, is_loopback, parse_retry_after};
-use reqwest::{Client, header::RETRY_AFTER};
+use reqwest::{Client, RequestBuilder, Response, header::RETRY_AFTER};
 use url::Url;
 
 use crate::{Mail, Mailbox};
 
-/// The client errors that are about the account or the moment.
-const NOT_ABOUT_THE_MESSAGE: [u16; 7] = [401, 402, 403, 408, 409, 425, 429];
+/// The statuses for wrong credentials and missing credit. Gateways also use 403 for a single number.
+const ABOUT_THE_ACCOUNT: [u16; 2] = [401, 402];
+/// The other client errors after which a retry may succeed.
+const TEMPORARY: [u16; 5] = [403, 408, 409, 425, 429];
+/// Time for an SMS gateway to answer a health check.
+const SMS_PROBE_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// The destination of SMS.
 #[derive(Clone, PartialEq, Eq)]
@@ -56,6 +60,9 @@ pub enum SmsError {
     /// The message can be retried, after the delay that the gateway has asked for.
     #[error("delayed: {0}")]
     Delayed(String, Option<Duration>),
+    /// The gateway refuses the account. The message can be retried.
+    #[error("account refused: {0}")]
+    AccountRefused(String),
     /// The message can never be sent.
     #[error("refused: {0}")]
     Refused(String),
@@ -88,22 +95,44 @@ impl Sms {
         };
         // reqwest moves the account from the URL into the header `Authorization` (RFC 7617).
         let request = client.post(url.clone()).header("idempotency-key", id.to_string());
-        let response = request.json(&serde_json::json!({ "to": phone, "text": text })).send().await;
-        let response = response.map_err(|error| {
-            SmsError::Delayed(format!("{:#}", anyhow::Error::from(error.without_url())), None)
-        })?;
+        let response =
+            call(request.json(&serde_json::json!({ "to": phone, "text": text }))).await?;
         let status = response.status();
         if status.is_success() {
             return Ok(());
         }
         let why = format!("the gateway answered {status}");
-        if status.is_client_error() && !NOT_ABOUT_THE_MESSAGE.contains(&status.as_u16()) {
+        if status.is_client_error() && !TEMPORARY.contains(&status.as_u16()) {
             return Err(SmsError::Refused(why));
         }
         let header = response.headers().get(RETRY_AFTER).and_then(|value| value.to_str().ok());
         let retry_after = header.and_then(|text| parse_retry_after(text, Clock::System.now()));
         Err(SmsError::Delayed(why, retry_after))
     }
+
+    /// Checks the gateway with a `HEAD` request, which sends no SMS.
+    ///
+    /// Gateways refuse that method with many statuses, 500 and 501 among them. Such a gateway counts as reachable.
+    pub async fn probe(&self) -> Result<(), SmsError> {
+        let Self::Gateway(url, client) = self else { return Ok(()) };
+        let status = call(client.head(url.clone()).timeout(SMS_PROBE_TIMEOUT)).await?.status();
+        match status.as_u16() {
+            502..=504 => Err(SmsError::Delayed(format!("the gateway answered {status}"), None)),
+            _ => Ok(()),
+        }
+    }
+}
+
+/// Returns the gateway's response, unless it refuses the account.
+async fn call(request: RequestBuilder) -> Result<Response, SmsError> {
+    let response = request.send().await.map_err(|error| {
+        SmsError::Delayed(format!("{:#}", anyhow::Error::from(error.without_url())), None)
+    })?;
+    let status = response.status();
+    if ABOUT_THE_ACCOUNT.contains(&status.as_u16()) {
+        return Err(SmsError::AccountRefused(format!("the gateway answered {status}")));
+    }
+    Ok(response)
 }
 
 #[cfg(test)]
@@ -124,14 +153,14 @@ mod tests {
         let sms = Sms::open(&url, testkit::http::client(), None).unwrap();
         for (status, expected) in [
             ("202 Accepted", "Ok"),
-            ("400 No", "Refused"),
-            ("401 No", "Delayed"),
-            ("402 No", "Delayed"),
+            ("400 No", "(Refused"),
+            ("401 No", "Account"),
+            ("402 No", "Account"),
             ("403 No", "Delayed"),
             ("409 No", "Delayed"),
             ("425 No", "Delayed"),
             ("503 No", "Delayed"),
-            ("422 No", "Refused"),
+            ("422 No", "(Refused"),
             ("429 No\r\nRetry-After: 90", "Some(90s)"),
         ] {
             let id = Uuid::from_u128(7);

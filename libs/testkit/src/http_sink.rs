@@ -100,6 +100,6 @@ fn parse_request(read: &[u8]) -> Option<HttpRequest> {
     let text = String::from_utf8(read.to_vec()).ok()?;
     let (head, body) = text.split_once("\r\n\r\n")?;
     let got = HttpRequest { head: head.to_owned(), body: body.to_owned() };
-    let length: usize = got.header("content-length").parse().ok()?;
+    let length: usize = got.header("content-length").parse().unwrap_or(0);
     (body.len() == length).then_some(got)
 }

@@ -7,6 +7,7 @@
 //! - [`message`]: the email as the mail server gets it.
 //! - [`outage`]: notices that the mail server is back, and retries the delayed emails.
 //! - [`circuit_breaker`]: stops sending while the mail server refuses the account.
+//! - [`sms_gateway`]: sends SMS, and checks the health of their gateway.
 //!
 //! It has no tables. The notification service keeps the deliveries, so an event that arrives twice still leads to
 //! one email.
@@ -19,6 +20,7 @@ mod groups;
 mod message;
 mod outage;
 mod peers;
+mod sms_gateway;
 #[cfg(test)]
 mod testing;
 mod transmit;
@@ -31,10 +33,10 @@ use std::sync::{
 use anyhow::Context as _;
 use bus::RetrySteps;
 use kernel::{Clock, EmailAddress};
-use mail::{Mail, Sms};
+use mail::Mail;
 use service::{Drain, Gauge, Infra, Module, Peers};
 
-use crate::{circuit_breaker::CircuitBreaker, groups::Groups};
+use crate::{circuit_breaker::CircuitBreaker, groups::Groups, sms_gateway::SmsGateway};
 
 const NAME: &str = "mailer";
 
@@ -45,7 +47,7 @@ struct Mailer {
     groups: Groups,
     message_bytes: usize,
     mail: Mail,
-    sms: Option<Sms>,
+    sms: Option<Arc<SmsGateway>>,
     clock: Clock,
     from: EmailAddress,
     retry_steps: RetrySteps,
@@ -87,7 +89,7 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
         groups: Groups::new(),
         message_bytes: infra.settings.message_bytes,
         mail: mail.stopped_by(drain.stopping.clone()),
-        sms: infra.sms()?,
+        sms: infra.sms()?.map(SmsGateway::new),
         clock: infra.clock.clone(),
         from: infra.settings.mail_from.clone(),
         retry_steps: infra.settings.retry_steps.clone(),
@@ -99,6 +101,7 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
     });
     mailer.mail.prepare().context("the mailbox cannot be used")?;
     let consumers = consumers::all(&mailer, infra.settings.mails_at_once);
+    let timers = Vec::from_iter(mailer.sms.clone().map(SmsGateway::timer));
     let measurements = vec![outage::watch(mailer)];
-    Ok(Module { consumers, measurements, drain: Some(drain), ..Module::new(NAME) })
+    Ok(Module { consumers, timers, measurements, drain: Some(drain), ..Module::new(NAME) })
 }

@@ -109,12 +109,13 @@ async fn send_sms(
     let sender = rendered.sender.unwrap_or_default().display_name;
     let text = sms_text(&code, &rendered.subject, &sender, &mail.locale, &mail.code_host);
     let outcome = sms.send(message.id, &mail.recipient_phone, &text).await;
-    mailer.note_server("sms-gateway", !matches!(outcome, Err(SmsError::Delayed(..))));
+    mailer.note_server("sms-gateway", matches!(outcome, Ok(()) | Err(SmsError::Refused(_))));
     match outcome {
         Ok(()) => Ok(()),
         Err(error @ SmsError::Delayed(_, retry_after)) => {
             Err(HandlerError::retry(message, retry_after, error.to_string()))
         }
+        Err(error @ SmsError::AccountRefused(_)) => Err(HandlerError::Retry(error.to_string())),
         Err(error @ SmsError::Refused(_)) => Err(HandlerError::Reject(error.to_string())),
     }
 }
