@@ -7,12 +7,14 @@
 //! - [`plan`]: decides which changes a user needs.
 //! - [`reconcile`]: makes those changes for one person.
 //! - [`full_sync`]: reconciles everybody.
+//! - [`health`]: the service is ready only while it can read the realm.
 //!
 //! It has no tables and no queue. It acknowledges a webhook only when Keycloak has the change, so Usher retries
 //! the webhooks that have failed.
 
 mod desired;
 mod full_sync;
+mod health;
 mod plan;
 mod realm;
 mod reconcile;
@@ -28,6 +30,8 @@ use service::{Infra, Module};
 use crate::{
     desired::Usher, full_sync::FullSyncs, realm::Realm, reconcile::Reconciler, signature::Secret,
 };
+
+pub use realm::Outage;
 
 const NAME: &str = "keycloak";
 
@@ -68,5 +72,11 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
     let service = Arc::new(Service::new(infra)?);
     // A full sync can be interrupted at any point, so it just ends with the process.
     tokio::spawn(full_sync::run(service.clone()));
-    Ok(Module { http: Some(webhook::routes(service)), ..Module::new(NAME) })
+    let (timer, check) = health::probe(service.clone());
+    Ok(Module {
+        http: Some(webhook::routes(service)),
+        timers: vec![timer],
+        ready: vec![check],
+        ..Module::new(NAME)
+    })
 }

@@ -1,6 +1,6 @@
-use std::{sync::Arc, time::Duration};
+use std::{fmt, sync::Arc, time::Duration};
 
-use anyhow::{Context as _, ensure};
+use anyhow::{Context as _, anyhow, ensure};
 use http::{Method, Request, Response, StatusCode, header};
 use kernel::{Clock, Time};
 use secrecy::ExposeSecret as _;
@@ -13,6 +13,16 @@ use url::{Url, form_urlencoded};
 /// Time for one request to Keycloak's Admin API.
 const KEYCLOAK_TIMEOUT: Duration = Duration::from_secs(10);
 const PAGE_SIZE: usize = 200;
+
+/// The context of an error that no credential causes: Keycloak does not answer, or answers with 5xx.
+#[derive(Debug)]
+pub struct Outage;
+
+impl fmt::Display for Outage {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("Keycloak is unavailable at keycloak_url")
+    }
+}
 
 /// The fields of a user that come from Usher.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -168,9 +178,11 @@ impl Realm {
     async fn fetch(&self, request: Request<Vec<u8>>) -> anyhow::Result<Response<Vec<u8>>> {
         let ca_certificates = self.settings.keycloak_ca.as_deref().unwrap_or_default();
         let response = timeout(KEYCLOAK_TIMEOUT, self.http.fetch(request, ca_certificates)).await;
-        response
-            .context("the request to Keycloak timed out")?
-            .context("Keycloak cannot be reached at keycloak_url")
+        let response = response.context(Outage)?.context(Outage)?;
+        if response.status().is_server_error() {
+            return Err(anyhow!("it returned {}", response.status()).context(Outage));
+        }
+        Ok(response)
     }
 }
 

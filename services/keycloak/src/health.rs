@@ -1,0 +1,28 @@
+use std::{future::ready, sync::Arc, time::Duration};
+
+use service::{Check, Gauge, Timer};
+use tokio::sync::watch;
+
+use crate::{NAME, Service, reconcile::Reconciler};
+
+const PROBE_INTERVAL: Duration = Duration::from_secs(10);
+
+/// Returns the timer that reads from the realm as each sync does, and the readiness check that reports the result.
+///
+/// The check itself calls nothing, because it runs every second.
+pub(crate) fn probe(service: Arc<Service>) -> (Timer, Check) {
+    let (sender, last) = watch::channel(Err("waiting for Keycloak".to_owned()));
+    let connected = Gauge::connected();
+    let timer = Timer::new("keycloak.probe", move || {
+        let service = service.clone();
+        let sender = sender.clone();
+        let connected = connected.clone();
+        Box::pin(async move {
+            let outcome = Reconciler::prepare(&service.realm).await.map(drop);
+            connected.set(&[("service", NAME), ("to", "keycloak")], f64::from(outcome.is_ok()));
+            sender.send_modify(|last| *last = outcome.map_err(|error| format!("{error:#}")));
+            Ok(false)
+        })
+    });
+    (timer.every(PROBE_INTERVAL), Arc::new(move || Box::pin(ready(last.borrow().clone()))))
+}
