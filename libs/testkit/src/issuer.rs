@@ -53,6 +53,8 @@ struct IssuerState {
     claims: Value,
     signature: Signature,
     is_away: bool,
+    /// The body of the 503 with which the token endpoint answers.
+    token_outage: Option<&'static str>,
     /// The parameters of each request to sign in, and its ID token. Its index is its code.
     requests: Vec<(Parameters, String)>,
 }
@@ -74,6 +76,7 @@ impl Issuer {
             claims: json!({}),
             signature: Signature::Genuine,
             is_away: false,
+            token_outage: None,
             requests: Vec::new(),
         };
         let this = Self { url, clock, state: Arc::new(Mutex::new(state)) };
@@ -97,6 +100,11 @@ impl Issuer {
     /// Lets discovery and the token endpoint answer 503.
     pub fn go_away(&self) {
         self.lock().is_away = true;
+    }
+
+    /// Lets only the token endpoint answer 503, with this body. `None` ends that.
+    pub fn set_token_outage(&self, body: Option<&'static str>) {
+        self.lock().token_outage = body;
     }
 
     /// Replaces the key.
@@ -211,6 +219,9 @@ async fn token(State(issuer): State<Issuer>, Form(form): Form<Parameters>) -> Re
         |error: &str| (StatusCode::BAD_REQUEST, Json(json!({"error": error}))).into_response();
     if issuer.lock().is_away {
         return StatusCode::SERVICE_UNAVAILABLE.into_response();
+    }
+    if let Some(body) = issuer.lock().token_outage {
+        return (StatusCode::SERVICE_UNAVAILABLE, body).into_response();
     }
     if form["client_id"] != Issuer::CLIENT_ID || form["client_secret"] != Issuer::CLIENT_SECRET {
         return refuse("invalid_client");

@@ -6,6 +6,7 @@
 //! | `pending_authorisation` | a sign-in while the browser is at the identity provider |
 //! | `account_match` | which account an SSO user gets; [`crate::sign_in::linking`] then links it |
 //! | `ldap` | the search |
+//! | `health`, `metrics` | periodic health checks, and the count of sign-ins |
 //! | `settings`, `secrets`, `findings` | the fields of a directory, its encrypted ones, and its tests |
 
 mod account_match;
@@ -20,8 +21,10 @@ pub(crate) mod find;
 mod findings;
 pub(crate) mod finish_sign_in;
 pub(crate) mod get;
+pub(crate) mod health;
 mod ldap;
 pub(crate) mod list;
+mod metrics;
 mod pending_authorisation;
 mod provider;
 pub(crate) mod remove_identity;
@@ -55,6 +58,7 @@ pub(crate) struct Connections {
     state_key: SealKey,
     /// Derives their nonces and PKCE verifiers.
     nonce_key: SealKey,
+    sign_ins: metrics::SignInCounter,
 }
 
 impl Connections {
@@ -68,6 +72,7 @@ impl Connections {
             secret_key: infra.seal_key("directory-secret"),
             state_key: infra.seal_key("directory-state"),
             nonce_key: infra.seal_key("directory-nonce"),
+            sign_ins: metrics::SignInCounter::new(),
         }
     }
 }

@@ -1,6 +1,7 @@
 //! A person's MFA factors: listing, removal and reset. The MFA challenge is in [`crate::sign_in`].
 
 pub(crate) mod cancel_reset;
+pub(crate) mod check;
 pub(crate) mod list;
 pub(crate) mod remove;
 pub(crate) mod renew_recovery_codes;

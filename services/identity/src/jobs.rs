@@ -20,6 +20,7 @@ pub(crate) fn timers(identity: &Identity) -> Vec<Timer> {
         email_changes::end_due_disputes::timer(identity.clone()),
         email_changes::replace_due::timer(identity.clone()),
         factors::reset_due::timer(identity.clone()),
+        directories::health::timer(identity.clone()),
         sign_in_history::flush::timer(identity.clone()),
     ]
 }

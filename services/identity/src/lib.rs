@@ -69,6 +69,7 @@ mod verifications;
 mod testing;
 
 pub use directories::check_all::check_all_directories;
+pub use factors::check::{MfaHealth, check_mfa};
 pub use factors::reset_at_once::reset_factors_at_once;
 pub use owner::create::Owner;
 pub use password_resets::recover::recover;
@@ -186,6 +187,7 @@ struct Identity {
     /// The sign-ins that are not in the database yet.
     sign_ins: Arc<sign_in_history::buffer::Buffer>,
     sign_in_retention: Duration,
+    mfa_answers: sign_in::metrics::AnswerCounter,
     peers: Peers,
     /// The URL of the gateway, with which links begin.
     public_url: String,
@@ -225,6 +227,7 @@ impl Identity {
             hashing: Arc::new(Hashing::new(infra.settings.hashing_permits)),
             sign_ins: Arc::default(),
             sign_in_retention: infra.settings.sign_in_retention,
+            mfa_answers: sign_in::metrics::AnswerCounter::new(),
             peers: infra.peers(NAME)?,
             public_url: infra.settings.public_url.clone(),
             session_idle: infra.settings.session_idle,
@@ -267,6 +270,7 @@ pub async fn build(infra: &Infra) -> anyhow::Result<(Module, Owner)> {
     let mut module = Module::new(NAME);
     module.jobs = jobs::periodic(&identity);
     module.timers = jobs::timers(&identity);
+    module.measurements = vec![sign_in::metrics::measurement(identity.clone())];
     module.consumers = vec![
         consumers::consumer(identity.clone()),
         consumers::lost_access::consumer(identity.clone()),

@@ -17,6 +17,7 @@ pub(crate) mod create_session;
 pub(crate) mod get_challenge;
 pub(crate) mod invitee;
 pub(crate) mod linking;
+pub(crate) mod metrics;
 mod policy;
 pub(crate) mod prepare_passkey;
 mod progress;

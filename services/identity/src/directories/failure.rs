@@ -33,8 +33,9 @@ impl Failure {
         Self::new(cause, format!("{step}: {}", Vec::from_iter(causes).join(": ")))
     }
 
-    /// Writes the reason into the log, and into the directory's row for its page and for `usher doctor`.
+    /// Counts the failure. Writes the reason into the log, and into the directory's row for its page and the doctor.
     pub(super) async fn report(&self, identity: &Identity, directory: Uuid) {
+        identity.directories.sign_ins.count(Err(self.cause));
         tracing::warn!(%directory, reason = self.reason, "an SSO sign-in failed");
         if let Err(error) = directory::set_failure(
             &identity.database,

@@ -1,9 +1,11 @@
 //! The tests of a directory, for `usher doctor` and for its page.
 
-use api::identity::v1::DirectoryFinding;
+use api::identity::v1::{DirectoryFailure::Unavailable, DirectoryFinding};
 
-use super::{ldap, provider::Provider};
+use super::{ldap, provider::Provider, secrets};
 use crate::{Identity, domain::issuer::IssuerKind, entity::directory};
+
+const PROVIDER_HINT: &str = "start the identity provider, let the identity service reach it, or add its CA certificate to authorities";
 
 /// Tests the provider, Usher's client there, the claims of the last sign-in, and the search.
 pub(super) async fn examine(identity: &Identity, row: &directory::Model) -> Vec<DirectoryFinding> {
@@ -16,16 +18,14 @@ pub(super) async fn examine(identity: &Identity, row: &directory::Model) -> Vec<
 async fn sign_in(identity: &Identity, row: &directory::Model) -> Vec<DirectoryFinding> {
     let provider = match Provider::rediscover(identity, row).await {
         Ok(provider) => provider,
-        Err(failure) => {
-            return vec![bad(
-                "provider",
-                failure.reason,
-                "start the identity provider, let the identity service reach it, or add its CA certificate to authorities",
-            )];
-        }
+        Err(failure) => return vec![bad("provider", failure.reason, PROVIDER_HINT)],
     };
+    let has_secret = secrets::decrypt(identity, row.id, &row.client_secret).is_ok();
     let client = match provider.try_client().await {
         Ok(()) => good("client", "the identity provider does not refuse the client secret"),
+        Err(failure) if failure.cause == Unavailable && has_secret => {
+            return vec![bad("provider", failure.reason, PROVIDER_HINT)];
+        }
         Err(failure) => bad(
             "client",
             failure.reason,

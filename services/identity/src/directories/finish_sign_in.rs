@@ -74,6 +74,7 @@ pub(crate) async fn finish_sign_in(
     };
     match outcome {
         Ok(Ok(CreateSessionResponse { tokens, user, device_token })) => {
+            identity.directories.sign_ins.count(Ok(()));
             Ok(FinishDirectorySignInResponse { tokens, user, device_token, ..answer })
         }
         Ok(Err(failure)) => {
@@ -81,6 +82,7 @@ pub(crate) async fn finish_sign_in(
             Ok(FinishDirectorySignInResponse { failure: failure.cause.into(), ..answer })
         }
         Err(Error::SecondFactorRequired(challenge_token)) => {
+            identity.directories.sign_ins.count(Ok(()));
             Ok(FinishDirectorySignInResponse { challenge_token, ..answer })
         }
         Err(error) => Err(error),

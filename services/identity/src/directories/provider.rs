@@ -274,9 +274,15 @@ impl<'c> AsyncHttpClient<'c> for Http<'_> {
             )))
         };
         Box::pin(async move {
-            tokio::time::timeout(PROVIDER_TIMEOUT, self.client.fetch(request, self.authorities))
-                .await
-                .unwrap_or_else(late)
+            let fetch = self.client.fetch(request, self.authorities);
+            let response =
+                tokio::time::timeout(PROVIDER_TIMEOUT, fetch).await.unwrap_or_else(late)?;
+            // The library would read the body of an outage as a refusal of the client, or as a malformed token.
+            let status = response.status();
+            if status.is_server_error() || status.as_u16() == 429 {
+                return Err(HttpError::Unreachable(format!("the provider answered {status}")));
+            }
+            Ok(response)
         })
     }
 }

@@ -14,6 +14,9 @@ UPDATE users SET last_sign_in_at = (SELECT max(created_at) FROM sessions WHERE s
 -- The number of times that the account's lockouts were lifted.
 ALTER TABLE users ADD COLUMN unlocks integer NOT NULL DEFAULT 0;
 
+-- For the count of MFA lockouts. Changes of users wait while the index is built.
+CREATE INDEX users_codes_paused_until ON users (codes_paused_until) WHERE codes_paused_until IS NOT NULL;
+
 CREATE TABLE sign_ins (
     id uuid NOT NULL PRIMARY KEY,
     user_id uuid NOT NULL REFERENCES users (id) ON DELETE CASCADE,

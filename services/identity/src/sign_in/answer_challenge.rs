@@ -64,7 +64,11 @@ pub(crate) async fn answer_challenge(
         }
     };
     let had_new_factor = !challenge.progress.new_factors.is_empty();
+    let is_factor = matches!(answer, Answer::Code(_) | Answer::Passkey(_));
     let is_right = apply(identity, &tx, &mut challenge, answer).await;
+    if is_factor {
+        identity.mfa_answers.count(&is_right);
+    }
     let failure = match is_right {
         Ok(false) => Some(SignInOutcome::WrongCode),
         Err(Error::TooManyAttempts { .. }) => Some(SignInOutcome::LockedOut),

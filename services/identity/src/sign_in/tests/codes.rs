@@ -14,6 +14,7 @@ testkit::on_both_databases!(
     wrong_codes_count_for_the_account_while_the_cache_is_down,
     an_account_gets_ten_codes_an_hour,
     only_the_first_lockout_sends_an_email,
+    the_doctor_finds_recent_lockouts_and_a_lost_secret_key,
 );
 
 /// Submits the same answer for each challenge at once, and returns how many succeed.
@@ -207,4 +208,20 @@ async fn a_challenge_says_that_a_recovery_code_was_used_and_what_is_left(test_in
     let tokens = fixture.complete(&by_code).await.unwrap().tokens.unwrap();
     let adding = fixture.begin(&tokens, FactorGoal::AddFactor).await;
     assert_eq!((fixture.step(&adding).await, told(&adding).await), (FactorStep::SetUp, (false, 0)));
+}
+
+async fn the_doctor_finds_recent_lockouts_and_a_lost_secret_key(test_infra: TestInfra) {
+    let fixture = fixture(test_infra).await;
+    fixture.with_app().await;
+    let mut infra = fixture.test_infra.infra.clone();
+    let token = fixture.challenge().await;
+    for _ in 0..12 {
+        fixture.answer(&token, code("00000x")).await.unwrap_err();
+    }
+    fixture.pass(Duration::minutes(15));
+    assert_eq!(crate::check_mfa(&infra).await.unwrap().locked_accounts, 1);
+    fixture.pass(Duration::minutes(1));
+    assert_eq!(crate::check_mfa(&infra).await.unwrap(), crate::MfaHealth::default());
+    std::sync::Arc::make_mut(&mut infra.settings).secret_key = "another key".into();
+    assert!(crate::check_mfa(&infra).await.unwrap().has_unreadable_apps);
 }

@@ -1,0 +1,154 @@
+//! Health checks of the identity providers and LDAP servers that are in use.
+//!
+//! Any visitor can make sign-ins fail. So the alert rests on these checks, and not on the count of failures.
+
+use std::{collections::HashMap, sync::Arc, time::Duration};
+
+use db::DbErr;
+use futures::future::join_all;
+use kernel::{Time, Uuid};
+use service::{Gauge, Timer};
+use tokio::sync::Mutex;
+
+use super::{failure::Failure, ldap, provider::Provider};
+use crate::{Identity, entity::directory};
+
+const PROBE_INTERVAL: Duration = Duration::from_secs(30);
+
+/// The `last_failure_at` that each healthy provider had at its check.
+type Cleared = HashMap<Uuid, Time>;
+
+/// Returns the timer that measures `usher_directories`.
+pub(crate) fn timer(identity: Identity) -> Timer {
+    let gauge = Gauge::new(
+        "usher_directories",
+        "SSO providers and LDAP servers in use, by the result of their health check",
+    );
+    let shared = Arc::new((identity, gauge, Mutex::default()));
+    let timer = Timer::new("identity.directory-probe", move || {
+        let shared = shared.clone();
+        Box::pin(async move {
+            let (identity, gauge, cleared) = &*shared;
+            measure(identity, gauge, &mut *cleared.lock().await).await.map(|()| false)
+        })
+    });
+    timer.every(PROBE_INTERVAL)
+}
+
+async fn measure(identity: &Identity, gauge: &Gauge, cleared: &mut Cleared) -> Result<(), DbErr> {
+    let rows = directory::all(identity.database.read()).await?;
+    let (sso, ldap) =
+        tokio::join!(probe_providers(identity, &rows, cleared), probe_ldap(identity, &rows));
+    for (kind, results) in [("sso", sso), ("ldap", ldap)] {
+        for (state, is_up) in [("up", true), ("down", false)] {
+            let count = results.iter().filter(|it| **it == is_up).count();
+            gauge.set(&[("kind", kind), ("state", state)], count as f64);
+        }
+    }
+    Ok(())
+}
+
+/// Returns whether each provider is up, of those at which somebody has tried to sign in.
+async fn probe_providers(
+    identity: &Identity,
+    rows: &[directory::Model],
+    cleared: &mut Cleared,
+) -> Vec<bool> {
+    let used =
+        rows.iter().filter(|it| it.has_address_claim.is_some() || it.last_failure_at.is_some());
+    let used = Vec::from_iter(used);
+    let outcomes = join_all(used.iter().map(|row| probe_provider(identity, row, cleared))).await;
+    cleared.clear();
+    for (row, outcome) in used.iter().zip(&outcomes) {
+        match outcome {
+            Ok(()) => cleared.extend(row.last_failure_at.map(|at| (row.id, at))),
+            Err(Failure { reason, .. }) => {
+                tracing::warn!(directory = %row.id, reason, "an SSO provider failed its health check");
+            }
+        }
+    }
+    outcomes.iter().map(Result::is_ok).collect()
+}
+
+async fn probe_provider(
+    identity: &Identity,
+    row: &directory::Model,
+    cleared: &Cleared,
+) -> Result<(), Failure> {
+    let provider = Provider::rediscover(identity, row).await?;
+    // The provider logs this test as an error. So it runs only after a failed sign-in, until it passes.
+    if row.last_failure_at.as_ref() != cleared.get(&row.id) {
+        provider.try_client().await?;
+    }
+    Ok(())
+}
+
+/// Returns whether each LDAP server is up, of those that an organisation may search.
+async fn probe_ldap(identity: &Identity, rows: &[directory::Model]) -> Vec<bool> {
+    let used =
+        rows.iter().filter(|it| !it.ldap_url.is_empty() && !it.search_organisations.is_empty());
+    let used = Vec::from_iter(used);
+    let outcomes = join_all(used.iter().map(|row| ldap::find_people(identity, row, &[]))).await;
+    for (row, outcome) in used.iter().zip(&outcomes) {
+        if let Err(reason) = outcome {
+            tracing::warn!(directory = %row.id, reason, "an LDAP server failed its health check");
+        }
+    }
+    outcomes.iter().map(Result::is_ok).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use api::identity::v1::{DirectoryFailure, FinishDirectorySignInRequest};
+    use testkit::TestInfra;
+
+    use super::*;
+    use crate::testing::{TestService, staff};
+
+    testkit::on_both_databases!(
+        an_outage_takes_a_provider_down_but_a_visitor_does_not,
+        the_doctor_blames_the_provider_for_a_503,
+    );
+
+    async fn an_outage_takes_a_provider_down_but_a_visitor_does_not(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (issuer, _) = fixture.with_directory(false).await;
+        let identity = Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
+        let mut cleared = Cleared::new();
+        let mut probe = async || {
+            let rows = directory::all(fixture.database.read()).await.unwrap();
+            probe_providers(&identity, &rows, &mut cleared).await
+        };
+        assert!(probe().await.is_empty(), "it is not in use yet");
+        let request = fixture.sso_callback(&issuer).await;
+        let wrong = FinishDirectorySignInRequest { code: "wrong".to_owned(), ..request };
+        fixture.come_back(wrong).await.unwrap();
+        assert_eq!(probe().await, [true]);
+
+        issuer.set_token_outage(Some(""));
+        assert_eq!(probe().await, [true], "the token endpoint is left alone");
+        fixture.pass(kernel::Duration::seconds(1));
+        fixture.sign_in_at(&issuer, staff()).await;
+        assert_eq!([probe().await, probe().await], [[false], [false]]);
+        issuer.set_token_outage(None);
+        assert_eq!(probe().await, [true]);
+        issuer.go_away();
+        assert_eq!(probe().await, [false]);
+    }
+
+    async fn the_doctor_blames_the_provider_for_a_503(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (issuer, _) = fixture.with_directory(false).await;
+        for body in ["", "<h1>Maintenance</h1>", r#"{"error":"temporarily_unavailable"}"#] {
+            issuer.set_token_outage(Some(body));
+            let all = crate::check_all_directories(&fixture.test_infra.infra).await.unwrap();
+            let failed = all[0].1.iter().find(|it| !it.ok).unwrap();
+            assert!(
+                failed.message.contains("503") && !failed.hint.contains("secret"),
+                "{failed:?}"
+            );
+            let answer = fixture.sign_in_at(&issuer, staff()).await;
+            assert_eq!(answer.failure(), DirectoryFailure::Unavailable);
+        }
+    }
+}
