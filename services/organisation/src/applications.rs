@@ -16,6 +16,7 @@ mod settings;
 #[cfg(test)]
 pub(crate) mod tests;
 pub(crate) mod update;
+pub(crate) mod webhook_health;
 
 use api::organisation::v1::ApplicationRegistration::{Everybody, Nobody};
 use kernel::{Fields, Malformed, Time, Uuid};

@@ -21,3 +21,4 @@ pub(crate) mod removal;
 pub(crate) mod removed_application;
 pub(crate) mod role;
 pub(crate) mod sign_in_policy;
+pub(crate) mod webhook_endpoint;

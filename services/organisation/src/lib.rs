@@ -73,6 +73,7 @@ use crate::{
     rate_limits::InvitationLimits,
 };
 
+pub use applications::webhook_health::{FailingWebhook, failing_webhooks};
 pub use migration::TABLES;
 
 const NAME: &str = "organisation";
@@ -201,7 +202,10 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
         memberships::begin_and_end::timer(organisations.clone()),
         people::sign_in::timer(organisations.clone()),
     ];
-    module.measurements = vec![invitations::unsent::measurement(organisations.clone())];
+    module.measurements = vec![
+        invitations::unsent::measurement(organisations.clone()),
+        applications::webhook_health::measurement(organisations.clone()),
+    ];
     module.ready = vec![knows_the_platform_owner(database.clone(), infra.clock.clone())];
     module.grpc = Some(grpc::routes(organisations, infra.settings.message_bytes));
     module.public = PUBLIC;
@@ -209,7 +213,7 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
     module
 }
 
-/// Deletes the removals, removed applications and answers for repeated requests that nothing needs any more.
+/// Deletes the removals, removed applications, webhook results and idempotency keys that nothing needs any more.
 fn prune_expired(database: Database, clock: Clock) -> PeriodicJob {
     Arc::new(move || {
         let database = database.clone();
@@ -217,6 +221,7 @@ fn prune_expired(database: Database, clock: Clock) -> PeriodicJob {
         Box::pin(async move {
             entity::removal::prune(database.write(), now).await?;
             entity::removed_application::prune(database.write(), now).await?;
+            entity::webhook_endpoint::prune(database.write(), now).await?;
             db::idempotency::prune(&database, now - db::idempotency::KEY_RETENTION).await
         })
     })

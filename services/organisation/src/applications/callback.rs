@@ -10,7 +10,10 @@ use service::{HandlerError, HttpError, Message, RootSlots, WebhookResponse};
 use super::callback_url::CallbackUrl;
 use crate::{
     Organisations,
-    entity::{application, organisation, removed_application},
+    entity::{
+        application, organisation, removed_application,
+        webhook_endpoint::{self, WebhookAttempt},
+    },
 };
 
 /// The receiver of a callback.
@@ -71,7 +74,8 @@ pub(crate) async fn send(
 ) -> Result<(), HandlerError> {
     let owner = organisation::Entity::find_by_id(endpoint.organisation);
     let owner = owner.one(service.database.read()).await.map_err(retry)?;
-    let _slot = slots.take(owner.map_or(endpoint.organisation, |it| it.root_id))?;
+    let root_id = owner.map_or(endpoint.organisation, |it| it.root_id);
+    let _slot = slots.take(root_id)?;
     let sent_at = service.clock.now().timestamp();
     let signed = format!("{}.{sent_at}.{body}", message.id);
     // The application knows one of the keys: the first, or another if its secret is older than the service's key.
@@ -82,10 +86,8 @@ pub(crate) async fn send(
         ("webhook-timestamp", sent_at.to_string()),
         ("webhook-signature", signatures.join(" ")),
     ];
-    match service.webhooks.post(endpoint.url.url(), &headers, body).await {
-        Ok(answer) if answer.status.is_success() => {
-            mark_handled(service, slots.queue(), message.id).await.map_err(retry)
-        }
+    let outcome = match service.webhooks.post(endpoint.url.url(), &headers, body).await {
+        Ok(answer) if answer.status.is_success() => Ok(()),
         Ok(answer) if answer.status == http::StatusCode::GONE => Err(HandlerError::Reject(
             "the application answered 410: it does not want this callback".to_owned(),
         )),
@@ -96,7 +98,27 @@ pub(crate) async fn send(
         )),
         Err(HttpError::Forbidden(why)) => Err(HandlerError::Reject(why.to_owned())),
         Err(HttpError::Unreachable(why)) => Err(HandlerError::Retry(why)),
+    };
+    let error = match &outcome {
+        Ok(()) => {
+            mark_handled(service, slots.queue(), message.id).await.map_err(retry)?;
+            None
+        }
+        Err(HandlerError::Retry(why) | HandlerError::RetryAttempt(.., why)) => Some(why.as_str()),
+        // The dead letter has its own alert.
+        Err(_) => return outcome,
+    };
+    let attempt = WebhookAttempt {
+        application_id: endpoint.seed.id,
+        queue: slots.queue().name,
+        root_id,
+        error,
+    };
+    let recorded = webhook_endpoint::record(service.database.write(), attempt, service.clock.now());
+    if let Err(error) = recorded.await {
+        tracing::warn!(%error, "the result of a webhook is not stored");
     }
+    outcome
 }
 
 /// Lets a message be handled again after an error of the database.

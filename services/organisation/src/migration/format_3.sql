@@ -40,3 +40,15 @@ ALTER TABLE people ADD COLUMN observed_since timestamptz;
 ALTER TABLE people ADD COLUMN has_mfa boolean;
 ALTER TABLE people ADD COLUMN sign_in_as_of timestamptz NOT NULL DEFAULT '1970-01-01T00:00:00+00:00';
 CREATE INDEX people_sign_in_as_of ON people (sign_in_as_of);
+
+-- The last results of each application's webhooks, for metrics and `usher doctor`. A row outlives its application.
+CREATE TABLE webhook_endpoints (
+    application_id uuid NOT NULL,
+    queue text NOT NULL,
+    root_id uuid NOT NULL,
+    attempted_at timestamptz NOT NULL,
+    delivered_at timestamptz,
+    failing_since timestamptz,
+    error text NOT NULL,
+    PRIMARY KEY (application_id, queue)
+);

@@ -1,0 +1,84 @@
+use kernel::{Duration, Time};
+use sea_orm::{IntoActiveModel as _, QueryOrder as _, entity::prelude::*, sea_query::OnConflict};
+
+/// Retention of the last result of an application's webhooks. No retry step is longer.
+const WEBHOOK_RESULT_RETENTION: Duration = Duration::days(1);
+/// Characters that are stored of the error of a webhook.
+const MAX_WEBHOOK_ERROR_CHARS: usize = 200;
+
+/// The last results of one kind of webhook to one application.
+#[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
+#[sea_orm(table_name = "webhook_endpoints")]
+pub(crate) struct Model {
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub application_id: Uuid,
+    #[sea_orm(primary_key, auto_increment = false)]
+    pub queue: String,
+    pub root_id: Uuid,
+    pub attempted_at: DateTimeUtc,
+    pub delivered_at: Option<DateTimeUtc>,
+    /// The first failure since the last delivery.
+    pub failing_since: Option<DateTimeUtc>,
+    /// The error of the last attempt. It never has the URL.
+    pub error: String,
+}
+
+#[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
+pub(crate) enum Relation {}
+
+impl ActiveModelBehavior for ActiveModel {}
+
+/// An attempt to deliver a webhook.
+pub(crate) struct WebhookAttempt<'a> {
+    pub application_id: Uuid,
+    pub queue: &'a str,
+    pub root_id: Uuid,
+    /// `None` if it was delivered.
+    pub error: Option<&'a str>,
+}
+
+pub(crate) async fn record(
+    connection: &db::Connection,
+    attempt: WebhookAttempt<'_>,
+    now: Time,
+) -> Result<(), DbErr> {
+    let WebhookAttempt { application_id, queue, root_id, error } = attempt;
+    let printable = error.unwrap_or_default().chars().filter(|it| !it.is_control());
+    let row = Model {
+        application_id,
+        queue: queue.to_owned(),
+        root_id,
+        attempted_at: now,
+        delivered_at: error.is_none().then_some(now),
+        failing_since: error.map(|_| now),
+        error: printable.take(MAX_WEBHOOK_ERROR_CHARS).collect(),
+    };
+    let mut update = OnConflict::columns([Column::ApplicationId, Column::Queue]);
+    update.update_columns([Column::RootId, Column::AttemptedAt, Column::Error]);
+    match error {
+        None => update.update_columns([Column::DeliveredAt, Column::FailingSince]),
+        Some(_) => {
+            update.value(Column::FailingSince, ColumnTrait::if_null(&Column::FailingSince, now))
+        }
+    };
+    let upsert = Entity::insert(row.into_active_model()).on_conflict(update);
+    upsert.exec_without_returning(connection).await.map(drop)
+}
+
+/// Selects the endpoints whose last attempt has failed.
+pub(crate) fn failing() -> Select<Entity> {
+    Entity::find().filter(Column::FailingSince.is_not_null())
+}
+
+/// Returns the time of the last delivery to any endpoint.
+pub(crate) async fn last_delivery(connection: &db::Connection) -> Result<Option<Time>, DbErr> {
+    let delivered = Entity::find().filter(Column::DeliveredAt.is_not_null());
+    let last = delivered.order_by_desc(Column::DeliveredAt).one(connection).await?;
+    Ok(last.and_then(|it| it.delivered_at))
+}
+
+/// Deletes the endpoints for which no retry can be waiting.
+pub(crate) async fn prune(connection: &db::Connection, now: Time) -> Result<(), DbErr> {
+    let old = Entity::delete_many().filter(Column::AttemptedAt.lt(now - WEBHOOK_RESULT_RETENTION));
+    old.exec(connection).await.map(drop)
+}
