@@ -4,34 +4,31 @@
 //! (`organisation/member.rs`), and nothing there is read from the account. Both extend `person/page.html`.
 
 mod diagnosis;
+mod read;
 
 use std::collections::HashSet;
 
 use api::{
     identity::v1::{User, UserStatus},
-    notification::v1::{Delivery, DeliveryState, ListDeliveriesRequest},
+    notification::v1::{Delivery, DeliveryState},
     organisation::v1::{
-        AuditFilter, GetOrganisationRequest, Invitation, InvitationState, ListAuditRecordsRequest,
-        ListInvitationsRequest, ListMembershipsRequest, ListOwnInvitationsRequest,
+        GetOrganisationRequest, Invitation, InvitationState, ListOwnInvitationsRequest,
         ListSubjectMembershipsRequest, Membership,
     },
 };
 use kernel::{Duration, Time};
-use prost_types::Timestamp;
-use service::{Auth, deadline};
+use service::Auth;
 use tonic::Status;
 
 pub(super) use self::diagnosis::Diagnosis;
 use super::{
-    organisation::{audit_log, has_bounced, invitations::words::with_reason},
+    organisation::{audit_log::Activity, has_bounced, invitations::words::with_reason},
     platform::deliveries,
+    rights::denied_at,
     tabs::{Tabs, name_or_address},
 };
 use crate::{
-    http::{
-        clients::{Gateway, OPTIONAL_CALL_TIMEOUT},
-        timestamp::moment,
-    },
+    http::{clients::Gateway, timestamp::moment},
     translate,
     web::form::request_id_for,
 };
@@ -59,13 +56,15 @@ pub(super) struct Profile {
     /// The memberships whose end may be why the person is stuck.
     ended: Vec<Membership>,
     pub invitations: Vec<OpenInvitation>,
+    /// The archived organisations among those of the memberships and invitations. Only for staff.
+    archived: HashSet<String>,
     pub shows_emails: bool,
     /// The newest emails. `None` if they cannot be read at the moment.
     pub emails: Option<Vec<Delivery>>,
     /// The newest email, if it did not arrive.
     pub lost_email: Option<Delivery>,
-    /// The newest audit records in words, each with its time.
-    pub activity: Vec<(String, Option<Timestamp>)>,
+    /// The newest audit records.
+    pub activity: Vec<Activity>,
     /// A suspended account makes all its memberships look suspended.
     is_account_suspended: bool,
     /// True if the reader may resume the membership whose page this is.
@@ -124,10 +123,22 @@ impl Profile {
         let mut memberships = gateway.memberships(person.clone());
         let (listed, emails, activity) = tokio::try_join!(
             memberships.list_subject_memberships(of_user),
-            async { Ok(read_emails(gateway, person, "", email).await) },
-            read_activity(gateway, person, tabs, &user.id),
+            async { Ok(read::emails(gateway, person, "", email).await) },
+            read::activity(gateway, person, tabs, &user.id),
         )?;
         let listed = listed.into_inner();
+        let places = listed
+            .memberships
+            .iter()
+            .chain(&listed.ended_memberships)
+            .map(|it| &*it.organisation_id)
+            .chain(invitations.iter().map(|it| &*it.invitation.organisation_id))
+            .collect();
+        // A permission of the platform holds everywhere but in archived organisations.
+        let archived = match tabs.may("users.support") {
+            true => denied_at(gateway, person, "users.support", places).await?,
+            false => HashSet::new(),
+        };
         let profile = Self {
             id: user.id.clone(),
             name: name_or_address(name, name_or_address(email, &translate("history-whom"))).into(),
@@ -138,6 +149,7 @@ impl Profile {
             memberships: listed.memberships,
             has_more: !listed.next_page_token.is_empty(),
             ended: listed.ended_memberships,
+            archived,
             invitations,
             emails,
             activity,
@@ -162,13 +174,13 @@ impl Profile {
             && tabs.may(if tabs.is_platform { "users.support" } else { "deliveries.read" });
         let emails = async {
             let email = if shows_emails { &*member.email } else { "" };
-            Ok(read_emails(gateway, person, here, email).await)
+            Ok(read::emails(gateway, person, here, email).await)
         };
         let ((memberships, has_more), invitations, emails, activity) = tokio::try_join!(
-            read_memberships(gateway, person, tabs, member),
-            read_invitations(gateway, person, tabs, &member.email),
+            read::memberships(gateway, person, tabs, member),
+            read::invitations(gateway, person, tabs, &member.email),
             emails,
-            read_activity(gateway, person, tabs, &member.user_id),
+            read::activity(gateway, person, tabs, &member.user_id),
         )?;
         let mut profile = Self {
             id: member.user_id.clone(),
@@ -222,6 +234,15 @@ impl Profile {
         self
     }
 
+    pub fn is_archived(&self, organisation: &str) -> bool {
+        self.archived.contains(organisation)
+    }
+
+    /// Returns true if the reader can open the pages of one of the person's organisations.
+    pub fn may_open(&self, tabs: &Tabs, organisation: &str) -> bool {
+        !self.is_archived(organisation) || tabs.may("organisations.archive")
+    }
+
     /// Returns the path of a membership's page.
     pub fn path_of(&self, member: &Membership) -> String {
         format!("/organisations/{}/members/{}", member.organisation_id, self.id)
@@ -268,114 +289,4 @@ pub(super) fn email_subject(email: &Delivery) -> String {
 /// Says what became of an email, with the reason if there is one.
 pub(super) fn email_state(email: &Delivery) -> String {
     with_reason(deliveries::state_in_words(email), &email.reason)
-}
-
-/// Returns a member's memberships here and below, this one first, and whether there are more.
-async fn read_memberships(
-    gateway: &Gateway,
-    person: &Auth,
-    tabs: &Tabs,
-    member: &Membership,
-) -> Result<(Vec<Membership>, bool), Status> {
-    let organisation_display_name = tabs.organisation.display_name.clone();
-    let mut own = Membership { organisation_display_name, ..member.clone() };
-    // People can open their own page without this permission.
-    if !tabs.may("members.read") {
-        let request = ListSubjectMembershipsRequest {
-            show_applications: true,
-            page_size: 100,
-            ..Default::default()
-        };
-        let listed = gateway.memberships(person.clone()).list_subject_memberships(request).await?;
-        let listed = listed.into_inner().memberships.into_iter();
-        let here = listed.filter(|it| it.organisation_id == own.organisation_id);
-        own.applications = here.flat_map(|it| it.applications).collect();
-        return Ok((vec![own], false));
-    }
-    let request = ListMembershipsRequest {
-        organisation_id: tabs.organisation.id.clone(),
-        user_id: member.user_id.clone(),
-        recursive: !tabs.is_platform,
-        show_applications: true,
-        page_size: 100,
-        ..Default::default()
-    };
-    let listed = gateway.memberships(person.clone()).list_memberships(request).await?.into_inner();
-    let (here, below): (Vec<_>, _) =
-        listed.memberships.into_iter().partition(|it| it.organisation_id == own.organisation_id);
-    own.applications = here.into_iter().flat_map(|it| it.applications).collect();
-    Ok(([vec![own], below].concat(), !listed.next_page_token.is_empty()))
-}
-
-/// Returns the newest invitations of an address, here and below, without the names of their organisations.
-async fn read_invitations(
-    gateway: &Gateway,
-    person: &Auth,
-    tabs: &Tabs,
-    email: &str,
-) -> Result<Vec<OpenInvitation>, Status> {
-    if email.is_empty() || !tabs.may("invitations.read") || !tabs.may("organisations.read") {
-        return Ok(Vec::new());
-    }
-    let request = ListInvitationsRequest {
-        organisation_id: tabs.organisation.id.clone(),
-        recursive: !tabs.is_platform,
-        email: email.to_owned(),
-        order_by: "created_at desc".to_owned(),
-        page_size: INVITATIONS,
-        ..Default::default()
-    };
-    let listed = gateway.invitations(person.clone()).list_invitations(request).await?.into_inner();
-    let open = listed.invitations.into_iter().map(|invitation| OpenInvitation {
-        may_resend: invitation.may_reissue,
-        organisation: String::new(),
-        invitation,
-    });
-    Ok(open.collect())
-}
-
-/// Returns the newest emails of an organisation to an address, or without an organisation, all emails to it. The page
-/// is useful without them, so an error gives `None`.
-async fn read_emails(
-    gateway: &Gateway,
-    person: &Auth,
-    organisation: &str,
-    email: &str,
-) -> Option<Vec<Delivery>> {
-    // Without a recipient, the list would have everybody's emails.
-    if email.is_empty() {
-        return Some(Vec::new());
-    }
-    let request = ListDeliveriesRequest {
-        organisation_id: organisation.to_owned(),
-        recipient: email.to_owned(),
-        order_by: "created_at desc".to_owned(),
-        page_size: NEWEST,
-        ..Default::default()
-    };
-    let mut service = gateway.deliveries(person.clone());
-    let listed =
-        deadline::within(OPTIONAL_CALL_TIMEOUT, service.list_deliveries(request)).await?.ok()?;
-    Some(listed.into_inner().deliveries)
-}
-
-/// Returns the newest audit records about a person, here and below, in words.
-async fn read_activity(
-    gateway: &Gateway,
-    person: &Auth,
-    tabs: &Tabs,
-    user: &str,
-) -> Result<Vec<(String, Option<Timestamp>)>, Status> {
-    if !tabs.may("audit.read") {
-        return Ok(Vec::new());
-    }
-    let filter = AuditFilter {
-        organisation_id: tabs.organisation.id.clone(),
-        person_id: user.to_owned(),
-        ..Default::default()
-    };
-    let request =
-        ListAuditRecordsRequest { filter: Some(filter), page_size: NEWEST, ..Default::default() };
-    let listed = gateway.audit(person.clone()).list_audit_records(request).await?;
-    Ok(audit_log::in_words(listed.into_inner()))
 }

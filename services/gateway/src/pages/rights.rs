@@ -1,6 +1,10 @@
 //! Roles and permissions, and the words for them.
 
-use api::organisation::v1::{ListRolesRequest, ReservedRole, Role};
+use std::collections::HashSet;
+
+use api::organisation::v1::{
+    BatchCheckPermissionsRequest, CheckPermissionRequest, ListRolesRequest, ReservedRole, Role,
+};
 use service::Auth;
 use tonic::Status;
 
@@ -10,6 +14,32 @@ use crate::{
     translate, translate_with,
     web::language::{self, find_message},
 };
+
+/// Returns those of the organisations at which the reader lacks a permission. Unlike a refused call, this leaves no
+/// record in the audit log.
+pub(super) async fn denied_at(
+    gateway: &Gateway,
+    person: &Auth,
+    permission: &str,
+    organisations: HashSet<&str>,
+) -> Result<HashSet<String>, Status> {
+    let mut denied = HashSet::new();
+    for batch in Vec::from_iter(organisations).chunks(100) {
+        let checks = batch
+            .iter()
+            .map(|id| CheckPermissionRequest {
+                organisation_id: (*id).to_owned(),
+                permission: permission.to_owned(),
+                ..Default::default()
+            })
+            .collect();
+        let request = BatchCheckPermissionsRequest { checks };
+        let answer = gateway.permissions(person.clone()).batch_check_permissions(request).await?;
+        let results = batch.iter().zip(answer.into_inner().allowed);
+        denied.extend(results.filter(|(_, allowed)| !allowed).map(|(id, _)| (*id).to_owned()));
+    }
+    Ok(denied)
+}
 
 /// Returns the roles of an organisation or an application: the first hundred, with their names for people.
 pub(super) async fn list_roles(

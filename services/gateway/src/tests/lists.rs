@@ -219,7 +219,7 @@ async fn a_permission_is_checked_and_explained() {
         {"subject_id":"u2","organisation_id":"o2","permission":"members.read"}]}"#;
     let answer = call(&double.gateway, "POST", "/api/permission-checks", body).await;
     let allowed = &answer.json()["allowed"];
-    assert_eq!((&allowed[0], &allowed[1]), (&true.into(), &false.into()));
+    assert_eq!((&allowed[0], &allowed[7]), (&true.into(), &false.into()));
     let request = double.last_request::<BatchCheckPermissionsRequest>();
     assert_eq!((request.checks.len(), &*request.checks[1].subject_id), (2, "u2"));
 

@@ -14,7 +14,7 @@ use api::{
 };
 use kernel::Uuid;
 use serde_json::{Value, json};
-use stories::{Client, PASSWORD, Platform};
+use stories::{Client, OWNER, PASSWORD, Platform};
 use testkit::{eventually, with_token};
 use tonic::Code;
 
@@ -227,4 +227,37 @@ async fn t10_each_reader_sees_only_their_part_of_a_person() {
     scene.check_rest().await;
     scene.check_grpc().await;
     scene.check_policy().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_help_desk_is_told_of_an_archived_organisation_and_gets_no_link_into_it() {
+    let platform = Platform::on_sqlite().await;
+    let owner = platform.owner().await;
+    let trust = owner.create_organisation("North Trust", None).await;
+    let school = owner.create_organisation("Hillside", Some(&trust)).await;
+    let nursery = owner.create_organisation("Nursery", Some(&trust)).await;
+    platform.member(&owner, &Uuid::nil().to_string(), HELP_DESK, "helpdesk").await;
+    let tom = platform.member(&owner, &school, TOM, "user").await;
+    owner.invite(&nursery, TOM, "user").await;
+    let account = format!("/platform/users/{}", text(&tom.get("/api/me").await.expect(200)["id"]));
+    let audit_log = format!("/organisations/{trust}/history");
+    let help_desk = owner.sign_in_at_the_page(HELP_DESK, PASSWORD).await;
+
+    for archived in [false, true] {
+        for id in [&school, &nursery].into_iter().filter(|_| archived) {
+            let path = format!("/api/organisations/{id}");
+            owner.patch(&path, &json!({ "archived": true })).await.expect(200);
+        }
+        for path in [&account, &audit_log] {
+            let page = owner.open_with_cookie(path, &help_desk).await;
+            assert!(page.contains("Hillside") && !page.contains("was refused"), "{page}");
+            for id in [&school, &nursery] {
+                assert_eq!(page.contains(&format!("/organisations/{id}")), !archived, "{page}");
+            }
+            assert_eq!(page.contains(" is closed"), archived && *path == account, "{page}");
+        }
+    }
+    let cookie = owner.sign_in_at_the_page(OWNER, PASSWORD).await;
+    let page = owner.open_with_cookie(&account, &cookie).await;
+    assert!(page.contains(&format!("/organisations/{school}/settings")), "{page}");
 }

@@ -7,6 +7,8 @@ mod note;
 mod part;
 mod sentence;
 
+use std::collections::HashSet;
+
 use api::organisation::v1::{
     AuditPerson, AuditRecord, ListAuditRecordsRequest, ListAuditRecordsResponse,
 };
@@ -28,7 +30,10 @@ use crate::{
         problem::Problem,
         timestamp::moment,
     },
-    pages::tabs::{Tabs, name_or_address},
+    pages::{
+        rights::denied_at,
+        tabs::{Tabs, name_or_address},
+    },
     web::{FormErrors, SignedIn, language, page},
 };
 
@@ -59,8 +64,8 @@ struct Day {
 struct Entry {
     time: String,
     sentence: Vec<Part>,
-    /// The identifier and name of the organisation, if it is one below.
-    place: Option<(String, String)>,
+    /// The organisation, if it is one below.
+    place: Option<Part>,
 }
 
 /// `GET /organisations/{id}/history?person=&actor=&who=&kind=&from=&until=&outcome=&page_token=`: lists what happened
@@ -89,37 +94,64 @@ async fn list(
     if content.choice.who.is_empty() {
         let request =
             ListAuditRecordsRequest { filter: Some(filter), page_token, ..Default::default() };
-        let listed = gateway.audit(person).list_audit_records(request).await?.into_inner();
+        let listed = gateway.audit(person.clone()).list_audit_records(request).await?.into_inner();
         let names = Names { names: listed.names, members: listed.members };
         if let Some(name) = names.names.get(content.choice.chosen()) {
             content.choice.name = name.clone();
         }
-        content.days = by_day(&names, &id, &listed.records);
+        let below = listed
+            .records
+            .iter()
+            .map(|it| &*it.organisation_id)
+            .filter(|it| !it.is_empty() && *it != id)
+            .collect();
+        let hidden = denied_at(&gateway, &person, "organisations.read", below).await?;
+        content.days = by_day(&names, &id, &listed.records, &hidden);
         content.next_page_token = listed.next_page_token;
     }
     Ok(page(StatusCode::OK, content))
 }
 
-/// Writes records as sentences without links, each with its time.
-pub(in crate::pages) fn in_words(
-    listed: ListAuditRecordsResponse,
-) -> Vec<(String, Option<Timestamp>)> {
-    let names = Names { names: listed.names, members: listed.members };
-    let text = |record| names.sentence(record).into_iter().map(|part| part.text).collect();
-    listed.records.iter().map(|record| (text(record), record.at)).collect()
+/// A record as a sentence without links.
+pub(in crate::pages) struct Activity {
+    pub sentence: String,
+    /// The name of the organisation, if it is one below.
+    pub place: Option<String>,
+    pub at: Option<Timestamp>,
 }
 
-fn by_day(names: &Names, organisation: &str, records: &[AuditRecord]) -> Vec<Day> {
+/// Writes the records of an organisation, and of those below it, without links.
+pub(in crate::pages) fn in_words(
+    organisation: &str,
+    listed: ListAuditRecordsResponse,
+) -> Vec<Activity> {
+    let names = Names { names: listed.names, members: listed.members };
+    let activity = listed.records.iter().map(|record| Activity {
+        sentence: names.sentence(record).into_iter().map(|part| part.text).collect(),
+        place: names.place(organisation, record).map(|part| part.text),
+        at: record.at,
+    });
+    activity.collect()
+}
+
+/// Groups records by day. No link leads into a `hidden` organisation, such as an archived one for the help desk.
+fn by_day(
+    names: &Names,
+    organisation: &str,
+    records: &[AuditRecord],
+    hidden: &HashSet<String>,
+) -> Vec<Day> {
     let mut days = Vec::<Day>::new();
     for record in records {
         let Some(at) = moment(record.at) else { continue };
-        let place = names.names.get(&record.organisation_id);
-        let place = place.filter(|_| record.organisation_id != organisation);
-        let entry = Entry {
+        let mut entry = Entry {
             time: language::time(&at),
             sentence: names.sentence(record),
-            place: place.map(|name| (record.organisation_id.clone(), name.clone())),
+            place: names.place(organisation, record),
         };
+        for part in entry.sentence.iter_mut().chain(&mut entry.place) {
+            part.link.take_if(|link| link.split('/').any(|id| hidden.contains(id)));
+        }
         let date = language::date(&at);
         match days.last_mut() {
             Some(day) if day.date == date => day.entries.push(entry),

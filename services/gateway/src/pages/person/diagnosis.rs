@@ -96,6 +96,9 @@ impl Profile {
 
     fn diagnose_membership(&self, tabs: &Tabs, member: &Membership) -> Option<Diagnosis> {
         let id = &member.organisation_id;
+        if self.is_archived(id) {
+            return self.diagnose_archived(tabs, id, &member.organisation_display_name);
+        }
         let date = day(member.expires_at);
         let values = [("organisation", &*member.organisation_display_name), ("date", &*date)];
         let path = self.path_of(member);
@@ -126,6 +129,9 @@ impl Profile {
     fn diagnose_invitation(&self, tabs: &Tabs, open: &OpenInvitation) -> Option<Diagnosis> {
         use InvitationDeliveryState::{Bounced, Failed, Suppressed};
         let invitation = &open.invitation;
+        if self.is_archived(&invitation.organisation_id) {
+            return self.diagnose_archived(tabs, &invitation.organisation_id, &open.organisation);
+        }
         let reason = &invitation.delivery_reason;
         let date = day(invitation.expires_at);
         let state = mail_in_words(invitation);
@@ -157,6 +163,16 @@ impl Profile {
                 .link(may_correct, "invitation-correct", &format!("{}/email", open.path()))
                 .link(!may_resend, "person-open-invitation", &open.path()),
         )
+    }
+
+    /// An archived organisation is a diagnosis only for a person who belongs to no other.
+    fn diagnose_archived(&self, tabs: &Tabs, id: &str, name: &str) -> Option<Diagnosis> {
+        let may_restore = self.may_open(tabs, id);
+        self.memberships.iter().all(|it| self.is_archived(&it.organisation_id)).then(|| {
+            Diagnosis::new("alert", "diagnosis-archived", &[("organisation", name)])
+                .advice(!may_restore, "diagnosis-ask-organisation")
+                .link(may_restore, "settings", &format!("/organisations/{id}/settings"))
+        })
     }
 
     fn diagnose_email(&self, tabs: &Tabs, email: &Delivery) -> Diagnosis {

@@ -176,7 +176,7 @@ answering!(PermissionService as services {
     check_permission(CheckPermissionRequest) -> CheckPermissionResponse =
         CheckPermissionResponse { allowed: !services.0.lock().unwrap().denies };
     batch_check_permissions(BatchCheckPermissionsRequest) -> BatchCheckPermissionsResponse =
-        BatchCheckPermissionsResponse { allowed: [[true, false], [true; 2], [true; 2], [true; 2]].concat() };
+        BatchCheckPermissionsResponse { allowed: [[true; 2], [true; 2], [true; 2], [true, false]].concat() };
     list_permitted_organisations(ListPermittedOrganisationsRequest)
         -> ListPermittedOrganisationsResponse = ListPermittedOrganisationsResponse {
             organisation_ids: vec!["o1".to_owned()],

@@ -64,6 +64,13 @@ impl Names {
         Some(Part { text, link: at.map(|at| format!("/organisations/{at}/members/{person}")) })
     }
 
+    /// Returns the organisation of a record, unless it is the one whose audit log this is.
+    pub fn place(&self, here: &str, record: &AuditRecord) -> Option<Part> {
+        let id = &record.organisation_id;
+        let text = self.names.get(id).filter(|_| id != here)?.clone();
+        Some(Part { text, link: Some(format!("/organisations/{id}")) })
+    }
+
     /// Returns the name of the thing that the action was about: an application, a role or an organisation.
     pub fn thing(&self, record: &AuditRecord) -> Part {
         let id = application(record).unwrap_or(&record.target_id);

@@ -1,0 +1,130 @@
+//! The lists on the page of a person, each as far as the reader may see it.
+
+use api::{
+    notification::v1::{Delivery, ListDeliveriesRequest},
+    organisation::v1::{
+        AuditFilter, ListAuditRecordsRequest, ListInvitationsRequest, ListMembershipsRequest,
+        ListSubjectMembershipsRequest, Membership,
+    },
+};
+use service::{Auth, deadline};
+use tonic::Status;
+
+use super::{INVITATIONS, NEWEST, OpenInvitation};
+use crate::{
+    http::clients::{Gateway, OPTIONAL_CALL_TIMEOUT},
+    pages::{
+        organisation::audit_log::{self, Activity},
+        tabs::Tabs,
+    },
+};
+
+/// Returns a member's memberships here and below, this one first, and whether there are more.
+pub(super) async fn memberships(
+    gateway: &Gateway,
+    person: &Auth,
+    tabs: &Tabs,
+    member: &Membership,
+) -> Result<(Vec<Membership>, bool), Status> {
+    let organisation_display_name = tabs.organisation.display_name.clone();
+    let mut own = Membership { organisation_display_name, ..member.clone() };
+    // People can open their own page without this permission.
+    if !tabs.may("members.read") {
+        let request = ListSubjectMembershipsRequest {
+            show_applications: true,
+            page_size: 100,
+            ..Default::default()
+        };
+        let listed = gateway.memberships(person.clone()).list_subject_memberships(request).await?;
+        let listed = listed.into_inner().memberships.into_iter();
+        let here = listed.filter(|it| it.organisation_id == own.organisation_id);
+        own.applications = here.flat_map(|it| it.applications).collect();
+        return Ok((vec![own], false));
+    }
+    let request = ListMembershipsRequest {
+        organisation_id: tabs.organisation.id.clone(),
+        user_id: member.user_id.clone(),
+        recursive: !tabs.is_platform,
+        show_applications: true,
+        page_size: 100,
+        ..Default::default()
+    };
+    let listed = gateway.memberships(person.clone()).list_memberships(request).await?.into_inner();
+    let (here, below): (Vec<_>, _) =
+        listed.memberships.into_iter().partition(|it| it.organisation_id == own.organisation_id);
+    own.applications = here.into_iter().flat_map(|it| it.applications).collect();
+    Ok(([vec![own], below].concat(), !listed.next_page_token.is_empty()))
+}
+
+/// Returns the newest invitations of an address, here and below, without the names of their organisations.
+pub(super) async fn invitations(
+    gateway: &Gateway,
+    person: &Auth,
+    tabs: &Tabs,
+    email: &str,
+) -> Result<Vec<OpenInvitation>, Status> {
+    if email.is_empty() || !tabs.may("invitations.read") || !tabs.may("organisations.read") {
+        return Ok(Vec::new());
+    }
+    let request = ListInvitationsRequest {
+        organisation_id: tabs.organisation.id.clone(),
+        recursive: !tabs.is_platform,
+        email: email.to_owned(),
+        order_by: "created_at desc".to_owned(),
+        page_size: INVITATIONS,
+        ..Default::default()
+    };
+    let listed = gateway.invitations(person.clone()).list_invitations(request).await?.into_inner();
+    let open = listed.invitations.into_iter().map(|invitation| OpenInvitation {
+        may_resend: invitation.may_reissue,
+        organisation: String::new(),
+        invitation,
+    });
+    Ok(open.collect())
+}
+
+/// Returns the newest emails of an organisation to an address, or without an organisation, all emails to it. The page
+/// is useful without them, so an error gives `None`.
+pub(super) async fn emails(
+    gateway: &Gateway,
+    person: &Auth,
+    organisation: &str,
+    email: &str,
+) -> Option<Vec<Delivery>> {
+    // Without a recipient, the list would have everybody's emails.
+    if email.is_empty() {
+        return Some(Vec::new());
+    }
+    let request = ListDeliveriesRequest {
+        organisation_id: organisation.to_owned(),
+        recipient: email.to_owned(),
+        order_by: "created_at desc".to_owned(),
+        page_size: NEWEST,
+        ..Default::default()
+    };
+    let mut service = gateway.deliveries(person.clone());
+    let listed =
+        deadline::within(OPTIONAL_CALL_TIMEOUT, service.list_deliveries(request)).await?.ok()?;
+    Some(listed.into_inner().deliveries)
+}
+
+/// Returns the newest audit records about a person, here and below, in words.
+pub(super) async fn activity(
+    gateway: &Gateway,
+    person: &Auth,
+    tabs: &Tabs,
+    user: &str,
+) -> Result<Vec<Activity>, Status> {
+    if !tabs.may("audit.read") {
+        return Ok(Vec::new());
+    }
+    let filter = AuditFilter {
+        organisation_id: tabs.organisation.id.clone(),
+        person_id: user.to_owned(),
+        ..Default::default()
+    };
+    let request =
+        ListAuditRecordsRequest { filter: Some(filter), page_size: NEWEST, ..Default::default() };
+    let listed = gateway.audit(person.clone()).list_audit_records(request).await?;
+    Ok(audit_log::in_words(&tabs.organisation.id, listed.into_inner()))
+}
