@@ -351,3 +351,40 @@ async fn bulk_actions_change_access_and_every_list_is_exported() {
         assert!(file.lines().count() == 2 && file.contains(EVE), "{path}: {file}");
     }
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_list_of_invitations_names_the_application() {
+    let scene = Scene::set().await;
+    let wiki = scene.register(json!({ "display_name": "Wiki" })).await;
+    scene.invite(&scene.owner, EVE, &wiki, &["editor"]).await.expect(201);
+    let cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
+    for list in ["invitations", "invitations.csv"] {
+        let path = format!("/organisations/{}/{list}", scene.school);
+        let text = scene.owner.open_with_cookie(&path, &cookie).await;
+        assert!(text.contains("Wiki: editor"), "{text}");
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_people_export_has_the_sign_ins_of_members_but_not_of_invitees() {
+    let scene = Scene::set().await;
+    let wiki = scene.register(json!({})).await;
+    let rival = scene.owner.create_organisation("Rival Trust", None).await;
+    scene.platform.member(&scene.owner, &rival, EVE, "user").await;
+    scene.grant(&wiki, &scene.school, "editor").await;
+    scene.invite(&scene.owner, EVE, &wiki, &["editor"]).await.expect(201);
+    let cookie = scene.owner.sign_in_at_the_page(OWNER, PASSWORD).await;
+    let path = format!("/organisations/{}/applications/{}/people.csv", scene.trust, wiki.id);
+    let file = eventually("the member's sign-in is known", async || {
+        let file = scene.owner.open_with_cookie(&path, &cookie).await;
+        file.contains(",active,2026-01-01,2026-01-01,Not set up").then_some(file)
+    })
+    .await;
+    assert!(file.contains(",Date,Last sign-in,Two-step verification"), "{file}");
+    assert!(file.lines().any(|it| it.contains(EVE) && it.ends_with(",,")), "{file}");
+
+    let member = format!("/api/organisations/{}/members/{}", scene.school, scene.ada);
+    scene.owner.patch(&member, &json!({ "status": "suspended" })).await.expect(200);
+    let file = scene.owner.open_with_cookie(&path, &cookie).await;
+    assert!(file.contains(",suspended,"), "{file}");
+}

@@ -176,11 +176,14 @@ impl Invitations {
 }
 
 /// Names the application of an invitation, with the roles that it offers there.
-fn access_in_words(invitation: &Invitation) -> String {
-    let name = kernel::isolate(&invitation.application_display_name);
-    match invitation.application_role_display_names.as_slice() {
-        [] => name.into_owned(),
-        roles => format!("{name}: {}", application_role_list(roles)),
+///
+/// A listed invitation has only the identifier of its application.
+fn access_in_words(invitation: &Invitation, applications: &Choices) -> String {
+    let roles = application_role_list(&invitation.application_role_display_names);
+    match applications.iter().find(|(id, _)| *id == invitation.application_id) {
+        Some((_, name)) if roles.is_empty() => kernel::isolate(name).into_owned(),
+        Some((_, name)) => format!("{}: {roles}", kernel::isolate(name)),
+        None => roles,
     }
 }
 

@@ -27,7 +27,8 @@ pub(in crate::pages::organisation) async fn export(
     let filter = ListFilter::read(&id, parameters)?;
     let request = filter.request(&id, filter.group);
     // The days are in the time zone of the organisation.
-    Tabs::read(&gateway, &person, &id, "invitations").await?;
+    let tabs = Tabs::read(&gateway, &person, &id, "invitations").await?;
+    let applications = lists::applications(&gateway, &person, &tabs).await?;
     let page = move |page_token| {
         let request = ListInvitationsRequest { page_size: 100, page_token, ..request.clone() };
         let mut service = gateway.invitations(person.clone());
@@ -46,12 +47,12 @@ pub(in crate::pages::organisation) async fn export(
         "members-invited",
         "member-until",
     ];
-    let cells = |it: Invitation, zone| {
+    let cells = move |it: Invitation, zone| {
         [
             it.display_name.clone(),
             it.email.clone(),
             role_list(&it.role_display_names),
-            access_in_words(&it),
+            access_in_words(&it, &applications),
             state_in_words(&it),
             mail_in_words(&it),
             day(it.created_at, zone),
