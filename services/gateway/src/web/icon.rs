@@ -1,12 +1,13 @@
 //! Icons. They are inline SVG, so that they have the colour of the text beside them.
 
-const SHAPES: [(&str, &str); 23] = [
+const SHAPES: [(&str, &str); 25] = [
     ("alert", r#"<path d="M8 2.2 14.3 13.3H1.7zM8 6.5v3M8 11.4v.1"/>"#),
     (
         "apps",
         r#"<rect x="2.3" y="2.3" width="4.5" height="4.5" rx="1.2"/><rect x="9.2" y="2.3" width="4.5" height="4.5" rx="1.2"/><rect x="2.3" y="9.2" width="4.5" height="4.5" rx="1.2"/><circle cx="11.45" cy="11.45" r="2.3"/>"#,
     ),
     ("clock", r#"<circle cx="8" cy="8" r="6.2"/><path d="M8 4.7V8l2.2 1.4"/>"#),
+    ("down", r#"<path d="m4.5 6.5 3.5 3.4 3.5-3.4"/>"#),
     ("export", r#"<path d="M8 2.3v7.5M5 7l3 3 3-3M2.7 11.3v2.2h10.6v-2.2"/>"#),
     ("home", r#"<path d="M2.5 7 8 2.3 13.5 7v6.5h-3.7V9.7H6.2v3.8H2.5z"/>"#),
     ("inbox", r#"<path d="M2 9l1.7-6h8.6L14 9v4H2zM2 9h3.4l.9 1.6h3.4l.9-1.6H14"/>"#),
@@ -35,6 +36,7 @@ const SHAPES: [(&str, &str); 23] = [
         r#"<rect x="4.2" y="1.7" width="7.6" height="12.6" rx="1.8"/><path d="M7.2 11.9h1.6"/>"#,
     ),
     ("plus", r#"<path d="M8 3.3v9.4M3.3 8h9.4"/>"#),
+    ("pulse", r#"<path d="M1.7 8.2h2.7L6.3 3l3.4 10 1.9-4.8h2.7"/>"#),
     ("search", r#"<circle cx="7" cy="7" r="4.4"/><path d="m10.3 10.3 3.3 3.3"/>"#),
     (
         "settings",

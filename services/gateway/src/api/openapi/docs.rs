@@ -239,8 +239,15 @@ fn prose(description: &str) -> String {
     description.split("\n\n").filter(|it| !it.is_empty()).map(paragraph).collect()
 }
 
-/// Turns `access-requests` into `Access requests`.
+/// Turns `access-requests` into `Access requests`. Generated clients depend on the tags, so some keep older words.
 fn title(tag: &str) -> String {
+    let tag = match tag {
+        "history" => "audit log",
+        "mail-sender" => "email sender",
+        "mail-templates" => "email templates",
+        "openid" => "OpenID Connect",
+        tag => tag,
+    };
     let (first, rest) = tag.split_at_checked(1).unwrap_or_default();
     first.to_uppercase() + &rest.replace('-', " ")
 }

@@ -23,8 +23,8 @@ use crate::{
     },
 };
 
-/// The colour that the field shows if no organisation has one.
-const USUAL_COLOUR: &str = "#1f4f8f";
+/// The colour that the field shows if no organisation has one: `--accent` of the style sheet.
+const USUAL_COLOUR: &str = "#3d46b4";
 /// The largest file that the organisation service takes as a logo. A larger one may not fit into a call.
 const LARGEST_LOGO: usize = 1_000_000;
 
