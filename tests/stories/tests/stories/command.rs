@@ -133,6 +133,41 @@ async fn run(
     (status.code(), process.stdout(), process.stderr())
 }
 
+#[tokio::test]
+async fn an_invited_address_is_corrected_from_the_command_line() {
+    let folder = tempfile::tempdir().expect("a folder");
+    let (process, url) = up(folder.path(), "up").await;
+    let printed = process.stdout();
+    let email = word_after(&printed, "Sign in as");
+    let password = word_after(&printed, "Password");
+    let identity = format!("http://{}", word_after(&printed, "gRPC"));
+    let organisation = format!("http://{}", word_after(&printed, " identity,"));
+    let environment = [
+        ("USHER_IDENTITY_URL", &*identity),
+        ("USHER_ORGANISATION_URL", &organisation),
+        ("USHER_PASSWORD", &password),
+    ];
+    let owner = Client::anonymous(&url).sign_in(&email, &password).await;
+    let root = owner.create_organisation("ABC Holdings", None).await;
+    let wrong = owner.invite(&root, "aad@example.com", "admin").await;
+    let correct = async |address: &str| {
+        let verb = ["invitations", "correct-email", &wrong, address];
+        let arguments = [verb, ["--email", &email, "--output", "json"]].concat();
+        run(folder.path(), &arguments, &environment).await
+    };
+
+    assert_ne!(correct("no address").await.0, Some(0));
+    assert_eq!(owner.state_of(&wrong).await, "pending");
+
+    let (code, printed, stderr) = correct("ada@example.com").await;
+    assert_eq!(code, Some(0), "{stderr}");
+    assert_eq!(owner.state_of(&wrong).await, "revoked");
+    let new: serde_json::Value = serde_json::from_str(&printed).expect("JSON");
+    assert_eq!(new["email"], "ada@example.com", "{printed}");
+    assert_eq!(new["roles"], json!(["admin"]));
+    assert_eq!(owner.state_of(new["id"].as_str().expect("an ID")).await, "pending");
+}
+
 /// An operator verifies the history, writes down its head, and later verifies the history against that head.
 #[tokio::test]
 async fn the_history_is_verified_from_the_command_line() {
