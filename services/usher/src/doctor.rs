@@ -5,6 +5,7 @@
 mod certificates;
 mod directories;
 mod finding;
+mod integrations;
 mod replication;
 mod secrets;
 mod servers;
@@ -124,18 +125,22 @@ async fn run_checks(
             return findings;
         }
     };
-    let (tables, broker, cache, mail, services, process, directories) = tokio::join!(
+    // Setting up the integrations blocks this task, which could use up the cache's short timeout.
+    let cache_first = async {
+        let cache = servers::cache(&infra).await;
+        (cache, tokio::join!(directories::check(&infra), integrations::check(&infra)))
+    };
+    let (tables, broker, mail, services, process, (cache, (directories, integrations))) = tokio::join!(
         tables::check(&infra.settings),
         servers::broker(&infra),
-        servers::cache(&infra),
         servers::mail(&infra, mail_to),
         servers::services(infra.settings.process_kind, &peers),
         servers::process(management, should_run),
-        directories::check(&infra),
+        cache_first,
     );
     findings.extend(tables.into_iter().chain(broker).chain(cache).chain(mail));
     findings.extend(services.into_iter().chain(process));
     findings.extend(directories);
-    findings.extend(servers::keycloak(&infra).await);
+    findings.extend(integrations);
     findings
 }

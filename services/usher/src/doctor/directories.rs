@@ -1,14 +1,12 @@
 use api::identity::v1::DirectoryFinding;
-use service::{Infra, ProcessKind};
+use service::Infra;
 
 use super::{finding::Finding, tables};
 
 /// Tests each SSO identity provider and LDAP directory. Only the identity service talks to them.
 pub(super) async fn check(infra: &Infra) -> Vec<Finding> {
-    let is_identity =
-        matches!(infra.settings.process_kind, ProcessKind::Identity | ProcessKind::AllInOne);
     // Tables in another format have their own finding.
-    if !is_identity || !tables::are_current(&infra.settings, &identity::TABLES).await {
+    if !tables::are_usable(&infra.settings, &identity::TABLES).await {
         return Vec::new();
     }
     let directories = match identity::check_all_directories(infra).await {

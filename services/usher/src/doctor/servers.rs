@@ -150,22 +150,6 @@ fn refusal(error: MailError) -> (bool, String) {
     }
 }
 
-/// Tests the realm and the application of the Keycloak service.
-pub(super) async fn keycloak(infra: &Infra) -> Option<Finding> {
-    if infra.settings.process_kind != ProcessKind::Keycloak {
-        return None;
-    }
-    let outcome = with_timeout(keycloak::check(infra)).await;
-    Some(match outcome.and_then(|it| it.map_err(|error| format!("{error:#}"))) {
-        Ok(()) => Finding::good("keycloak", "the group, the roles and the application can be read"),
-        Err(error) => Finding::bad(
-            "keycloak",
-            error,
-            "check the keycloak_* settings, and the permissions of both service accounts",
-        ),
-    })
-}
-
 /// The services that a service calls.
 fn called_by(process_kind: ProcessKind) -> &'static [&'static str] {
     match process_kind {

@@ -13,7 +13,7 @@ use crate::migrate::TABLES;
 pub(super) async fn check(settings: &Settings) -> Vec<Finding> {
     let is_up = settings.process_kind == ProcessKind::AllInOne;
     let mut findings = Vec::new();
-    for tables in TABLES.iter().filter(|it| is_up || it.service == settings.process_kind.name()) {
+    for tables in TABLES.iter().filter(|it| are_own(settings, it)) {
         let check = format!("{} tables", tables.service);
         let plan = match with_timeout(plan(&settings.database_url, tables)).await {
             Ok(Ok(plan)) => plan,
@@ -50,9 +50,14 @@ pub(super) async fn check(settings: &Settings) -> Vec<Finding> {
     findings
 }
 
-/// Returns true if the tables of a service can be read, and have the format of this version.
-pub(super) async fn are_current(settings: &Settings, tables: &Tables) -> bool {
-    matches!(with_timeout(plan(&settings.database_url, tables)).await, Ok(Ok(plan)) if plan.from == Some(plan.to))
+fn are_own(settings: &Settings, tables: &Tables) -> bool {
+    settings.process_kind == ProcessKind::AllInOne || tables.service == settings.process_kind.name()
+}
+
+/// Returns true if the tables belong to the process, can be read, and have the format of this version.
+pub(super) async fn are_usable(settings: &Settings, tables: &Tables) -> bool {
+    are_own(settings, tables)
+        && matches!(with_timeout(plan(&settings.database_url, tables)).await, Ok(Ok(plan)) if plan.from == Some(plan.to))
 }
 
 /// Clock skew from the database at which `usher doctor` fails. Services then refuse each other's new tokens.
