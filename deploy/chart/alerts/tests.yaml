@@ -189,3 +189,94 @@ tests:
     interval: 1m
     promql_expr_test:
       - { expr: *firing, eval_time: 15m }
+
+  - name: UsherDirectoryDown
+    interval: 1m
+    input_series:
+      - { series: 'usher_directories{kind="sso", state="down"}', values: 0x5 1x10 }
+      - { series: 'usher_directories{kind="ldap", state="up"}', values: 1x15 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 9m }
+      - { expr: *firing, eval_time: 10m, exp_samples: [{ labels: '{alertname="UsherDirectoryDown"}', value: 1 }] }
+
+  - name: UsherKeycloakDown
+    interval: 1m
+    input_series:
+      - { series: 'usher_connected{service="keycloak", to="keycloak"}', values: 1x5 0x10 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 9m }
+      - { expr: *firing, eval_time: 10m, exp_samples: [{ labels: '{alertname="UsherKeycloakDown"}', value: 1 }] }
+
+  - name: UsherKeycloakDown without its service
+    interval: 1m
+    input_series:
+      - { series: 'usher_connected{service="keycloak", to="keycloak"}', values: 1x5 stale }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 9m }
+      - { expr: *firing, eval_time: 10m, exp_samples: [{ labels: '{alertname="UsherKeycloakDown"}', value: 1 }] }
+
+  - name: UsherWebhooksWait
+    interval: 1m
+    input_series:
+      - { series: 'usher_webhook_failing_seconds', values: 0x5 60+60x10 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 14m }
+      - { expr: *firing, eval_time: 15m, exp_samples: [{ labels: '{alertname="UsherWebhooksWait"}', value: 1 }] }
+
+  - name: UsherWebhooksFail
+    interval: 1m
+    input_series:
+      - { series: 'usher_webhook_failing_tenants', values: 2x5 3x10 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 13m }
+      - { expr: *firing, eval_time: 14m, exp_samples: [{ labels: '{alertname="UsherWebhooksFail"}', value: 1 }] }
+
+  - name: UsherSmsGatewayDown
+    interval: 1m
+    input_series:
+      - { series: 'usher_sms_gateway_up', values: 1x5 0x10 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 9m }
+      - { expr: *firing, eval_time: 10m, exp_samples: [{ labels: '{alertname="UsherSmsGatewayDown"}', value: 1 }] }
+
+  - name: UsherSmsWait
+    interval: 1m
+    input_series:
+      - { series: 'usher_connected{service="mailer", to="sms-gateway"}', values: 1x5 0x10 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 9m }
+      - { expr: *firing, eval_time: 10m, exp_samples: [{ labels: '{alertname="UsherSmsWait"}', value: 1 }] }
+
+  - name: UsherMfaLockouts
+    interval: 1m
+    input_series:
+      - { series: 'usher_mfa_locked_accounts', values: 4x5 5x10 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 9m }
+      - { expr: *firing, eval_time: 10m, exp_samples: [{ labels: '{alertname="UsherMfaLockouts"}', value: 1 }] }
+
+  - name: A gateway that fails its health check but sends SMS causes no alert
+    interval: 1m
+    input_series:
+      - { series: 'usher_sms_gateway_up', values: 0x10 }
+      - { series: 'usher_sms_attempts_total{outcome="sent"}', values: 0+1x10 }
+    promql_expr_test:
+      - { expr: *firing, eval_time: 10m }
+
+  - name: One tenant's integrations and a visitor's sign-ins page nobody
+    interval: 1m
+    input_series:
+      - { series: 'usher_webhook_endpoints{state="down"}', values: 50x30 }
+      - { series: 'usher_webhook_failing_seconds', values: 0+60x30 }
+      - { series: 'usher_webhook_failing_tenants', values: 1x30 }
+      - { series: 'usher_dead_letters_waiting', values: 0+9x30 }
+      - { series: 'usher_directories{kind="sso", state="down"}', values: 1x30 }
+      - { series: 'usher_sso_sign_ins_total{outcome="invalid"}', values: 0+99x30 }
+      - { series: 'usher_mfa_locked_accounts', values: 50x30 }
+      - { series: 'usher_sms_attempts_total{outcome="delayed"}', values: 0 3x5 4x24 }
+      - { series: 'usher_queue_messages{queue="mailer.accounts"}', values: 0 1x30 }
+      - { series: 'usher_queue_consumers{queue="mailer.accounts"}', values: 1x30 }
+      - { series: 'usher_connected{service="mailer", to="sms-gateway"}', values: 0x30 }
+      - { series: 'usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession", code="Unauthenticated"}', values: 0+99x30 }
+    promql_expr_test:
+      - { expr: 'ALERTS{severity="critical", alertname!="UsherServiceGone"}', eval_time: 30m }

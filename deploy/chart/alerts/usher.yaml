@@ -1,6 +1,6 @@
 # Prometheus alerting rules. docs/operate/runbooks.md has a runbook for each.
 #
-# critical: users are affected now. warning: investigate on the same day.
+# critical: users are affected now, so page the operator. warning: investigate on the same day.
 #
 # Rates cover three minutes and must stay too high for four, so that a single failure fires no alert.
 groups:
@@ -18,11 +18,15 @@ groups:
           description: An invitation email has been queued for {{ humanizeDuration $value }}. Sending usually takes less than a second.
           runbook_url: https://example.com/usher/runbooks.md#usherinvitationswait
 
+      # A deferred SMS waits in mailer.accounts for up to 30 minutes, and has its own alerts.
       - alert: UsherMailsWait
         expr: |
           max by (queue) (usher_queue_messages{queue!="mailer.invitations"}) > 0
           unless (
-            max by (queue) (usher_queue_messages) <= scalar(sum(increase(usher_events_total{event="notification.delivery.sent.v1"}[5m])))
+            (
+              max by (queue) (usher_queue_messages) <= scalar(sum(increase(usher_events_total{event="notification.delivery.sent.v1"}[5m])))
+              or max by (queue) (usher_queue_messages{queue="mailer.accounts"}) <= scalar(sum(increase(usher_sms_attempts_total{outcome="delayed"}[35m])))
+            )
             and max by (queue) (usher_queue_consumers) > 0
           )
         for: 4m
@@ -69,13 +73,14 @@ groups:
           runbook_url: https://example.com/usher/runbooks.md#ushercallsfail
 
       # FailedPrecondition means that the password was right, and that MFA or a password change comes next.
+      # Any visitor can cause this, so it pages nobody. UsherCallsFail does if the service is at fault.
       - alert: UsherSignInsFail
         expr: |
           sum(rate(usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession", code!~"Ok|FailedPrecondition"}[5m]))
             / sum(rate(usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession"}[5m])) > 0.9
           and
           sum(increase(usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession"}[5m])) > 10
-        labels: { severity: critical }
+        labels: { severity: warning }
         annotations:
           summary: Almost all sign-ins fail
           description: In five minutes, {{ humanizePercentage $value }} of sign-ins failed.
@@ -96,7 +101,7 @@ groups:
           runbook_url: https://example.com/usher/runbooks.md#usherservicegone
 
       - alert: UsherDisconnected
-        expr: min by (service, to) (usher_connected) == 0
+        expr: min by (service, to) (usher_connected{to!~"keycloak|sms-gateway"}) == 0
         for: 4m
         labels: { severity: critical }
         annotations:
@@ -145,3 +150,72 @@ groups:
           summary: A TLS certificate between the services expires soon
           description: The certificate in {{ $labels.file }} expires in {{ humanizeDuration $value }}. After that, the services cannot call each other.
           runbook_url: https://example.com/usher/runbooks.md#ushercertificateends
+
+      # A directory may be one tenant's, so this pages nobody.
+      - alert: UsherDirectoryDown
+        expr: max by (kind) (usher_directories{state="down"}) > 0
+        for: 4m
+        labels: { severity: warning }
+        annotations:
+          summary: An SSO provider or LDAP server is unusable
+          description: "Directories that fail their {{ $labels.kind }} health check: {{ $value }}."
+          runbook_url: https://example.com/usher/runbooks.md#usherdirectorydown
+
+      # The service is optional, so it is missed only for a day after it last ran.
+      - alert: UsherKeycloakDown
+        expr: |
+          min(usher_connected{to="keycloak"}) == 0
+          or (count(count_over_time(usher_connected{to="keycloak"}[1d])) unless count(usher_connected{to="keycloak"}))
+        for: 4m
+        labels: { severity: critical }
+        annotations:
+          summary: Changes of access do not reach Keycloak
+          description: The Keycloak service is down, or cannot read its realm. Users keep access that was removed.
+          runbook_url: https://example.com/usher/runbooks.md#usherkeycloakdown
+
+      # This alert and the next wait for the retry after six minutes.
+      - alert: UsherWebhooksWait
+        expr: max(usher_webhook_failing_seconds) > 300
+        for: 4m
+        labels: { severity: warning }
+        annotations:
+          summary: An application does not receive its webhooks
+          description: An endpoint has been failing for {{ humanizeDuration $value }}. Its application does not learn that access was removed.
+          runbook_url: https://example.com/usher/runbooks.md#usherwebhookswait
+
+      - alert: UsherWebhooksFail
+        expr: max(usher_webhook_failing_tenants) >= 3
+        for: 8m
+        labels: { severity: critical }
+        annotations:
+          summary: No webhooks are being delivered
+          description: The webhooks of {{ $value }} root organisations have begun to fail, and none has been delivered since.
+          runbook_url: https://example.com/usher/runbooks.md#usherwebhooksfail
+
+      - alert: UsherSmsGatewayDown
+        expr: min(usher_sms_gateway_up) == 0 unless sum(increase(usher_sms_attempts_total{outcome="sent"}[3m])) > 0
+        for: 4m
+        labels: { severity: critical }
+        annotations:
+          summary: The SMS gateway is unusable
+          description: The gateway is unavailable or refuses the account. Users who need an SMS code cannot sign in.
+          runbook_url: https://example.com/usher/runbooks.md#ushersmsgatewaydown
+
+      # One phone number can cause this.
+      - alert: UsherSmsWait
+        expr: min(usher_connected{to="sms-gateway"}) == 0
+        for: 4m
+        labels: { severity: warning }
+        annotations:
+          summary: SMS codes are delayed
+          description: The SMS gateway did not accept the last code of a mailer.
+          runbook_url: https://example.com/usher/runbooks.md#ushersmswait
+
+      - alert: UsherMfaLockouts
+        expr: max(usher_mfa_locked_accounts) >= 5
+        for: 4m
+        labels: { severity: warning }
+        annotations:
+          summary: Many accounts are locked out of MFA
+          description: In 15 minutes, {{ $value }} accounts were locked out after wrong codes.
+          runbook_url: https://example.com/usher/runbooks.md#ushermfalockouts

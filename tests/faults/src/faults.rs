@@ -24,7 +24,9 @@ mod twice;
 mod unbound;
 mod upgrade;
 
-pub use alerts::{AlertOutcome, CAUSES, alerts_without_a_cause, raise_alerts};
+pub use alerts::{
+    AlertOutcome, CAUSES, IntegrationFault, alerts_without_a_cause, break_integration, raise_alerts,
+};
 pub use broker::{fill_disk_of_broker, leave_broker_down};
 pub use cluster::{Cluster, DISTURBANCES};
 pub use crashes::{CRASH_POINTS, CrashPoint, crash_after_each_mail, crash_at_point};

@@ -10,13 +10,13 @@ use std::{
 
 use faults::{
     faults::{
-        AlertOutcome, CAUSES, CRASH_POINTS, Cluster, DISTURBANCES, NETWORKS, RedisFault, SERVICES,
-        crash_after_each_mail, crash_at_point, crash_in_a_loop, cut_off, cut_off_clients,
-        deliver_to_inbox_twice, deliver_to_mailer_twice, empty_broker, end_smtp_outage, fail_redis,
-        fill_disk_of_broker, kill_embedded, kill_server, kill_service, leave_broker_down,
-        overtake_a_mailer, poison, raise_alerts, run_faulty_mail_server, share_an_outbox,
-        silence_primary, stop_mailer, swallow_events, switch_patroni_over, unbind_the_queue,
-        upgrade,
+        AlertOutcome, CAUSES, CRASH_POINTS, Cluster, DISTURBANCES, IntegrationFault, NETWORKS,
+        RedisFault, SERVICES, break_integration, crash_after_each_mail, crash_at_point,
+        crash_in_a_loop, cut_off, cut_off_clients, deliver_to_inbox_twice, deliver_to_mailer_twice,
+        empty_broker, end_smtp_outage, fail_redis, fill_disk_of_broker, kill_embedded, kill_server,
+        kill_service, leave_broker_down, overtake_a_mailer, poison, raise_alerts,
+        run_faulty_mail_server, share_an_outbox, silence_primary, stop_mailer, swallow_events,
+        switch_patroni_over, unbind_the_queue, upgrade,
     },
     outcome::Outcome,
     own_servers::Kind,
@@ -125,6 +125,9 @@ impl Run {
             return;
         }
         println!("\n{}", AlertOutcome::HEAD);
+        for fault in IntegrationFault::ALL {
+            println!("{}", break_integration(fault).await);
+        }
         for cause in CAUSES {
             let outcome = raise_alerts(cause).await;
             println!("{outcome}");

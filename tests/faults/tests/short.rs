@@ -139,6 +139,31 @@ fn each_alert_has_a_fault_that_fires_it() {
     assert_eq!(alerts_without_a_cause(), [""; 0]);
 }
 
+/// The fault of an integration shows in its panel, its alerts, `usher status` and `usher doctor`.
+mod signals {
+    use super::*;
+
+    macro_rules! faults {
+        ($($name:ident: $fault:ident,)*) => {
+            $(#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+            async fn $name() {
+                println!("{}", break_integration(IntegrationFault::$fault).await);
+            })*
+        };
+    }
+
+    faults! {
+        a_dead_sso_provider_is_reported: ProviderDown,
+        a_dead_ldap_server_is_reported: LdapDown,
+        without_keycloak_its_service_is_not_ready: KeycloakDown,
+        dead_endpoints_of_one_tenant_only_warn: OneTenantDown,
+        dead_endpoints_of_all_tenants_page: AllTenantsDown,
+        a_dead_sms_gateway_pages: SmsGatewayDown,
+        a_blocked_phone_number_only_warns: NumberBlocked,
+        mfa_lockouts_are_reported: CodesGuessed,
+    }
+}
+
 /// With a guard switched off, the trials notice the damage.
 mod without {
     use super::*;

@@ -41,7 +41,9 @@ async fn every_panel_of_the_dashboards_has_data() {
         platform.wait_until_ready().await;
         prometheus.wait_for("usher_rpc_server_duration_seconds_count{code='Unavailable'}").await;
     }
-    for (panel, query) in panel_queries() {
+    // This platform has neither Keycloak nor SMS. The fault trials read their panels.
+    let is_used = |panel: &str| panel != "Keycloak" && !panel.starts_with("SMS");
+    for (panel, query) in panel_queries().into_iter().filter(|(panel, _)| is_used(panel)) {
         // Some panels leave out what has no failure.
         let query = query.replace("> 0", ">= 0");
         eventually(&format!("{panel} has data: {query}"), async || {

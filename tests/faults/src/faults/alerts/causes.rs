@@ -42,7 +42,7 @@ const DEAD_LETTERS: Panel = Panel { title: "Dead letters", symptom: "> 0" };
 const SIGN_INS: Panel = Panel { title: "Refused or failed", symptom: "> 10" };
 const CERTIFICATES: Panel = Panel { title: "Certificate expiry", symptom: "< 7 * 86400" };
 
-/// All faults. Together they fire each alert.
+/// The faults of the services and their servers.
 pub const CAUSES: [Cause; 11] = [
     Cause::new("mailer stopped", VERDICT, &["InvitationsWait", "MailsWait", "ServiceGone"]),
     Cause::new("mailer stuck", VERDICT, &["InvitationsWait"]),
@@ -81,7 +81,11 @@ impl Fixture {
 }
 
 impl Cause {
-    const fn new(name: &'static str, panel: Panel, alerts: &'static [&'static str]) -> Self {
+    pub(super) const fn new(
+        name: &'static str,
+        panel: Panel,
+        alerts: &'static [&'static str],
+    ) -> Self {
         Self { name, panel, alerts }
     }
 

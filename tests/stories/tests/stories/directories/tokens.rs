@@ -180,3 +180,16 @@ async fn the_doctor_tests_each_directory() {
     staff.entra.go_away();
     assert!(failed().await.contains("start the identity provider"));
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn twelve_failed_sso_sign_ins_count_as_failures() {
+    let staff = Staff::on(Platform::up(&[]).await).await;
+    staff.invite().await;
+    staff.sign_in(vouched("grace", GRACE)).await;
+    staff.entra.set_token_outage(Some(""));
+    for _ in 0..12 {
+        staff.sign_in(vouched("grace", GRACE)).await;
+    }
+    let (_, screen) = staff.scene.platform.status().await;
+    assert!(screen.contains("12 of 13 sign-ins failed"), "{screen}");
+}

@@ -1,0 +1,80 @@
+//! The Keycloak service, in front of a stand-in for an empty realm.
+
+use api::identity::v1::{
+    CreateServiceAccountRequest, service_account_service_client::ServiceAccountServiceClient,
+};
+use axum::{
+    Json, Router,
+    http::{StatusCode, Uri},
+};
+use serde_json::json;
+use stories::{Platform, Process, free_address};
+use testkit::with_token;
+use tokio::{net::TcpListener, sync::watch};
+
+const ID: &str = "7c1f1d5e-0b7a-4c55-9d5e-2f4f1b0c6a11";
+
+pub(super) struct KeycloakSync {
+    /// While this is true, the realm answers 503.
+    pub is_down: watch::Sender<bool>,
+    settings: Vec<(&'static str, String)>,
+}
+
+impl KeycloakSync {
+    /// Adds the service to a platform, and waits until it is ready.
+    pub(super) async fn start(platform: &mut Platform) -> Self {
+        let request =
+            CreateServiceAccountRequest { name: "keycloak".to_owned(), ..Default::default() };
+        let request = with_token(platform.owner().await.token(), request);
+        let account = ServiceAccountServiceClient::new(platform.identity())
+            .create_service_account(request)
+            .await;
+        let [identity, organisation] = platform.identity_and_organisation_urls();
+        let management = free_address();
+        let is_down = watch::Sender::new(false);
+        let settings = vec![
+            ("USHER_LISTEN", free_address()),
+            ("USHER_MANAGEMENT_LISTEN", management.clone()),
+            ("USHER_IDENTITY_URL", identity),
+            ("USHER_ORGANISATION_URL", organisation),
+            ("USHER_SERVICE_SECRET", account.expect("an account").into_inner().secret),
+            ("USHER_KEYCLOAK_URL", start_realm(is_down.subscribe()).await),
+            ("USHER_KEYCLOAK_CLIENT_SECRET", "s".repeat(40)),
+            ("USHER_KEYCLOAK_GROUP", "/trusts".to_owned()),
+            ("USHER_KEYCLOAK_ROLE_CLIENT", ID.to_owned()),
+            ("USHER_KEYCLOAK_APPLICATION", ID.to_owned()),
+            ("USHER_KEYCLOAK_CALLBACK_SECRET", format!("whsec_{}", "s".repeat(40))),
+        ];
+        let this = Self { is_down, settings };
+        let process = Process::start(
+            &platform.folder(),
+            "keycloak",
+            &["serve", "keycloak"],
+            &this.variables(),
+        );
+        platform.processes.push(("keycloak", process));
+        platform.management.push(("keycloak", format!("http://{management}")));
+        platform.wait_until_ready().await;
+        this
+    }
+
+    pub(super) fn variables(&self) -> Vec<(&str, &str)> {
+        self.settings.iter().map(|(name, value)| (*name, value.as_str())).collect()
+    }
+}
+
+async fn start_realm(is_down: watch::Receiver<bool>) -> String {
+    let realm = Router::new().fallback(async move |uri: Uri| {
+        Ok(Json(match uri.path().rsplit('/').next() {
+            _ if *is_down.borrow() => return Err(StatusCode::SERVICE_UNAVAILABLE),
+            Some("token") => json!({ "access_token": "token", "expires_in": 600 }),
+            Some("trusts") => json!({ "id": "trusts", "name": "trusts", "path": "/trusts" }),
+            Some("users") => json!([{ "id": "own", "username": "service-account-usher" }]),
+            _ => json!([]),
+        }))
+    });
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
+    let url = format!("http://{}/realms/staff", listener.local_addr().expect("its address"));
+    tokio::spawn(axum::serve(listener, realm).into_future());
+    url
+}
