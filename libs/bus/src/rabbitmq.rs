@@ -177,6 +177,10 @@ impl RabbitMq {
 pub(crate) fn parse_nodes(url: &str) -> Option<Vec<AMQPUri>> {
     let parse = |url: &String| {
         let mut node: AMQPUri = url.parse().ok()?;
+        // The RabbitMQ operator writes `amqp://HOST/` for the default virtual host.
+        if node.vhost.is_empty() {
+            node.vhost = "/".to_owned();
+        }
         node.query.frame_max.get_or_insert(FRAME_SIZE);
         node.query.heartbeat.get_or_insert(HEARTBEAT);
         Some(node)
@@ -201,4 +205,17 @@ fn io_error(kind: io::ErrorKind, text: &str) -> lapin::Error {
 /// Returns the name of a message in log lines.
 fn label(message: &Message) -> String {
     format!("{} {}", message.routing_key, message.id)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_url_without_a_virtual_host_means_the_default_one() {
+        for (path, vhost) in [("", "/"), ("/", "/"), ("/%2f", "/"), ("/usher", "usher")] {
+            let nodes = parse_nodes(&format!("amqp://ada:secret@rabbitmq:5672{path}")).unwrap();
+            assert_eq!(nodes[0].vhost, vhost, "{path}");
+        }
+    }
 }
