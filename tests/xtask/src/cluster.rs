@@ -11,9 +11,13 @@ use rustix::process::Signal;
 
 use crate::{
     cargo::exit_code, group::Group, image, interruption::Interruption, program, progress::step,
+    release,
 };
 
-/// Makes the image, starts the cluster, and runs the trial in its network. `program` replaces the optimised build.
+/// The commit of the last release, from whose chart and image the trial upgrades.
+pub const RELEASE: &str = "afe81f5";
+
+/// Makes the images, starts the cluster, and runs the trial in its network. `program` replaces the optimised build.
 ///
 /// # Errors
 ///
@@ -25,24 +29,22 @@ pub fn run(program: Option<&str>, interruption: &Interruption) -> Result<ExitCod
     let folder = tempfile::tempdir()?;
     let image = folder.path().join("usher.tar");
     image::run(&image, program, interruption)?;
-    let image = text(&image)?;
+    let released = folder.path().join("released.tar");
+    let released_program = release::provide_program(&root, RELEASE, interruption)?;
+    image::run(&released, Some(text(&released_program)?), interruption)?;
     let cluster = |words: &[&str]| {
         let mut command = Command::new(&script);
         command.args(words).current_dir(&root);
         Group::start("cluster", &mut command, Signal::TERM)?.wait(interruption)
     };
     let started = step("starting the cluster", || {
-        // Both tags mean the same image. A rolling update only needs another name.
+        let name = |tag: &str| format!("docker.io/library/usher:{tag}");
         for words in [
             &["up"][..],
-            &["ctr", "images", "import", "--index-name", "docker.io/library/usher:first", image],
-            &[
-                "ctr",
-                "images",
-                "tag",
-                "docker.io/library/usher:first",
-                "docker.io/library/usher:next",
-            ],
+            &["ctr", "images", "import", "--index-name", &name("released"), text(&released)?],
+            &["ctr", "images", "import", "--index-name", &name("first"), text(&image)?],
+            // A rolling update only needs another name.
+            &["ctr", "images", "tag", &name("first"), &name("next")],
         ] {
             let status = cluster(words)?;
             ensure!(status.success(), "{}: {status}", words.join(" "));
@@ -63,7 +65,7 @@ pub fn run(program: Option<&str>, interruption: &Interruption) -> Result<ExitCod
 /// A server or the trial cannot be started, or the user interrupted.
 pub fn trial(interruption: &Interruption) -> Result<ExitCode> {
     let arguments = ["cluster", "--rate", "5"];
-    program::run("faults", "dev", &["--package", "faults"], &arguments, interruption)
+    program::run("faults", "dev", &program::WORKSPACE, &arguments, interruption)
 }
 
 fn text(path: &Path) -> Result<&str> {

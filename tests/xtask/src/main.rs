@@ -79,8 +79,9 @@ and Maven. With NAME, only the tests with that text in their name run:
 the faults. `test` includes a short trial of each fault except `alerts`, `upgrade` and
 `cluster`.
 
-`cluster` starts a Kubernetes with one node on this machine, and installs the chart there. Then it
-replaces, kills and evicts pods while people are invited, and prints what became of the calls and mails.
+`cluster` starts a Kubernetes with one node on this machine, installs the chart with a random user ID,
+and runs `helm test`. Then it installs the last release. While people are invited, it upgrades that,
+and replaces, kills and evicts pods. It prints what became of the calls and mails.
 It needs root and micromamba. Like `image`, it takes `--program PATH`.
 
 `image` makes an optimised build, and writes an image to FILE, which `docker load`, `podman load` and

@@ -24,6 +24,9 @@ pub const BENCH_HELP: &str = include_str!("../../bench/help.txt");
 /// The help of the long fault tests.
 pub const FAULTS_HELP: &str = include_str!("../../faults/help.txt");
 
+/// The selection of the tests. With another, cargo would choose other features, and build everything again.
+pub(crate) const WORKSPACE: [&str; 2] = ["--workspace", "--tests"];
+
 /// Runs the measurements, with a release build and private servers.
 ///
 /// # Errors

@@ -2,7 +2,7 @@
 
 use std::{
     env, fs,
-    path::Path,
+    path::{Path, PathBuf},
     process::{Command, ExitCode},
 };
 
@@ -24,17 +24,8 @@ const ONLY_DATA: &str = "c31d241";
 pub fn run(commit: &str, interruption: &Interruption) -> Result<ExitCode> {
     let root = fs::canonicalize(Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."))?;
     let commit = short_name(&root, commit)?;
-    let built = root.join("target/releases").join(&commit);
-    let sources = built.join("sources");
-    if !sources.exists() {
-        let checkout = ["worktree", "add", "--quiet", "--force", "--detach"];
-        complete(git(&root).args(checkout).arg(&sources).arg(&commit))?;
-    }
-
-    let usher = built.join("usher");
-    if !usher.exists() {
-        step(&format!("cargo build of {commit}"), || build(&sources, &usher, interruption))?;
-    }
+    let usher = provide_program(&root, &commit, interruption)?;
+    let sources = usher.with_file_name("sources");
 
     let folder = root.join("tests/releases").join(&commit);
     if folder.exists() {
@@ -53,13 +44,30 @@ pub fn run(commit: &str, interruption: &Interruption) -> Result<ExitCode> {
         complete(buf.arg(draft.path().join("proto.binpb")).arg(&sources))?;
         arguments.push("interface");
     }
-    // With another selection than that of the tests, cargo would choose other features, and build everything again.
-    let selection = ["--workspace", "--tests"];
-    let code = program::run("releases", "dev", &selection, &arguments, interruption)?;
+    let code = program::run("releases", "dev", &program::WORKSPACE, &arguments, interruption)?;
     if code == ExitCode::SUCCESS {
         fs::rename(draft.keep(), folder)?;
     }
     Ok(code)
+}
+
+/// Returns the program of a release, and builds it if necessary. Its checkout is beside it, in `sources`.
+pub(crate) fn provide_program(
+    root: &Path,
+    commit: &str,
+    interruption: &Interruption,
+) -> Result<PathBuf> {
+    let built = root.join("target/releases").join(commit);
+    let sources = built.join("sources");
+    if !sources.exists() {
+        let checkout = ["worktree", "add", "--quiet", "--force", "--detach"];
+        complete(git(root).args(checkout).arg(&sources).arg(commit))?;
+    }
+    let usher = built.join("usher");
+    if !usher.exists() {
+        step(&format!("cargo build of {commit}"), || build(&sources, &usher, interruption))?;
+    }
+    Ok(usher)
 }
 
 /// Builds the program of a release, and moves it to `usher`.
