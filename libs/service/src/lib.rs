@@ -31,7 +31,9 @@ pub use server::management::Management;
 pub use server::module::{Check, Consumer, Drain, Module, PeriodicJob, SessionCheck};
 pub use server::run::{Listeners, run, stop_on_signal};
 pub use server::status::{internal, invalid, refusal, unavailable};
-pub use settings::{Environment, LogFormat, ProcessKind, RawSettings, SETTINGS, Setting, Settings};
+pub use settings::{
+    Environment, LogFormat, ProcessKind, RawSettings, SETTINGS, Setting, Settings, StatusTarget,
+};
 pub use telemetry::dependency_metrics::{MAIL_QUEUES, measure_mail_queues};
 pub use telemetry::metrics::{Counter, Gauge, Seconds};
 pub use telemetry::{Telemetry, current_traceparent};

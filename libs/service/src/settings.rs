@@ -6,6 +6,7 @@
 mod parse;
 mod raw;
 mod reader;
+mod status_target;
 mod table;
 
 use std::{fmt, sync::Arc};
@@ -18,6 +19,7 @@ use kernel::MailDomain;
 use mail::{Dkim, MailUrl, SmsUrl, SmtpOptions};
 pub use raw::RawSettings;
 use reader::Reader;
+pub use status_target::StatusTarget;
 pub use table::{SETTINGS, Setting, Settings};
 
 /// The kind of process that the settings are for.

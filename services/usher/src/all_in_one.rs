@@ -102,6 +102,7 @@ pub async fn prepare(
         raw.set(&format!("{service}_url"), format!("http://{}", connectable(address)));
     }
     raw.set_default("public_url", format!("http://{}", connectable(addresses.http)));
+    raw.set_default("status_targets", connectable(addresses.management).to_string());
     let settings = embedded(data_dir, raw, false).await?;
     Ok(Prepared { settings, addresses, sockets })
 }

@@ -2,26 +2,23 @@
 //!
 //! It reads the metrics of the processes, as Prometheus does. So it also works while nobody can sign in.
 
-mod fetch;
-mod metrics;
-mod report;
 mod screen;
 
-use anyhow::ensure;
+use anyhow::{Context as _, ensure};
 use clap::Args;
 use kernel::Clock;
+use service::StatusTarget;
+use status::{Report, Scrape, Verdict};
 
 use crate::client::{Out, Output, json};
-use fetch::Target;
-use report::{Report, Verdict};
 
 /// The options of `usher status`.
 #[derive(Args)]
 pub(crate) struct StatusOptions {
     /// Management addresses of the processes. A host name expands to all its IP addresses. Without a port, 9464 to
-    /// 9468 are tried.
-    #[arg(value_name = "HOST[:PORT]", default_value = "127.0.0.1", value_parser = Target::parse)]
-    targets: Vec<Target>,
+    /// 9469 are tried.
+    #[arg(value_name = "HOST[:PORT]", default_value = "127.0.0.1", value_parser = StatusTarget::parse)]
+    targets: Vec<StatusTarget>,
     /// Output format.
     #[arg(long, value_enum, default_value_t = Output::Table)]
     output: Output,
@@ -31,7 +28,15 @@ pub(crate) struct StatusOptions {
 ///
 /// Errors: no process answers, or the answer is not "yes".
 pub(crate) async fn status(options: StatusOptions, out: Out<'_>) -> anyhow::Result<()> {
-    let report = Report::new(&fetch::metrics(&options.targets).await?, Clock::System.now());
+    let Scrape { metrics, unreachable } = status::scrape(&options.targets).await?;
+    let metrics = metrics.context(
+        "no Usher process responds. Pass their management addresses, as in \
+         `usher status 127.0.0.1:9464`. If those are correct, run `usher doctor`",
+    )?;
+    for target in unreachable {
+        eprintln!("usher: no process responds at {target}");
+    }
+    let report = Report::new(&metrics, Clock::System.now());
     match options.output {
         Output::Table => screen::print(&report, out)?,
         Output::Json => json(out, &report)?,

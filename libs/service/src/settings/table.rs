@@ -14,7 +14,7 @@ use kernel::{EmailAddress, MailDomain, Uuid, parse_id, parse_origin};
 use lettre::{Address, transport::smtp::client::Certificate};
 use secrecy::SecretString;
 
-use super::{Environment, LogFormat, ProcessKind, parse::*, reader::Reader};
+use super::{Environment, LogFormat, ProcessKind, StatusTarget, parse::*, reader::Reader};
 use ProcessKind::{Gateway, Identity, Keycloak, Mailer, Notification, Organisation};
 use mail::{DkimKey, MailUrl, ReturnTag, SmsUrl};
 
@@ -174,6 +174,9 @@ settings! {
     management_listen: SocketAddr = |it| it.address(|ports| ports.1);
         plain("ADDRESS:PORT", "127.0.0.1 and 9464 identity, 9465 organisation, 9466 notification, 9467 mailer, 9468 gateway", ALL),
         "Listen address of /livez, /readyz and /metrics (plain HTTP). The keycloak service uses port 9469";
+    status_targets: Vec<StatusTarget> = |it| it.parse(|text| text.split(',').map(|it| StatusTarget::parse(it.trim())).collect());
+        plain("HOST or HOST:PORT, separated by commas", "127.0.0.1", &[Gateway]),
+        "Management addresses that the status page reads, as `usher status` takes them. `usher up` reads its own";
     identity_url: String = |it| it.parse(parse_origin);
         plain("http://HOST:PORT or https://HOST:PORT", "http://127.0.0.1:50051", ALL),
         "gRPC address of the identity service";

@@ -1,6 +1,10 @@
 //! Metrics of a service's dependencies: database, broker, cache, queues and certificates.
 
-use std::{fs, sync::Arc, time::Duration};
+use std::{
+    fs,
+    sync::Arc,
+    time::{Duration, Instant},
+};
 
 use bus::Bus;
 use cache::Cache;
@@ -68,19 +72,25 @@ impl DependencyMetrics {
             register_database_metrics(self.service, database.clone());
         }
         let connected = Gauge::connected();
+        let latency = Gauge::new(
+            "usher_dependency_latency_seconds",
+            "Duration of the last health check of a dependency",
+        );
         let watching = async {
             loop {
-                self.measure(&connected).await;
+                self.measure(&connected, &latency).await;
                 tokio::time::sleep(INTERVAL).await;
             }
         };
         stop.run_until_cancelled(watching).await;
     }
 
-    async fn measure(&self, connected: &Gauge) {
+    async fn measure(&self, connected: &Gauge, latency: &Gauge) {
+        let start = Instant::now();
         let record = |to, answers| {
             let of = [("service", self.service), ("to", to)];
             connected.set(&of, f64::from(u8::from(answers)));
+            latency.set(&of, start.elapsed().as_secs_f64());
         };
         let database = async {
             let Some(database) = &self.database else { return };

@@ -2,14 +2,18 @@
 
 use std::io;
 
-use super::report::{Backlog, Problem, Report, Totals};
+use status::{Health, Integration, Report, Totals};
+
 use crate::client::{Out, Table};
 
 pub(super) fn print(report: &Report, out: Out<'_>) -> io::Result<()> {
-    let Report { verdict, problems, processes, totals, backlogs } = report;
-    writeln!(out, "Do invitations go out? {verdict:?}")?;
-    for Problem { message, hint, .. } in problems {
-        writeln!(out, "✗ {message}: {hint}")?;
+    let Report { verdict, problems, processes, totals, backlogs, integrations, .. } = report;
+    let failing = integrations.iter().filter(|it| it.health == Health::Failing);
+    let failing = Vec::from_iter(failing.map(|it| it.name)).join(", ");
+    let caveat = if failing.is_empty() { failing } else { format!(" (✗ failing: {failing})") };
+    writeln!(out, "Do invitations go out? {verdict:?}{caveat}")?;
+    for problem in problems {
+        writeln!(out, "✗ {}: {}", problem.message(), problem.hint())?;
     }
 
     writeln!(out, "\nSince each process started:")?;
@@ -22,9 +26,15 @@ pub(super) fn print(report: &Report, out: Out<'_>) -> io::Result<()> {
 
     writeln!(out)?;
     let mut table = Table::new(["BACKLOG", "COUNT", "OLDEST"]);
-    for Backlog { label, count, oldest_seconds, .. } in backlogs {
-        let oldest = oldest_seconds.filter(|_| *count != Some(0)).map(age);
-        table.row([label, &number(*count), &oldest.unwrap_or_default()]);
+    for backlog in backlogs {
+        table.row([&backlog.label, &number(backlog.count), &backlog.age().unwrap_or_default()]);
+    }
+    table.print(out)?;
+
+    writeln!(out)?;
+    let mut table = Table::new(["INTEGRATION", "HEALTH", "DETAIL"]);
+    for it in integrations {
+        table.row([it.name, &format!("{:?}", it.health).to_lowercase(), &detail(it)]);
     }
     table.print(out)?;
 
@@ -32,14 +42,27 @@ pub(super) fn print(report: &Report, out: Out<'_>) -> io::Result<()> {
     writeln!(out, "\nRunning: {}", processes.collect::<Vec<_>>().join(", "))
 }
 
-fn number(count: Option<u64>) -> String {
-    count.map_or_else(|| "?".to_owned(), |count| count.to_string())
+/// Returns the numbers behind an integration's health, and the next step if there is a problem.
+fn detail(integration: &Integration) -> String {
+    let Integration { name, health, service, down, total, failed, attempts } = integration;
+    let facts = match (*name, health) {
+        (_, Health::Unused) => String::new(),
+        ("sso", _) => {
+            format!("{down} of {total} providers down, {failed} of {attempts} sign-ins failed")
+        }
+        ("ldap", _) => format!("{down} of {total} servers down"),
+        ("keycloak", Health::Ok) => "the realm can be read".to_owned(),
+        ("keycloak", _) => "changes of access wait".to_owned(),
+        ("webhooks", _) => format!("{down} of {total} endpoints down"),
+        ("mfa", _) => format!("{failed} of {attempts} answers failed, accounts locked out: {down}"),
+        _ => format!("{failed} of {attempts} attempts failed"),
+    };
+    match health.is_problem() {
+        true => format!("{facts}; run `usher doctor {service}`, or check its log"),
+        false => facts,
+    }
 }
 
-fn age(seconds: u64) -> String {
-    match seconds {
-        0..120 => format!("{seconds} s"),
-        120..7_200 => format!("{} min", seconds / 60),
-        _ => format!("{} h", seconds / 3_600),
-    }
+fn number(count: Option<u64>) -> String {
+    count.map_or_else(|| "?".to_owned(), |count| count.to_string())
 }

@@ -18,7 +18,7 @@ const SECTIONS: [(&str, &[&str]); 9] = [
     ("Imported files", &["libs/sheet"]),
     ("Pages and REST", &["services/gateway"]),
     ("Keycloak sync", &["services/keycloak"]),
-    ("Command line", &["services/usher"]),
+    ("Command line and status", &["services/usher", "libs/status"]),
     ("Values in all services", &["libs/kernel"]),
     ("Servers and connections", &["libs/api", "libs/bus", "libs/cache", "libs/db", "libs/service"]),
 ];

@@ -1,20 +1,35 @@
 //! Reads samples from the Prometheus text format.
 
+use service::StatusTarget;
+
+/// The default management port of the Keycloak service.
+const KEYCLOAK_PORT: u16 = 9469;
+
 /// The names and values of the labels that a row must have. The values must need no escapes.
-pub(super) type Labels<'a> = &'a [(&'a str, &'a str)];
+pub type Labels<'a> = &'a [(&'a str, &'a str)];
 
 /// One page of metrics for each process.
-pub(super) struct Metrics {
+pub struct Metrics {
     pages: Vec<String>,
+    /// True if the optional Keycloak service should be among the processes.
+    pub(crate) expects_keycloak: bool,
 }
 
 impl Metrics {
-    pub(super) fn new(pages: Vec<String>) -> Self {
-        Self { pages }
+    pub fn new(pages: Vec<String>) -> Self {
+        Self { pages, expects_keycloak: false }
+    }
+
+    /// Notes the optional services that the targets name by their ports.
+    pub(crate) fn expecting(self, targets: &[StatusTarget]) -> Self {
+        Self {
+            expects_keycloak: targets.iter().any(|it| *it.ports.start() == KEYCLOAK_PORT),
+            ..self
+        }
     }
 
     /// Returns the values of a metric in all processes.
-    pub(super) fn values(&self, name: &str, labels: Labels<'_>) -> impl Iterator<Item = f64> {
+    pub fn values(&self, name: &str, labels: Labels<'_>) -> impl Iterator<Item = f64> {
         let pairs: Vec<_> =
             labels.iter().map(|(key, value)| format!("{key}=\"{value}\"")).collect();
         self.pages.iter().flat_map(|page| page.lines()).filter_map(move |line| {
@@ -26,12 +41,12 @@ impl Metrics {
     }
 
     /// Returns a counter: each process counts its own part.
-    pub(super) fn sum(&self, name: &str, labels: Labels<'_>) -> u64 {
+    pub fn sum(&self, name: &str, labels: Labels<'_>) -> u64 {
         self.values(name, labels).sum::<f64>() as u64
     }
 
     /// Returns a gauge: each process reports the total. Returns `None` if no process reports it.
-    pub(super) fn max(&self, name: &str, labels: Labels<'_>) -> Option<u64> {
+    pub fn max(&self, name: &str, labels: Labels<'_>) -> Option<u64> {
         self.values(name, labels).map(|value| value as u64).max()
     }
 }

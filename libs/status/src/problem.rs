@@ -1,0 +1,213 @@
+//! The problems that keep invitations from going out, and the verdict that follows from them.
+
+use kernel::Time;
+use serde::{Serialize, Serializer};
+
+use crate::{Metrics, Server, Service};
+
+// The first panel of the dashboard has the same limits.
+const LATE_SECONDS: u64 = 30;
+const STUCK_SECONDS: u64 = 300;
+/// Consecutive failed emails that `usher status` tolerates.
+const MAX_FAILURES_IN_A_ROW: u64 = 5;
+/// Older numbers mean that several measurements in a row have failed.
+const STALE_SECONDS: u64 = 40;
+/// A refused write counts as a problem for this time.
+const REFUSAL_SECONDS: u64 = 60;
+
+/// The answer to "Do invitations go out?".
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum Verdict {
+    Yes,
+    Late,
+    No,
+}
+
+/// A fault that the metrics show.
+pub enum Problem {
+    /// No process of this service responds.
+    ServiceDown(&'static str),
+    MailPaused,
+    /// These services cannot use the server.
+    Disconnected(Vec<&'static str>, Server),
+    WritesRefused,
+    InvitationsUnreadable,
+    OutboxStuck,
+    /// This many emails have failed in a row.
+    EmailsFailed(u64),
+    /// An invitation has waited long for its email. It is stuck if no other email goes out either.
+    EmailsDelayed {
+        is_stuck: bool,
+    },
+    DeadLetters,
+}
+
+impl Problem {
+    /// Returns the best verdict that is possible with this problem.
+    pub(crate) fn verdict(&self) -> Verdict {
+        match self {
+            Self::Disconnected(_, Server::Cache | Server::Sms)
+            | Self::OutboxStuck
+            | Self::DeadLetters => Verdict::Yes,
+            Self::MailPaused
+            | Self::Disconnected(_, Server::Broker | Server::Mail)
+            | Self::EmailsDelayed { is_stuck: false } => Verdict::Late,
+            Self::ServiceDown(_)
+            | Self::Disconnected(_, Server::Database)
+            | Self::WritesRefused
+            | Self::InvitationsUnreadable
+            | Self::EmailsFailed(_)
+            | Self::EmailsDelayed { is_stuck: true } => Verdict::No,
+        }
+    }
+
+    /// Describes the problem for the command line.
+    pub fn message(&self) -> String {
+        match self {
+            Self::ServiceDown(service) => format!("the {service} service is not responding"),
+            Self::MailPaused => {
+                "sending is paused, because the mail server refuses the login".into()
+            }
+            Self::Disconnected(services, server) => {
+                let server = server.label().replace('-', " ");
+                format!("{} cannot use the {server}", services.join(", "))
+            }
+            Self::WritesRefused => "the database refuses writes".into(),
+            Self::InvitationsUnreadable => "invitations cannot be read".into(),
+            Self::OutboxStuck => "events are stuck in an outbox".into(),
+            Self::EmailsFailed(failures) => format!("the last {failures} emails failed"),
+            Self::EmailsDelayed { .. } => "invitation emails are delayed".into(),
+            Self::DeadLetters => "messages were dead-lettered".into(),
+        }
+    }
+
+    /// Returns the next step on the command line.
+    pub fn hint(&self) -> &'static str {
+        match self {
+            Self::ServiceDown(_) => "start it, or pass its management address",
+            Self::MailPaused => {
+                "`usher deliveries list --state queued` and `show ID` show its reply"
+            }
+            Self::Disconnected(..) => "run `usher doctor`, or check the log",
+            Self::WritesRefused => "add disk space, or connect to the primary",
+            Self::InvitationsUnreadable => "look for locks and slow queries in the database",
+            Self::OutboxStuck => "run `usher outbox status`",
+            Self::EmailsFailed(_) => "run `usher deliveries list --state failed`",
+            Self::EmailsDelayed { .. } => {
+                "`usher deliveries list --state queued` shows delayed emails, and `usher deliveries retry` \
+                 retries them now. Usher republishes lost events after three minutes"
+            }
+            Self::DeadLetters => "run `usher dead-letters list`",
+        }
+    }
+}
+
+impl Serialize for Problem {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_map([("message", &*self.message()), ("hint", self.hint())])
+    }
+}
+
+/// Returns the problems, causes before their symptoms.
+pub(crate) fn problems(metrics: &Metrics, services: &[Service], now: Time) -> Vec<Problem> {
+    let now = now.timestamp().unsigned_abs();
+    let gauge = |name| metrics.max(name, &[]).unwrap_or_default();
+    let down = services.iter().filter(|it| it.processes == 0);
+    let mut problems: Vec<_> = down.map(|it| Problem::ServiceDown(it.name)).collect();
+    if gauge("usher_mail_paused") > 0 {
+        problems.push(Problem::MailPaused);
+    }
+    for server in Server::ALL {
+        let is_cut_off = |it: &&Service| it.connection(server).is_some_and(|it| !it.is_up);
+        let names: Vec<_> = services.iter().filter(is_cut_off).map(|it| it.name).collect();
+        if !names.is_empty() {
+            problems.push(Problem::Disconnected(names, server));
+        }
+    }
+    if gauge("usher_database_write_refused_timestamp_seconds").abs_diff(now) <= REFUSAL_SECONDS {
+        problems.push(Problem::WritesRefused);
+    }
+    let last_count = metrics.max("usher_invitations_counted_timestamp_seconds", &[]);
+    if last_count.is_some_and(|at| now.saturating_sub(at) > STALE_SECONDS) {
+        problems.push(Problem::InvitationsUnreadable);
+    }
+    if gauge("usher_outbox_oldest_seconds") >= LATE_SECONDS || gauge("usher_outbox_dead") > 0 {
+        problems.push(Problem::OutboxStuck);
+    }
+    let failures = gauge("usher_deliveries_failed_in_a_row");
+    if failures > MAX_FAILURES_IN_A_ROW {
+        problems.push(Problem::EmailsFailed(failures));
+    }
+    let wait = gauge("usher_invitations_oldest_seconds");
+    if wait >= LATE_SECONDS {
+        // The server of one recipient may delay an email for long, while all others go out.
+        let idle = now.saturating_sub(gauge("usher_delivery_sent_timestamp_seconds"));
+        problems.push(Problem::EmailsDelayed { is_stuck: wait.min(idle) >= STUCK_SECONDS });
+    }
+    if gauge("usher_dead_letters_waiting") > 0 {
+        problems.push(Problem::DeadLetters);
+    }
+    problems
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Report, services::SERVICES};
+
+    #[test]
+    fn each_fault_has_its_verdict_and_a_next_step() {
+        let row = |service| format!("usher_connected{{service=\"{service}\",to=\"cache\"}} 1");
+        for (fault, verdict, hint) in [
+            ("usher_invitations_oldest_seconds 29.9", Verdict::Yes, None),
+            ("usher_invitations_oldest_seconds 30", Verdict::Late, Some("deliveries retry")),
+            ("usher_invitations_oldest_seconds 300", Verdict::No, Some("deliveries retry")),
+            (
+                "usher_invitations_oldest_seconds 360\nusher_delivery_sent_timestamp_seconds 701",
+                Verdict::Late,
+                Some("deliveries retry"),
+            ),
+            (
+                "usher_invitations_oldest_seconds 360\nusher_delivery_sent_timestamp_seconds 700",
+                Verdict::No,
+                Some("deliveries retry"),
+            ),
+            ("usher_deliveries_failed_in_a_row 5", Verdict::Yes, None),
+            ("usher_deliveries_failed_in_a_row 6", Verdict::No, Some("--state failed")),
+            ("usher_database_write_refused_timestamp_seconds 939", Verdict::Yes, None),
+            ("usher_database_write_refused_timestamp_seconds 940", Verdict::No, Some("disk")),
+            (r#"usher_connected{service="identity",to="database"} 0"#, Verdict::No, Some("doctor")),
+            (r#"usher_connected{service="mailer",to="broker"} 0"#, Verdict::Late, Some("doctor")),
+            (r#"usher_connected{service="mailer",to="cache"} 0"#, Verdict::Yes, Some("doctor")),
+            ("usher_outbox_oldest_seconds 30", Verdict::Yes, Some("outbox status")),
+            ("usher_mail_paused 1", Verdict::Late, Some("--state queued")),
+            ("usher_invitations_counted_timestamp_seconds 960", Verdict::Yes, None),
+            ("usher_invitations_counted_timestamp_seconds 959", Verdict::No, Some("locks")),
+            ("usher_outbox_dead 1", Verdict::Yes, Some("outbox status")),
+            ("usher_dead_letters_waiting 1", Verdict::Yes, Some("dead-letters list")),
+        ] {
+            let metrics = Metrics::new(vec![SERVICES.map(row).join("\n"), fault.to_owned()]);
+            let report = Report::new(&metrics, Time::from_timestamp(1_000, 0).unwrap());
+            assert_eq!(report.verdict, verdict, "{fault}");
+            assert_eq!(report.problems.len(), hint.iter().len(), "{fault}");
+            assert!(hint.is_none_or(|hint| report.problems[0].hint().contains(hint)), "{fault}");
+        }
+    }
+
+    #[test]
+    fn the_dashboard_has_the_same_limits() {
+        let dashboard = include_str!("../../../deploy/dashboards/invitations.json");
+        for limit in [
+            format!(
+                r#""from": {LATE_SECONDS}, "to": {STUCK_SECONDS}, "result": {{ "text": "Late""#
+            ),
+            format!("usher_invitations_counted_timestamp_seconds) < time() - {STALE_SECONDS} "),
+            format!("usher_delivery_sent_timestamp_seconds) > time() - {STUCK_SECONDS})"),
+            format!("usher_deliveries_failed_in_a_row > {MAX_FAILURES_IN_A_ROW} "),
+            format!("usher_database_write_refused_timestamp_seconds > time() - {REFUSAL_SECONDS} "),
+        ] {
+            assert!(dashboard.contains(&limit), "{limit}");
+        }
+    }
+}

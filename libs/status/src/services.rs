@@ -1,0 +1,75 @@
+//! The services, and their connections to the servers that they need.
+
+use crate::Metrics;
+
+pub(crate) const SERVICES: [&str; 5] =
+    ["identity", "organisation", "notification", "mailer", "gateway"];
+
+/// A service, over all its processes.
+pub struct Service {
+    pub name: &'static str,
+    /// The number of processes that respond.
+    pub processes: usize,
+    /// One entry for each server that the service uses.
+    pub connections: Vec<Connection>,
+}
+
+/// The connection to a server, in the process where it is worst.
+pub struct Connection {
+    pub server: Server,
+    pub is_up: bool,
+    /// The duration of the last health check, if the service measures it.
+    pub latency_seconds: Option<f64>,
+}
+
+/// A server that services use.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Server {
+    Database,
+    Broker,
+    Mail,
+    Sms,
+    Cache,
+}
+
+impl Server {
+    pub(crate) const ALL: [Self; 5] =
+        [Self::Database, Self::Broker, Self::Mail, Self::Sms, Self::Cache];
+
+    /// Returns the value of the label `to` in the metrics.
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Database => "database",
+            Self::Broker => "broker",
+            Self::Mail => "mail-server",
+            Self::Sms => "sms-gateway",
+            Self::Cache => "cache",
+        }
+    }
+}
+
+impl Service {
+    /// Returns the connection to a server. `None` if the service does not use it, or does not respond.
+    pub fn connection(&self, server: Server) -> Option<&Connection> {
+        self.connections.iter().find(|it| it.server == server)
+    }
+}
+
+pub(crate) fn services(metrics: &Metrics) -> Vec<Service> {
+    let service = |name| {
+        let connection = |server: Server| {
+            let labels = [("service", name), ("to", server.label())];
+            let is_up = metrics.values("usher_connected", &labels).reduce(f64::min)? > 0.0;
+            let latencies = metrics.values("usher_dependency_latency_seconds", &labels);
+            Some(Connection { server, is_up, latency_seconds: latencies.reduce(f64::max) })
+        };
+        let connections = Server::ALL.into_iter().filter_map(connection).collect();
+        Service { name, processes: processes(metrics, name), connections }
+    };
+    SERVICES.map(service).into()
+}
+
+/// Counts the processes of a service. Each has one row about the cache.
+pub(crate) fn processes(metrics: &Metrics, service: &str) -> usize {
+    metrics.values("usher_connected", &[("service", service), ("to", "cache")]).count()
+}
