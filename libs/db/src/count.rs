@@ -1,6 +1,6 @@
 //! Bounded row counts for lists, and time buckets for statistics.
 
-use kernel::Time;
+use kernel::{Duration, Time};
 use sea_orm::{
     ColumnTrait, ConnectionTrait, DbErr, EntityTrait, QuerySelect as _, QueryTrait as _, Select,
     sea_query::{Asterisk, CaseStatement, Expr, Func, Query, SimpleExpr, Value},
@@ -35,4 +35,10 @@ pub fn period_of(time: impl ColumnTrait, starts: &[Time]) -> Expr {
         cases.case(time.gte(*start), number(index))
     });
     cases.finally(number(0)).into()
+}
+
+/// Returns the beginnings of the current hour and of the 23 before it, the oldest first.
+pub fn last_24_hours(now: Time) -> Vec<Time> {
+    let current = now.timestamp().div_euclid(3_600);
+    (current - 23..=current).map(|hour| Time::UNIX_EPOCH + Duration::hours(hour)).collect()
 }

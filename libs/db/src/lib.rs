@@ -25,7 +25,7 @@ mod words;
 
 pub use connect::{Database, DatabaseUrl, Engine};
 pub use connection::Connection;
-pub use count::{count, period_of};
+pub use count::{count, last_24_hours, period_of};
 pub use lateral_join::{among, by_keys, filter_first, key_table, lateral_join};
 pub use page::{CREATED_AT, Page, PageRequest, time_key};
 pub use prune::prune;

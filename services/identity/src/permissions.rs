@@ -12,11 +12,20 @@ const MANAGE: &str = "users.manage";
 /// The permission at the platform to read accounts, and to help people sign in.
 const SUPPORT: &str = "users.support";
 
-/// Requires the permission `users.manage` at the platform. The organisation service knows who has it.
-pub(crate) async fn require_manager(identity: &Identity, caller: &Caller) -> Result<(), Error> {
-    let may = identity.peers.allow(caller, Uuid::nil(), MANAGE).await;
+/// Requires a permission at the platform. The organisation service knows who has it.
+pub(crate) async fn require(
+    identity: &Identity,
+    caller: &Caller,
+    permission: &'static str,
+) -> Result<(), Error> {
+    let may = identity.peers.allow(caller, Uuid::nil(), permission).await;
     let may = may.map_err(|status| Error::Peer(Box::new(status)))?;
-    if may { Ok(()) } else { Err(Error::PermissionMissing(MANAGE)) }
+    if may { Ok(()) } else { Err(Error::PermissionMissing(permission)) }
+}
+
+/// Requires the permission `users.manage` at the platform.
+pub(crate) async fn require_manager(identity: &Identity, caller: &Caller) -> Result<(), Error> {
+    require(identity, caller, MANAGE).await
 }
 
 /// Requires the permission `users.support` or `users.manage` at the platform.

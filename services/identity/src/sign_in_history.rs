@@ -5,6 +5,7 @@
 //! that ends loses the entries of its last second.
 
 pub(crate) mod buffer;
+pub(crate) mod count;
 pub(crate) mod entries;
 pub(crate) mod flush;
 pub(crate) mod list;

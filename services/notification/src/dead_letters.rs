@@ -13,6 +13,11 @@ use bus::FailureReason;
 
 use crate::entity::dead_letter::{Model, State};
 
+/// The prefix of the mailer's queues, whose messages become emails.
+const MAILER: &str = "mailer.";
+/// The event of an email that is to be resent.
+const QUEUED: &str = "notification.delivery.queued.v1";
+
 /// Converts the reason in a row for the API.
 fn reason(word: &str) -> DeadLetterReason {
     match FailureReason::ALL.into_iter().find(|reason| reason.as_str() == word) {

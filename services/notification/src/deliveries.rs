@@ -5,6 +5,7 @@
 mod bounce_report;
 pub(crate) mod claim;
 mod claim_request;
+pub(crate) mod count;
 pub(crate) mod extend;
 pub(crate) mod get;
 pub(crate) mod get_cause;
@@ -35,7 +36,7 @@ use crate::{
 /// The scope for sending emails and recording their outcome.
 const WRITE: &str = "deliveries.write";
 /// The scope, and the permission at the organisation, for reading deliveries.
-const READ: &str = "deliveries.read";
+pub(crate) const READ: &str = "deliveries.read";
 /// The scope, and the permission at the organisation, for resending deliveries.
 const RESEND: &str = "deliveries.resend";
 

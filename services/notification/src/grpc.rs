@@ -16,8 +16,8 @@ use tonic::{Request, Response, Status, service::Routes};
 use crate::{
     Notification, dead_letters,
     deliveries::{
-        claim, extend, get, get_cause, list, list_own, record, report_bounce, resend, retry_now,
-        withdraw,
+        claim, count, extend, get, get_cause, list, list_own, record, report_bounce, resend,
+        retry_now, withdraw,
     },
     senders, suppressions, templates,
 };
@@ -94,6 +94,14 @@ impl DeliveryService for Grpc {
     ) -> Result<Response<ListDeliveriesResponse>, Status> {
         let caller = Caller::of(&request)?;
         Ok(list::list_deliveries(&self.0, &caller, request.into_inner()).await?.into())
+    }
+
+    async fn count_deliveries(
+        &self,
+        request: Request<CountDeliveriesRequest>,
+    ) -> Result<Response<CountDeliveriesResponse>, Status> {
+        let caller = Caller::of(&request)?;
+        Ok(count::count_deliveries(&self.0, &caller).await?.into())
     }
 
     async fn list_own_deliveries(

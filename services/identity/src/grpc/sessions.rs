@@ -68,6 +68,14 @@ impl SessionService for Identity {
         Ok(Response::new(answer.await?))
     }
 
+    async fn count_sign_ins(
+        &self,
+        request: Request<CountSignInsRequest>,
+    ) -> Result<Response<CountSignInsResponse>, Status> {
+        let caller = Caller::of(&request)?;
+        Ok(Response::new(sign_in_history::count::count_sign_ins(self, &caller).await?))
+    }
+
     async fn revoke_session(
         &self,
         request: Request<RevokeSessionRequest>,

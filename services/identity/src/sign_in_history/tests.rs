@@ -15,6 +15,7 @@ testkit::on_both_databases!(
     unknown_addresses_store_nothing,
     many_wrong_passwords_make_two_entries,
     sign_ins_are_for_the_person_and_for_staff,
+    operators_count_the_sign_ins_of_24_hours,
     sign_ins_are_erased_with_the_account,
     old_sign_ins_are_deleted_and_long_histories_are_cut,
     other_services_hear_of_one_sign_in_a_day,
@@ -299,4 +300,40 @@ async fn the_help_desk_sends_a_password_reset_and_changes_no_account(test_infra:
         reason(users.erase_user(EraseUserRequest { id, ..Default::default() }).await),
     ];
     assert_eq!(refusals, ["PERMISSION_MISSING"; 3]);
+}
+
+async fn operators_count_the_sign_ins_of_24_hours(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let user_id = fixture.id_of(OWNER.0).await.parse().unwrap();
+    let clock = &fixture.test_infra.infra.clock;
+    let record = async |outcome: SignInOutcome, attempts, application_id| {
+        let entry = sign_in::Model {
+            id: clock.new_id(),
+            user_id,
+            attempted_at: clock.now(),
+            attempts,
+            outcome: outcome.into(),
+            application_id,
+            ..Default::default()
+        };
+        let tx = fixture.database.begin().await.unwrap();
+        sign_in::add(&tx, vec![entry]).await.unwrap();
+        tx.commit().await.unwrap();
+    };
+    record(Succeeded, 100, None).await;
+    fixture.pass(Duration::hours(1));
+    record(Succeeded, 2, None).await;
+    record(Succeeded, 50, Some(Uuid::max())).await;
+    fixture.pass(Duration::hours(23));
+    for (outcome, attempts) in [(WrongPassword, 3), (WrongCode, 1), (LockedOut, 7)] {
+        record(outcome, attempts, None).await;
+    }
+
+    let count = async |scope| {
+        fixture.account(scope).sessions().count_sign_ins(CountSignInsRequest {}).await
+    };
+    let hours = count("operations.manage").await.unwrap().into_inner().hours;
+    let counts: Vec<_> = hours.iter().map(|it| [it.succeeded, it.failed, it.locked_out]).collect();
+    assert_eq!(counts, [&[[2, 0, 0]][..], &[[0; 3]; 22], &[[0, 4, 7]]].concat());
+    assert_eq!(reason(count("users.invite").await), "PERMISSION_MISSING");
 }

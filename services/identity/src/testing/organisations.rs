@@ -81,6 +81,7 @@ impl PermissionService for FakeOrganisations {
         let allowed = match request.get_ref().permission.as_str() {
             "users.manage" => self.state().managers.contains(&subject),
             "users.support" => self.state().helpdesk.contains(&subject),
+            "operations.manage" => false,
             other => panic!("no use case needs {other}"),
         };
         Ok(Response::new(CheckPermissionResponse { allowed }))

@@ -8,6 +8,7 @@ use kernel::{Duration, Time, parse_id};
 use prost::Message as _;
 use service::Event;
 
+use super::{MAILER, QUEUED};
 use crate::{
     Notification,
     deliveries::publish,
@@ -22,10 +23,6 @@ use crate::{
 /// Retention of a dead letter after it was replayed or discarded.
 const DEAD_LETTER_RETENTION: Duration = Duration::days(30);
 
-/// The prefix of the mailer's queues, whose messages become emails.
-const MAILER: &str = "mailer.";
-/// The event of an email that is to be resent.
-const QUEUED: &str = "notification.delivery.queued.v1";
 /// The prefix of the events that become emails about invitations.
 const INVITATION: &str = "organisation.invitation.";
 

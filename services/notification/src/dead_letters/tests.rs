@@ -31,6 +31,7 @@ testkit::on_both_databases!(
     a_dead_letter_fails_the_delivery_that_waits_for_it,
     an_invitation_mail_without_a_delivery_is_published_as_failed,
     a_dead_letter_does_not_change_claimed_finished_or_unrelated_deliveries,
+    recipients_need_the_permission_to_read_deliveries,
     every_dead_letter_is_announced,
     only_decided_dead_letters_are_deleted_after_thirty_days,
     only_operators_see_dead_letters_and_decide_about_them,
@@ -503,10 +504,43 @@ async fn every_violation_is_named_at_once(test_infra: TestInfra) {
         state: 9,
         page_size: 101,
         page_token: "rubbish!".to_owned(),
+        show_recipients: false,
     };
     let answer = operator.dead_letters().list_dead_letters(request).await;
     assert_eq!(violations(answer), ["page_size", "page_token", "queue", "state"]);
     let id = "7".to_owned();
     let answer = operator.dead_letters().replay_dead_letter(ReplayDeadLetterRequest { id }).await;
     assert_eq!(violations(answer), ["id"]);
+}
+
+async fn recipients_need_the_permission_to_read_deliveries(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let organisation = fixture.id();
+    let mail =
+        ClaimDeliveryRequest { organisation_id: organisation.to_string(), ..fixture.new_mail() };
+    let delivery = fixture.attempt(&mail, AttemptOutcome::Delayed, "delayed").await;
+    let resend = Message {
+        routing_key: super::QUEUED.to_owned(),
+        subject: delivery.id.parse().unwrap(),
+        ..message(&fixture)
+    };
+    dead_lettered(&fixture, "mailer.resends", resend).await;
+    for queue in ["mailer.invitations", "organisation.history"] {
+        dead_lettered(&fixture, queue, cause(&fixture, &mail.event_id)).await;
+    }
+    fixture.allow("operations.manage", PLATFORM);
+    let list = async || {
+        let request = ListDeadLettersRequest { show_recipients: true, ..Default::default() };
+        fixture.person().dead_letters().list_dead_letters(request).await.unwrap().into_inner()
+    };
+    assert_eq!(list().await.recipients, []);
+
+    fixture.allow("deliveries.read", organisation);
+    let page = list().await;
+    assert_eq!(page.dead_letters.len(), 3);
+    for letter in page.dead_letters {
+        let found = page.recipients.iter().find(|it| it.dead_letter_id == letter.id);
+        let expected = letter.queue.starts_with("mailer.").then_some(&delivery.recipient);
+        assert_eq!(found.map(|it| &it.recipient), expected, "{}", letter.queue);
+    }
 }

@@ -138,6 +138,7 @@ async fn page(
         state: state.into(),
         page_size,
         page_token,
+        show_recipients: false,
     };
     let mut client = DeadLetterServiceClient::new(session.notification().await?);
     Ok(client.list_dead_letters(request).await.map_err(|it| to_error(&it))?.into_inner())
@@ -349,7 +350,11 @@ mod tests {
                 page.map(|id| DeadLetter { id, ..Default::default() }).collect();
             let next = dead_letters.last().filter(|_| ids.next().is_some());
             let next_page_token = next.map(|last| last.id.clone()).unwrap_or_default();
-            Ok(Response::new(ListDeadLettersResponse { dead_letters, next_page_token }))
+            Ok(Response::new(ListDeadLettersResponse {
+                dead_letters,
+                next_page_token,
+                recipients: Vec::new(),
+            }))
         }
 
         async fn replay_dead_letter(
