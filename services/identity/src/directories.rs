@@ -59,6 +59,8 @@ pub(crate) struct Connections {
     /// Derives their nonces and PKCE verifiers.
     nonce_key: SealKey,
     sign_ins: metrics::SignInCounter,
+    /// The invalid tokens in a row from each directory. A count expires, because another replica may see the fix.
+    invalid_tokens: moka::future::Cache<Uuid, u8>,
 }
 
 impl Connections {
@@ -73,6 +75,9 @@ impl Connections {
             state_key: infra.seal_key("directory-state"),
             nonce_key: infra.seal_key("directory-nonce"),
             sign_ins: metrics::SignInCounter::new(),
+            invalid_tokens: moka::future::Cache::builder()
+                .time_to_live(std::time::Duration::from_mins(15))
+                .build(),
         }
     }
 }

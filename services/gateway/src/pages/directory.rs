@@ -101,7 +101,8 @@ pub(super) fn failed(
     is_signed_in: bool,
 ) -> Response {
     let (status, message) = match failure {
-        DirectoryFailure::Unavailable => (StatusCode::SERVICE_UNAVAILABLE, "unavailable"),
+        // A server error would page the operator for one tenant's provider.
+        DirectoryFailure::Unavailable => (StatusCode::CONFLICT, "unavailable"),
         DirectoryFailure::AnswerInvalid | DirectoryFailure::Unspecified => {
             (StatusCode::FORBIDDEN, "invalid")
         }

@@ -4,6 +4,7 @@
 
 use std::{collections::HashMap, sync::Arc, time::Duration};
 
+use api::identity::v1::DirectoryFailure::AnswerInvalid;
 use db::DbErr;
 use futures::future::join_all;
 use kernel::{Time, Uuid};
@@ -14,9 +15,21 @@ use super::{failure::Failure, ldap, provider::Provider};
 use crate::{Identity, entity::directory};
 
 const PROBE_INTERVAL: Duration = Duration::from_secs(30);
+/// Invalid tokens in a row from an SSO provider, above which it fails its health check.
+const MAX_INVALID_TOKENS: u8 = 2;
+/// The wait after an LDAP server has refused the password. More attempts would lock the account.
+const BIND_BACKOFF: kernel::Duration = kernel::Duration::hours(1);
 
 /// The `last_failure_at` that each healthy provider had at its check.
 type Cleared = HashMap<Uuid, Time>;
+/// The time at which an LDAP server refused the password, by the directory and its version.
+type RefusedBinds = HashMap<(Uuid, i32), Time>;
+
+#[derive(Default)]
+struct State {
+    cleared: Cleared,
+    refused: RefusedBinds,
+}
 
 /// Returns the timer that measures `usher_directories`.
 pub(crate) fn timer(identity: Identity) -> Timer {
@@ -28,17 +41,19 @@ pub(crate) fn timer(identity: Identity) -> Timer {
     let timer = Timer::new("identity.directory-probe", move || {
         let shared = shared.clone();
         Box::pin(async move {
-            let (identity, gauge, cleared) = &*shared;
-            measure(identity, gauge, &mut *cleared.lock().await).await.map(|()| false)
+            let (identity, gauge, state) = &*shared;
+            measure(identity, gauge, &mut *state.lock().await).await.map(|()| false)
         })
     });
     timer.every(PROBE_INTERVAL)
 }
 
-async fn measure(identity: &Identity, gauge: &Gauge, cleared: &mut Cleared) -> Result<(), DbErr> {
+async fn measure(identity: &Identity, gauge: &Gauge, state: &mut State) -> Result<(), DbErr> {
     let rows = directory::all(identity.database.read()).await?;
-    let (sso, ldap) =
-        tokio::join!(probe_providers(identity, &rows, cleared), probe_ldap(identity, &rows));
+    let (sso, ldap) = tokio::join!(
+        probe_providers(identity, &rows, &mut state.cleared),
+        probe_ldap(identity, &rows, &mut state.refused)
+    );
     for (kind, results) in [("sso", sso), ("ldap", ldap)] {
         for (state, is_up) in [("up", true), ("down", false)] {
             let count = results.iter().filter(|it| **it == is_up).count();
@@ -75,7 +90,10 @@ async fn probe_provider(
     row: &directory::Model,
     cleared: &Cleared,
 ) -> Result<(), Failure> {
-    let provider = Provider::rediscover(identity, row).await?;
+    let provider = Provider::discover(identity, row).await?;
+    if identity.directories.invalid_tokens.get(&row.id).await > Some(MAX_INVALID_TOKENS) {
+        return Err(Failure::new(AnswerInvalid, "its last tokens were all invalid"));
+    }
     // The provider logs this test as an error. So it runs only after a failed sign-in, until it passes.
     if row.last_failure_at.as_ref() != cleared.get(&row.id) {
         provider.try_client().await?;
@@ -84,30 +102,45 @@ async fn probe_provider(
 }
 
 /// Returns whether each LDAP server is up, of those that an organisation may search.
-async fn probe_ldap(identity: &Identity, rows: &[directory::Model]) -> Vec<bool> {
+async fn probe_ldap(
+    identity: &Identity,
+    rows: &[directory::Model],
+    refused: &mut RefusedBinds,
+) -> Vec<bool> {
+    let now = identity.clock.now();
+    refused.retain(|_, at| now - *at < BIND_BACKOFF);
     let used =
         rows.iter().filter(|it| !it.ldap_url.is_empty() && !it.search_organisations.is_empty());
-    let used = Vec::from_iter(used);
-    let outcomes = join_all(used.iter().map(|row| ldap::find_people(identity, row, &[]))).await;
-    for (row, outcome) in used.iter().zip(&outcomes) {
+    let (waiting, due): (Vec<_>, Vec<_>) =
+        used.partition(|it| refused.contains_key(&(it.id, it.version)));
+    let outcomes = join_all(due.iter().map(|row| ldap::find_people(identity, row, &[]))).await;
+    for (row, outcome) in due.iter().zip(&outcomes) {
         if let Err(reason) = outcome {
             tracing::warn!(directory = %row.id, reason, "an LDAP server failed its health check");
+            if ldap::is_wrong_password(reason) {
+                refused.insert((row.id, row.version), now);
+            }
         }
     }
-    outcomes.iter().map(Result::is_ok).collect()
+    outcomes.iter().map(Result::is_ok).chain(waiting.iter().map(|_| false)).collect()
 }
 
 #[cfg(test)]
 mod tests {
     use api::identity::v1::{DirectoryFailure, FinishDirectorySignInRequest};
-    use testkit::TestInfra;
+    use testkit::{LdapServer, Signature, TestInfra};
 
     use super::*;
-    use crate::testing::{TestService, staff};
+    use crate::{
+        directories::{pending_authorisation::PendingAuthorisation, secrets},
+        testing::{TestService, staff},
+    };
 
     testkit::on_both_databases!(
         an_outage_takes_a_provider_down_but_a_visitor_does_not,
         the_doctor_blames_the_provider_for_a_503,
+        three_invalid_tokens_in_a_row_take_a_provider_down,
+        a_refused_ldap_password_is_tried_again_after_a_change_or_an_hour,
     );
 
     async fn an_outage_takes_a_provider_down_but_a_visitor_does_not(test_infra: TestInfra) {
@@ -133,7 +166,59 @@ mod tests {
         issuer.set_token_outage(None);
         assert_eq!(probe().await, [true]);
         issuer.go_away();
+        identity.directories.metadata.invalidate_all();
         assert_eq!(probe().await, [false]);
+    }
+
+    async fn a_refused_ldap_password_is_tried_again_after_a_change_or_an_hour(
+        test_infra: TestInfra,
+    ) {
+        let fixture = TestService::set(test_infra).await;
+        fixture.with_directory(false).await;
+        let identity = Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
+        let server = LdapServer::start(&[]).await;
+        let row = directory::all(fixture.database.read()).await.unwrap().remove(0);
+        let mut refused = RefusedBinds::new();
+        // A right password that fails shows that no bind was tried.
+        for (minutes, version, password, is_up) in [
+            (0, 1, "wrong", false),
+            (59, 1, LdapServer::PASSWORD, false),
+            (0, 2, LdapServer::PASSWORD, true),
+            (1, 1, LdapServer::PASSWORD, true),
+        ] {
+            fixture.pass(kernel::Duration::minutes(minutes));
+            let row = directory::Model {
+                version,
+                ldap_url: server.url.clone(),
+                ldap_bind_name: LdapServer::BIND_NAME.to_owned(),
+                ldap_password: secrets::encrypt(&identity, row.id, password).unwrap(),
+                ldap_base: LdapServer::BASE.to_owned(),
+                search_organisations: Uuid::max().to_string(),
+                ..row.clone()
+            };
+            assert_eq!(probe_ldap(&identity, &[row], &mut refused).await, [is_up], "{minutes} min");
+        }
+    }
+
+    async fn three_invalid_tokens_in_a_row_take_a_provider_down(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let (issuer, _) = fixture.with_directory(false).await;
+        let identity = Identity::open(&fixture.test_infra.infra, fixture.database.clone()).unwrap();
+        let row = directory::all(fixture.database.read()).await.unwrap().remove(0);
+        for (signature, is_up) in [
+            (Signature::OtherKey, true),
+            (Signature::None, true),
+            (Signature::OtherKey, false),
+            (Signature::Genuine, true),
+        ] {
+            issuer.answer_with(staff(), signature);
+            let answer = fixture.sso_callback(&issuer).await;
+            let pending =
+                PendingAuthorisation::take(&identity, &answer.state, &answer.browser_token).await;
+            let provider = Provider::discover(&identity, &row).await.unwrap();
+            let _ = provider.identify(&pending.unwrap(), answer.code).await;
+            assert_eq!(probe_provider(&identity, &row, &Cleared::new()).await.is_ok(), is_up);
+        }
     }
 
     async fn the_doctor_blames_the_provider_for_a_503(test_infra: TestInfra) {

@@ -69,6 +69,11 @@ pub(super) async fn find_people(
     })
 }
 
+/// Returns true if an error of [`find_people`] is the result code `invalidCredentials`.
+pub(super) fn is_wrong_password(error: &str) -> bool {
+    error.starts_with("the bind") && error.contains("rc=49 ")
+}
+
 /// Parses the URL of a server, or the empty text.
 pub(super) fn parse_url(text: &str) -> Result<String, Malformed> {
     let is_server = |url: Url| {

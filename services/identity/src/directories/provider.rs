@@ -109,10 +109,27 @@ impl<'a> Provider<'a> {
         pending: &PendingAuthorisation,
         code: String,
     ) -> Result<Claims, Failure> {
-        let kind = IssuerKind::of(&self.row.issuer)
-            .map_err(|error| Failure::new(AnswerInvalid, error.0))?;
         let tokens =
             self.exchange(code, pending.verifier(self.identity)).await?.map_err(refused)?;
+        let claims = self.read_claims(pending, tokens).await;
+        // The provider has accepted the code, so no mere visitor can cause this failure.
+        let invalid = &self.identity.directories.invalid_tokens;
+        if claims.as_ref().is_err_and(|it| it.cause == AnswerInvalid) {
+            let count = invalid.get(&self.row.id).await.unwrap_or_default();
+            invalid.insert(self.row.id, count.saturating_add(1)).await;
+        } else {
+            invalid.invalidate(&self.row.id).await;
+        }
+        claims
+    }
+
+    async fn read_claims(
+        &self,
+        pending: &PendingAuthorisation,
+        tokens: CoreTokenResponse,
+    ) -> Result<Claims, Failure> {
+        let kind = IssuerKind::of(&self.row.issuer)
+            .map_err(|error| Failure::new(AnswerInvalid, error.0))?;
         let token = tokens
             .id_token()
             .ok_or_else(|| Failure::new(AnswerInvalid, "the token endpoint sent no ID token"))?;

@@ -188,7 +188,7 @@ async fn twelve_failed_sso_sign_ins_count_as_failures() {
     staff.sign_in(vouched("grace", GRACE)).await;
     staff.entra.set_token_outage(Some(""));
     for _ in 0..12 {
-        staff.sign_in(vouched("grace", GRACE)).await;
+        assert_says(&staff.sign_in(vouched("grace", GRACE)).await.1, 409, "Entra");
     }
     let (_, screen) = staff.scene.platform.status().await;
     assert!(screen.contains("12 of 13 sign-ins failed"), "{screen}");
