@@ -73,14 +73,13 @@ groups:
           runbook_url: https://example.com/usher/runbooks.md#ushercallsfail
 
       # FailedPrecondition means that the password was right, and that MFA or a password change comes next.
-      # Any visitor can cause this, so it pages nobody. UsherCallsFail does if the service is at fault.
       - alert: UsherSignInsFail
         expr: |
           sum(rate(usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession", code!~"Ok|FailedPrecondition"}[5m]))
             / sum(rate(usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession"}[5m])) > 0.9
           and
           sum(increase(usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession"}[5m])) > 10
-        labels: { severity: warning }
+        labels: { severity: critical }
         annotations:
           summary: Almost all sign-ins fail
           description: In five minutes, {{ humanizePercentage $value }} of sign-ins failed.

@@ -1,5 +1,7 @@
 use std::{future::ready, sync::Arc, time::Duration};
 
+use anyhow::Context as _;
+use kernel::Uuid;
 use service::{Check, Gauge, Timer};
 use tokio::sync::watch;
 
@@ -7,9 +9,9 @@ use crate::{NAME, Service, reconcile::Reconciler};
 
 const PROBE_INTERVAL: Duration = Duration::from_secs(10);
 
-/// Returns the timer that reads from the realm as each sync does, and the readiness check that reports the result.
+/// Returns the timer that runs [`check`], and the readiness check that reports the result.
 ///
-/// The check itself calls nothing, because it runs every second.
+/// The readiness check calls nothing, because it runs every second.
 pub(crate) fn probe(service: Arc<Service>) -> (Timer, Check) {
     let (sender, last) = watch::channel(Err("waiting for Keycloak".to_owned()));
     let connected = Gauge::connected();
@@ -18,11 +20,20 @@ pub(crate) fn probe(service: Arc<Service>) -> (Timer, Check) {
         let sender = sender.clone();
         let connected = connected.clone();
         Box::pin(async move {
-            let outcome = Reconciler::prepare(&service.realm).await.map(drop);
+            let outcome = check(&service).await;
             connected.set(&[("service", NAME), ("to", "keycloak")], f64::from(outcome.is_ok()));
             sender.send_modify(|last| *last = outcome.map_err(|error| format!("{error:#}")));
             Ok(false)
         })
     });
     (timer.every(PROBE_INTERVAL), Arc::new(move || Box::pin(ready(last.borrow().clone()))))
+}
+
+/// Reads from the realm and from Usher, as each sync does.
+pub(crate) async fn check(service: &Service) -> anyhow::Result<()> {
+    Reconciler::prepare(&service.realm).await?;
+    let nobody = service.usher.desired(Uuid::nil()).await;
+    nobody.map(drop).context(
+        "the account keycloak needs members.read at the organisation of keycloak_application",
+    )
 }

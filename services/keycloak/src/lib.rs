@@ -7,7 +7,7 @@
 //! - [`plan`]: decides which changes a user needs.
 //! - [`reconcile`]: makes those changes for one person.
 //! - [`full_sync`]: reconciles everybody.
-//! - [`health`]: the service is ready only while it can read the realm.
+//! - [`health`]: the service is ready only while it can read the realm and the application.
 //!
 //! It has no tables and no queue. It acknowledges a webhook only when Keycloak has the change, so Usher retries
 //! the webhooks that have failed.
@@ -23,13 +23,10 @@ mod webhook;
 
 use std::sync::Arc;
 
-use anyhow::Context as _;
-use kernel::{Clock, Uuid};
+use kernel::Clock;
 use service::{Infra, Module};
 
-use crate::{
-    desired::Usher, full_sync::FullSyncs, realm::Realm, reconcile::Reconciler, signature::Secret,
-};
+use crate::{desired::Usher, full_sync::FullSyncs, realm::Realm, signature::Secret};
 
 pub use realm::Outage;
 
@@ -59,12 +56,7 @@ impl Service {
 
 /// Reads from Keycloak and from Usher as the service does, and changes nothing.
 pub async fn check(infra: &Infra) -> anyhow::Result<()> {
-    let service = Service::new(infra)?;
-    Reconciler::prepare(&service.realm).await?;
-    let nobody = service.usher.desired(Uuid::nil()).await;
-    nobody.map(drop).context(
-        "the account keycloak needs members.read at the organisation of keycloak_application",
-    )
+    health::check(&Service::new(infra)?).await
 }
 
 /// Builds the service, and starts the first full sync.

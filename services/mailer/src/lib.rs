@@ -89,7 +89,7 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
         groups: Groups::new(),
         message_bytes: infra.settings.message_bytes,
         mail: mail.stopped_by(drain.stopping.clone()),
-        sms: infra.sms()?.map(SmsGateway::new),
+        sms: infra.sms()?.map(|sms| SmsGateway::new(sms, infra.clock.clone())),
         clock: infra.clock.clone(),
         from: infra.settings.mail_from.clone(),
         retry_steps: infra.settings.retry_steps.clone(),

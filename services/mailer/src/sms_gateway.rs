@@ -1,33 +1,40 @@
 //! The SMS transport with its metrics.
 
-use std::{
-    sync::{
-        Arc,
-        atomic::{AtomicBool, Ordering},
-    },
-    time::Duration,
-};
+use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
-use kernel::Uuid;
+use kernel::{Clock, Time, Uuid};
 use mail::{Sms, SmsError};
 use service::{Counter, Gauge, Timer};
+use tokio::sync::Mutex;
 
 const PROBE_INTERVAL: Duration = Duration::from_secs(30);
+/// Different phone numbers that may fail in a row before the SMS gateway counts as down.
+const MAX_FAILED_NUMBERS: usize = 4;
+/// Failures are forgotten after this quiet time, because another mailer may be the one that sees the fix.
+const FAILURE_WINDOW: kernel::Duration = kernel::Duration::minutes(15);
 
 pub(crate) struct SmsGateway {
     sms: Sms,
     attempts: Counter,
-    /// True if the gateway refused the account at the last SMS. A probe may not show that.
-    refuses_account: AtomicBool,
+    clock: Clock,
+    failures: Mutex<Failures>,
+}
+
+/// The failures since the last SMS was sent. A probe may not show their cause.
+#[derive(Default)]
+struct Failures {
+    expires_at: Time,
+    refuses_account: bool,
+    numbers: BTreeSet<String>,
 }
 
 impl SmsGateway {
-    pub(crate) fn new(sms: Sms) -> Arc<Self> {
+    pub(crate) fn new(sms: Sms, clock: Clock) -> Arc<Self> {
         let attempts = Counter::new("usher_sms_attempts", "Attempts to send an SMS, by outcome");
         for outcome in ["sent", "delayed", "refused"] {
             attempts.begin_at_zero(&[("outcome", outcome)]);
         }
-        Arc::new(Self { sms, attempts, refuses_account: AtomicBool::new(false) })
+        Arc::new(Self { sms, attempts, clock, failures: Mutex::default() })
     }
 
     pub(crate) async fn send(&self, id: Uuid, phone: &str, text: &str) -> Result<(), SmsError> {
@@ -38,8 +45,18 @@ impl SmsGateway {
             Err(SmsError::Refused(_)) => "refused",
         };
         self.attempts.count(&[("outcome", outcome)]);
-        self.refuses_account
-            .store(matches!(sent, Err(SmsError::AccountRefused(_))), Ordering::Relaxed);
+        let now = self.clock.now();
+        let mut failures = self.failures.lock().await;
+        if sent.is_ok() || failures.expires_at <= now {
+            *failures = Failures::default();
+        }
+        if let Err(error) = &sent {
+            failures.expires_at = now + FAILURE_WINDOW;
+            failures.refuses_account = matches!(error, SmsError::AccountRefused(_));
+            if failures.numbers.len() <= MAX_FAILED_NUMBERS {
+                failures.numbers.insert(phone.to_owned());
+            }
+        }
         sent
     }
 
@@ -66,7 +83,9 @@ impl SmsGateway {
             tracing::warn!(%error, "the SMS gateway failed its health check");
             return false;
         }
-        !self.refuses_account.load(Ordering::Relaxed)
+        let failures = self.failures.lock().await;
+        let is_general = failures.refuses_account || failures.numbers.len() > MAX_FAILED_NUMBERS;
+        !is_general || failures.expires_at <= self.clock.now()
     }
 }
 
@@ -90,10 +109,26 @@ mod tests {
         ] {
             let answers = [to_sms, to_probe].map(|it| format!("{it} X\r\nconnection: close"));
             let (_, url) = HttpSink::start(&[&answers[0], &answers[1]]).await;
-            let gateway =
-                SmsGateway::new(Sms::Gateway(url.parse().unwrap(), testkit::http::client()));
+            let gateway = SmsGateway::new(
+                Sms::Gateway(url.parse().unwrap(), testkit::http::client()),
+                Clock::System,
+            );
             let _ = gateway.send(Uuid::nil(), "+442079460000", "Hi").await;
             assert_eq!(gateway.is_up().await, is_up, "{to_sms}, {to_probe}");
         }
+    }
+
+    #[tokio::test]
+    async fn five_failed_numbers_take_the_gateway_down_for_a_while() {
+        let (_, url) = HttpSink::start(&["404 X\r\nconnection: close"; 20]).await;
+        let clock = kernel::ManualClock::at(Clock::System.now());
+        let sms = Sms::Gateway(url.parse().unwrap(), testkit::http::client());
+        let gateway = SmsGateway::new(sms, Clock::Manual(clock.clone()));
+        for digit in [1, 1, 2, 3, 4, 5] {
+            gateway.send(Uuid::nil(), &format!("+44207946000{digit}"), "Hi").await.unwrap_err();
+            assert_eq!(gateway.is_up().await, digit < 5, "{digit}");
+        }
+        clock.advance(FAILURE_WINDOW);
+        assert!(gateway.is_up().await);
     }
 }

@@ -88,9 +88,11 @@ pub(crate) async fn send(
     ];
     let outcome = match service.webhooks.post(endpoint.url.url(), &headers, body).await {
         Ok(answer) if answer.status.is_success() => Ok(()),
-        Ok(answer) if answer.status == http::StatusCode::GONE => Err(HandlerError::Reject(
-            "the application answered 410: it does not want this callback".to_owned(),
-        )),
+        Ok(answer) if answer.status == http::StatusCode::GONE => {
+            return Err(HandlerError::Reject(
+                "the application answered 410: it does not want this callback".to_owned(),
+            ));
+        }
         Ok(WebhookResponse { status, retry_after }) => Err(HandlerError::retry(
             message,
             retry_after,
@@ -104,8 +106,11 @@ pub(crate) async fn send(
             mark_handled(service, slots.queue(), message.id).await.map_err(retry)?;
             None
         }
-        Err(HandlerError::Retry(why) | HandlerError::RetryAttempt(.., why)) => Some(why.as_str()),
-        // The dead letter has its own alert.
+        Err(
+            HandlerError::Retry(why)
+            | HandlerError::RetryAttempt(.., why)
+            | HandlerError::Reject(why),
+        ) => Some(why.as_str()),
         Err(_) => return outcome,
     };
     let attempt = WebhookAttempt {

@@ -246,6 +246,8 @@ async fn no_callback_is_sent_to_a_private_address(mut test_infra: TestInfra) {
     scene.revoke().await;
     assert!(scene.dead_letter().await.contains("public internet"));
     assert!(listener.got().is_empty());
+    let failing = crate::failing_webhooks(&scene.fixture.test_infra.infra).await.unwrap();
+    assert!(failing[0].error.contains("public internet"));
     // Names of private addresses and their IPv6 forms are refused, too.
     for refused in [
         url.replace("127.0.0.1", "localhost"),

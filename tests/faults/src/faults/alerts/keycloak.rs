@@ -23,12 +23,21 @@ pub(super) struct KeycloakSync {
 impl KeycloakSync {
     /// Adds the service to a platform, and waits until it is ready.
     pub(super) async fn start(platform: &mut Platform) -> Self {
+        let owner = platform.owner().await;
         let request =
             CreateServiceAccountRequest { name: "keycloak".to_owned(), ..Default::default() };
-        let request = with_token(platform.owner().await.token(), request);
+        let request = with_token(owner.token(), request);
         let account = ServiceAccountServiceClient::new(platform.identity())
             .create_service_account(request)
             .await;
+        let created = account.expect("an account").into_inner();
+        let root = format!("/api/organisations/{}", owner.create_organisation("Trust", None).await);
+        let id = created.service_account.expect("an account").id;
+        let member = json!({ "user_id": id, "roles": ["admin"], "is_service_account": true });
+        owner.post(&format!("{root}/members"), &member).await.expect(201);
+        let portal = json!({ "display_name": "Portal" });
+        let portal = owner.post(&format!("{root}/applications"), &portal).await.expect(201);
+        let application = portal["application"]["id"].as_str().expect("an id").to_owned();
         let [identity, organisation] = platform.identity_and_organisation_urls();
         let management = free_address();
         let is_down = watch::Sender::new(false);
@@ -37,12 +46,12 @@ impl KeycloakSync {
             ("USHER_MANAGEMENT_LISTEN", management.clone()),
             ("USHER_IDENTITY_URL", identity),
             ("USHER_ORGANISATION_URL", organisation),
-            ("USHER_SERVICE_SECRET", account.expect("an account").into_inner().secret),
+            ("USHER_SERVICE_SECRET", created.secret),
             ("USHER_KEYCLOAK_URL", start_realm(is_down.subscribe()).await),
             ("USHER_KEYCLOAK_CLIENT_SECRET", "s".repeat(40)),
             ("USHER_KEYCLOAK_GROUP", "/trusts".to_owned()),
             ("USHER_KEYCLOAK_ROLE_CLIENT", ID.to_owned()),
-            ("USHER_KEYCLOAK_APPLICATION", ID.to_owned()),
+            ("USHER_KEYCLOAK_APPLICATION", application),
             ("USHER_KEYCLOAK_CALLBACK_SECRET", format!("whsec_{}", "s".repeat(40))),
         ];
         let this = Self { is_down, settings };
