@@ -1,7 +1,8 @@
 //! The gateway serves the REST endpoints and the pages on one port.
 //!
 //! It owns no data. It calls the service that owns the data, usually with the token of the caller, and that
-//! service decides what the caller may do. Only for the mailbox, the gateway checks the permission itself.
+//! service decides what the caller may do. The gateway checks a permission itself only for the mailbox and for the
+//! metrics on the status page.
 //!
 //! It has six layers. Each uses only those above it in this table.
 //!
@@ -53,6 +54,7 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
             .is_ok_and(|url| url.domain().is_some()),
         help_contact: infra.settings.help_contact.as_deref().map(Into::into),
         trusted_proxies: infra.settings.trusted_proxies.as_slice().into(),
+        status_targets: infra.settings.status_targets.as_slice().into(),
     };
     let peers = gateway.peers.clone();
     let operators =

@@ -23,6 +23,7 @@ mod platform;
 mod requests;
 mod rest;
 mod settings;
+mod status;
 mod typing;
 mod unsubscribe;
 
@@ -48,6 +49,7 @@ pub(crate) fn settings(pairs: &[(&str, &str)]) -> Settings {
         ("service_secret", SECRET),
         ("identity_url", "http://127.0.0.1:9"),
         ("organisation_url", "http://127.0.0.1:9"),
+        ("status_targets", "127.0.0.1:9"),
     ];
     for (name, value) in ours.iter().chain(pairs) {
         raw.set(name, value);

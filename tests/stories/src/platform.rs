@@ -340,8 +340,15 @@ impl Platform {
             ("mailer", &identity),
             ("gateway", &http),
         ] {
-            let (management, secret) = (free_address(), format!("{SECRET} {service}"));
+            let management = free_address();
+            let secret = format!("{SECRET} {service}");
+            let earlier = this.management.iter().map(|(_, url)| url.as_str());
+            let status_targets = earlier.chain([&*management]).collect::<Vec<_>>().join(",");
             let mut environment = common.to_vec();
+            // Releases refuse a setting that they do not know.
+            if service == "gateway" && program == binary() {
+                environment.push(("USHER_STATUS_TARGETS", &status_targets));
+            }
             environment.extend(settings);
             environment.extend([
                 ("USHER_LISTEN", listen.as_str()),

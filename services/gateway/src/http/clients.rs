@@ -13,6 +13,7 @@ use api::{
         verification_service_client::VerificationServiceClient,
     },
     notification::v1::{
+        dead_letter_service_client::DeadLetterServiceClient,
         delivery_service_client::DeliveryServiceClient, sender_service_client::SenderServiceClient,
         suppression_service_client::SuppressionServiceClient,
         template_service_client::TemplateServiceClient,
@@ -30,7 +31,7 @@ use api::{
 };
 use ipnet::IpNet;
 use kernel::{Clock, Uuid};
-use service::{Auth, Peer, Peers, deadline};
+use service::{Auth, Peer, Peers, StatusTarget, deadline};
 use tonic::Status;
 
 /// Time that a page waits for an optional part, such as its branding or navbar.
@@ -53,6 +54,8 @@ pub(crate) struct Gateway {
     pub trusted_proxies: Arc<[IpNet]>,
     /// The contact for people whose account is suspended.
     pub help_contact: Option<Arc<str>>,
+    /// The management addresses that the status page scrapes.
+    pub status_targets: Arc<[StatusTarget]>,
 }
 
 impl Gateway {
@@ -163,6 +166,10 @@ impl Gateway {
 
     pub fn deliveries(&self, auth: Auth) -> DeliveryServiceClient<Peer> {
         DeliveryServiceClient::new(self.peers.notification(auth))
+    }
+
+    pub fn dead_letters(&self, auth: Auth) -> DeadLetterServiceClient<Peer> {
+        DeadLetterServiceClient::new(self.peers.notification(auth))
     }
 
     pub fn suppressions(&self, auth: Auth) -> SuppressionServiceClient<Peer> {

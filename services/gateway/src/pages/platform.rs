@@ -11,6 +11,7 @@ mod organisation_field;
 mod programs;
 mod service_account;
 mod service_accounts;
+mod status;
 mod suppressions;
 mod user;
 mod users;
@@ -33,6 +34,7 @@ use crate::{
 pub(super) fn routes() -> Router<Gateway> {
     Router::new()
         .route("/platform", get(open))
+        .route("/platform/status", get(status::show).post(status::dead_letters::decide))
         .route("/platform/users", get(users::list).post(users::change))
         .route("/platform/users.csv", get(users::export))
         .route("/platform/users/{id}", get(user::show).post(user::change))

@@ -70,7 +70,13 @@ static TABS: [Tab; 8] = [
 pub(super) const OWNER_ALONE: &str = "service_accounts.manage";
 
 /// The tabs of the platform. The first one that a person may use is where they begin.
-static PLATFORM_TABS: [Tab; 10] = [
+static PLATFORM_TABS: [Tab; 11] = [
+    Tab {
+        name: "status",
+        icon: "pulse",
+        path: "/platform/status",
+        permissions: &["operations.manage"],
+    },
     Tab {
         name: "users",
         icon: "people",

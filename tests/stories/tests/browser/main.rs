@@ -27,6 +27,7 @@ mod requests;
 mod schools;
 mod settings;
 mod staff;
+mod status;
 mod trusts;
 mod ways;
 mod week;

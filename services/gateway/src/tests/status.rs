@@ -1,0 +1,83 @@
+//! The status page while parts of Usher do not answer. The test double has neither counts nor dead letters.
+
+use axum::routing::get;
+use tokio::net::TcpListener;
+
+use super::{
+    double::Double,
+    invite::{browse_signed_in, submit_signed_in},
+    *,
+};
+
+const PATH: &str = "/platform/status";
+
+/// Returns a gateway whose only status target serves these metrics.
+async fn gateway_with(double: &Double, metrics: &'static str) -> Router {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let target = listener.local_addr().unwrap().to_string();
+    let routes = Router::new().route("/metrics", get(async move || metrics));
+    tokio::spawn(axum::serve(listener, routes).into_future());
+    let services =
+        ["identity_url", "organisation_url", "notification_url"].map(|it| (it, &*double.url));
+    gateway(&[&services[..], &[("status_targets", &target)]].concat())
+}
+
+#[tokio::test]
+async fn only_operators_see_the_status_and_missing_parts_leave_the_rest() {
+    let double = Double::start().await;
+    let metrics = r#"
+usher_connected{service="identity",to="cache"} 1
+usher_dependency_latency_seconds{service="identity",to="cache"} 0.0412
+usher_connected{service="identity",to="broker"} 0
+usher_deliveries_failed_in_a_row 7
+usher_directories{kind="ldap",state="up"} 2
+usher_directories{kind="ldap",state="down"} 1
+"#;
+    let gateway = gateway_with(&double, metrics).await;
+    assert_eq!(browse(&gateway, PATH).await.status, StatusCode::SEE_OTHER);
+    double.permissions_are(&["organisations.read", "users.support", "deliveries.read"]);
+    browse_signed_in(&gateway, PATH).await.is_page(StatusCode::FORBIDDEN);
+
+    double.permissions_are(&["organisations.read", "operations.manage"]);
+    let page = browse_signed_in(&gateway, PATH).await;
+    page.is_page(StatusCode::OK);
+    page.says("Invitations are not going out");
+    page.says("The mailer service is not responding");
+    page.says("Broker: unavailable to identity");
+    page.says("The last 7 emails failed");
+    page.says("42 ms");
+    page.says("Failing: LDAP.");
+    page.says("Servers down: 1 of 3. Run <code>usher doctor identity</code>");
+    page.does_not_say("status-");
+    assert_eq!(page.text.matches("The service that has this data does not answer").count(), 3);
+}
+
+#[tokio::test]
+async fn without_metrics_the_status_is_unknown_and_names_its_setting() {
+    let double = Double::start().await;
+    double.permissions_are(&["organisations.read", "operations.manage"]);
+    let page = browse_signed_in(&gateway_with(&double, "another_program 1").await, PATH).await;
+    page.is_page(StatusCode::OK);
+    page.says("The state of the services is unknown");
+    page.says("status_targets");
+}
+
+#[tokio::test]
+async fn a_permission_that_cannot_be_checked_leads_to_the_command() {
+    let double = Double::start().await;
+    let silent = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let silent_url = format!("http://{}", silent.local_addr().unwrap());
+    let identity = ("identity_url", &*double.url);
+    for services in [&[][..], &[identity], &[identity, ("organisation_url", &silent_url)]] {
+        let page = browse_signed_in(&gateway(services), PATH).await;
+        page.is_page(StatusCode::SERVICE_UNAVAILABLE);
+        page.says("usher status");
+    }
+}
+
+#[tokio::test]
+async fn a_form_replays_at_most_one_page_of_dead_letters() {
+    let double = Double::start().await;
+    let form = format!("replay={}", ["id"; 21].join("+"));
+    submit_signed_in(&double.gateway, PATH, &form).await.is_page(StatusCode::BAD_REQUEST);
+}
