@@ -148,6 +148,12 @@ class Chart(unittest.TestCase):
             self.assertEqual({it["spec"]["replicas"] for it in stopped.all("Deployment")}, {0})
             self.assertEqual(stopped.all("Job"), [])
 
+    def test_a_rollout_waits_until_callers_know_the_new_pod(self):
+        source = (HERE.parents[1] / "libs/service/src/peers/instances.rs").read_text()
+        cached = int(re.search(r"DNS_TTL: .*from_secs\((\d+)\)", source)[1])
+        for service in ["identity", "organisation", "notification"]:
+            self.assertGreater(Release("minimal").one("Deployment", service)["spec"]["minReadySeconds"], cached)
+
     def test_a_changed_migration_is_a_new_job(self):
         releases = [Release("minimal"), Release("minimal", "services.migrate.podLabels.team=people")]
         self.assertNotEqual(*(it.one("Job", "migrate")["metadata"]["name"] for it in releases))

@@ -56,6 +56,10 @@ spec:
   {{- end }}
   selector:
     matchLabels: {{- include "usher.selector" $about | nindent 6 }}
+  {{- if $isGrpc }}
+  # Callers cache addresses for 20 seconds. A faster rollout would leave them with only those of ended pods.
+  minReadySeconds: 25
+  {{- end }}
   strategy:
     rollingUpdate: { maxUnavailable: 0, maxSurge: 1 }
   {{- $ports := dict "api" $service.port "management" $service.management }}
