@@ -54,7 +54,7 @@ class Release:
 
     def env(self, component):
         variables = by_name(self.container(component)["env"])
-        return {name: it.get("value") or it["valueFrom"]["secretKeyRef"] for name, it in variables.items()}
+        return {name.upper(): it.get("value") or it["valueFrom"]["secretKeyRef"] for name, it in variables.items()}
 
 
 def component_of(labels):
@@ -207,12 +207,18 @@ class Chart(unittest.TestCase):
             peers = [peer for rule in rules if {"port": port} in rule["ports"] for peer in rule["from"]]
             return {component_of(peer["podSelector"]["matchLabels"]) for peer in peers}
 
-        self.assertEqual(release.env("gateway")["USHER_STATUS_TARGETS"], "usher-management")
+        self.assertEqual(release.env("gateway")["USHER_STATUS_TARGETS"], "usher-management,usher-management:9469")
+        self.assertEqual(Release("minimal").env("gateway")["USHER_STATUS_TARGETS"], "usher-management")
         for service in [*SERVICES, "keycloak"]:
             for port in range(9464, 9470):
                 self.assertEqual(callers(service, port), {"gateway"})
         self.assertLess({"doctor", "keycloak"}, callers("organisation", "api"))
         self.assertNotIn("keycloak", callers("notification", "api"))
+
+    def test_a_variable_that_was_written_twice_gets_another_name(self):
+        names = by_name(Release("minimal", "settings.cache_url=redis://cache").container("mailer")["env"])
+        self.assertEqual([it for it in names if not it.isupper()], ["USHER_cache_url"])
+        self.assertNotIn("USHER_CACHE_URL", names)
 
     def test_the_home_folder_is_writable(self):
         release = Release("minimal")
@@ -229,7 +235,7 @@ class Chart(unittest.TestCase):
         self.assertEqual(len(set(names)), len(names))
         self.assertLessEqual(max(len(name) for _, name in names), 63)
         env = releases[0].env("gateway")
-        self.assertIn(("Service", env["USHER_STATUS_TARGETS"]), names)
+        self.assertIn(("Service", env["USHER_STATUS_TARGETS"].split(",")[0]), names)
         self.assertIn(("Service", re.split("[/:]+", env["USHER_ORGANISATION_URL"])[1]), names)
 
     def test_the_released_defaults_give_the_same_objects(self):

@@ -28,7 +28,8 @@ listen: "{{ include "usher.address" $.root }}:{{ . }}"
 {{- end }}
 management_listen: "{{ include "usher.address" .root }}:{{ $service.management }}"
 {{- if eq .component "gateway" }}
-status_targets: {{ include "usher.name" (dict "root" .root "component" "management") }}
+{{- $management := include "usher.name" (dict "root" .root "component" "management") }}
+status_targets: {{ $management }}{{ with $services.keycloak }},{{ $management }}:{{ .management }}{{ end }}
 {{- end }}
 {{- if .root.Values.tls.enabled }}
 tls_certificate_file: /run/tls/tls.crt
@@ -50,6 +51,8 @@ settings, the Secret. */}}
 {{- end }}
 
 {{- $settings := $values.settings }}
+{{- $given := keys $settings }}
+{{- $provided := list }}
 {{- $secrets := list "database_url" }}
 {{- if eq .component "migrate" }}
 {{- $settings = pick $settings "environment" "allow_embedded" "database_url" "database_url_file" }}
@@ -57,7 +60,10 @@ settings, the Secret. */}}
 {{- $secrets = omit $references "database_ca" | keys }}
 {{- else }}
 {{- $secrets = (get (include "usher.services" .root | fromYaml) .component).secrets }}
-{{- $settings = mergeOverwrite $settings (include "usher.wiring" . | fromYaml) }}
+{{- $wiring := include "usher.wiring" . | fromYaml }}
+{{- $settings = mergeOverwrite $settings $wiring }}
+{{- $provided = keys $wiring }}
+{{- range $secrets }}{{ $provided = append $provided (regexFind "[a-z_]+" .) }}{{ end }}
 {{- end }}
 
 {{- $variables := dict "HOME" (dict "value" "/run/home") }}
@@ -89,7 +95,10 @@ settings, the Secret. */}}
 {{- $plain := list }}
 {{- $referenced := list }}
 {{- range $name, $variable := $variables }}
-{{- $_ := set $variable "name" $name }}
+{{- /* Chart 0.2.0 wrote a variable twice if it was also under `settings`. A client-side upgrade deletes both, unless
+the name changes. Usher ignores the case after the prefix. */}}
+{{- $setting := trimPrefix "USHER_" $name | lower }}
+{{- $_ := set $variable "name" (and (has $setting $given) (has $setting $provided) | ternary (print "USHER_" $setting) $name) }}
 {{- if $variable.valueFrom }}{{ $referenced = append $referenced $variable }}{{ else }}{{ $plain = append $plain $variable }}{{ end }}
 {{- end }}
 {{- concat $referenced $extra $plain | toYaml }}

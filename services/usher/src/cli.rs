@@ -335,10 +335,7 @@ mod tests {
         let template = include_str!("../../../deploy/chart/templates/services.yaml");
         let process_kinds =
             Service::value_variants().iter().map(|service| ProcessKind::from(*service));
-        // It runs beside a Keycloak, once for each application, so the chart does not have it.
-        for process_kind in
-            process_kinds.filter(|process_kind| *process_kind != ProcessKind::Keycloak)
-        {
+        for process_kind in process_kinds {
             let (_, part) =
                 template.split_once(&format!("\"{}\" (dict", process_kind.name())).unwrap();
             let (_, list) = part.split_once("\"secrets\" (list").unwrap();

@@ -126,7 +126,13 @@ impl Cluster {
             values["settings"][name.trim_start_matches("USHER_").to_lowercase()] = value.into();
         }
         let begun = Instant::now();
-        install(chart, &values).await;
+        if chart == CHART {
+            install(chart, &values).await;
+        } else {
+            // The release takes a secret among its settings only with client-side apply, as in Helm 3.
+            values["settings"]["cache_url"] = cache_url.into();
+            install(&format!("{chart} --server-side=false"), &values).await;
+        }
         let grpc = [("identity", 50051), ("organisation", 50052), ("notification", 50053)];
         let grpc = grpc.map(|(name, port)| format!("http://usher-{name}:{port}"));
         let platform = Platform::elsewhere("http://usher-gateway", grpc, sink, broker, database);

@@ -72,7 +72,9 @@ async fn log_in(platform: &Platform, cookie: &str) {
 pub async fn add_keycloak(platform: &Platform) {
     let cookie = platform.anonymous().sign_in_at_the_page(OWNER, PASSWORD).await;
     let is_reported = async || {
-        status_page(platform, &cookie).await.is_ok_and(|it| it.contains("usher doctor keycloak"))
+        status_page(platform, &cookie).await.is_ok_and(|it| {
+            it.contains("usher doctor keycloak") && !it.contains("No process responds")
+        })
     };
     assert!(!is_reported().await);
     let request = CreateServiceAccountRequest { name: "keycloak".to_owned(), ..Default::default() };
