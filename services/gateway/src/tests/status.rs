@@ -1,7 +1,12 @@
 //! The status page while parts of Usher do not answer. The test double has neither counts nor dead letters.
 
+use api::notification::v1::{
+    dead_letter_service_server::{DeadLetterService, DeadLetterServiceServer},
+    *,
+};
 use axum::routing::get;
 use tokio::net::TcpListener;
+use tonic::transport::{Server, server::TcpIncoming};
 
 use super::{
     double::Double,
@@ -80,4 +85,44 @@ async fn a_form_replays_at_most_one_page_of_dead_letters() {
     let double = Double::start().await;
     let form = format!("replay={}", ["id"; 21].join("+"));
     submit_signed_in(&double.gateway, PATH, &form).await.is_page(StatusCode::BAD_REQUEST);
+}
+
+/// A notification service with one dead letter, of an invitation without a delivery.
+struct OneDeadLetter;
+
+#[tonic::async_trait]
+impl DeadLetterService for OneDeadLetter {
+    async fn list_dead_letters(
+        &self,
+        _: tonic::Request<ListDeadLettersRequest>,
+    ) -> tonic::Result<tonic::Response<ListDeadLettersResponse>> {
+        let letter = DeadLetter {
+            queue: "mailer.invitations".to_owned(),
+            error: "<b>No</b>".to_owned(),
+            ..Default::default()
+        };
+        Ok(ListDeadLettersResponse { dead_letters: vec![letter], ..Default::default() }.into())
+    }
+}
+
+#[tokio::test]
+async fn the_invitee_of_a_dead_letter_needs_the_permission_to_read_deliveries() {
+    let double = Double::start().await;
+    double.change(|invitation| invitation.email = "invitee@example.com".to_owned());
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let url = format!("http://{}", listener.local_addr().unwrap());
+    let server = Server::builder().add_service(DeadLetterServiceServer::new(OneDeadLetter));
+    tokio::spawn(server.serve_with_incoming(TcpIncoming::from(listener)));
+    let gateway = gateway(&[
+        ("identity_url", &double.url),
+        ("organisation_url", &double.url),
+        ("notification_url", &url),
+    ]);
+    for (permission, is_shown) in [("invitations.read", false), ("deliveries.read", true)] {
+        double.permissions_are(&["operations.manage", permission]);
+        let page = browse_signed_in(&gateway, PATH).await;
+        page.says("Email about an invitation");
+        page.does_not_say("<b>No");
+        assert_eq!(page.text.contains("invitee@example.com"), is_shown);
+    }
 }

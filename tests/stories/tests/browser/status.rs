@@ -30,7 +30,9 @@ async fn the_status_page_shows_a_stopped_mailer_and_replays_dead_letters() {
     let owner = platform.owner().await;
     let root = owner.create_organisation("Hillside", None).await;
     let browser = operator(&platform, "en").await;
-    until_shown(&platform, &browser, &["Invitations are going out", "Mailer Healthy 1"]).await;
+    // The one email is about the owner's new browser.
+    until_shown(&platform, &browser, &["Invitations are going out", "Mailer Healthy 1", "Sent 1"])
+        .await;
 
     platform.process("mailer").kill();
     for name in ["ada", "bob", "eve", "tom"] {
