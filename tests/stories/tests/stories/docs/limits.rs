@@ -68,13 +68,19 @@ fn the_reference_page_of_limits_is_current() {
     }
     assert!(faults.is_empty(), "these need a doc comment and a literal value: {faults:#?}");
     let mut page = format!(
-        "# Limits\n\n{GENERATED}\n\nThese limits are fixed. [Settings](settings.md) has those that an operator can \
-         change, such as the rate limits on invitations, session lifetimes and request sizes.\n\n\
+        "# Limits\n\n{GENERATED}\n\nThese limits are fixed, unless they name a setting. [Settings](settings.md) has \
+         more, such as session lifetimes and request sizes.\n\n\
          ## Rate limits\n\n\
          Above a limit on passwords, codes, links or sign-ins, each further attempt waits. This backoff begins at 30 \
          seconds, and doubles up to an hour. The other limits refuse calls until their window ends.\n\n\
          | Counts | Limit | While Redis is unavailable |\n|---|--:|---|\n{rate_limits}"
     );
+    page.push_str("\n| Counts | Default | Setting |\n|---|--:|---|\n");
+    for it in service::SETTINGS {
+        if let Some(counts) = it.about.strip_prefix("Rate limit: ") {
+            writeln!(page, "| {counts} | {} | `{}` |", it.default, it.name).unwrap();
+        }
+    }
     for (section, rows) in sections {
         write!(
             page,
