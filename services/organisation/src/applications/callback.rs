@@ -88,11 +88,9 @@ pub(crate) async fn send(
     ];
     let outcome = match service.webhooks.post(endpoint.url.url(), &headers, body).await {
         Ok(answer) if answer.status.is_success() => Ok(()),
-        Ok(answer) if answer.status == http::StatusCode::GONE => {
-            return Err(HandlerError::Reject(
-                "the application answered 410: it does not want this callback".to_owned(),
-            ));
-        }
+        Ok(answer) if answer.status == http::StatusCode::GONE => Err(HandlerError::Reject(
+            "the application answered 410: it does not want this callback".to_owned(),
+        )),
         Ok(WebhookResponse { status, retry_after }) => Err(HandlerError::retry(
             message,
             retry_after,

@@ -235,6 +235,8 @@ async fn no_callback_is_sent_again_after_status_410(test_infra: TestInfra) {
     let scene = Scene::set(test_infra, &url).await;
     scene.revoke().await;
     assert!(scene.dead_letter().await.contains("410"));
+    let failing = crate::failing_webhooks(&scene.fixture.test_infra.infra).await.unwrap();
+    assert!(failing[0].error.contains("410"));
     assert_eq!(listener.got().len(), 1);
 }
 
