@@ -2360,6 +2360,7 @@ status-facts = Details
     .keycloak = Änderungen am Zugang erreichen Keycloak nicht.
     .webhooks = Ausgefallene Endpunkte: { $down } von { $total }.
     .sms = Fehlgeschlagene Versuche: { $failed } von { $attempts }.
+    .sms-down = Das Gateway ist nicht erreichbar oder lehnt SMS ab.
     .mfa = Falsche Eingaben: { $failed } von { $attempts }. Gesperrte Konten: { $down }.
     .doctor = Führen Sie <code>usher doctor { $service }</code> aus, oder prüfen Sie das Log.
 status-queues = Warteschlangen

@@ -2360,6 +2360,7 @@ status-facts = Details
     .keycloak = Changes of access do not reach Keycloak.
     .webhooks = Endpoints down: { $down } of { $total }.
     .sms = Failed attempts: { $failed } of { $attempts }.
+    .sms-down = The gateway is unavailable or refuses SMS.
     .mfa = Failed answers: { $failed } of { $attempts }. Accounts locked out: { $down }.
     .doctor = Run <code>usher doctor { $service }</code>, or check its log.
 status-queues = Queues

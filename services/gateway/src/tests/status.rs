@@ -81,10 +81,14 @@ async fn a_permission_that_cannot_be_checked_leads_to_the_command() {
 }
 
 #[tokio::test]
-async fn a_form_replays_at_most_one_page_of_dead_letters() {
+async fn a_malformed_form_decides_about_no_dead_letter() {
     let double = Double::start().await;
-    let form = format!("replay={}", ["id"; 21].join("+"));
-    submit_signed_in(&double.gateway, PATH, &form).await.is_page(StatusCode::BAD_REQUEST);
+    let id = "01900000-0000-7000-8000-000000000001";
+    for ids in [[id; 21].join("+"), format!("{id}+junk"), format!("{id}&discard={id}")] {
+        // Any call would end in a server error.
+        let answer = submit_signed_in(&double.gateway, PATH, &format!("replay={ids}")).await;
+        answer.is_page(StatusCode::BAD_REQUEST);
+    }
 }
 
 /// A notification service with one dead letter, of an invitation without a delivery.

@@ -54,6 +54,7 @@ fn detail(integration: &Integration) -> String {
         ("keycloak", Health::Ok) => "the realm can be read".to_owned(),
         ("keycloak", _) => "changes of access wait".to_owned(),
         ("webhooks", _) => format!("{down} of {total} endpoints down"),
+        ("sms", Health::Failing) => "the gateway is unavailable or refuses SMS".to_owned(),
         ("mfa", _) => format!("{failed} of {attempts} answers failed, accounts locked out: {down}"),
         _ => format!("{failed} of {attempts} attempts failed"),
     };

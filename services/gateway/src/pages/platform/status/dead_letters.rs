@@ -125,6 +125,12 @@ pub(in crate::pages::platform) async fn decide(
     if ids.len() > MAX_DEAD_LETTERS.into() {
         return Err(Problem::malformed("The form names too many dead letters."));
     }
+    if !is_replay && !form.text("replay").is_empty() {
+        return Err(Problem::malformed("The form asks both to replay and to discard."));
+    }
+    if ids.iter().any(|id| kernel::parse_id(id).is_err()) {
+        return Err(Problem::malformed("The identifier of a dead letter must be a UUID."));
+    }
     let mut client = gateway.dead_letters(person);
     let mut decided = 0;
     let mut skipped = 0;

@@ -66,6 +66,7 @@ pub(super) fn facts(it: &Integration) -> String {
         [("down", &*down), ("total", &total), ("failed", &failed), ("attempts", &attempts)];
     match (it.name, it.health) {
         (_, Health::Unused) | ("keycloak", Health::Ok) => String::new(),
+        ("sms", Health::Failing) => markup_with("status-facts.sms-down", 0, &[]),
         (name, _) => markup_with(&format!("status-facts.{name}"), 0, &values),
     }
 }
