@@ -60,6 +60,8 @@ async fn the_pages_of_the_platform_are_free_of_barriers() {
         let url = |path: &str| platform.anonymous().url(path);
         browser.open(&url("/sign-in?next=/platform")).await;
         browser.sign_in(stories::OWNER).await;
+        browser.sees(if german { "E-Mails nach Ergebnis" } else { "Emails by outcome" }).await;
+        browser.press(if german { "Personen" } else { "People" }).await;
         browser.sees("ada@example.com").await;
         for (name, path) in [
             ("platform-users", "/platform/users"),
