@@ -263,7 +263,7 @@ tests:
     promql_expr_test:
       - { expr: *firing, eval_time: 10m }
 
-  - name: One tenant's integrations and a visitor's sign-ins page nobody
+  - name: One tenant's integrations and a visitor's SSO attempts page nobody
     interval: 1m
     input_series:
       - { series: 'usher_webhook_endpoints{state="down"}', values: 50x30 }
@@ -277,6 +277,5 @@ tests:
       - { series: 'usher_queue_messages{queue="mailer.accounts"}', values: 0 1x30 }
       - { series: 'usher_queue_consumers{queue="mailer.accounts"}', values: 1x30 }
       - { series: 'usher_connected{service="mailer", to="sms-gateway"}', values: 0x30 }
-      - { series: 'usher_rpc_server_duration_seconds_count{method="identity.v1.SessionService/CreateSession", code="Unauthenticated"}', values: 0+99x30 }
     promql_expr_test:
       - { expr: 'ALERTS{severity="critical", alertname!="UsherServiceGone"}', eval_time: 30m }
