@@ -55,7 +55,7 @@ pub(crate) fn address(text: &str) -> Result<String, String> {
     EmailAddress::parse(text).map(|_| text.to_owned()).map_err(|it| it.to_string())
 }
 
-/// Returns the name in `Ada <ada@example.com>`, without quotation marks. Empty if there is none.
+/// Returns `Ada` for `"Ada" <ada@example.com>`, and an empty text for a cell without a name.
 pub(crate) fn name_before_address(text: &str) -> String {
     let text = with_angle_brackets(text);
     let label = text.rsplit_once('<').map_or("", |(it, _)| it).trim().trim_matches(['"', '\'']);

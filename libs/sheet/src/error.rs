@@ -53,7 +53,7 @@ pub enum SheetError {
         second: usize,
     },
     /// No column has the email addresses.
-    #[error("there is no column `email`. The file has these columns: {found}")]
+    #[error("no column has the invitees' email addresses. The file has these columns: {found}")]
     NoAddresses {
         /// The headers of the file.
         found: String,

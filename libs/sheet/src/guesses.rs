@@ -76,9 +76,10 @@ pub(crate) fn correct(
     Ok(())
 }
 
-/// Finds an unread column with the name, if no other has a last or a whole name.
+/// Finds the name column among the unrecognised ones, if the file has no column for the last or the full name.
 ///
-/// `Nom du joueur` is the last name beside `Prénom du joueur`, although `Nom du club` is none.
+/// A header counts as the last name if it matches that of the first name: `Nom du joueur` beside `Prénom du joueur`,
+/// but not `Nom du club`.
 fn missing_name(
     table: &Table,
     names: &[String],

@@ -153,7 +153,11 @@ impl Header {
             let mut people = table.rows().filter(|row| row.cell(email).contains('@'));
             people.any(|row| !Marker::End.marks(row.cell(index), tomorrow))
         };
-        // In a club, a member who is not active is passive.
+        // In a club, a member who is not active is passive. That says nothing about a column such as `Enabled`.
+        let is_activity = |index: usize| {
+            let name = table.names.cell(index);
+            ["aktiv", "active", "actif"].iter().any(|it| name.eq_ignore_ascii_case(it))
+        };
         let is_passive = |name: &str| {
             ["passiv", "passive", "passif"].iter().any(|it| name.eq_ignore_ascii_case(it))
         };
@@ -166,7 +170,7 @@ impl Header {
             .take(MAX_NAMED)
             .filter(|(index, marker)| match marker {
                 Marker::End => spares_somebody(*index),
-                Marker::Active | Marker::Unticked => !has_passive_members,
+                Marker::Active | Marker::Unticked => !(has_passive_members && is_activity(*index)),
                 _ => true,
             })
             .collect()

@@ -155,7 +155,7 @@ fn a_wrong_row_has_its_address_and_all_errors() {
 
 #[test]
 fn a_file_that_cannot_be_imported_is_refused_as_a_whole() {
-    assert!(refused("first_name\n").contains("there is no column `email`"));
+    assert!(refused("first_name\n").contains("no column has the invitees' email addresses"));
     assert!(refused("").contains("the file is empty"));
     assert!(refused("a,".repeat(16_384)).contains("more than 16,384 columns"));
     assert!(refused(b"PK\x03\x04\x14\0\x06\0").contains("save it as CSV"));

@@ -203,6 +203,7 @@ fn other_columns_mark_nobody() {
     assert_eq!(notices(&short(text)), [""; 0]);
     assert_eq!(notices(&short("email,Tot.,End\na@,1,1\nb@,2020,3")), [""; 0]);
     assert_eq!(notices(&short("email,Aktiv,Passiv\na@,nein,ja")), [""; 0]);
+    assert_eq!(notices(&short("email,Enabled,Passiv\na@,no,ja")).len(), 1);
 }
 
 #[test]

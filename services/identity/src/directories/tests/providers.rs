@@ -75,7 +75,8 @@ async fn zitadel_adds_its_project_to_the_audience(test_infra: TestInfra) {
     let (zitadel, _) = fixture.with_directory(false).await;
     zitadel.want_basic(true);
     zitadel.set_user_info(staff());
-    let (ours, project) = (Issuer::CLIENT_ID, "69234237810729019");
+    let ours = Issuer::CLIENT_ID;
+    let project = "69234237810729019";
     for wrong in [
         json!({"aud": [ours, project]}),
         json!({"aud": [ours, project], "azp": "another-client"}),
