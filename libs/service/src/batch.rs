@@ -11,9 +11,11 @@ use std::{
 };
 
 use anyhow::Context as _;
+use futures::FutureExt as _;
 use kernel::Fields;
 use tokio::{
     sync::oneshot,
+    task::yield_now,
     time::{Instant, timeout},
 };
 use tracing::{Instrument as _, Span};
@@ -84,13 +86,16 @@ impl<T: Batched> Batches<T> {
         }
         match answered.await {
             Ok(answer) => answer,
-            Err(_) => call.run_one(context).await,
+            Err(_) => call.run_one(context).boxed().await,
         }
     }
 
     /// Starts one batch after the other, until no call waits. A full batch does not hold up the next one.
     async fn start_batches(self, context: Arc<T::Context>) {
-        while let Some(batch) = self.next_batch() {
+        loop {
+            // Calls that have reached the process join the batch. Otherwise the first of them would go alone.
+            yield_now().await;
+            let Some(batch) = self.next_batch() else { return };
             let is_full = batch.len() == T::BATCH_SIZE;
             let running = tokio::spawn(execute(batch, context.clone()));
             if !is_full {

@@ -6,6 +6,7 @@ pub(crate) mod metrics;
 use std::{
     collections::HashMap,
     io::IsTerminal as _,
+    sync::LazyLock,
     time::{Duration, SystemTime},
 };
 
@@ -73,8 +74,16 @@ impl Telemetry {
 
         // The setting chooses log lines. Traces are complete, and each line has the identifier of its trace.
         let is_span = filter_fn(|it| it.is_span() && *it.level() <= Level::INFO);
+        let is_span = is_span.with_max_level_hint(LevelFilter::INFO);
         let filter = EnvFilter::try_new(&settings.log_filter)?.or(is_span);
-        let spans = tracing_opentelemetry::layer().with_tracer(tracer.tracer("usher"));
+        let spans = tracing_opentelemetry::layer()
+            .with_tracer(tracer.tracer("usher"))
+            // Each of these costs time in every span, or at every poll of its future.
+            .with_location(false)
+            .with_target(false)
+            .with_threads(false)
+            .with_tracked_inactivity(false)
+            .with_context_activation(false);
         let subscriber = tracing_subscriber::registry().with(spans.with_filter(LevelFilter::INFO));
         let lines = tracing_subscriber::fmt::layer()
             .with_writer(std::io::stderr)
@@ -250,6 +259,13 @@ impl Instruments {
 pub(crate) fn is_failure(code: Code) -> bool {
     use Code::{DataLoss, DeadlineExceeded, Internal, Unavailable, Unknown};
     matches!(code, DataLoss | DeadlineExceeded | Internal | Unavailable | Unknown)
+}
+
+/// Returns the name of a status code, as `Debug` writes it.
+pub(crate) fn name_of(code: Code) -> &'static str {
+    static NAMES: LazyLock<Vec<String>> =
+        LazyLock::new(|| (0..=16).map(|code| format!("{:?}", Code::from_i32(code))).collect());
+    &NAMES[code as usize]
 }
 
 /// Returns a label of a metric.

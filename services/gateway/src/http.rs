@@ -9,4 +9,5 @@ pub(crate) mod headers;
 pub(crate) mod input;
 pub(crate) mod problem;
 pub(crate) mod timestamp;
+pub(crate) mod token_calls;
 pub(crate) mod visitor;

@@ -18,6 +18,7 @@
 mod api;
 mod http;
 mod mailbox;
+mod middleware;
 mod openid;
 mod pages;
 mod web;
@@ -25,16 +26,12 @@ mod web;
 #[cfg(test)]
 mod tests;
 
-use axum::{
-    Router,
-    middleware::{from_fn, from_fn_with_state},
-};
-use kernel::Clock;
 use mail::Mail;
-use service::{Environment, HttpMiddleware, Infra, Module, Peers, Settings};
+use service::{Environment, Infra, Module};
 
 use crate::{
-    http::{bounds, clients::Gateway, fallback, headers},
+    http::{clients::Gateway, fallback},
+    middleware::surround,
     web::language::{markup, markup_with, translate, translate_count, translate_with},
 };
 
@@ -54,6 +51,8 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
             .is_ok_and(|url| url.domain().is_some()),
         help_contact: infra.settings.help_contact.as_deref().map(Into::into),
         trusted_proxies: infra.settings.trusted_proxies.as_slice().into(),
+        user_info_calls: Default::default(),
+        introspection_calls: Default::default(),
         status_targets: infra.settings.status_targets.as_slice().into(),
     };
     let peers = gateway.peers.clone();
@@ -73,14 +72,4 @@ pub fn build(infra: &Infra) -> anyhow::Result<Module> {
         http: Some(surround(routes, &infra.settings, infra.clock.clone(), peers)),
         ..Module::new("gateway")
     })
-}
-
-/// Adds the middleware of all routes.
-///
-/// The layer that is added last is the outermost. So every response is measured and has the common headers,
-/// and a browser gets an error as a page.
-fn surround(routes: Router, settings: &Settings, clock: Clock, peers: Peers) -> Router {
-    let routes = web::apply(bounds::apply(routes, settings), clock, peers)
-        .layer(from_fn(openid::allow_every_site));
-    headers::apply(routes).layer(from_fn_with_state(HttpMiddleware::new(), HttpMiddleware::observe))
 }

@@ -34,22 +34,37 @@ pub(crate) use {
     session::SignedIn,
 };
 
-use axum::{
-    Router,
-    middleware::{from_fn, from_fn_with_state},
-};
+use std::{pin::pin, sync::Arc};
+
+use axum::{extract::Request, response::Response};
 use kernel::Clock;
 use service::Peers;
 
+use self::platform_branding::PlatformBranding;
 use crate::http::bounds;
 
-/// Lets all routes know the language and the person of a request, and shows errors to a browser as pages.
-pub(crate) fn apply(router: Router, clock: Clock, peers: Peers) -> Router {
-    let platform = platform_branding::PlatformBranding::new(peers);
-    router
-        .layer(from_fn(error_page::show_problems_as_pages))
-        .layer(from_fn_with_state((clock, platform), layout::render_pages))
-        // Pages are rendered in the layer above, after their handlers have returned.
-        .layer(bounds::catch_panics())
-        .layer(from_fn(language::follow_reader))
+/// The middleware of the pages.
+pub(crate) struct Pages {
+    clock: Clock,
+    platform: Arc<PlatformBranding>,
+}
+
+impl Pages {
+    pub fn new(clock: Clock, peers: Peers) -> Self {
+        Self { clock, platform: PlatformBranding::new(peers) }
+    }
+
+    /// Lets a route know the language and the person of a request, and shows errors to a browser as pages.
+    pub async fn serve(
+        &self,
+        request: Request,
+        next: impl AsyncFnOnce(Request) -> Response,
+    ) -> Response {
+        let answer = async move |request| error_page::show_problems_as_pages(request, next).await;
+        // A page is rendered after its handler has returned, and may panic then.
+        let rendered = async move |request| {
+            bounds::catch_panic(pin!(layout::render_pages(self, request, answer))).await
+        };
+        language::follow_reader(request, rendered).await
+    }
 }

@@ -66,7 +66,8 @@ impl Organisations {
                 Ok(answer) => Ok(Response::new(answer)),
                 Err(error) => Err(service::internal(error)),
             },
-            Err(error) => Err(self.refuse(call, error).await),
+            // Boxed, so that the future of every call stays small.
+            Err(error) => Err(Box::pin(self.refuse(call, error)).await),
         }
     }
 

@@ -52,7 +52,6 @@ pub(crate) fn provide_program(
     }
     let mut building = cargo::command();
     building.args(["build", "--release", "--locked", "--package", "usher"]);
-    building.args(["--config", "profile.release.strip=true"]);
     let status = step("cargo build", || {
         Group::start("cargo", &mut building, Signal::TERM)?.wait(interruption)
     })?;

@@ -80,7 +80,7 @@ impl Keys {
         let hash = kernel::sha256(token.as_bytes());
         let claims = match self.cached(&hash) {
             Some(claims) => Some(claims),
-            None => self.verify_signature(token, hash).await?,
+            None => Box::pin(self.verify_signature(token, hash)).await?,
         };
         let now = clock.now().timestamp();
         let latest_start = now + MAX_CLOCK_SKEW.num_seconds();

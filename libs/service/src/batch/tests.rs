@@ -82,6 +82,21 @@ async fn the_next_batch_gathers_while_the_last_one_runs_and_no_time_is_lost() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_call_that_is_about_to_arrive_joins_the_batch() {
+    let gate = Gate::letting_pass(2);
+    let batches = Batches::default();
+    let spawn = |number: u32| {
+        let (gate, batches) = (gate.clone(), batches.clone());
+        tokio::spawn(async move { batches.run(Double(number), &gate).await })
+    };
+    let first = batches.run(Double(1), &gate);
+    // This task is queued behind the one that starts the batch.
+    let second = async { spawn(2).await.unwrap() };
+    assert_eq!(tokio::join!(biased; first, second), (2, 4));
+    assert_eq!(gate.batches(), [[1, 2]]);
+}
+
+#[tokio::test(start_paused = true)]
 async fn calls_without_an_answer_run_alone() {
     for (number, alone) in [(5, &[5][..]), (6, &[1, 6]), (7, &[1, 7]), (8, &[1, 8])] {
         let gate = Gate::letting_pass(3);

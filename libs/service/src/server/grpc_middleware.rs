@@ -1,6 +1,8 @@
 //! The middleware of every RPC: trace, deadline, verified caller, one measurement and one log line.
 
 use std::{
+    panic::AssertUnwindSafe,
+    pin::pin,
     sync::{Arc, Mutex, PoisonError},
     time::Duration,
 };
@@ -12,12 +14,14 @@ use axum::{
     middleware::Next,
     response::Response,
 };
+use futures::FutureExt as _;
 use http::{HeaderMap, header::AUTHORIZATION};
 use kernel::Uuid;
 use tokio::time::Instant;
 use tonic::{Code, Status};
 use tonic_types::StatusExt as _;
 use tracing::Instrument as _;
+use tracing_opentelemetry::OpenTelemetrySpanExt as _;
 
 use crate::{
     Auth, Caller, Infra, Peers, SessionCheck,
@@ -56,14 +60,12 @@ pub(crate) async fn guard(
     request: Request,
     next: Next,
 ) -> Response {
-    let path = request.uri().path().to_owned();
-    let method = method_of(&path);
+    let method = method_of(request.uri().path());
     let span = tracing::info_span!(
         "rpc",
         otel.name = method,
         otel.kind = "server",
         rpc.method = method,
-        rpc.code = tracing::field::Empty,
         otel.status_code = tracing::field::Empty,
         trace_id = tracing::field::Empty,
     );
@@ -75,22 +77,25 @@ pub(crate) async fn guard(
 
     // The deadline covers the time until the response begins. A stream that goes on after that has its own
     // limits: for the time without a message, and for each message.
-    let response = async {
-        match deadline::within(time, middleware.pass(&path, request, next)).await {
-            Some(response) => correct_decode_error(response),
-            None => refuse(Status::deadline_exceeded(
-                "the call took longer than its deadline, but may have had its effect; retry it with the same \
-                 request_id",
-            )),
+    let passing = pin!(AssertUnwindSafe(middleware.pass(method, request, next)).catch_unwind());
+    let response = match deadline::within(time, passing).instrument(span.clone()).await {
+        Some(Ok(response)) => correct_decode_error(response),
+        // The panic message is not logged, because it could contain data of the request. The panic hook prints it
+        // where the operator of the process sees it.
+        Some(Err(_)) => {
+            span.in_scope(|| tracing::error!("a handler panicked"));
+            refuse(Status::internal("internal error"))
         }
-    }
-    .instrument(span.clone())
-    .await;
+        None => refuse(Status::deadline_exceeded(
+            "the call took longer than its deadline, but may have had its effect; retry it with the same \
+             request_id",
+        )),
+    };
 
     let code = header(response.headers(), "grpc-status")
         .map_or(Code::Ok, |code| Code::from_bytes(code.as_bytes()));
     let elapsed = begun.elapsed();
-    span.record("rpc.code", tracing::field::debug(code));
+    span.set_attribute("rpc.code", telemetry::name_of(code));
     if telemetry::is_failure(code) {
         span.record("otel.status_code", "ERROR");
     }
@@ -106,9 +111,9 @@ pub(crate) async fn guard(
 }
 
 impl GrpcMiddleware {
-    async fn pass(&self, path: &str, mut request: Request, next: Next) -> Response {
+    async fn pass(&self, method: &'static str, mut request: Request, next: Next) -> Response {
         // This needs no token: the caller has the wrong address.
-        if let Some(service) = self.other_service(path) {
+        if let Some(service) = self.other_service(method) {
             let text = format!("this is the {} service: call the {service} service", self.name);
             return refuse(Status::unimplemented(text));
         }
@@ -116,16 +121,16 @@ impl GrpcMiddleware {
             Ok(Some(caller)) => {
                 request.extensions_mut().insert(caller);
             }
-            _ if self.is_public(path) => {}
+            _ if self.is_public(request.uri().path()) => {}
             Ok(None) => return refuse(unauthenticated()),
             Err(status) => return refuse(status),
         }
         next.run(request).await
     }
 
-    /// Returns the name of the service that a path belongs to, if it is not this one.
-    fn other_service(&self, path: &str) -> Option<&'static str> {
-        let (service, _) = method_of(path).split_once('.')?;
+    /// Returns the name of the service that a method belongs to, if it is not this one.
+    fn other_service(&self, method: &'static str) -> Option<&'static str> {
+        let (service, _) = method.split_once('.')?;
         (service != self.name && service != "operations").then_some(service)
     }
 
@@ -161,6 +166,11 @@ impl GrpcMiddleware {
                 tracing::warn!(%error, "the cache is unavailable for the session check")
             }
         }
+        // Boxed, so that the future of every other call stays small.
+        Box::pin(self.ask_identity(session, token)).await
+    }
+
+    async fn ask_identity(&self, session: Uuid, token: &str) -> Result<bool, Status> {
         if let Some(has_ended) = &self.has_ended {
             return has_ended(session).await.map_err(crate::unavailable);
         }
@@ -190,7 +200,7 @@ impl GrpcMiddleware {
     }
 
     fn measure(&self, method: &'static str, code: Code, elapsed: Duration) {
-        let labels = [label("method", method), label("code", format!("{code:?}"))];
+        let labels = [label("method", method), label("code", telemetry::name_of(code))];
         self.instruments.rpc.record(elapsed.as_secs_f64(), &labels);
     }
 }

@@ -9,6 +9,7 @@ use http::Method;
 use opentelemetry::{global, metrics::Histogram};
 use tokio::time::Instant;
 use tracing::Instrument as _;
+use tracing_opentelemetry::OpenTelemetrySpanExt as _;
 
 use crate::telemetry::{self, label};
 
@@ -46,7 +47,6 @@ impl HttpMiddleware {
             otel.kind = "server",
             http.request.method = method,
             http.route = route,
-            http.response.status_code = tracing::field::Empty,
             otel.status_code = tracing::field::Empty,
             trace_id = tracing::field::Empty,
         );
@@ -57,7 +57,7 @@ impl HttpMiddleware {
         let response = next.run(request).instrument(span.clone()).await;
 
         let (status, elapsed) = (response.status().as_u16(), begun.elapsed());
-        span.record("http.response.status_code", status);
+        span.set_attribute("http.response.status_code", i64::from(status));
         if status >= 500 {
             span.record("otel.status_code", "ERROR");
         }

@@ -297,9 +297,7 @@ async fn serve_grpc(
             service_fn(|request: axum::extract::Request| REFLECTION.clone().oneshot(request)),
         )
         .with_state(())
-        .layer(middleware::from_fn_with_state(Arc::new(state), grpc_middleware::guard))
-        // After a panic the caller gets an error, not a broken connection.
-        .layer(tower_http::catch_panic::CatchPanicLayer::custom(panicked));
+        .layer(middleware::from_fn_with_state(Arc::new(state), grpc_middleware::guard));
     let reporting = tokio::spawn(report_health(reporter, readiness));
     let served = server(settings.concurrent_streams, CONNECTION_LIFETIME)
         .add_routes(Routes::from(guarded))
@@ -320,13 +318,6 @@ fn server(concurrent_streams: u32, age: Duration) -> Server {
         .http2_keepalive_interval(Some(Duration::from_secs(30)))
         .http2_keepalive_timeout(Some(Duration::from_secs(10)))
         .max_connection_age(age)
-}
-
-fn panicked(_: Box<dyn std::any::Any + Send>) -> axum::response::Response {
-    // The panic message is not logged, because it could contain data of the request. The panic hook prints it
-    // where the operator of the process sees it.
-    tracing::error!("a handler panicked");
-    tonic::Status::internal("internal error").into_http()
 }
 
 /// Reports the readiness of the process through the gRPC health service.

@@ -1,55 +1,55 @@
 //! Limits for every request: its size, its time, the number in progress, and the handling of panics.
 
-use std::{any::Any, sync::Arc, time::Duration};
+use std::{panic::AssertUnwindSafe, pin::pin, time::Duration};
 
 use axum::{
-    Router,
-    extract::{DefaultBodyLimit, Request, State},
-    middleware::{Next, from_fn_with_state},
+    extract::{DefaultBodyLimit, Request},
+    middleware::Next,
     response::{IntoResponse as _, Response},
 };
+use futures::FutureExt as _;
 use service::{Settings, deadline};
 use tokio::sync::Semaphore;
-use tower_http::catch_panic::CatchPanicLayer;
 
 use super::problem::Problem;
 
-/// Adds the limits to all routes.
-pub(crate) fn apply(router: Router, settings: &Settings) -> Router {
-    // Each service accepts this many calls at the same time on one connection, and the gateway has one
-    // connection to each service. More requests would only wait.
-    let places = Arc::new(Semaphore::new(settings.concurrent_streams as usize));
-    router
-        .layer(DefaultBodyLimit::max(settings.body_bytes))
-        .layer(from_fn_with_state(settings.rpc_timeout, with_deadline))
-        .layer(from_fn_with_state(places, shed))
-        .layer(catch_panics())
+/// The limits of all routes.
+pub(crate) struct Bounds {
+    places: Semaphore,
+    time: Duration,
+    body_bytes: usize,
 }
 
-/// Returns the layer that answers a panic with 500.
-pub(crate) fn catch_panics() -> CatchPanicLayer<fn(Box<dyn Any + Send>) -> Response> {
-    CatchPanicLayer::custom(panic_response)
-}
+impl Bounds {
+    pub fn new(settings: &Settings) -> Self {
+        // Each service accepts this many calls at the same time on one connection, and the gateway has one
+        // connection to each service. More requests would only wait.
+        let places = Semaphore::new(settings.concurrent_streams as usize);
+        Self { places, time: settings.rpc_timeout, body_bytes: settings.body_bytes }
+    }
 
-/// Ends a request when its time is over. Every call that the request makes gets the same deadline.
-async fn with_deadline(State(time): State<Duration>, request: Request, next: Next) -> Response {
-    let answered = deadline::within(time, next.run(request)).await;
-    answered.unwrap_or_else(|| Problem::deadline_exceeded().into_response())
-}
-
-/// Refuses a request at once if too many are in progress, so that no endless queue can grow.
-async fn shed(State(places): State<Arc<Semaphore>>, request: Request, next: Next) -> Response {
-    match places.try_acquire() {
-        Ok(_place) => next.run(request).await,
-        Err(_) => Problem::overloaded().into_response(),
+    /// Runs a request within the limits. Every call that it makes gets its deadline.
+    ///
+    /// If too many are in progress, it is refused at once, so that no endless queue can grow.
+    pub async fn enforce(&self, mut request: Request, next: Next) -> Response {
+        let Ok(_place) = self.places.try_acquire() else {
+            return Problem::overloaded().into_response();
+        };
+        DefaultBodyLimit::max(self.body_bytes).apply(&mut request);
+        let running = pin!(next.run(request));
+        let answered = deadline::within(self.time, catch_panic(running)).await;
+        answered.unwrap_or_else(|| Problem::deadline_exceeded().into_response())
     }
 }
 
-fn panic_response(_: Box<dyn Any + Send>) -> Response {
-    // The message is not logged, because it could contain data of the request. The panic hook prints it to
-    // the standard error of the process.
-    tracing::error!("a handler panicked");
-    Problem::internal().into_response()
+/// Answers a panic with 500.
+pub(crate) async fn catch_panic(answer: impl Future<Output = Response> + Unpin) -> Response {
+    AssertUnwindSafe(answer).catch_unwind().await.unwrap_or_else(|_| {
+        // The message is not logged, because it could contain data of the request. The panic hook prints it to
+        // the standard error of the process.
+        tracing::error!("a handler panicked");
+        Problem::internal().into_response()
+    })
 }
 
 #[cfg(test)]
@@ -57,6 +57,7 @@ mod tests {
     use std::future;
 
     use axum::{
+        Router,
         body::Body,
         http::{StatusCode, header::ACCEPT},
         routing::get,

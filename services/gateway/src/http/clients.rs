@@ -31,8 +31,10 @@ use api::{
 };
 use ipnet::IpNet;
 use kernel::{Clock, Uuid};
-use service::{Auth, Peer, Peers, StatusTarget, deadline};
+use service::{Auth, Peer, Peers, StatusTarget, batch::Batches, deadline};
 use tonic::Status;
+
+use super::token_calls::{IntrospectionCall, UserInfoCall};
 
 /// Time that a page waits for an optional part, such as its branding or navbar.
 pub(crate) const OPTIONAL_CALL_TIMEOUT: Duration = Duration::from_millis(500);
@@ -56,6 +58,8 @@ pub(crate) struct Gateway {
     pub help_contact: Option<Arc<str>>,
     /// The management addresses that the status page scrapes.
     pub status_targets: Arc<[StatusTarget]>,
+    pub user_info_calls: Batches<UserInfoCall>,
+    pub introspection_calls: Batches<IntrospectionCall>,
 }
 
 impl Gateway {

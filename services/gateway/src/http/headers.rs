@@ -1,7 +1,6 @@
 //! Headers of every response, of pages and of the REST endpoints.
 
 use axum::{
-    Router,
     http::{
         HeaderName, HeaderValue,
         header::{
@@ -12,7 +11,6 @@ use axum::{
     response::Response,
 };
 use base64::{Engine as _, engine::general_purpose::STANDARD};
-use tower_http::set_header::SetResponseHeaderLayer;
 
 /// The content security policy of pages: no inline scripts, no frames, nothing from other sites.
 ///
@@ -72,10 +70,10 @@ fn change_policy(mut page: Response, part: &str, replacement: &str) -> Response 
     page
 }
 
-/// Adds the headers to every response that does not have them.
-pub(crate) fn apply(router: Router) -> Router {
-    HEADERS.into_iter().fold(router, |router, (name, value)| {
-        let value = HeaderValue::from_static(value);
-        router.layer(SetResponseHeaderLayer::if_not_present(name, value))
-    })
+/// Adds the headers that a response lacks.
+pub(crate) fn add_missing(mut response: Response) -> Response {
+    for (name, value) in HEADERS {
+        response.headers_mut().entry(name).or_insert_with(|| HeaderValue::from_static(value));
+    }
+    response
 }

@@ -1,10 +1,9 @@
 use api::identity::v1::{IntrospectTokenRequest, IntrospectTokenResponse};
 use axum::{Json, extract::State, http::HeaderMap, response::IntoResponse};
 use serde::Serialize;
-use service::Auth;
 
 use super::{client::Client, error::OAuthError, parameters::Parameters};
-use crate::http::clients::Gateway;
+use crate::http::{clients::Gateway, token_calls::IntrospectionCall};
 
 /// The state of a token (RFC 7662, section 2.2). A token that is not active has no other members.
 #[derive(Serialize)]
@@ -58,7 +57,8 @@ pub(super) async fn introspect(
     if request.token.is_empty() {
         return Err(OAuthError::invalid_request("The parameter token is missing."));
     }
-    let answer = gateway.open_id(Auth::Anonymous).introspect_token(request).await?.into_inner();
+    let answer =
+        gateway.introspection_calls.run(IntrospectionCall(request), &gateway.peers).await?;
     let IntrospectTokenResponse {
         active,
         scope,

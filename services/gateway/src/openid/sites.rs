@@ -7,7 +7,6 @@ use axum::{
             ACCESS_CONTROL_ALLOW_ORIGIN, ACCESS_CONTROL_EXPOSE_HEADERS, ACCESS_CONTROL_MAX_AGE,
         },
     },
-    middleware::Next,
     response::{IntoResponse as _, Response},
 };
 
@@ -24,9 +23,12 @@ const SHARED: [&str; 5] = [
 ///
 /// The endpoints ignore cookies, so a page learns nothing that its own server could not ask for. All other
 /// paths stay closed for other sites.
-pub(crate) async fn allow_every_site(request: Request, next: Next) -> Response {
+pub(crate) async fn allow_every_site(
+    request: Request,
+    next: impl AsyncFnOnce(Request) -> Response,
+) -> Response {
     if !SHARED.contains(&request.uri().path()) {
-        return next.run(request).await;
+        return next(request).await;
     }
     let mut answer = match *request.method() {
         // The browser asks first, if the request has the header `Authorization`.
@@ -38,7 +40,7 @@ pub(crate) async fn allow_every_site(request: Request, next: Next) -> Response {
             ];
             (StatusCode::NO_CONTENT, allowed).into_response()
         }
-        _ => next.run(request).await,
+        _ => next(request).await,
     };
     let headers = answer.headers_mut();
     headers.insert(ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*"));

@@ -9,10 +9,9 @@ use axum::{
     response::{IntoResponse as _, Response},
 };
 use serde::Serialize;
-use service::Auth;
 
 use super::{error::OAuthError, parameters::Parameters};
-use crate::http::{bearer, clients::Gateway, problem::Problem};
+use crate::http::{bearer, clients::Gateway, problem::Problem, token_calls::UserInfoCall};
 
 /// The claims about a person (OpenID Connect Core, section 5.1). Unknown ones are left out.
 #[derive(Serialize)]
@@ -83,8 +82,8 @@ pub(super) async fn show(
         }
     };
     let request = GetUserInfoRequest { access_token: token.to_owned() };
-    match gateway.open_id(Auth::Anonymous).get_user_info(request).await {
-        Ok(answer) => Ok(Json(UserInfo::from(answer.into_inner())).into_response()),
+    match gateway.user_info_calls.run(UserInfoCall(request), &gateway.peers).await {
+        Ok(answer) => Ok(Json(UserInfo::from(answer)).into_response()),
         Err(status) => match Problem::from(status) {
             busy if busy.status == StatusCode::TOO_MANY_REQUESTS => Err(busy),
             problem if problem.status.is_client_error() => Ok(refuse(INVALID)),

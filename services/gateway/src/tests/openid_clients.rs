@@ -1,6 +1,7 @@
 //! The endpoints of OpenID Connect that applications call.
 
-use api::identity::v1::IssueTokensRequest;
+use api::identity::v1::{BatchIntrospectTokensRequest, IssueTokensRequest};
+use futures::future::join_all;
 use serde_json::json;
 use tonic::{Code, Status};
 
@@ -152,6 +153,38 @@ async fn an_application_learns_only_what_is_known_about_a_person() {
     let answer = call(&double.gateway, "GET", path, "").await;
     assert_eq!(answer.status, StatusCode::UNAUTHORIZED);
     assert!(answer.header("www-authenticate").starts_with("Bearer error=\"invalid_token\""));
+}
+
+#[tokio::test]
+async fn concurrent_token_calls_share_an_rpc_and_those_left_out_go_alone() {
+    let double = Double::start().await;
+    let subjects = async || {
+        let calls = (0..3).map(|_| call(&double.gateway, "GET", "/oauth2/userinfo", ""));
+        Vec::from_iter(join_all(calls).await.iter().map(|it| it.json()["sub"].clone()))
+    };
+    assert_eq!(subjects().await, ["#0", "u1", "#2"]);
+    let forms = ["t".repeat(9_000), "t".to_owned()].map(|it| format!("token={it}&client_id=a1"));
+    let answers =
+        join_all(forms.iter().map(|form| submit(&double.gateway, "/oauth2/introspect", form)))
+            .await;
+    assert_eq!(Vec::from_iter(answers.iter().map(|it| it.json()["active"].clone())), [false, true]);
+    let calls = [
+        "batch_get_user_info as own",
+        "get_user_info",
+        "batch_introspect_tokens as own",
+        "introspect_token",
+    ];
+    assert_eq!(double.calls(), calls);
+    let shared = double.last_request::<BatchIntrospectTokensRequest>().requests;
+    assert_eq!(
+        Vec::from_iter(shared.iter().map(|it| &*it.token)),
+        ["", "t"],
+        "the first is too large"
+    );
+
+    // Usher 0.2.0 answers so.
+    double.refuse("batch_get_user_info", Status::unimplemented(""));
+    assert_eq!(subjects().await, ["u1"; 3]);
 }
 
 #[tokio::test]

@@ -2,7 +2,6 @@ use askama::Template;
 use axum::{
     extract::{FromRequestParts as _, Request},
     http::{StatusCode, header::ACCEPT},
-    middleware::Next,
     response::Response,
 };
 
@@ -31,10 +30,13 @@ struct ErrorPage {
 /// If the path is not for API clients and the caller accepts HTML, a problem becomes a page with the same status
 /// and headers. A person whose session has just ended is redirected to the sign-in page, and comes back
 /// afterwards.
-pub(crate) async fn show_problems_as_pages(request: Request, next: Next) -> Response {
+pub(crate) async fn show_problems_as_pages(
+    request: Request,
+    next: impl AsyncFnOnce(Request) -> Response,
+) -> Response {
     let asks_for_page = is_for_people(request.uri().path()) && accepts_html(&request);
     let asked = request.uri().path_and_query().map(ToString::to_string).unwrap_or_default();
-    let response = next.run(request).await;
+    let response = next(request).await;
     match response.extensions().get::<Problem>().cloned() {
         Some(problem) if asks_for_page && problem.status == StatusCode::UNAUTHORIZED => {
             redirect_to_sign_in(&asked)

@@ -15,7 +15,6 @@ use axum::{
         HeaderMap, HeaderValue,
         header::{ACCEPT_LANGUAGE, SET_COOKIE},
     },
-    middleware::Next,
     response::Response,
 };
 use fluent_bundle::{FluentArgs, FluentResource, concurrent::FluentBundle};
@@ -121,7 +120,10 @@ pub(crate) const CHOICE_COOKIE: &str = "usher_chosen_language";
 /// 2. their choice with the switch at this browser;
 /// 3. the language of the email that they come from ([`follow_mail`], or `?language=` in the link);
 /// 4. the language that the browser prefers.
-pub(crate) async fn follow_reader(request: Request, next: Next) -> Response {
+pub(crate) async fn follow_reader(
+    request: Request,
+    next: impl AsyncFnOnce(Request) -> Response,
+) -> Response {
     let choice = cookies::read(request.headers(), CHOICE_COOKIE).and_then(Language::of_tag);
     let kept = cookies::read(request.headers(), COOKIE).and_then(Language::of_tag);
     let before = kept.unwrap_or_else(|| Language::preferred(request.headers()));
@@ -129,7 +131,7 @@ pub(crate) async fn follow_reader(request: Request, next: Next) -> Response {
     let mut linked = parameters.filter_map(|it| it.strip_prefix("language="));
     let linked = linked.next().and_then(Language::of_tag).unwrap_or(before);
     let answer = async {
-        let mut answer = next.run(request).await;
+        let mut answer = next(request).await;
         if READER.with(Cell::get) != before && CHOICE.with(Cell::get).is_none() {
             let cookie =
                 format!("{COOKIE}={}; Path=/; Max-Age=3600; HttpOnly; SameSite=Lax", tag());

@@ -4,14 +4,13 @@ use askama::{DynTemplate, Template};
 use axum::{
     Extension,
     body::Body,
-    extract::{Request, State},
+    extract::Request,
     http::{StatusCode, header::CONTENT_LENGTH},
-    middleware::Next,
     response::{Html, IntoResponse as _, Response},
 };
-use kernel::Clock;
+use futures::future::join;
 
-use super::{navbar, platform_branding::PlatformBranding, request_context};
+use super::{Pages, navbar, request_context};
 use crate::http::problem::Problem;
 
 /// A page that is not rendered yet, because it waits for the navbar.
@@ -28,15 +27,17 @@ pub(crate) fn page(
 
 /// A middleware that gives each request its context, and renders its page with the navbar.
 pub(super) async fn render_pages(
-    State((clock, platform)): State<(Clock, Arc<PlatformBranding>)>,
+    Pages { clock, platform }: &Pages,
     request: Request,
-    next: Next,
+    next: impl AsyncFnOnce(Request) -> Response,
 ) -> Response {
     let uri = request.uri().clone();
     let answer = async {
-        let mut response = next.run(request).await;
+        let mut response = next(request).await;
         let Some(Page(template)) = response.extensions_mut().remove() else { return response };
-        let (navbar, ()) = tokio::join!(navbar::finish(&uri), platform.refresh(clock.now()));
+        // Boxed, so that the future of a request without a page stays small.
+        let parts = Box::pin(join(navbar::finish(&uri), platform.refresh(clock.now())));
+        let (navbar, ()) = parts.await;
         // Askama escapes every value in a template.
         match template.dyn_render_with_values(&("navbar", &navbar as &dyn std::any::Any)) {
             Ok(html) => {

@@ -31,6 +31,16 @@ impl OpenIdService for Identity {
         Ok(Response::new(answer.await?))
     }
 
+    async fn batch_get_user_info(
+        &self,
+        request: Request<BatchGetUserInfoRequest>,
+    ) -> Result<Response<BatchGetUserInfoResponse>, Status> {
+        let caller = Caller::of(&request)?;
+        let answer = |request| openid::get_user_info::get_user_info(self, request);
+        let responses = openid::batch::answer_all(&caller, request.into_inner().requests, answer);
+        Ok(Response::new(BatchGetUserInfoResponse { responses: responses.await? }))
+    }
+
     async fn exchange_access_token(
         &self,
         request: Request<ExchangeAccessTokenRequest>,
@@ -49,6 +59,16 @@ impl OpenIdService for Identity {
         request: Request<IntrospectTokenRequest>,
     ) -> Result<Response<IntrospectTokenResponse>, Status> {
         Ok(Response::new(openid::introspect::introspect(self, request.into_inner()).await?))
+    }
+
+    async fn batch_introspect_tokens(
+        &self,
+        request: Request<BatchIntrospectTokensRequest>,
+    ) -> Result<Response<BatchIntrospectTokensResponse>, Status> {
+        let caller = Caller::of(&request)?;
+        let answer = |request| openid::introspect::introspect(self, request);
+        let responses = openid::batch::answer_all(&caller, request.into_inner().requests, answer);
+        Ok(Response::new(BatchIntrospectTokensResponse { responses: responses.await? }))
     }
 
     async fn revoke_token(

@@ -30,6 +30,14 @@ answering!(OpenIdService as services {
         ExchangeAccessTokenResponse { access_token: "a.b.c".to_owned() };
     introspect_token(IntrospectTokenRequest) -> IntrospectTokenResponse =
         IntrospectTokenResponse::default();
+    batch_get_user_info(BatchGetUserInfoRequest) -> BatchGetUserInfoResponse = {
+        let answer = |index| (index, GetUserInfoResponse { sub: format!("#{index}"), ..Default::default() });
+        BatchGetUserInfoResponse { responses: [0, 2].map(answer).into() }
+    };
+    batch_introspect_tokens(BatchIntrospectTokensRequest) -> BatchIntrospectTokensResponse = {
+        let active = IntrospectTokenResponse { active: true, ..Default::default() };
+        BatchIntrospectTokensResponse { responses: [(1, active)].into() }
+    };
     revoke_token(RevokeTokenRequest) -> RevokeTokenResponse = RevokeTokenResponse {};
     check_logout(CheckLogoutRequest) -> CheckLogoutResponse =
         services.0.lock().unwrap().logout.clone();

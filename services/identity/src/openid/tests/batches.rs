@@ -12,6 +12,7 @@ use crate::openid::introspect::introspect;
 
 testkit::on_both_databases!(
     concurrent_introspections_share_their_work_and_not_their_answers,
+    a_batch_answers_each_token_by_its_index_and_needs_the_scope,
     a_token_for_other_services_is_signed_once_a_minute,
 );
 
@@ -61,6 +62,39 @@ async fn concurrent_introspections_share_their_work_and_not_their_answers(test_i
 
     scene.fixture.organisations().has_no_batches = true;
     introspect_all().await;
+}
+
+async fn a_batch_answers_each_token_by_its_index_and_needs_the_scope(test_infra: TestInfra) {
+    let scene = Scene::set(test_infra).await;
+    let plain = scene.sign_in("openid").await.access_token;
+    let wide = scene.sign_in("openid email").await.access_token;
+    let requests =
+        [&*wide, "nonsense", &*plain].map(|it| GetUserInfoRequest { access_token: it.to_owned() });
+    let ask = async |scope, requests| {
+        let mut gateway = scene.fixture.account(scope).open_id();
+        gateway.batch_get_user_info(BatchGetUserInfoRequest { requests }).await
+    };
+    let responses =
+        ask("sessions.forward", requests.to_vec()).await.unwrap().into_inner().responses;
+    let alone =
+        [(0, scene.user_info(&wide).await.unwrap()), (2, scene.user_info(&plain).await.unwrap())];
+    assert_eq!(responses, alone.into());
+    assert_eq!(reason(ask("users.read", requests.to_vec()).await), "SCOPE_MISSING");
+    let too_many = ask("sessions.forward", vec![requests[0].clone(); 101]).await;
+    assert_eq!(too_many.unwrap_err().code(), tonic::Code::InvalidArgument);
+
+    let request = |secret_of: &str| IntrospectTokenRequest {
+        client_id: PORTAL.to_owned(),
+        client_secret: format!("the secret of {secret_of}"),
+        token: plain.clone(),
+    };
+    let request = BatchIntrospectTokensRequest { requests: vec![request(SHOP), request(PORTAL)] };
+    let mut gateway = scene.fixture.account("sessions.forward").open_id();
+    let responses = gateway.batch_introspect_tokens(request).await.unwrap().into_inner().responses;
+    assert_eq!(
+        Vec::from_iter(responses.iter().map(|(index, it)| (*index, it.active))),
+        [(1, true)]
+    );
 }
 
 async fn a_token_for_other_services_is_signed_once_a_minute(test_infra: TestInfra) {

@@ -1,0 +1,91 @@
+//! Batching: concurrent calls of userinfo, and of introspection, share one RPC to the identity service.
+
+use std::collections::HashMap;
+
+use anyhow::anyhow;
+use api::identity::v1::{
+    BatchGetUserInfoRequest, BatchIntrospectTokensRequest, GetUserInfoRequest, GetUserInfoResponse,
+    IntrospectTokenRequest, IntrospectTokenResponse, open_id_service_client::OpenIdServiceClient,
+};
+use prost::Message;
+use service::{
+    Auth, Peers,
+    batch::{Batched, with_half_deadline},
+};
+use tonic::Status;
+
+/// One call of userinfo.
+#[derive(Clone)]
+pub(crate) struct UserInfoCall(pub GetUserInfoRequest);
+
+impl Batched for UserInfoCall {
+    type Context = Peers;
+    type Answer = Result<GetUserInfoResponse, Status>;
+
+    async fn run_one(self, peers: &Peers) -> Self::Answer {
+        let mut client = OpenIdServiceClient::new(peers.identity(Auth::Anonymous));
+        Ok(client.get_user_info(self.0).await?.into_inner())
+    }
+
+    async fn run_batch(
+        calls: Vec<Self>,
+        peers: &Peers,
+    ) -> anyhow::Result<Vec<Option<Self::Answer>>> {
+        let count = calls.len();
+        let request = BatchGetUserInfoRequest {
+            requests: calls.into_iter().map(|it| unless_large(it.0)).collect(),
+        };
+        in_order(count, async {
+            let mut client = OpenIdServiceClient::new(peers.identity(peers.own().await?));
+            Ok(client.batch_get_user_info(request).await?.into_inner().responses)
+        })
+        .await
+    }
+}
+
+/// One call of introspection.
+#[derive(Clone)]
+pub(crate) struct IntrospectionCall(pub IntrospectTokenRequest);
+
+impl Batched for IntrospectionCall {
+    type Context = Peers;
+    type Answer = Result<IntrospectTokenResponse, Status>;
+
+    async fn run_one(self, peers: &Peers) -> Self::Answer {
+        let mut client = OpenIdServiceClient::new(peers.identity(Auth::Anonymous));
+        Ok(client.introspect_token(self.0).await?.into_inner())
+    }
+
+    async fn run_batch(
+        calls: Vec<Self>,
+        peers: &Peers,
+    ) -> anyhow::Result<Vec<Option<Self::Answer>>> {
+        let count = calls.len();
+        let request = BatchIntrospectTokensRequest {
+            requests: calls.into_iter().map(|it| unless_large(it.0)).collect(),
+        };
+        in_order(count, async {
+            let mut client = OpenIdServiceClient::new(peers.identity(peers.own().await?));
+            Ok(client.batch_introspect_tokens(request).await?.into_inner().responses)
+        })
+        .await
+    }
+}
+
+/// Size of a request in a batch. A hundred of them fit into a message of the default size.
+const MAX_SHARED_BYTES: usize = 8_192;
+
+/// Replaces a large request by an empty one, which is refused. So it runs alone, and cannot make its batch fail.
+fn unless_large<T: Message + Default>(request: T) -> T {
+    if request.encoded_len() <= MAX_SHARED_BYTES { request } else { T::default() }
+}
+
+/// Returns the responses of a batch RPC in the order of its requests. A refused call then runs alone for its error.
+async fn in_order<T>(
+    count: usize,
+    call: impl Future<Output = Result<HashMap<u32, T>, Status>>,
+) -> anyhow::Result<Vec<Option<Result<T, Status>>>> {
+    // Another service's message could hold personal data.
+    let mut responses = with_half_deadline(call).await?.map_err(|it| anyhow!("{:?}", it.code()))?;
+    Ok((0..).take(count).map(|index| responses.remove(&index).map(Ok)).collect())
+}

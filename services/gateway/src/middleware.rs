@@ -1,0 +1,36 @@
+//! The middleware of all routes.
+//!
+//! Its steps are functions in one layer, because axum clones and boxes all inner layers at each layer of a request.
+
+use std::sync::Arc;
+
+use axum::{
+    Router,
+    extract::{Request, State},
+    middleware::{Next, from_fn_with_state},
+    response::Response,
+};
+use kernel::Clock;
+use service::{HttpMiddleware, Peers, Settings};
+
+use crate::{
+    http::{bounds::Bounds, headers},
+    openid,
+    web::Pages,
+};
+
+/// Adds the middleware. Every response is measured and has the common headers, and a browser gets an error as a page.
+pub(crate) fn surround(routes: Router, settings: &Settings, clock: Clock, peers: Peers) -> Router {
+    let state = Arc::new((Pages::new(clock, peers), Bounds::new(settings)));
+    routes.layer((
+        from_fn_with_state(HttpMiddleware::new(), HttpMiddleware::observe),
+        from_fn_with_state(state, pass),
+    ))
+}
+
+async fn pass(State(state): State<Arc<(Pages, Bounds)>>, request: Request, next: Next) -> Response {
+    let (pages, bounds) = &*state;
+    let bounded = async move |request| bounds.enforce(request, next).await;
+    let rendered = async move |request| pages.serve(request, bounded).await;
+    headers::add_missing(openid::allow_every_site(request, rendered).await)
+}
