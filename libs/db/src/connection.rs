@@ -71,7 +71,14 @@ impl Connection {
         committed.inspect_err(note_refusal)
     }
 
+    /// Returns true if the statements run in one transaction.
+    pub fn is_transaction(&self) -> bool {
+        matches!(self.target, Target::PostgresTransaction(_) | Target::SqliteTransaction(_))
+    }
+
     /// Sends several statements in one message, which PostgreSQL runs as one transaction. Returns their rows.
+    ///
+    /// They are planned each time. `PREPARE` would save that, but does not work behind PgBouncer.
     pub(crate) async fn query_in_one_round_trip(
         &self,
         sql: String,

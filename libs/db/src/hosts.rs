@@ -8,13 +8,20 @@ use std::{
 
 use futures::{StreamExt as _, stream::FuturesUnordered};
 use sea_orm::{ConnAcquireErr, DbErr, RuntimeErr};
-use sqlx::{ConnectOptions as _, Connection as _, PgConnection, postgres::PgConnectOptions};
+use sqlx::{
+    ConnectOptions as _, Connection as _, Executor as _, PgConnection, postgres::PgConnectOptions,
+};
 use tokio::time::{Instant, sleep, timeout_at};
 
 /// The head start of each host over the next one, and the delay before a host is retried.
 const RETRY_DELAY: Duration = Duration::from_millis(250);
 /// Time after which PostgreSQL cancels a statement.
 const STATEMENT_TIMEOUT: Duration = Duration::from_secs(10);
+/// The number of statements that a connection keeps prepared. The five most used pages alone have about 90.
+const PREPARED_STATEMENTS: usize = 250;
+/// With the default cost, which is for hard disks, a few keys make PostgreSQL read thousands of rows. JIT compilation
+/// takes longer than Usher's statements run. These are no startup options, because PgBouncer refuses unknown ones.
+const PLANNER_SETTINGS: &str = "SET random_page_cost = 1.1; SET jit = off";
 
 /// The hosts in `database_url`.
 pub(crate) struct Hosts {
@@ -28,7 +35,8 @@ impl Hosts {
     pub(crate) fn parse(url: &str, service: &str) -> Option<Self> {
         let parse = |url: &String| {
             let options: PgConnectOptions = without_session_attrs(url).parse().ok()?;
-            let options = options.disable_statement_logging();
+            let options =
+                options.disable_statement_logging().statement_cache_capacity(PREPARED_STATEMENTS);
             Some(options.application_name(&format!("usher-{service}")).options([
                 ("search_path", service),
                 ("default_transaction_isolation", "read committed"),
@@ -80,6 +88,7 @@ impl Hosts {
     /// Returns `None` if the host is read-only, and there are others.
     async fn connect_to(&self, index: usize) -> sqlx::Result<Option<PgConnection>> {
         let mut connection = self.options[index].connect().await?;
+        connection.execute(PLANNER_SETTINGS).await?;
         if self.options.len() > 1 {
             let read_only = sqlx::query_scalar::<_, String>("SHOW transaction_read_only");
             if read_only.fetch_one(&mut connection).await? == "on" {

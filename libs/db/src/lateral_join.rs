@@ -6,7 +6,7 @@ use sea_orm::{
     ColumnTrait, Condition, ConnectionTrait, DbBackend, EntityTrait, ExprTrait as _, JoinType,
     QueryFilter as _, QueryTrait, Select,
     sea_query::{
-        Alias, Asterisk, Expr, IntoValueTuple, Query, SelectStatement, TableRef, ValueTuple,
+        Alias, Asterisk, Expr, IntoValueTuple, Query, SelectStatement, TableRef, Value, ValueTuple,
     },
 };
 
@@ -19,7 +19,7 @@ pub fn by_keys<E: EntityTrait, K: IntoValueTuple + Ord>(
     columns: &[E::Column],
     keys: impl IntoIterator<Item = K>,
 ) -> Select<E> {
-    let Some(keys) = key_table(keys) else { return E::find().filter(Condition::any()) };
+    let Some(keys) = key_table(connection, keys) else { return E::find().filter(Condition::any()) };
     let mut rows = E::find();
     QueryTrait::query(&mut rows).from_clear().from(keys);
     let equal = (1..).zip(columns).map(|(number, column)| {
@@ -31,12 +31,29 @@ pub fn by_keys<E: EntityTrait, K: IntoValueTuple + Ord>(
 /// Returns a table `keys` that has each key once, in the columns `column1`, `column2` and so on. `None` if there
 /// is no key.
 ///
-/// Nulls, which match no row, fill it up to a power of two. So a statement has few forms, and is seldom planned.
-pub fn key_table<K: IntoValueTuple + Ord>(keys: impl IntoIterator<Item = K>) -> Option<TableRef> {
+/// PostgreSQL gets an array for each column, so one prepared statement serves any number of keys.
+pub fn key_table<K: IntoValueTuple + Ord>(
+    connection: &crate::Connection,
+    keys: impl IntoIterator<Item = K>,
+) -> Option<TableRef> {
     let mut keys: Vec<_> = BTreeSet::from_iter(keys).into_iter().map(K::into_value_tuple).collect();
-    let nulls = keys.first()?.clone().into_iter().map(|value| value.as_null()).collect();
-    keys.resize(keys.len().next_power_of_two(), ValueTuple::Many(nulls));
-    Some(TableRef::ValuesList(keys, "keys".into()))
+    let first = keys.first()?.clone();
+    if connection.get_database_backend() != DbBackend::Postgres {
+        // Nulls, which match no row, fill it up to a power of two. So a statement has few forms.
+        let nulls = first.into_iter().map(|value| value.as_null()).collect();
+        keys.resize(keys.len().next_power_of_two(), ValueTuple::Many(nulls));
+        return Some(TableRef::ValuesList(keys, "keys".into()));
+    }
+    let mut keys: Vec<_> = keys.into_iter().map(ValueTuple::into_iter).collect();
+    let mut table = Query::select();
+    for (number, value) in (1..).zip(first) {
+        let values = keys.iter_mut().filter_map(Iterator::next).collect();
+        let array = Value::Array(value.array_type(), Some(Box::new(values)));
+        // The subquery hides the length. Otherwise PostgreSQL would plan the statement anew for each short array.
+        let column = Expr::cust_with_values("unnest((SELECT $1))", [array]);
+        table.expr_as(column, format!("column{number}"));
+    }
+    Some(TableRef::SubQuery(Box::new(table), "keys".into()))
 }
 
 /// Joins a table by its whole key, with one index lookup for each row of the query.

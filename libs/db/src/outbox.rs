@@ -249,7 +249,12 @@ pub async fn finish(database: &Database, ids: &[Uuid], now: Time) -> Result<bool
     let unclaimed = unclaimed.filter(Column::AvailableAt.lte(now)).into_query();
     let delete = Entity::delete_many().filter(Column::Id.is_in(ids.iter().copied()));
     let mut delete = delete.into_query();
-    delete.returning(Query::returning().expr(Expr::exists(unclaimed)));
+    // A removal that PostgreSQL forgets in a crash only sends its events again, so it need not wait for the disk.
+    let skips_disk = (database.engine() == Engine::Postgres)
+        .then(|| Expr::cust("set_config('synchronous_commit', 'off', true)"));
+    delete.returning(
+        Query::returning().exprs([Expr::exists(unclaimed)].into_iter().chain(skips_disk)),
+    );
     let rows = database.write().query_all(&delete).await?;
     rows.first().map_or(Ok(true), |row| row.try_get_by_index(0))
 }

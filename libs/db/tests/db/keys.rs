@@ -2,7 +2,7 @@
 
 use db::{by_keys, inbox};
 use kernel::Uuid;
-use sea_orm::{ConnectionTrait as _, QueryTrait as _};
+use sea_orm::{ConnectionTrait as _, DbBackend, QueryTrait as _, Statement};
 use testkit::TestInfra;
 
 testkit::on_both_databases!(each_row_with_a_whole_key_is_found_once);
@@ -43,4 +43,22 @@ async fn many_keys_do_not_make_postgres_read_a_young_table() {
     let lines = connection.query_all_raw(explain).await.unwrap();
     let plan: String = lines.iter().map(|it| it.try_get_by_index::<String>(0).unwrap()).collect();
     assert!(plan.contains("inbox_pkey") && !plan.contains("Seq Scan"), "{plan}");
+}
+
+#[tokio::test]
+async fn one_plan_serves_any_number_of_keys() {
+    let test_infra = TestInfra::postgres().await;
+    let database = test_infra.tables("").await;
+    let tx = database.begin().await.unwrap();
+    for count in (1..=40).chain([1; 10]) {
+        let keys = (0..count).map(|number| ("a", Uuid::from_u128(number)));
+        by_keys::<inbox::Entity, _>(&tx, &KEY, keys).all(&*tx).await.unwrap();
+    }
+    // PostgreSQL plans the first five runs of every statement.
+    let sql = "SELECT custom_plans, generic_plans FROM pg_prepared_statements WHERE strpos(statement, $1) > 0";
+    let query = Statement::from_sql_and_values(DbBackend::Postgres, sql, ["unnest".into()]);
+    let rows = tx.query_all_raw(query).await.unwrap();
+    let plans: Vec<(i64, i64)> =
+        rows.iter().map(|row| row.try_get_many_by_index().unwrap()).collect();
+    assert_eq!(plans, [(5, 45)]);
 }

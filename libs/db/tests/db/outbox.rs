@@ -8,7 +8,7 @@ use db::{
 };
 use kernel::{Duration, Time, Uuid};
 use sea_orm::{
-    ConnectionTrait as _, DbBackend, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    ConnectionTrait as _, DbBackend, QueryOrder as _, QuerySelect as _, QueryTrait as _, Statement,
 };
 use testkit::TestInfra;
 
@@ -239,4 +239,22 @@ async fn an_event_counts_once_its_transaction_has_committed(test_infra: TestInfr
     assert!(database.published().is_empty());
     write(&database, &[(2, 1), (3, 1)], now).await;
     assert_eq!(database.published(), [("test.told.v1".to_owned(), 2)].into());
+}
+
+#[tokio::test]
+async fn the_relay_leaves_later_commits_durable() {
+    let test_infra = TestInfra::postgres().await;
+    let database = database(&test_infra).await;
+    let now = test_infra.infra.clock.now();
+    // One statement after the other uses the same connection.
+    let connection = database.write();
+    connection.execute_unprepared("SET synchronous_commit = on").await.unwrap();
+    let tx = database.begin().await.unwrap();
+    outbox::insert(&tx, vec![event(&(1, 1), now)]).await.unwrap();
+    tx.commit().await.unwrap();
+    let claimed = outbox::claim(&database, now, LEASE, 10).await.unwrap();
+    outbox::finish(&database, &[claimed[0].id], now).await.unwrap();
+    let show = Statement::from_string(DbBackend::Postgres, "SHOW synchronous_commit");
+    let setting = connection.query_one_raw(show).await.unwrap().unwrap();
+    assert_eq!(setting.try_get_by_index::<String>(0).unwrap(), "on");
 }

@@ -64,7 +64,8 @@ pub(crate) async fn find_reasons(
     connection: &db::Connection,
     emails: impl Iterator<Item = &str>,
 ) -> Result<HashMap<String, Reason>, DbErr> {
-    let rows = Entity::find().filter(Column::Email.is_in(emails)).all(connection).await?;
+    let rows =
+        db::by_keys::<Entity, _>(connection, &[Column::Email], emails).all(connection).await?;
     Ok(rows.into_iter().map(|row| (row.email, row.reason)).collect())
 }
 

@@ -84,7 +84,9 @@ pub(super) async fn of_all(
     now: Time,
 ) -> Result<Option<HashMap<(Uuid, Uuid), Vec<ClientAccess>>>, DbErr> {
     const ROW_LIMIT: usize = 1000;
-    let Some(keys) = db::key_table(pairs.iter().copied()) else { return Ok(Some(HashMap::new())) };
+    let Some(keys) = db::key_table(connection, pairs.iter().copied()) else {
+        return Ok(Some(HashMap::new()));
+    };
     let mut rows = application_access::active(now)
         .select_only()
         .columns([Access::SubjectId, Access::ApplicationId])

@@ -75,12 +75,12 @@ pub(crate) async fn get_clients(
     let database = service.database.read();
     let now = service.clock.now();
     let pairs = Vec::from_iter(queries.iter().filter_map(|it| Some((it.user?, it.application))));
-    let Some(access) = effective_access::of_all(database, &pairs, now).await? else {
-        return Ok(BatchGetClientsResponse::default());
-    };
-    let clients = find_clients(database, queries.iter().map(|it| it.application)).await?;
-    let users = pairs.iter().map(|(user, _)| *user);
-    let demands = sign_in_policy::of_people(database, users, now).await?;
+    let (access, clients, demands) = tokio::try_join!(
+        effective_access::of_all(database, &pairs, now),
+        find_clients(database, queries.iter().map(|it| it.application)),
+        sign_in_policy::of_people(database, pairs.iter().map(|(user, _)| *user), now),
+    )?;
+    let Some(access) = access else { return Ok(BatchGetClientsResponse::default()) };
     let respond = |query: ClientQuery| {
         let client = clients.get(&query.application)?;
         let mut answer = client.describe(&query.secret, now);

@@ -6,8 +6,8 @@ use api::organisation::v1 as proto;
 use db::Words;
 use kernel::{Duration, Uuid};
 use sea_orm::{
-    Condition, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
-    sea_query::SelectStatement,
+    Condition, ExprTrait as _, JoinType, QueryOrder as _, QuerySelect as _, QueryTrait as _,
+    entity::prelude::*, sea_query::SelectStatement,
 };
 
 pub(crate) use self::locks::{lock_organisation, lock_roles, lock_tree};
@@ -249,29 +249,23 @@ fn up_to_platform(id: Uuid) -> Select<Entity> {
         .order_by_asc(ancestor::Column::Distance)
 }
 
-/// Returns the [`chain`] of each of many organisations, with two queries. The chain of the platform contains
+/// Returns the [`chain`] of each of many organisations, with one query. The chain of the platform contains
 /// only itself.
 pub(crate) async fn chains(
     connection: &db::Connection,
     ids: impl IntoIterator<Item = Uuid>,
 ) -> Result<HashMap<Uuid, Vec<Model>>, DbErr> {
-    let above = ancestor::Entity::find()
-        .filter(ancestor::Column::OrganisationId.is_in(ids))
-        .filter(
-            Condition::any()
-                .add(ancestor::Column::AncestorId.ne(PLATFORM))
-                .add(ancestor::Column::Distance.eq(0)),
-        )
-        .order_by_asc(ancestor::Column::Distance)
-        .all(connection)
-        .await?;
-    let nodes = Entity::find().filter(Column::Id.is_in(above.iter().map(|row| row.ancestor_id)));
-    let nodes = nodes.all(connection).await?.into_iter().map(|node| (node.id, node));
-    let nodes: HashMap<_, _> = nodes.collect();
+    let to_ancestor =
+        ancestor::Entity::belongs_to(Entity).from(ancestor::Column::AncestorId).to(Column::Id);
+    let above =
+        db::by_keys::<ancestor::Entity, _>(connection, &[ancestor::Column::OrganisationId], ids)
+            .join(JoinType::InnerJoin, to_ancestor.into())
+            .select_also(Entity)
+            .filter(ancestor::Column::AncestorId.ne(PLATFORM).or(ancestor::Column::Distance.eq(0)))
+            .order_by_asc(ancestor::Column::Distance);
     let mut chains = HashMap::<_, Vec<_>>::new();
-    for row in above {
-        let chain = chains.entry(row.organisation_id).or_default();
-        chain.extend(nodes.get(&row.ancestor_id).cloned());
+    for (row, node) in above.all(connection).await? {
+        chains.entry(row.organisation_id).or_default().extend(node);
     }
     Ok(chains)
 }

@@ -52,7 +52,8 @@ pub(crate) async fn of(
     connection: &db::Connection,
     ids: &[Uuid],
 ) -> Result<HashMap<Uuid, Model>, DbErr> {
-    let rows = Entity::find().filter(Column::UserId.is_in(ids.iter().copied())).all(connection);
+    let rows = db::by_keys::<Entity, _>(connection, &[Column::UserId], ids.iter().copied())
+        .all(connection);
     Ok(rows.await?.into_iter().map(|row| (row.user_id, row)).collect())
 }
 

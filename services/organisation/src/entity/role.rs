@@ -250,6 +250,10 @@ pub(crate) async fn by_id(
     connection: &db::Connection,
     ids: impl IntoIterator<Item = Uuid>,
 ) -> Result<Roles, DbErr> {
-    let rows = Entity::find().filter(Column::Id.is_in(ids)).all(connection).await?;
+    let ids = Vec::from_iter(ids);
+    if ids.is_empty() {
+        return Ok(Roles::default());
+    }
+    let rows = db::by_keys::<Entity, _>(connection, &[Column::Id], ids).all(connection).await?;
     Ok(rows.iter().map(Model::role).collect())
 }

@@ -173,13 +173,12 @@ pub(crate) async fn build_proto(
 
 impl AcceptanceContext {
     async fn read(connection: &db::Connection, offers: &[Model]) -> Result<Self, DbErr> {
-        let organisations: BTreeSet<_> = offers.iter().map(|it| it.organisation_id).collect();
-        let chains = organisation::chains(connection, organisations.iter().copied()).await?;
-        let members = membership::Entity::find()
-            .filter(membership::Column::SubjectId.is_in(offers.iter().map(|it| it.invitee_id)))
-            .filter(membership::Column::OrganisationId.is_in(organisations))
-            .all(connection)
-            .await?;
+        let chains =
+            organisation::chains(connection, offers.iter().map(|it| it.organisation_id)).await?;
+        let key = [membership::Column::SubjectId, membership::Column::OrganisationId];
+        let invitees = offers.iter().map(|it| (it.invitee_id, it.organisation_id));
+        let members = db::by_keys::<membership::Entity, _>(connection, &key, invitees);
+        let members = members.all(connection).await?;
         let roots = chains.values().filter_map(|chain| chain.last()).map(|root| root.id);
         let roots: BTreeSet<_> = roots.chain(BuiltIn::ALL.map(role::owner_of)).collect();
         let keys = offers.iter().flat_map(|it| it.roles.split_whitespace());

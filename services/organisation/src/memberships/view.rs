@@ -71,13 +71,10 @@ async fn roles_of(
     connection: &db::Connection,
     rows: &[Model],
 ) -> Result<HashMap<(Uuid, Uuid), Vec<role::Model>>, DbErr> {
-    let rows = membership_role::Entity::find()
+    let key = [membership_role::Column::SubjectId, membership_role::Column::OrganisationId];
+    let keys = rows.iter().map(|row| (row.subject_id, row.organisation_id));
+    let rows = db::by_keys::<membership_role::Entity, _>(connection, &key, keys)
         .find_also_related(role::Entity)
-        .filter(membership_role::Column::SubjectId.is_in(rows.iter().map(|row| row.subject_id)))
-        .filter(
-            membership_role::Column::OrganisationId
-                .is_in(rows.iter().map(|row| row.organisation_id)),
-        )
         .order_by_asc(role::Column::FoldedKey)
         .all(connection)
         .await?;
@@ -96,13 +93,13 @@ pub(super) async fn applications_of(
     rows: &[Model],
 ) -> Result<Vec<Vec<proto::MemberApplication>>, DbErr> {
     use application_access::{Column, Entity};
-    let access = Entity::find()
-        .find_also_related(role::Entity)
-        .filter(Column::SubjectId.is_in(rows.iter().map(|row| row.subject_id)))
-        .filter(Column::OrganisationId.is_in(rows.iter().map(|row| row.organisation_id)))
-        .order_by_asc(role::Column::FoldedKey)
-        .all(connection)
-        .await?;
+    let keys = rows.iter().map(|row| (row.subject_id, row.organisation_id));
+    let access =
+        db::by_keys::<Entity, _>(connection, &[Column::SubjectId, Column::OrganisationId], keys)
+            .find_also_related(role::Entity)
+            .order_by_asc(role::Column::FoldedKey)
+            .all(connection)
+            .await?;
     let mut places: Vec<_> =
         access.iter().map(|(row, _)| (row.organisation_id, row.application_id)).collect();
     places.sort_unstable();

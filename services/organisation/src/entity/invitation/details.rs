@@ -29,7 +29,7 @@ impl InvitationDetails {
         connection: &db::Connection,
         ids: impl IntoIterator<Item = Uuid>,
     ) -> Result<Vec<Self>, DbErr> {
-        let found = Entity::find().filter(Column::Id.is_in(ids));
+        let found = db::by_keys::<Entity, _>(connection, &[Column::Id], ids);
         let found = found.find_also_related(organisation::Entity).all(connection).await?;
         let inviters: BTreeSet<_> = found.iter().map(|(it, _)| it.inviter_id).collect();
         let inviters = person::of(connection, &Vec::from_iter(inviters)).await?;

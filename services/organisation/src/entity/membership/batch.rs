@@ -31,7 +31,9 @@ pub(crate) async fn rights_of_all(
     pairs: &[(Uuid, Uuid)],
     now: Time,
 ) -> Result<HashMap<(Uuid, Uuid), Rights>, DbErr> {
-    let Some(keys) = db::key_table(pairs.iter().copied()) else { return Ok(HashMap::new()) };
+    let Some(keys) = db::key_table(connection, pairs.iter().copied()) else {
+        return Ok(HashMap::new());
+    };
     let subject = Expr::col(("keys", "column1"));
     let organisation = (ancestor::Entity, ancestor::Column::OrganisationId);
     let mut above = ancestor::Entity::find();
@@ -61,11 +63,8 @@ pub(crate) async fn roles_not_ended(
     pairs: &[(Uuid, Uuid)],
     now: Time,
 ) -> Result<HashMap<(Uuid, Uuid), HashSet<Uuid>>, DbErr> {
-    let subject = membership_role::Column::SubjectId;
-    let organisation = membership_role::Column::OrganisationId;
-    let held = membership_role::Entity::find()
-        .filter(subject.is_in(pairs.iter().map(|(subject, _)| *subject)))
-        .filter(organisation.is_in(pairs.iter().map(|(_, organisation)| *organisation)))
+    let key = [membership_role::Column::SubjectId, membership_role::Column::OrganisationId];
+    let held = db::by_keys::<membership_role::Entity, _>(connection, &key, pairs.iter().copied())
         .filter(Column::ExpiresAt.is_null().or(Column::ExpiresAt.gt(now)));
     let rows = join_membership(connection, held).all(connection).await?;
     let mut held = HashMap::<_, HashSet<_>>::new();

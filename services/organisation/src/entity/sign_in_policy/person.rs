@@ -63,7 +63,7 @@ pub(crate) async fn of_people(
     users: impl IntoIterator<Item = Uuid>,
     now: Time,
 ) -> Result<HashMap<Uuid, Demands>, DbErr> {
-    let Some(keys) = db::key_table(users) else { return Ok(HashMap::new()) };
+    let Some(keys) = db::key_table(connection, users) else { return Ok(HashMap::new()) };
     let to_membership = ancestor::Entity::belongs_to(membership::Entity)
         .from(ancestor::Column::OrganisationId)
         .to(membership::Column::OrganisationId);
