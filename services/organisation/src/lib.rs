@@ -72,6 +72,7 @@ use crate::{
     call::Call,
     domain::{access_request::RequestPeriods, rights::Rights},
     entity::membership,
+    permissions::check::RightsQuery,
     rate_limits::InvitationLimits,
 };
 
@@ -111,7 +112,7 @@ struct Organisations {
     webhooks: Arc<HttpClient>,
     retry_steps: RetrySteps,
     /// The permission checks that wait for their query.
-    checks: Batches<permissions::check::RightsQuery>,
+    checks: Batches<RightsQuery>,
     /// The invitations that wait for their transaction.
     create_calls: Batches<invitations::create::CreateCall>,
     /// The events of other services that wait for their transaction.
@@ -153,13 +154,20 @@ impl Organisations {
     }
 
     /// Returns the caller's current rights at an organisation.
+    ///
+    /// Outside a transaction, concurrent calls share one query. The calls of a page mostly ask for the same rights.
     async fn rights(
         &self,
         call: &Call,
         connection: &db::Connection,
         organisation: Uuid,
     ) -> Result<Rights, DbErr> {
-        call.rights(connection, organisation, self.clock.now()).await
+        if connection.is_transaction() {
+            return call.rights(connection, organisation, self.clock.now()).await;
+        }
+        call.set_organisation(organisation);
+        let query = RightsQuery { subject: call.subject, organisation };
+        Ok(call.usable(self.checks.run(query, self).await?, organisation))
     }
 }
 

@@ -81,6 +81,7 @@ async fn a_list_passes_on_every_filter() {
         delivery_states: vec![InvitationDeliveryState::Bounced.into()],
         query: "ada".to_owned(),
         show_total: true,
+        only_total: false,
     };
     assert_eq!(double.last_request::<ListInvitationsRequest>(), expected);
 

@@ -232,6 +232,8 @@ async fn pending(gateway: Gateway, person: Auth, organisation_id: String) -> i32
     let request = ListInvitationsRequest {
         organisation_id,
         states: vec![InvitationState::Pending.into()],
+        // Usher 0.2.0 ignores `only_total`, and follows the other two.
+        only_total: true,
         show_total: true,
         page_size: 1,
         ..Default::default()

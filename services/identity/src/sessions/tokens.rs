@@ -1,7 +1,10 @@
 use api::identity::v1::SessionTokens;
 use db::DbErr;
 use kernel::{Duration, SealKey, Sealed, Time, Uuid};
-use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _, sea_query::Expr};
+use sea_orm::{
+    ColumnTrait as _, EntityTrait as _, JoinType, QueryFilter as _, QuerySelect as _,
+    sea_query::Expr,
+};
 use service::{ACCESS_TOKEN_SECONDS, Claims};
 
 use super::{ended, methods::Methods};
@@ -25,10 +28,14 @@ impl Identity {
     ) -> Result<Option<(session::Model, user::Model)>, DbErr> {
         let database = self.database.read();
         let open = session::open(self.clock.now()).filter(session::Column::Id.eq(id));
-        let Some(session) = open.one(database).await? else { return Ok(None) };
-        let user = user::Entity::find_by_id(session.user_id)
+        let to_user = session::Entity::belongs_to(user::Entity)
+            .from(session::Column::UserId)
+            .to(user::Column::Id);
+        let rows = open
+            .join(JoinType::InnerJoin, to_user.into())
+            .select_also(user::Entity)
             .filter(user::Column::Status.eq(user::Status::Active));
-        Ok(user.one(database).await?.map(|user| (session, user)))
+        Ok(rows.one(database).await?.and_then(|(session, user)| Some((session, user?))))
     }
 
     /// Issues the tokens for the current generation of a session.

@@ -48,6 +48,7 @@ pub(crate) async fn list(
         obstacle,
         query,
         show_total,
+        only_total,
     } = request;
     let mut fields = Fields::default();
     let id = fields.read("organisation_id", parse_id(&organisation_id));
@@ -91,6 +92,10 @@ pub(crate) async fn list(
     }
     let in_states = states.into_iter().flat_map(|state| invitation::in_state(state, now));
     let parts: Vec<_> = in_states.map(|in_state| wanted.clone().filter(in_state)).collect();
+    if only_total {
+        let total_size = count(database, parts).await?;
+        return Ok(ListInvitationsResponse { total_size, ..Default::default() });
+    }
     let mut rows = Vec::new();
     for part in &parts {
         let some = page.apply(part.clone(), None::<Column>, Column::Id);
@@ -101,10 +106,17 @@ pub(crate) async fn list(
     if page.descending() {
         rows.reverse();
     }
+    let is_first = page.after.is_none();
     let page = page.cut(rows, |row| row.id);
+    let is_all = is_first && page.next_page_token.is_empty();
+    let found = is_all.then(|| page.rows.len().min(1_000) as i32);
     let mut invitations = acceptance::build_protos(database, page.rows, Some(call), now).await?;
     invitations.retain(|it| obstacle.is_empty() || it.obstacle == obstacle);
-    let total_size = if show_total { count(database, parts).await? } else { 0 };
+    let total_size = match found {
+        _ if !show_total => 0,
+        Some(found) => found,
+        None => count(database, parts).await?,
+    };
     Ok(ListInvitationsResponse { invitations, next_page_token: page.next_page_token, total_size })
 }
 

@@ -19,6 +19,7 @@ mod links;
 mod main_story;
 mod openid;
 mod operators;
+mod page_costs;
 mod person;
 mod refusals;
 mod second_factors;

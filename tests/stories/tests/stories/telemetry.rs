@@ -14,10 +14,10 @@ use testkit::eventually;
 use tonic::{service::Routes, transport::Server};
 
 /// The requests to the collector.
-type Exported = Arc<Mutex<Vec<ExportTraceServiceRequest>>>;
+pub type Exported = Arc<Mutex<Vec<ExportTraceServiceRequest>>>;
 
 /// Starts a collector that keeps what it receives over OTLP (gRPC). Returns its URL and the requests.
-async fn collector() -> (String, Exported) {
+pub async fn collector() -> (String, Exported) {
     let exported = Exported::default();
     let keep = async |State(exported): State<Exported>, body: Bytes| {
         // The message follows a flag and its length (gRPC over HTTP/2, Length-Prefixed-Message).

@@ -112,15 +112,18 @@ impl Invitations {
                 page_size: if is_chosen { 0 } else { 1 },
                 page_token: if is_chosen { filter.list.page_token.clone() } else { String::new() },
                 show_total: true,
+                only_total: !is_chosen,
                 ..filter.request(id, group)
             };
             let listed = gateway.invitations(person.clone()).list_invitations(request).await?;
             Ok::<_, Status>((is_chosen, listed.into_inner()))
         }));
-        let (tabs, groups, notice) =
-            tokio::try_join!(Tabs::read(gateway, person, id, "invitations"), groups, async {
-                Ok::<_, Status>(notice(gateway, person, &filter).await)
-            },)?;
+        let header = async {
+            let tabs = Tabs::read(gateway, person, id, "invitations").await?;
+            Ok((lists::applications(gateway, person, &tabs).await?, tabs))
+        };
+        let notice = async { Ok(notice(gateway, person, &filter).await) };
+        let ((applications, tabs), groups, notice) = tokio::try_join!(header, groups, notice)?;
         let counts = groups.iter().map(|(_, listed)| listed.total_size).collect();
         let chosen = groups.into_iter().find(|(is_chosen, _)| *is_chosen);
         let ListInvitationsResponse { invitations, next_page_token, total_size } =
@@ -128,7 +131,7 @@ impl Invitations {
         let request_id = gateway.clock.new_id().to_string();
         let errors = FormErrors::default();
         Ok(Self {
-            applications: lists::applications(gateway, person, &tabs).await?,
+            applications,
             tabs,
             group: filter.group,
             list: filter.list.found(total_size, next_page_token),

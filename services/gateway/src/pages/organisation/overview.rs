@@ -106,17 +106,20 @@ async fn show(
         page_size: ROWS,
         ..Default::default()
     };
-    let below = gateway.organisations(person.clone()).list_organisations(request).await?;
-    let below = below.into_inner();
-    let (counted, charts) =
-        tokio::join!(count(&gateway, &person, &id, &below.organisations), async {
-            // The audit log would record a refused call.
-            match tabs.may("invitations.read") {
-                true => charts::read(&gateway, &person, &id).await,
-                false => Vec::new(),
-            }
-        });
-    let counted = counted?;
+    let counted = async {
+        let below = gateway.organisations(person.clone()).list_organisations(request).await?;
+        let below = below.into_inner();
+        Ok::<_, Problem>((count(&gateway, &person, &id, &below.organisations).await?, below))
+    };
+    let charts = async {
+        // The audit log would record a refused call.
+        match tabs.may("invitations.read") {
+            true => charts::read(&gateway, &person, &id).await,
+            false => Vec::new(),
+        }
+    };
+    let (counted, charts) = tokio::join!(counted, charts);
+    let (counted, below) = counted?;
     let content = Overview {
         tasks: tasks(&tabs, &counted),
         totals: Table::new(&tabs, vec![tabs.organisation.clone()], &counted),

@@ -159,13 +159,20 @@ async fn several_states_are_listed_and_counted_together(test_infra: TestInfra) {
         assert_eq!(emails(&owner, &root, wanted).await, expected);
         let mut request = ListInvitationsRequest {
             organisation_id: root.clone(),
-            page_size: 1,
             show_total: true,
             ..Default::default()
         };
         wanted(&mut request);
-        let answer = owner.invitations().list_invitations(request).await.unwrap().into_inner();
-        assert_eq!(answer.total_size as usize, expected.len());
+        for (page_size, only_total, rows) in
+            [(1, false, 1), (9, false, expected.len()), (1, true, 0)]
+        {
+            let request = ListInvitationsRequest { page_size, only_total, ..request.clone() };
+            let answer = owner.invitations().list_invitations(request).await.unwrap().into_inner();
+            assert_eq!(
+                (answer.total_size as usize, answer.invitations.len()),
+                (expected.len(), rows)
+            );
+        }
     }
 }
 
