@@ -36,6 +36,25 @@ impl Query {
         looked.filter_map(|(_, count)| count.parse::<u64>().ok()).sum()
     }
 
+    /// Returns the most rows that one step of the plan has returned or removed, in all its loops.
+    #[cfg(test)]
+    pub fn most_rows(&self) -> u64 {
+        let number = |line: &str, after: &str| {
+            let (_, rest) = line.rsplit_once(after)?;
+            rest.split([' ', ')']).next()?.parse::<f64>().ok()
+        };
+        let mut loops = 1.0;
+        let rows = self.plan.lines().filter_map(|line| {
+            loops = number(line, "loops=").unwrap_or(loops);
+            Some(
+                number(line, "actual rows=")
+                    .or(number(line, "Filter: ").filter(|_| line.contains("Rows Removed")))?
+                    * loops,
+            )
+        });
+        rows.fold(0.0, f64::max) as u64
+    }
+
     /// Returns the steps of the plan without their numbers, to find plans that are equal.
     pub fn shape(&self) -> String {
         let nodes = self.plan.lines().filter_map(|line| line.split_once("  (cost="));
@@ -46,11 +65,13 @@ impl Query {
 impl Plans {
     /// Prepares the server to log query plans. Returns `None` if `USHER_TEST_POSTGRES_LOG` is not set.
     ///
-    /// This changes settings of the whole server. So it must be a private one, whose log this process can
-    /// read.
+    /// Only new connections to this database log plans. [`Plans::begin`] changes the log settings of the whole server
+    /// for good, so it must be a temporary one, whose log this process can read.
     pub async fn prepare(database: &db::Connection) -> Result<Option<Self>> {
         let Some(log) = std::env::var_os("USHER_TEST_POSTGRES_LOG") else { return Ok(None) };
-        set(database, "session_preload_libraries = 'auto_explain'").await?;
+        let preload = "DO $$ BEGIN EXECUTE format(\
+            'ALTER DATABASE %I SET session_preload_libraries = auto_explain', current_database()); END $$";
+        database.execute_unprepared(preload).await?;
         Ok(Some(Self { log: log.into(), read: 0 }))
     }
 

@@ -229,4 +229,33 @@ mod tests {
         let population = fixture.populate(1, 100).await.unwrap();
         fixture.check_many(&fixture.checker().await, &population, 0).await.unwrap();
     }
+
+    /// The most rows that a step of a query may handle. Lists count up to 1000 matches.
+    const MAX_ROWS: u64 = 2_500;
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn lists_read_little_of_a_large_organisation() {
+        let (fixture, plans) = TestService::start(true).await.unwrap();
+        let mut plans = plans.expect("USHER_TEST_POSTGRES_LOG is set");
+        let population = fixture.populate(1, 60_000).await.unwrap();
+        // Its rows come after all others in the indexes.
+        fixture.populate(2, 12_000).await.unwrap();
+        plans.begin(fixture.connection()).await.unwrap();
+        let mut slow = Vec::new();
+        for listing in listings(&population) {
+            plans.take(1).unwrap();
+            // The sixth run has the final plan.
+            for _ in 0..6 {
+                fixture.page(&population, &listing, "").await.unwrap();
+            }
+            let queries = plans.take(6).unwrap();
+            let worst = queries.iter().max_by_key(|it| it.most_rows()).expect(listing.what);
+            if worst.most_rows() > MAX_ROWS {
+                eprintln!("{}:\n{}", listing.what, worst.plan);
+                slow.push(listing.what);
+            }
+        }
+        // The first sorts all its matches, and the second counts up to 10,000.
+        assert_eq!(slow, ["members c… (6 %), by name", "overview"]);
+    }
 }

@@ -105,7 +105,7 @@ Environment variables of the tests:
   USHER_TEST_RABBITMQ_SERVER           RabbitMQ's start script, for tests with their own servers
   USHER_TEST_REDIS_URL                 Redis, which stores nothing on disk
   USHER_TEST_REDIS_TLS_URL             Redis, over TLS
-  USHER_TEST_POSTGRES_LOG              PostgreSQL's log, from which `bench` reads query plans
+  USHER_TEST_POSTGRES_LOG              PostgreSQL's log, from which `bench` and its tests read query plans
   USHER_TEST_CHROMEDRIVER              chromedriver, which starts Chromium
   USHER_TEST_AXE                       the script of axe
   USHER_TEST_OPENID_CLIENT             the module of openid-client, a client for Node.js
