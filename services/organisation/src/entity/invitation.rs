@@ -18,7 +18,7 @@ use crate::domain::{rights::GrantorKind, validity::Validity};
 pub(crate) use delivery::{DeliveryState, DeliveryUpdate, apply_delivery_updates, queued, unsent};
 pub(crate) use details::InvitationDetails;
 pub(crate) use filters::{
-    in_delivery_states, in_state, is_in_state, is_latest, of_source, offers_role,
+    in_delivery_states, in_state, is_in_state, is_latest, is_unexpired, of_source, offers_role,
 };
 pub(crate) use pending::{PendingInvitation, find_all_pending, find_pending, of_recipients};
 

@@ -337,7 +337,7 @@ impl Filter {
         let mut rows = Entity::find()
             .filter(self.place.contains(Column::OrganisationId))
             .filter(column(Column::State).eq(constant("pending")))
-            .filter(Column::ExpiresAt.gt(self.now))
+            .filter(invitation::is_unexpired(self.now))
             .filter(Expr::exists(membership).not());
         if let Some(Role { key, .. }) = &self.role {
             rows = rows.filter(invitation::offers_role(Column::Roles, key));

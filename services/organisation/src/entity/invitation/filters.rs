@@ -27,7 +27,7 @@ pub(crate) fn in_state(state: proto::InvitationState, now: Time) -> Vec<Conditio
     };
     match state {
         ProtoState::Unspecified => vec![Condition::all()],
-        ProtoState::Pending => vec![pending().add(Column::ExpiresAt.gt(now))],
+        ProtoState::Pending => vec![pending().add(is_unexpired(now))],
         ProtoState::Accepted => settled(State::Accepted),
         ProtoState::Declined => settled(State::Declined),
         ProtoState::Revoked => settled(State::Revoked),
@@ -37,6 +37,13 @@ pub(crate) fn in_state(state: proto::InvitationState, now: Time) -> Vec<Conditio
             either
         }
     }
+}
+
+/// Returns the condition that an invitation's link has not expired, for the lists of an organisation.
+///
+/// `IS TRUE` keeps PostgreSQL from the index `invitations_expiry`, in which it would read the rows of all tenants.
+pub(crate) fn is_unexpired(now: Time) -> Expr {
+    Column::ExpiresAt.gt(now).is(SimpleExpr::Constant(true.into()))
 }
 
 /// Returns the conditions of [`in_state`] as one, for queries that read few rows.
@@ -101,4 +108,31 @@ pub(crate) fn offers_role(column: Column, key: &str) -> Condition {
 
 fn constant(text: &str) -> SimpleExpr {
     SimpleExpr::Constant(Value::from(text))
+}
+
+#[cfg(test)]
+mod tests {
+    use sea_orm::QueryTrait as _;
+    use testkit::TestInfra;
+
+    use super::*;
+    use crate::{entity::invitation::Entity, testing::TestService};
+
+    #[tokio::test]
+    async fn pending_invitations_are_not_looked_up_by_their_expiry() {
+        let fixture = TestService::set(TestInfra::postgres().await).await;
+        let tx = fixture.service.database.begin().await.unwrap();
+        tx.execute_unprepared("SET LOCAL enable_seqscan = off").await.unwrap();
+        for (state, is_looked_up) in
+            [(proto::InvitationState::Pending, false), (proto::InvitationState::Expired, true)]
+        {
+            let rows = Entity::find().filter(in_state(state, fixture.now()).remove(0));
+            let mut explain = rows.build(tx.get_database_backend());
+            explain.sql = format!("EXPLAIN {}", explain.sql);
+            let lines = tx.query_all_raw(explain).await.unwrap();
+            let plan: String =
+                lines.iter().map(|it| it.try_get_by_index::<String>(0).unwrap()).collect();
+            assert_eq!(plan.contains("Index Cond: (expires_at"), is_looked_up, "{plan}");
+        }
+    }
 }
