@@ -72,12 +72,12 @@ impl Batched for IntrospectionCall {
     }
 }
 
-/// Size of a request in a batch. A hundred of them fit into a message of the default size.
-const MAX_SHARED_BYTES: usize = 8_192;
+/// The largest request in a batch. A hundred of them fit into a message of the default size.
+const SHARED_REQUEST_BYTES: usize = 8_192;
 
 /// Replaces a large request by an empty one, which is refused. So it runs alone, and cannot make its batch fail.
 fn unless_large<T: Message + Default>(request: T) -> T {
-    if request.encoded_len() <= MAX_SHARED_BYTES { request } else { T::default() }
+    if request.encoded_len() <= SHARED_REQUEST_BYTES { request } else { T::default() }
 }
 
 /// Returns the responses of a batch RPC in the order of its requests. A refused call then runs alone for its error.
