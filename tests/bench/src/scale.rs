@@ -241,6 +241,14 @@ mod tests {
         // Its rows come after all others in the indexes.
         fixture.populate(2, 12_000).await.unwrap();
         plans.begin(fixture.connection()).await.unwrap();
+        let first = &listings(&population)[0];
+        let plans = std::cell::RefCell::new(plans);
+        testkit::eventually("the server has reloaded its settings", async || {
+            fixture.page(&population, first, "").await.unwrap();
+            plans.borrow_mut().take(1).unwrap().pop()
+        })
+        .await;
+        let mut plans = plans.into_inner();
         let mut slow = Vec::new();
         for listing in listings(&population) {
             plans.take(1).unwrap();

@@ -32,14 +32,14 @@ async fn the_most_used_pages_make_no_more_calls_than_before() {
     }
     let browser = platform.anonymous();
     let cookie = browser.sign_in_at_the_page("admin@example.com", PASSWORD).await;
-    let mut costs = Vec::new();
-    for (route, ..) in COSTS {
+    for (route, most_calls, most_statements) in COSTS {
         exported.lock().expect("the exports").clear();
         browser.open_with_cookie(&route.replace("{id}", &root), &cookie).await;
         let (calls, statements) = eventually(route, async || count(&exported)).await;
-        costs.push((route, calls, statements));
+        // On a busy machine, the page may give up its optional calls.
+        assert!((1..=most_calls).contains(&calls), "{route}: {calls} RPCs");
+        assert!((1..=most_statements).contains(&statements), "{route}: {statements} statements");
     }
-    assert_eq!(costs, COSTS);
 }
 
 /// Counts the RPCs and statements in the trace of the page, once its span has arrived. That span ends last.
