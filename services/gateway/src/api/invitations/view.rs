@@ -74,7 +74,7 @@ pub(super) struct Invitations {
     pub invitations: Vec<InvitationView>,
     /// Empty on the last page.
     pub next_page_token: String,
-    /// The number of matches on all pages, counted up to 1000. 0 without `show_total`.
+    /// The number of matches on all pages, counted up to 1000. 0 without `show_total` or `only_total`.
     pub total_size: i32,
 }
 
