@@ -4,7 +4,7 @@
 //! service decides what the caller may do. The gateway checks a permission itself only for the mailbox and for the
 //! metrics on the status page.
 //!
-//! It has six layers. Each uses only those above it in this table.
+//! It has seven layers. Each uses only those above it in this table.
 //!
 //! | Layer | Content |
 //! |---|---|
@@ -14,6 +14,7 @@
 //! | `openid` | the endpoints of OpenID Connect, by which applications sign people in |
 //! | `mailbox` | the emails of the embedded mode, which stay on this machine |
 //! | `pages` | the pages for people, such as the one behind an invitation's link |
+//! | `middleware` | the steps that every request passes |
 
 mod api;
 mod http;

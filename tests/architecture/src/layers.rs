@@ -5,7 +5,7 @@ use crate::source::{Source, paths};
 /// The services with their modules, lowest first.
 #[rustfmt::skip]
 const LAYERS: [(&str, &[&str]); 3] = [
-    ("gateway", &["http", "web", "api", "openid", "mailbox", "pages"]),
+    ("gateway", &["http", "web", "api", "openid", "mailbox", "pages", "middleware"]),
     ("identity", &[
         "domain", "error", "entity", "migration", "keys", "device", "rate_limits", "permissions", "appearance",
         "events", "email_addresses", "links", "sessions", "sign_in_history", "passwords",

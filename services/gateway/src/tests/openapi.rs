@@ -280,9 +280,6 @@ async fn every_described_parameter_and_field_is_read() {
     for (method, path, operation) in operations(&document) {
         let name = format!("{method} {path}");
         let query = parameters(&operation, "query");
-        // A parameter that occurs twice is a violation, if the gateway reads it.
-        let pairs: Vec<_> =
-            query.iter().flat_map(|name| [format!("{name}=x"), format!("{name}=y")]).collect();
         let schema = &operation["requestBody"]["content"]["application/json"]["schema"];
         let members: BTreeSet<String> =
             schema["properties"].as_object().into_iter().flat_map(Map::keys).cloned().collect();
@@ -303,15 +300,23 @@ async fn every_described_parameter_and_field_is_read() {
             if body.is_empty() && !members.is_empty() {
                 continue;
             }
-            let uri = format!("{}?{}", filled(&path), pairs.join("&"));
-            let answer =
-                call(&double.gateway, &method, &uri, &Value::Object(body).to_string()).await;
-            answer.is_problem(StatusCode::BAD_REQUEST, "INVALID_ARGUMENT");
-            let wrong = wrong_fields(&answer);
-            for expected in chosen.into_iter().chain(&query) {
-                // An object without known fields is still an object, so its type is not wrong.
-                let is_nested = schema["properties"][expected]["properties"].is_object();
-                assert!(is_nested || wrong.contains(expected), "{name}: {expected} of {wrong:?}");
+            let body = Value::Object(body).to_string();
+            let query = Vec::from_iter(&query);
+            for query in query.chunks(10).chain(query.is_empty().then_some(&[][..])) {
+                // A parameter that occurs twice is a violation, if the gateway reads it.
+                let pairs: Vec<_> = query.iter().map(|name| format!("{name}=x&{name}=y")).collect();
+                let uri = format!("{}?{}", filled(&path), pairs.join("&"));
+                let answer = call(&double.gateway, &method, &uri, &body).await;
+                answer.is_problem(StatusCode::BAD_REQUEST, "INVALID_ARGUMENT");
+                let wrong = wrong_fields(&answer);
+                for &expected in chosen.iter().chain(query) {
+                    // An object without known fields is still an object, so its type is not wrong.
+                    let is_nested = schema["properties"][expected]["properties"].is_object();
+                    assert!(
+                        is_nested || wrong.contains(expected),
+                        "{name}: {expected} of {wrong:?}"
+                    );
+                }
             }
         }
     }

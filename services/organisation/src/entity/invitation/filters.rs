@@ -112,7 +112,7 @@ fn constant(text: &str) -> SimpleExpr {
 
 #[cfg(test)]
 mod tests {
-    use sea_orm::QueryTrait as _;
+    use sea_orm::{QueryOrder as _, QueryTrait as _};
     use testkit::TestInfra;
 
     use super::*;
@@ -122,12 +122,13 @@ mod tests {
     async fn pending_invitations_are_not_looked_up_by_their_expiry() {
         let fixture = TestService::set(TestInfra::postgres().await).await;
         let tx = fixture.service.database.begin().await.unwrap();
-        tx.execute_unprepared("SET LOCAL enable_seqscan = off").await.unwrap();
+        tx.execute_unprepared("SET LOCAL enable_sort = off").await.unwrap();
         for (state, is_looked_up) in
             [(proto::InvitationState::Pending, false), (proto::InvitationState::Expired, true)]
         {
             let rows = Entity::find().filter(in_state(state, fixture.now()).remove(0));
-            let mut explain = rows.build(tx.get_database_backend());
+            // With this order, the plan has that index even on an empty table.
+            let mut explain = rows.order_by_asc(Column::ExpiresAt).build(tx.get_database_backend());
             explain.sql = format!("EXPLAIN {}", explain.sql);
             let lines = tx.query_all_raw(explain).await.unwrap();
             let plan: String =
