@@ -69,9 +69,7 @@ impl Plans {
     /// for good, so it must be a temporary one, whose log this process can read.
     pub async fn prepare(database: &db::Connection) -> Result<Option<Self>> {
         let Some(log) = std::env::var_os("USHER_TEST_POSTGRES_LOG") else { return Ok(None) };
-        let preload = "DO $$ BEGIN EXECUTE format(\
-            'ALTER DATABASE %I SET session_preload_libraries = auto_explain', current_database()); END $$";
-        database.execute_unprepared(preload).await?;
+        set_for_database(database, "session_preload_libraries = auto_explain").await?;
         Ok(Some(Self { log: log.into(), read: 0 }))
     }
 
@@ -121,6 +119,13 @@ fn reported(entry: &str) -> Option<(String, String)> {
     let (text, plan) = rest.split_once('\n')?;
     let plan = plan.lines().map(|line| line.strip_prefix('\t').unwrap_or(line));
     of_service.then(|| (text.to_owned(), plan.collect::<Vec<_>>().join("\n")))
+}
+
+/// Changes a setting for new connections to this database.
+pub async fn set_for_database(database: &db::Connection, setting: &str) -> Result<()> {
+    let alter = format!("format('ALTER DATABASE %I SET {setting}', current_database())");
+    database.execute_unprepared(&format!("DO $$ BEGIN EXECUTE {alter}; END $$")).await?;
+    Ok(())
 }
 
 /// Changes a setting of the whole server.

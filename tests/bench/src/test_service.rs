@@ -20,7 +20,10 @@ use testkit::{
 };
 use tonic::transport::Channel;
 
-use crate::{plans::Plans, population::Population};
+use crate::{
+    plans::{Plans, set_for_database},
+    population::Population,
+};
 
 /// The age at which a token is replaced. Tokens are valid for ten minutes.
 const FRESH: Duration = Duration::from_secs(300);
@@ -49,11 +52,11 @@ pub struct TestService {
 }
 
 impl TestService {
-    /// Starts the platform on a new database.
+    /// Starts the platform on a new database with these settings of PostgreSQL.
     ///
     /// `with_plans` also returns access to the query plans, if the log of the database server is known. That changes
     /// settings of the whole server.
-    pub async fn start(with_plans: bool) -> Result<(Self, Option<Plans>)> {
+    pub async fn start(with_plans: bool, settings: &[&str]) -> Result<(Self, Option<Plans>)> {
         let own = servers::postgres().await;
         let url = own.url();
         // This connection uses the tables of the organisation service, and has no limit for long statements.
@@ -61,6 +64,9 @@ impl TestService {
             Database::connect_to_migrate(&DatabaseUrl::parse(&url)?, "organisation").await?;
         for setting in ["statement_timeout = 0", "application_name = 'bench'"] {
             database.write().execute_unprepared(&format!("SET {setting}")).await?;
+        }
+        for setting in settings {
+            set_for_database(database.write(), setting).await?;
         }
         let plans = if with_plans { Plans::prepare(database.read()).await? } else { None };
         let mut raw = RawSettings::default();
