@@ -49,7 +49,7 @@ pub fn key_table<K: IntoValueTuple + Ord>(
     for (number, value) in (1..).zip(first) {
         let values = keys.iter_mut().filter_map(Iterator::next).collect();
         let array = Value::Array(value.array_type(), Some(Box::new(values)));
-        // The subquery hides the length. Otherwise PostgreSQL would plan the statement anew for each short array.
+        // The subquery hides the length. Otherwise PostgreSQL would replan the statement for each short array.
         let column = Expr::cust_with_values("unnest((SELECT $1))", [array]);
         table.expr_as(column, format!("column{number}"));
     }

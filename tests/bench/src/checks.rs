@@ -36,7 +36,8 @@ pub async fn measure() -> Result<()> {
         Command::new(env::current_exe()?).args(["bare", &address]).kill_on_drop(true).spawn()?;
     eventually("the bare server listens", async || TcpStream::connect(&address).await.ok()).await;
 
-    let (mut checks, mut bare) = (Vec::new(), Vec::new());
+    let mut checks = Vec::new();
+    let mut bare = Vec::new();
     for number in 0..PEOPLE {
         let office = owner.create_organisation(&format!("Office {number}"), Some(&root)).await;
         let member =

@@ -86,7 +86,8 @@ async fn a_call_that_is_about_to_arrive_joins_the_batch() {
     let gate = Gate::letting_pass(2);
     let batches = Batches::default();
     let spawn = |number: u32| {
-        let (gate, batches) = (gate.clone(), batches.clone());
+        let gate = gate.clone();
+        let batches = batches.clone();
         tokio::spawn(async move { batches.run(Double(number), &gate).await })
     };
     let first = batches.run(Double(1), &gate);
