@@ -232,15 +232,15 @@ fn correct_decode_error(response: Response) -> Response {
     let is_internal = header(response.headers(), "grpc-status") == Some("13");
     let is_ours = header(response.headers(), "grpc-message") == Some("internal%20error");
     if is_internal && !is_ours {
-        return refuse(Status::invalid_argument("the message cannot be decoded"));
+        return refuse(super::status::undecodable());
     }
     response
 }
 
-/// Returns the documented reason of a refusal, if it has one.
+/// Returns the documented reason of a refusal, if it has one. A malformed request is no refusal.
 fn reason_of(headers: &HeaderMap) -> Option<String> {
     let status = Status::from_header_map(headers)?;
-    Some(status.get_details_error_info()?.reason)
+    Some(status.get_details_error_info()?.reason).filter(|it| it != crate::INVALID_ARGUMENT)
 }
 
 fn refuse(status: Status) -> Response {

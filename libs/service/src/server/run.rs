@@ -274,6 +274,7 @@ static REFLECTION: LazyLock<Routes> = LazyLock::new(|| {
         .register_encoded_file_descriptor_set(api::DESCRIPTORS)
         // No proto of ours imports the details of errors. Without their types, tools print them in base64.
         .register_encoded_file_descriptor_set(tonic_types::pb::FILE_DESCRIPTOR_SET)
+        .register_encoded_file_descriptor_set(tonic_health::pb::FILE_DESCRIPTOR_SET)
         .build_v1()
         .unwrap_or_else(|error| unreachable!("the descriptors are compiled in: {error}"));
     Routes::new(reflection)

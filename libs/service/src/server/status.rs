@@ -32,6 +32,19 @@ const MAX_VIOLATION_BYTES: usize = 7 * 1024;
 /// Size of the message of a validation error. In a header, each byte can take three.
 const MAX_MESSAGE_BYTES: usize = 1_000;
 
+/// The reason of an `INVALID_ARGUMENT` that has no more specific one. All services give it in the domain `usher`.
+pub const INVALID_ARGUMENT: &str = "INVALID_ARGUMENT";
+
+/// Returns `INVALID_ARGUMENT` for a request that is no message of its RPC.
+pub(crate) fn undecodable() -> Status {
+    let message = "the message cannot be decoded";
+    Status::with_error_details(Code::InvalidArgument, message, invalid_details())
+}
+
+fn invalid_details() -> ErrorDetails {
+    ErrorDetails::with_error_info(INVALID_ARGUMENT, "usher", HashMap::new())
+}
+
 /// Returns `INVALID_ARGUMENT` with every invalid field (`google.rpc.BadRequest`), as far as they fit.
 pub fn invalid(fields: &Fields) -> Status {
     let mut room = MAX_VIOLATION_BYTES;
@@ -47,7 +60,8 @@ pub fn invalid(fields: &Fields) -> Status {
         ..FieldViolation::new(&violation.field, &violation.description)
     };
     let violations: Vec<_> = fields.violations().iter().take_while(fits).map(violation).collect();
-    let details = ErrorDetails::with_bad_request(violations);
+    let mut details = invalid_details();
+    details.set_bad_request(violations);
     let mut message = format!("invalid request: {fields}");
     if message.len() > MAX_MESSAGE_BYTES {
         message.truncate(message.floor_char_boundary(MAX_MESSAGE_BYTES));

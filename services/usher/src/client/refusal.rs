@@ -39,7 +39,8 @@ pub(super) fn describe(status: &Status) -> String {
                 or it is restarting"
             .to_owned();
     }
-    if let Some(info) = status.get_details_error_info() {
+    let info = status.get_details_error_info();
+    if let Some(info) = info.filter(|it| it.reason != service::INVALID_ARGUMENT) {
         // The token of the challenge is a secret, and no command can answer it.
         if info.metadata.contains_key("challenge") {
             return format!(
