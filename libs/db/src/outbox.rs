@@ -17,7 +17,7 @@ use sea_orm::{
     },
 };
 
-use crate::{Database, Engine, Transaction};
+use crate::{Database, Engine, Page, PageRequest, Transaction, time_key};
 
 /// An event that waits in the outbox.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -294,11 +294,12 @@ pub async fn dead_letter(database: &Database, id: Uuid, why: &str) -> Result<(),
     Ok(())
 }
 
-/// The oldest events that were refused or dead-lettered.
-pub async fn stuck(database: &Database, limit: u64) -> Result<Vec<Model>, DbErr> {
+/// Returns a page of the events that were refused or dead-lettered. The page's sort key must be [`crate::CREATED_AT`].
+pub async fn stuck(database: &Database, page: &PageRequest) -> Result<Page<Model>, DbErr> {
     let stuck = Condition::any().add(Column::Attempts.gt(0)).add(Column::Dead.is_not_null());
-    let rows = Entity::find().filter(stuck).order_by_asc(Column::CreatedAt);
-    rows.order_by_asc(Column::Id).limit(limit).all(database.read()).await
+    let rows = page.apply(Entity::find().filter(stuck), Some(Column::CreatedAt), Column::Id);
+    let rows = rows.all(database.read()).await?;
+    Ok(page.cut_ordered(rows, |row| (time_key(row.created_at), row.id)))
 }
 
 /// Makes stuck events due now: one of them, or all if `id` is `None`. Returns how many there were.

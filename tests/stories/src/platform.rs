@@ -572,7 +572,7 @@ impl Platform {
         let place =
             ["identity", "organisation", "notification"].iter().position(|it| *it == service);
         let channel = connect(&self.grpc[place.expect("a service that has one")]);
-        let request = with_token(operator.token(), GetOutboxStatusRequest {});
+        let request = with_token(operator.token(), GetOutboxStatusRequest::default());
         let answer = OutboxServiceClient::new(channel).get_outbox_status(request).await?;
         Ok(answer.into_inner())
     }

@@ -16,6 +16,7 @@ testkit::on_both_databases!(
     events_of_one_subject_leave_one_at_a_time_in_the_order_of_writing,
     a_refused_or_dead_event_does_not_hold_up_later_ones,
     a_stuck_event_leaves_at_once_when_it_is_retried,
+    stuck_events_are_listed_in_pages_the_oldest_first,
     a_restart_releases_claimed_events_but_not_refused_ones,
     an_event_that_is_still_in_the_outbox_is_not_written_again,
     finishing_tells_whether_another_claim_is_needed,
@@ -136,6 +137,25 @@ async fn a_stuck_event_leaves_at_once_when_it_is_retried(test_infra: TestInfra) 
     assert_eq!(retry(None).await, 2);
     assert_eq!(claim(&database, clock.now()).await, [1, 2], "a relay has the third in hand");
     assert_eq!(outbox::backlog(&database).await.unwrap().dead, 0);
+}
+
+async fn stuck_events_are_listed_in_pages_the_oldest_first(test_infra: TestInfra) {
+    let database = database(&test_infra).await;
+    let now = test_infra.infra.clock.now();
+    write(&database, &[(3, 3), (2, 2), (4, 4)], now).await;
+    write(&database, &[(1, 1)], now + Duration::milliseconds(1)).await;
+    for id in [1, 2, 3] {
+        outbox::refuse(&database, Uuid::from_u128(id), now, "no").await.unwrap();
+    }
+    let mut token = String::new();
+    for id in [2, 3, 1] {
+        let keys = &[db::CREATED_AT];
+        let page = db::PageRequest::parse_ordered(&mut Default::default(), 1, &token, "", keys);
+        let page = outbox::stuck(&database, &page.unwrap()).await.unwrap();
+        assert_eq!(Vec::from_iter(page.rows.iter().map(|row| row.id.as_u128())), [id]);
+        token = page.next_page_token;
+    }
+    assert_eq!(token, "");
 }
 
 async fn a_restart_releases_claimed_events_but_not_refused_ones(test_infra: TestInfra) {

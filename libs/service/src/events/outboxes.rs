@@ -5,7 +5,7 @@ use api::operations::v1::{
     StuckEvent,
     outbox_service_server::{OutboxService, OutboxServiceServer},
 };
-use db::{Database, DbErr, outbox};
+use db::{CREATED_AT, Database, DbErr, PageRequest, outbox};
 use kernel::{Clock, Fields, Uuid, parse_id};
 use tonic::{Code, Request, Response, Status};
 
@@ -13,8 +13,8 @@ use crate::{Caller, Peers, server::status};
 
 /// The permission at the platform, or the scope of a service account, that every call needs.
 const MANAGE: &str = "operations.manage";
-/// Stuck events that the status of an outbox lists.
-const MAX_STUCK_EVENTS: u64 = 100;
+/// Stuck events that the status of an outbox lists in one page.
+const MAX_STUCK_EVENTS: i32 = 100;
 
 /// The outbox of a service.
 pub(crate) struct Outbox {
@@ -33,6 +33,10 @@ impl Outbox {
     /// Refuses callers without the permission to operate the platform.
     async fn require_operator<T>(&self, request: &Request<T>) -> Result<(), Status> {
         let caller = Caller::of(request)?;
+        let mut metadata = vec![("permission", MANAGE.to_owned())];
+        if !caller.is_person() {
+            metadata.push(("scope", MANAGE.to_owned()));
+        }
         match self.peers.allow(&caller, Uuid::nil(), MANAGE).await {
             Ok(true) => Ok(()),
             Ok(false) => Err(status::refusal(
@@ -40,7 +44,7 @@ impl Outbox {
                 Code::PermissionDenied,
                 "PERMISSION_MISSING",
                 format!("the permission {MANAGE} is needed"),
-                &[("permission", MANAGE.to_owned())],
+                &metadata,
                 None,
             )),
             Err(status) => {
@@ -56,9 +60,14 @@ impl OutboxService for Outbox {
         &self,
         request: Request<GetOutboxStatusRequest>,
     ) -> Result<Response<GetOutboxStatusResponse>, Status> {
+        let GetOutboxStatusRequest { page_size, page_token } = request.get_ref();
+        let size = if *page_size == 0 { MAX_STUCK_EVENTS } else { *page_size };
+        let mut fields = Fields::default();
+        let page = PageRequest::parse_ordered(&mut fields, size, page_token, "", &[CREATED_AT]);
+        let Some(page) = page else { return Err(status::invalid(&fields)) };
         self.require_operator(&request).await?;
         let backlog = outbox::backlog(&self.database).await.map_err(failed)?;
-        let stuck = outbox::stuck(&self.database, MAX_STUCK_EVENTS).await.map_err(failed)?;
+        let stuck = outbox::stuck(&self.database, &page).await.map_err(failed)?;
         let count = |count| i64::try_from(count).unwrap_or(i64::MAX);
         Ok(Response::new(GetOutboxStatusResponse {
             service: self.service.to_owned(),
@@ -66,7 +75,8 @@ impl OutboxService for Outbox {
             refused: count(backlog.refused),
             dead: count(backlog.dead),
             oldest_at: backlog.oldest.map(api::timestamp),
-            stuck: stuck.into_iter().map(stuck_event).collect(),
+            stuck: stuck.rows.into_iter().map(stuck_event).collect(),
+            next_page_token: stuck.next_page_token,
         }))
     }
 

@@ -49,7 +49,7 @@ async fn status(session: &mut Session, output: Output, out: Out<'_>) -> anyhow::
     for (service, connection) in session.all().await? {
         let mut client = OutboxServiceClient::new(connection);
         // One unavailable service must not hide the status of the others: it is often why an operator looks.
-        boxes.push(match client.get_outbox_status(GetOutboxStatusRequest {}).await {
+        boxes.push(match client.get_outbox_status(GetOutboxStatusRequest::default()).await {
             Ok(answer) => ServiceOutbox::from(answer.into_inner()),
             Err(status) => ServiceOutbox::unanswered(service, &status),
         });
