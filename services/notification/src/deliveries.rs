@@ -50,11 +50,12 @@ pub(crate) async fn find_to_resend(
 ) -> Result<delivery::Model, Error> {
     // The organisation of the delivery decides who may send it, so it is loaded first.
     let database = notification.database.read();
-    let row = delivery::find(database, id).await?.ok_or(Error::DeliveryNotFound)?;
+    let refuse = |error: Error| error.naming_scope(caller, RESEND);
+    let row = delivery::find(database, id).await?.ok_or_else(|| refuse(Error::DeliveryNotFound))?;
     if !rights::has_permission(notification, caller, row.organisation_id, RESEND).await? {
         let sees_it = may_read(notification, caller, row.organisation_id).await?;
         let missing = Error::PermissionMissing(RESEND);
-        return Err(if sees_it { missing } else { Error::DeliveryNotFound });
+        return Err(refuse(if sees_it { missing } else { Error::DeliveryNotFound }));
     }
     Ok(row)
 }

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use kernel::Fields;
+use service::Caller;
 use tonic::{Code, Status};
 
 /// The `domain` of every documented reason.
@@ -20,6 +21,12 @@ pub(crate) enum Error {
     /// The caller lacks this permission at the organisation or at the platform.
     #[error("you need the permission {0} for this")]
     PermissionMissing(&'static str),
+    /// A refusal of a service account that this scope would have let through.
+    #[error("{0}; a service account with the scope {1} may make this call")]
+    WithoutScope(Box<Error>, &'static str),
+    /// The caller has used the `request_id` for another request.
+    #[error("this request_id was used for another request: use a new one")]
+    RequestIdReused,
     /// The caller is no person who has signed in within the last five minutes.
     #[error("sign in again, and repeat this within five minutes")]
     RecentSignInRequired,
@@ -111,21 +118,39 @@ pub(crate) enum Error {
     Template(#[from] crate::engine::Error),
 }
 
+impl Error {
+    /// Adds the scope that would do, if the caller is a service account without it.
+    ///
+    /// Use it for a missing resource as for a hidden one, so that the two cannot be told apart.
+    pub(crate) fn naming_scope(self, caller: &Caller, scope: &'static str) -> Self {
+        if caller.is_person() || caller.has_scope(scope) {
+            return self;
+        }
+        Self::WithoutScope(Box::new(self), scope)
+    }
+}
+
 impl From<Error> for Status {
     #[rustfmt::skip]
     fn from(error: Error) -> Self {
-        let (code, reason, metadata, retry_after) = match &error {
+        let message = error.to_string();
+        let (error, scope) = match error {
+            Error::WithoutScope(error, scope) => (*error, Some(scope)),
+            error => (error, None),
+        };
+        let (code, reason, mut metadata, retry_after) = match &error {
             Error::Invalid(fields) => return service::invalid(fields),
             Error::Database(cause) if db::is_unavailable(cause) => return service::unavailable(cause),
             Error::Database(cause) => return service::internal(cause),
             Error::Template(cause) => return service::internal(cause),
-            Error::NoRandomness => return service::internal(&error),
+            Error::NoRandomness | Error::WithoutScope(..) => return service::internal(&error),
             Error::PeerUnavailable(code) => {
                 tracing::warn!(?code, "another service is unavailable");
                 (Code::Unavailable, "PEER_UNAVAILABLE", vec![], Some(Duration::from_secs(1)))
             }
             Error::ScopeMissing(scope) => (Code::PermissionDenied, "SCOPE_MISSING", vec![("required", (*scope).to_owned())], None),
             Error::PermissionMissing(permission) | Error::SenderAddressNotAllowed(permission) => (Code::PermissionDenied, "PERMISSION_MISSING", vec![("permission", (*permission).to_owned())], None),
+            Error::RequestIdReused => (Code::AlreadyExists, "REQUEST_ID_REUSED", vec![], None),
             Error::RecentSignInRequired => (Code::FailedPrecondition, "RECENT_SIGN_IN_REQUIRED", vec![], None),
             Error::DeliveryNotFound => (Code::NotFound, "DELIVERY_NOT_FOUND", vec![], None),
             Error::DeliveryClaimed(left) => (Code::Aborted, "DELIVERY_CLAIMED", vec![], Some(*left)),
@@ -150,7 +175,8 @@ impl From<Error> for Status {
             Error::SenderNotFound => (Code::NotFound, "SENDER_NOT_FOUND", vec![], None),
             Error::TemplateLimitReached(limit) => (Code::ResourceExhausted, "TEMPLATE_LIMIT_REACHED", vec![("limit", limit.to_string())], None),
         };
-        service::refusal(DOMAIN, code, reason, error.to_string(), &metadata, retry_after)
+        metadata.extend(scope.map(|scope| ("scope", scope.to_owned())));
+        service::refusal(DOMAIN, code, reason, message, &metadata, retry_after)
     }
 }
 

@@ -9,6 +9,7 @@
 //! - [`bounce_webhooks`]: the signatures and formats of email providers.
 //! - [`entity`] and `migration/`: the tables.
 //! - [`rights`]: asks the organisation service for permissions and for the organisation tree.
+//! - [`idempotency`]: recognises retries by their `request_id`.
 //!
 //! The events are documented in `notification/v1/events.proto`.
 
@@ -21,6 +22,7 @@ mod engine;
 mod entity;
 mod error;
 mod grpc;
+mod idempotency;
 mod instruments;
 mod migration;
 mod rate_limits;
@@ -140,6 +142,8 @@ pub async fn build(infra: &Infra) -> anyhow::Result<Module> {
         let notification = pruner.clone();
         Box::pin(async move {
             dead_letters::keep::prune(&notification).await?;
+            let until = notification.clock.now() - db::idempotency::KEY_RETENTION;
+            db::idempotency::prune(&notification.database, until).await?;
             deliveries::prune::prune(&notification).await
         })
     });

@@ -27,8 +27,10 @@ pub(crate) async fn require_operator(
     notification: &Notification,
     caller: &Caller,
 ) -> Result<(), Error> {
-    let has_permission = is_operator(notification, caller).await?;
-    if has_permission { Ok(()) } else { Err(Error::PermissionMissing(OPERATE)) }
+    if is_operator(notification, caller).await? {
+        return Ok(());
+    }
+    Err(Error::PermissionMissing(OPERATE).naming_scope(caller, OPERATE))
 }
 
 /// Returns true if the caller is a platform operator. No transaction may be open.
@@ -99,12 +101,12 @@ pub(crate) async fn require_read(
     if has_permission(notification, caller, organisation_id, READ_TEMPLATES).await? {
         Ok(())
     } else {
-        Err(Error::OrganisationNotFound)
+        Err(Error::OrganisationNotFound.naming_scope(caller, READ_TEMPLATES))
     }
 }
 
 /// Fails unless the caller may change the templates of an organisation. A caller who may not even read them
-/// gets the error of [`require_read`].
+/// is told that there is no such organisation.
 pub(crate) async fn require_update(
     notification: &Notification,
     caller: &Caller,
@@ -113,8 +115,12 @@ pub(crate) async fn require_update(
     if has_permission(notification, caller, organisation_id, UPDATE_TEMPLATES).await? {
         return Ok(());
     }
-    require_read(notification, caller, organisation_id).await?;
-    Err(Error::PermissionMissing(UPDATE_TEMPLATES))
+    let refusal =
+        match has_permission(notification, caller, organisation_id, READ_TEMPLATES).await? {
+            true => Error::PermissionMissing(UPDATE_TEMPLATES),
+            false => Error::OrganisationNotFound,
+        };
+    Err(refusal.naming_scope(caller, UPDATE_TEMPLATES))
 }
 
 /// Returns the organisations from the root down to this one. The path of the platform is empty.
@@ -142,4 +148,66 @@ pub(crate) async fn path(
 
 fn unavailable(status: Status) -> Error {
     Error::PeerUnavailable(status.code())
+}
+
+#[cfg(test)]
+mod tests {
+    use api::notification::v1::*;
+    use testkit::TestInfra;
+    use tonic_types::StatusExt as _;
+
+    use super::*;
+    use crate::testing::{self, TestService};
+
+    /// Returns the scope that each of several refusals names, with its message.
+    async fn refusals(caller: &testing::Caller, place: &str, id: &str) -> Vec<(String, String)> {
+        let organisation_id = place.to_owned();
+        let list = ListDeliveriesRequest { organisation_id, ..Default::default() };
+        let get = GetDeliveryRequest { id: id.to_owned() };
+        let resend = ResendDeliveryRequest { id: id.to_owned(), ..Default::default() };
+        let read = GetSenderRequest { organisation_id: place.to_owned(), inherited: false };
+        let delete =
+            DeleteSenderRequest { organisation_id: place.to_owned(), ..Default::default() };
+        let all = ListDeliveriesRequest::default();
+        let refusals = [
+            caller.deliveries().list_deliveries(list).await.err(),
+            caller.deliveries().get_delivery(get).await.err(),
+            caller.deliveries().resend_delivery(resend).await.err(),
+            caller.senders().get_sender(read).await.err(),
+            caller.senders().delete_sender(delete).await.err(),
+            caller.deliveries().list_deliveries(all).await.err(),
+            caller.deliveries().count_deliveries(CountDeliveriesRequest {}).await.err(),
+        ];
+        let describe = |status: Option<Status>| {
+            let status = status.unwrap();
+            let scope = status.get_details_error_info().unwrap().metadata.remove("scope");
+            (scope.unwrap_or_default(), status.message().to_owned())
+        };
+        refusals.map(describe).into()
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn a_refusal_names_the_scope_whether_or_not_the_resource_exists() {
+        let fixture = TestService::set(TestInfra::sqlite().await).await;
+        let place = fixture.organisation_of_others();
+        let mail = ClaimDeliveryRequest { organisation_id: place.clone(), ..fixture.new_mail() };
+        let id = fixture.attempt(&mail, AttemptOutcome::Failed, "refused").await.id;
+        let account = fixture.account("bounces.report");
+        let hidden = refusals(&account, &place, &id).await;
+        let scopes = [
+            "deliveries.read",
+            "deliveries.read",
+            "deliveries.resend",
+            READ_TEMPLATES,
+            UPDATE_TEMPLATES,
+            OPERATE,
+            OPERATE,
+        ];
+        assert_eq!(Vec::from_iter(hidden.iter().map(|(scope, _)| scope.as_str())), scopes);
+        assert!(hidden.iter().all(|(scope, message)| message.contains(&format!("scope {scope}"))));
+        let nothing = fixture.id().to_string();
+        assert_eq!(refusals(&account, &nothing, &nothing).await, hidden);
+        let of_person = refusals(&fixture.person(), &place, &id).await;
+        assert!(of_person.iter().all(|(scope, _)| scope.is_empty()), "{of_person:?}");
+    }
 }

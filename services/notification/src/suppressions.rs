@@ -25,6 +25,7 @@ mod tests {
         the_first_reason_stays_however_the_address_is_spelled,
         pages_are_in_order_of_creation,
         a_missing_address_cannot_be_deleted,
+        a_late_retry_does_not_block_an_address_again,
         only_operators_may_use_the_list,
         invisible_characters_in_a_note_are_dropped,
         every_violation_is_named_at_once,
@@ -33,7 +34,11 @@ mod tests {
     type Client = SuppressionServiceClient<Connection>;
 
     async fn create(client: &mut Client, email: &str, note: &str) -> Result<Suppression, Status> {
-        let request = CreateSuppressionRequest { email: email.to_owned(), note: note.to_owned() };
+        let request = CreateSuppressionRequest {
+            email: email.to_owned(),
+            note: note.to_owned(),
+            ..Default::default()
+        };
         let answer = client.create_suppression(request).await?;
         Ok(answer.into_inner().suppression.unwrap())
     }
@@ -83,6 +88,26 @@ mod tests {
         let delete = DeleteSuppressionRequest { email: "ADA@example.com".to_owned() };
         operator.delete_suppression(delete.clone()).await.unwrap();
         assert_eq!(reason(operator.delete_suppression(delete).await), "SUPPRESSION_NOT_FOUND");
+    }
+
+    async fn a_late_retry_does_not_block_an_address_again(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mut operator = fixture.account("operations.manage").suppressions();
+        let request = CreateSuppressionRequest {
+            email: "ada@example.com".to_owned(),
+            request_id: fixture.id().to_string(),
+            ..Default::default()
+        };
+        let first = operator.create_suppression(request.clone()).await.unwrap().into_inner();
+        let delete = DeleteSuppressionRequest { email: request.email.clone() };
+        operator.delete_suppression(delete.clone()).await.unwrap();
+        assert_eq!(operator.create_suppression(request.clone()).await.unwrap().into_inner(), first);
+        assert_eq!(reason(operator.delete_suppression(delete).await), "SUPPRESSION_NOT_FOUND");
+
+        let other = CreateSuppressionRequest { note: "other".to_owned(), ..request.clone() };
+        assert_eq!(reason(operator.create_suppression(other).await), "REQUEST_ID_REUSED");
+        let malformed = CreateSuppressionRequest { request_id: "7".to_owned(), ..request };
+        assert_eq!(violations(operator.create_suppression(malformed).await), ["request_id"]);
     }
 
     async fn only_operators_may_use_the_list(test_infra: TestInfra) {

@@ -333,7 +333,8 @@ async fn a_dead_letter_fails_the_delivery_that_waits_for_it(test_infra: TestInfr
     assert_eq!(fixture.delivery_changes(&lapsed.id).await, [failed()]);
     assert_eq!(fixture.look_at(&lapsed.id).await.attempts[0].outcome(), AttemptOutcome::Lost);
     let resent = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Failed, "refused").await;
-    let request = ResendDeliveryRequest { id: resent.id.clone(), force: false };
+    let request =
+        ResendDeliveryRequest { id: resent.id.clone(), force: false, ..Default::default() };
     let mut operator = fixture.account("deliveries.resend").deliveries();
     operator.resend_delivery(request).await.unwrap();
     let queued = Message {

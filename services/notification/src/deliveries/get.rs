@@ -24,10 +24,11 @@ pub(crate) async fn get_delivery(
     let id = Fields::only("id", parse_id(&id))?;
     // The organisation of the delivery decides who may read it, so it is loaded first.
     let row = delivery::find(notification.database.read(), id).await?;
-    let row = row.ok_or(Error::DeliveryNotFound)?;
+    let not_found = || Error::DeliveryNotFound.naming_scope(caller, super::READ);
+    let row = row.ok_or_else(not_found)?;
     let sees_replies = may_read(notification, caller, row.organisation_id).await?;
     if !sees_replies && !is_help_desk(notification, caller).await? {
-        return Err(Error::DeliveryNotFound);
+        return Err(not_found());
     }
     let mut delivery = to_api(row, sees_replies && may_see_all(notification, caller).await?);
     let rows = attempt::list_last(notification.database.read(), id).await?;

@@ -46,12 +46,15 @@ pub(crate) async fn list_deliveries(
     else {
         return Err(Error::Invalid(fields));
     };
-    let (sees_replies, refusal) = match organisation_id {
-        None => (is_operator(notification, caller).await?, Error::PermissionMissing(OPERATE)),
-        Some(id) => (may_read(notification, caller, id).await?, Error::DeliveryNotFound),
+    let sees_replies = match organisation_id {
+        None => is_operator(notification, caller).await?,
+        Some(id) => may_read(notification, caller, id).await?,
     };
     if !sees_replies && !is_help_desk(notification, caller).await? {
-        return Err(refusal);
+        return Err(match organisation_id {
+            None => Error::PermissionMissing(OPERATE).naming_scope(caller, OPERATE),
+            Some(_) => Error::DeliveryNotFound.naming_scope(caller, super::READ),
+        });
     }
     let sees_all =
         sees_replies && (organisation_id.is_none() || may_see_all(notification, caller).await?);

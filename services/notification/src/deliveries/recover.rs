@@ -232,7 +232,8 @@ mod tests {
     async fn a_lost_resend_is_recovered(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;
         let failed = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Failed, "refused").await;
-        let request = ResendDeliveryRequest { id: failed.id.clone(), force: false };
+        let request =
+            ResendDeliveryRequest { id: failed.id.clone(), force: false, ..Default::default() };
         let mut operator = fixture.account("deliveries.resend").deliveries();
         operator.resend_delivery(request).await.unwrap();
         let [before, after] = changes_around(&fixture, &failed.id, QUEUE_GRACE).await;

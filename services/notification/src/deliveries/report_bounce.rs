@@ -242,7 +242,8 @@ mod tests {
         assert_eq!(suppressions(&fixture).await, []);
 
         // A person who may resend does not see the Message-ID either. A person who runs the platform does.
-        let resend = ResendDeliveryRequest { id: sent.id.clone(), force: true };
+        let resend =
+            ResendDeliveryRequest { id: sent.id.clone(), force: true, ..Default::default() };
         fixture.allow("deliveries.resend", fixture.organisation);
         let resent = admin.deliveries().resend_delivery(resend).await.unwrap().into_inner();
         assert_eq!(resent.delivery.unwrap().message_id, "");
@@ -261,7 +262,8 @@ mod tests {
         let fixture = TestService::set(test_infra).await;
         let mail = fixture.new_mail();
         let first = fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
-        let request = ResendDeliveryRequest { id: first.id.clone(), force: true };
+        let request =
+            ResendDeliveryRequest { id: first.id.clone(), force: true, ..Default::default() };
         let mut operator = fixture.account("deliveries.resend").deliveries();
         operator.resend_delivery(request).await.unwrap();
         let raw = dsn(&first.message_id, "ada@example.com", "failed", "5.1.1");
@@ -308,7 +310,8 @@ mod tests {
         assert_eq!(fixture.delivery_changes(&delivery.id).await, changes);
 
         // The email is resent before the first record arrives, so the record comes too late.
-        let request = ResendDeliveryRequest { id: delivery.id.clone(), force: false };
+        let request =
+            ResendDeliveryRequest { id: delivery.id.clone(), force: false, ..Default::default() };
         let mut operator = fixture.account("deliveries.resend").deliveries();
         operator.resend_delivery(request).await.unwrap();
         assert_eq!(reason(mailer.record_attempt(record).await), "CLAIM_LOST");
@@ -339,7 +342,11 @@ mod tests {
             let delivery = sent(&fixture).await;
             let raw = dsn(&delivery.message_id, "ada@example.com", "failed", "5.2.2");
             let mut operator = fixture.account("deliveries.resend").deliveries();
-            let request = ResendDeliveryRequest { id: delivery.id.clone(), force: true };
+            let request = ResendDeliveryRequest {
+                id: delivery.id.clone(),
+                force: true,
+                ..Default::default()
+            };
             let (resent, reported) =
                 tokio::join!(operator.resend_delivery(request), report(&fixture, raw));
             assert_eq!(reason(resent), "OK");

@@ -21,6 +21,7 @@ use crate::{
         suppression,
     },
     error::Error,
+    idempotency::RequestKey,
 };
 
 /// Resends a delivery, as a new email with new attempts.
@@ -40,18 +41,33 @@ pub(crate) async fn resend_delivery(
     caller: &Caller,
     request: ResendDeliveryRequest,
 ) -> Result<ResendDeliveryResponse, Error> {
-    let ResendDeliveryRequest { id, force } = request;
-    let id = Fields::only("id", parse_id(&id))?;
+    let ResendDeliveryRequest { ref id, force, ref request_id } = request;
+    let mut fields = Fields::default();
+    let id = fields.read("id", parse_id(id));
+    let key = RequestKey::parse(&mut fields, caller, &request, request_id);
+    let (Some(id), Some(key)) = (id, key) else {
+        return Err(Error::Invalid(fields));
+    };
     let database = notification.database.read();
     let row = find_to_resend(notification, caller, id).await?;
     let sees_all = may_see_all(notification, caller).await?;
-    // A resend that is refused must not count towards the limit.
+    // Neither a retry nor a resend that is refused may count towards the limit. A first request that has changed
+    // `row` is committed by now, so its retry is not refused for that change.
+    if !request_id.is_empty() {
+        let undone = notification.database.begin().await?;
+        if let Some(first) = key.replay(&undone, notification.clock.now()).await? {
+            return Ok(first);
+        }
+    }
     require_resendable(database, &row, force).await?;
     require_needed(notification, &row).await?;
     count_mail(notification, &row.recipient).await?;
     let now = notification.clock.now();
 
     let tx = notification.database.begin().await?;
+    if let Some(first) = key.replay(&tx, now).await? {
+        return Ok(first);
+    }
     let mut row = delivery::lock(&tx, id).await?.ok_or(Error::DeliveryNotFound)?;
     require_resendable(&tx, &row, force).await?;
     // A worker may still be sending an email that has bounced in the meantime. Its record is refused, because the
@@ -62,10 +78,11 @@ pub(crate) async fn resend_delivery(
     row.change_state(State::Queued, Reason::Resent, now);
     delivery::save(&tx, row.clone()).await?;
     publish(&tx, notification, &row).await?;
-    tx.commit().await?;
+    let delivery = Some(to_api(row.clone(), sees_all));
+    let response = key.commit(tx, ResendDeliveryResponse { delivery }).await?;
 
     notification.instruments.delivery(&row);
-    Ok(ResendDeliveryResponse { delivery: Some(to_api(row, sees_all)) })
+    Ok(response)
 }
 
 /// Counts the email towards the daily rate limit of its address.
@@ -140,6 +157,7 @@ mod tests {
         a_resend_resets_the_count_of_delays,
         a_sent_mail_needs_force_and_an_unfinished_one_is_refused,
         one_of_many_parallel_resends_wins,
+        retries_of_a_forced_resend_send_one_mail,
         an_address_on_the_suppression_list_gets_no_resend,
         a_delivery_can_be_resent_19_times,
         readers_cannot_resend_and_strangers_see_nothing,
@@ -186,7 +204,7 @@ mod tests {
         force: bool,
     ) -> Result<Delivery, tonic::Status> {
         let mut operator = fixture.account("deliveries.resend operations.manage").deliveries();
-        let request = ResendDeliveryRequest { id: id.to_owned(), force };
+        let request = ResendDeliveryRequest { id: id.to_owned(), force, ..Default::default() };
         let answer = operator.resend_delivery(request).await?;
         Ok(answer.into_inner().delivery.unwrap())
     }
@@ -257,7 +275,8 @@ mod tests {
                 fixture.attempt(&fixture.new_mail(), AttemptOutcome::Failed, "refused").await.id;
             let resends = testkit::race(10, |_| {
                 let mut operator = fixture.account("deliveries.resend").deliveries();
-                let request = ResendDeliveryRequest { id: id.clone(), force: true };
+                let request =
+                    ResendDeliveryRequest { id: id.clone(), force: true, ..Default::default() };
                 async move { reason(operator.resend_delivery(request).await) }
             });
             let answers = resends.await;
@@ -267,11 +286,36 @@ mod tests {
         }
     }
 
+    async fn retries_of_a_forced_resend_send_one_mail(test_infra: TestInfra) {
+        let fixture = TestService::set(test_infra).await;
+        let mail = fixture.new_mail();
+        let id = fixture.attempt(&mail, AttemptOutcome::Sent, "").await.id;
+        let request_id = fixture.id().to_string();
+        let request = ResendDeliveryRequest { id: id.clone(), force: true, request_id };
+        let operator = fixture.account("deliveries.resend");
+        let resend = |_| {
+            let mut client = operator.deliveries();
+            let request = request.clone();
+            async move { client.resend_delivery(request).await.unwrap().into_inner() }
+        };
+        let mut answers = testkit::race(4, resend).await;
+        answers.push(resend(0).await);
+        fixture.attempt(&mail, AttemptOutcome::Sent, "").await;
+        answers.push(resend(0).await);
+        assert!(answers.iter().all(|it| *it == answers[0]), "{answers:?}");
+        let delivery = fixture.look_at(&id).await.delivery.unwrap();
+        assert_eq!((delivery.state(), delivery.generation), (DeliveryState::Sent, 2));
+    }
+
     async fn an_address_on_the_suppression_list_gets_no_resend(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;
         let mut operator = fixture.account("operations.manage").suppressions();
         let email = "ada@example.com".to_owned();
-        let create = CreateSuppressionRequest { email: email.clone(), note: String::new() };
+        let create = CreateSuppressionRequest {
+            email: email.clone(),
+            note: String::new(),
+            ..Default::default()
+        };
         operator.create_suppression(create).await.unwrap();
         let mail = fixture.new_mail();
         let suppressed = fixture.claim(&mail).await.delivery.unwrap();
@@ -306,7 +350,7 @@ mod tests {
     async fn readers_cannot_resend_and_strangers_see_nothing(test_infra: TestInfra) {
         let fixture = TestService::set(test_infra).await;
         let id = fixture.attempt(&fixture.new_mail(), AttemptOutcome::Failed, "refused").await.id;
-        let request = ResendDeliveryRequest { id, force: false };
+        let request = ResendDeliveryRequest { id, force: false, ..Default::default() };
         let ada = fixture.person();
         let refused = ada.deliveries().resend_delivery(request.clone()).await;
         assert_eq!(reason(refused), "PERMISSION_MISSING");
@@ -317,13 +361,18 @@ mod tests {
         let foreign = fixture.organisation_of_others();
         let foreign = ClaimDeliveryRequest { organisation_id: foreign, ..fixture.new_mail() };
         let id = fixture.attempt(&foreign, AttemptOutcome::Failed, "refused").await.id;
-        let foreign = ResendDeliveryRequest { id, force: false };
-        let nothing = ResendDeliveryRequest { id: fixture.organisation_of_others(), force: false };
+        let foreign = ResendDeliveryRequest { id, force: false, ..Default::default() };
+        let nothing = ResendDeliveryRequest {
+            id: fixture.organisation_of_others(),
+            force: false,
+            ..Default::default()
+        };
         for request in [foreign, nothing] {
             let refused = ada.deliveries().resend_delivery(request).await;
             assert_eq!(reason(refused), "DELIVERY_NOT_FOUND");
         }
-        let malformed = ResendDeliveryRequest { id: "7".to_owned(), force: false };
+        let malformed =
+            ResendDeliveryRequest { id: "7".to_owned(), force: false, ..Default::default() };
         assert_eq!(violations(ada.deliveries().resend_delivery(malformed).await), ["id"]);
 
         fixture.allow("deliveries.resend", fixture.organisation);

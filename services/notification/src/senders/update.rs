@@ -61,7 +61,8 @@ pub(crate) async fn update_sender(
     }
     let is_kept = before.as_ref().is_some_and(|row| row.from_address == settings.from_address);
     if !may_set_address && !is_kept {
-        return Err(Error::SenderAddressNotAllowed(UPDATE_TEMPLATES));
+        let refusal = Error::SenderAddressNotAllowed(UPDATE_TEMPLATES);
+        return Err(refusal.naming_scope(caller, UPDATE_TEMPLATES));
     }
     let row = sender::save(&tx, at, before.as_ref(), settings, caller.subject, now).await?;
     let row = row.ok_or(Error::EtagMismatch)?;

@@ -6,6 +6,7 @@ use crate::{
     Notification,
     entity::suppression::{self, Model, Reason},
     error::Error,
+    idempotency::RequestKey,
     rights,
 };
 
@@ -23,11 +24,12 @@ pub(crate) async fn create_suppression(
     caller: &Caller,
     request: CreateSuppressionRequest,
 ) -> Result<CreateSuppressionResponse, Error> {
-    let CreateSuppressionRequest { email, note } = request;
+    let CreateSuppressionRequest { email, note, request_id } = &request;
     let mut fields = Fields::default();
-    let email = fields.read("email", EmailAddress::parse(&email));
-    let note = fields.read("note", parse_note(&note));
-    let (Some(email), Some(note)) = (email, note) else {
+    let email = fields.read("email", EmailAddress::parse(email));
+    let note = fields.read("note", parse_note(note));
+    let key = RequestKey::parse(&mut fields, caller, &request, request_id);
+    let (Some(email), Some(note), Some(key)) = (email, note, key) else {
         return Err(Error::Invalid(fields));
     };
     rights::require_operator(notification, caller).await?;
@@ -42,12 +44,14 @@ pub(crate) async fn create_suppression(
     };
 
     let tx = notification.database.begin().await?;
+    if let Some(first) = key.replay(&tx, row.created_at).await? {
+        return Ok(first);
+    }
     suppression::insert_if_absent(&tx, row).await?;
     let row = suppression::find(&tx, email.as_str()).await?;
     // Another call may delete an earlier entry at this moment.
     let row = row.ok_or(Error::SuppressionNotFound)?;
-    tx.commit().await?;
-    Ok(CreateSuppressionResponse { suppression: Some(row.into()) })
+    key.commit(tx, CreateSuppressionResponse { suppression: Some(row.into()) }).await
 }
 
 fn parse_note(note: &str) -> Result<String, Malformed> {

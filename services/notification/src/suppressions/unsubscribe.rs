@@ -170,7 +170,11 @@ mod tests {
         for turn in 0..10 {
             let email = format!("ada{turn}@example.com");
             let token = link(&fixture, &email).await;
-            let request = CreateSuppressionRequest { email: email.clone(), note: "no".to_owned() };
+            let request = CreateSuppressionRequest {
+                email: email.clone(),
+                note: "no".to_owned(),
+                ..Default::default()
+            };
             let mut operator = fixture.account("operations.manage").suppressions();
             // Both orders are tried, and both calls at once.
             let (created, stopped) = match turn {
@@ -240,7 +244,7 @@ mod tests {
         let other = fixture.attempt(&fixture.new_mail(), outcome, "refused").await;
         let mut operator = fixture.account("deliveries.resend").deliveries();
         for (id, expected) in [(reminder.id, "ADDRESS_SUPPRESSED"), (other.id, "OK")] {
-            let request = ResendDeliveryRequest { id, force: false };
+            let request = ResendDeliveryRequest { id, force: false, ..Default::default() };
             assert_eq!(reason(operator.resend_delivery(request).await), expected);
         }
     }

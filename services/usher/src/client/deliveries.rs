@@ -221,7 +221,7 @@ async fn resend(
     let mut deliveries = Vec::new();
     for id in ids {
         let mut client = DeliveryServiceClient::new(session.notification().await?);
-        let request = ResendDeliveryRequest { id, force };
+        let request = ResendDeliveryRequest { id, force, ..Default::default() };
         let answer = client.resend_delivery(request).await.map_err(|it| to_error(&it))?;
         deliveries.extend(answer.into_inner().delivery);
     }

@@ -73,7 +73,7 @@ async fn list(mut client: Client, email: String, limit: u32) -> anyhow::Result<V
 }
 
 async fn add(mut client: Client, email: String, note: String) -> anyhow::Result<()> {
-    let request = CreateSuppressionRequest { email, note };
+    let request = CreateSuppressionRequest { email, note, ..Default::default() };
     client.create_suppression(request).await.map(|_| ()).map_err(|it| to_error(&it))
 }
 

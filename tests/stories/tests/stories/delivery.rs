@@ -175,7 +175,7 @@ async fn an_invitation_shows_when_its_mail_failed_was_resent_and_bounced() {
     let request = ListDeliveriesRequest { organisation_id: root.clone(), ..Default::default() };
     let answer = client.list_deliveries(with_token(owner.token(), request)).await;
     let id = answer.expect("an answer").into_inner().deliveries[0].id.clone();
-    let request = ResendDeliveryRequest { id, force: false };
+    let request = ResendDeliveryRequest { id, force: false, ..Default::default() };
     client.resend_delivery(with_token(owner.token(), request)).await.expect("it is sent");
     let mail = sink.mail_to("ada@example.com").await;
     expect_delivery(&owner, &invitation, "sent", "").await;
@@ -223,11 +223,11 @@ async fn an_invitation_shows_when_its_mail_failed_was_resent_and_bounced() {
     let request = ListDeliveriesRequest { organisation_id: root, ..Default::default() };
     let answer = client.list_deliveries(with_token(owner.token(), request)).await;
     let id = answer.expect("an answer").into_inner().deliveries[1].id.clone();
-    let request = ResendDeliveryRequest { id: id.clone(), force: false };
+    let request = ResendDeliveryRequest { id: id.clone(), force: false, ..Default::default() };
     client.resend_delivery(with_token(owner.token(), request)).await.expect("it is sent");
     expect_delivery(&owner, &invitation, "sent", "").await;
     owner.set_state(&invitation, "revoked").await.expect(200);
-    let request = ResendDeliveryRequest { id, force: true };
+    let request = ResendDeliveryRequest { id, force: true, ..Default::default() };
     let refused = client.resend_delivery(with_token(owner.token(), request)).await;
     let refused = refused.expect_err("nothing to send");
     assert!(refused.message().contains("no longer needs this email"), "{refused}");

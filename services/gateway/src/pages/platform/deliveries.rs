@@ -146,7 +146,13 @@ async fn answer(gateway: &Gateway, person: &Auth, id: String) -> Answer {
     let outcome = async {
         let found = deliveries.get_delivery(GetDeliveryRequest { id: id.clone() }).await?;
         name = found.into_inner().delivery.unwrap_or_default().recipient;
-        deliveries.resend_delivery(ResendDeliveryRequest { id: id.clone(), force: false }).await?;
+        deliveries
+            .resend_delivery(ResendDeliveryRequest {
+                id: id.clone(),
+                force: false,
+                ..Default::default()
+            })
+            .await?;
         Ok(translate("answer-sent-again"))
     };
     let outcome = outcome.await;

@@ -100,8 +100,11 @@ pub(super) async fn resend(
     Path(id): Path<String>,
     Submitted { person, form }: Submitted,
 ) -> Result<Response, Problem> {
-    let request =
-        ResendDeliveryRequest { id: id.clone(), force: form.text("action") == "send-twice" };
+    let request = ResendDeliveryRequest {
+        id: id.clone(),
+        force: form.text("action") == "send-twice",
+        ..Default::default()
+    };
     let mut deliveries = gateway.deliveries(person.clone());
     let send = async {
         if form.text("action") == "allow" {

@@ -41,7 +41,11 @@ async fn each_mail_of_a_batch_is_claimed_once(test_infra: TestInfra) {
     fixture.attempt(&delayed, AttemptOutcome::Delayed, "unreachable").await;
     let email = "eve@example.com".to_owned();
     let suppressed = ClaimDeliveryRequest { recipient: email.clone(), ..new.clone() };
-    let request = api::notification::v1::CreateSuppressionRequest { email, note: String::new() };
+    let request = api::notification::v1::CreateSuppressionRequest {
+        email,
+        note: String::new(),
+        ..Default::default()
+    };
     fixture.account("operations.manage").suppressions().create_suppression(request).await.unwrap();
 
     let malformed = ClaimDeliveryRequest::default();
@@ -184,6 +188,7 @@ async fn an_address_on_the_suppression_list_gets_no_mail(test_infra: TestInfra) 
     let request = api::notification::v1::CreateSuppressionRequest {
         email: "ADA@example.com".to_owned(),
         note: String::new(),
+        ..Default::default()
     };
     let mut operator = fixture.account("operations.manage").suppressions();
     operator.create_suppression(request).await.unwrap();

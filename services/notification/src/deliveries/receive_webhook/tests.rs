@@ -111,7 +111,11 @@ impl TestService {
         assert_eq!(self.take_effect(&delivery).await, BAD_ADDRESS);
 
         client
-            .resend_delivery(ResendDeliveryRequest { id: delivery.id.clone(), force: false })
+            .resend_delivery(ResendDeliveryRequest {
+                id: delivery.id.clone(),
+                force: false,
+                ..Default::default()
+            })
             .await
             .unwrap();
         assert_eq!(self.receive(bounce(&delivery)).await, "OK");

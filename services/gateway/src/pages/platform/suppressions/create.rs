@@ -45,7 +45,8 @@ pub(in crate::pages::platform) async fn create(
 ) -> Result<Response, Problem> {
     let email = form.text("email").trim().to_owned();
     let note = form.text("note").trim().to_owned();
-    let request = CreateSuppressionRequest { email: email.clone(), note: note.clone() };
+    let request =
+        CreateSuppressionRequest { email: email.clone(), note: note.clone(), ..Default::default() };
     let mut suppressions = gateway.suppressions(person.clone());
     let Err(rejection) = form.submit(suppressions.create_suppression(request)).await else {
         return Ok(Redirect::to("/platform/suppressions?saved=1").into_response());
