@@ -4,9 +4,10 @@ use api::organisation::v1::{
     Application, ApplicationAccess, CreateApplicationRequest, CreateApplicationResponse,
     GetPersonAccessRequest, GetPersonAccessResponse, GrantApplicationAccessRequest,
     ListApplicationAccessRequest, ListApplicationAccessResponse, ListApplicationsRequest,
-    ListApplicationsResponse, ListOwnApplicationsRequest, ListOwnApplicationsResponse,
-    RotateCallbackSecretResponse, RotateClientSecretRequest, RotateClientSecretResponse,
-    application_service_client::ApplicationServiceClient,
+    ListApplicationsResponse, ListFailedCallbacksRequest, ListFailedCallbacksResponse,
+    ListOwnApplicationsRequest, ListOwnApplicationsResponse, ResendFailedCallbacksRequest,
+    ResendFailedCallbacksResponse, RotateCallbackSecretResponse, RotateClientSecretRequest,
+    RotateClientSecretResponse, application_service_client::ApplicationServiceClient,
 };
 use service::Peer;
 
@@ -27,6 +28,16 @@ pub(super) fn routes() -> Routes<Gateway> {
             "/api/applications/{id}/callback-secret",
             rotate_callback_secret,
             about_rotate_callback_secret(),
+        )
+        .get(
+            "/api/applications/{id}/failed-callbacks",
+            list_failed_callbacks,
+            about_list_failed_callbacks(),
+        )
+        .post(
+            "/api/applications/{id}/failed-callbacks/resend",
+            resend_failed_callbacks,
+            about_resend_failed_callbacks(),
         )
         .post(
             "/api/applications/{id}/client-secret",
@@ -176,6 +187,37 @@ fn about_rotate_callback_secret() -> Operation {
     .refuses(409, &["ORGANISATION_ARCHIVED"])
 }
 
+/// `GET /api/applications/{id}/failed-callbacks`: lists the webhooks whose last attempt has failed.
+async fn list_failed_callbacks(mut call: Call) -> Reply {
+    let response = service(&call).list_failed_callbacks(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_list_failed_callbacks() -> Operation {
+    Operation::new("listFailedCallbacks", "List an application's failed webhooks", 200)
+        .query(Field::all::<ListFailedCallbacksRequest>(&["application_id"]))
+        .answers::<ListFailedCallbacksResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["APPLICATION_NOT_FOUND"])
+        .refuses(409, &["ORGANISATION_ARCHIVED"])
+}
+
+/// `POST /api/applications/{id}/failed-callbacks/resend`: queues failed webhooks for another attempt.
+async fn resend_failed_callbacks(mut call: Call) -> Reply {
+    let response = service(&call).resend_failed_callbacks(call.request()?).await;
+    call.answer(response)
+}
+
+fn about_resend_failed_callbacks() -> Operation {
+    Operation::new("resendFailedCallbacks", "Resend an application's failed webhooks", 200)
+        .idempotent()
+        .body(Field::all::<ResendFailedCallbacksRequest>(&["application_id"]))
+        .answers::<ResendFailedCallbacksResponse>()
+        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(404, &["APPLICATION_NOT_FOUND"])
+        .refuses(409, &["ORGANISATION_ARCHIVED"])
+}
+
 /// `POST /api/applications/{id}/client-secret`: replaces the secret with which an application signs people in.
 async fn rotate_client_secret(mut call: Call) -> Reply {
     let response = service(&call).rotate_client_secret(call.request()?).await;
@@ -240,8 +282,12 @@ fn about_grant_access() -> Operation {
             "application_id",
             "organisation_id",
             "user_id",
+            "etag",
         ]))
+        .body([Field::etag()])
+        .conditional()
         .answers::<ApplicationAccess>()
+        .with_etag()
         .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
         .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
         .refuses(404, &["MEMBERSHIP_NOT_FOUND"])
@@ -261,6 +307,7 @@ async fn withdraw_access(mut call: Call) -> Reply {
 fn about_withdraw_access() -> Operation {
     Operation::new("removeApplicationAccess", "Remove a member's access to an application", 204)
         .idempotent()
+        .conditional()
         .refuses(403, &["PERMISSION_MISSING", "GRANT_CEILING_EXCEEDED", "ROLE_NOT_INVITABLE"])
         .refuses(404, &["ORGANISATION_NOT_FOUND", "APPLICATION_NOT_FOUND"])
         .refuses(409, &["ORGANISATION_ARCHIVED"])

@@ -200,6 +200,30 @@ async fn the_secret_of_a_new_application_is_shown_once() {
 }
 
 #[tokio::test]
+async fn a_manager_sees_the_failed_webhooks_and_resends_them() {
+    let double = Double::start().await;
+    double.permissions_are(&MANAGER);
+    let path = "/organisations/o1/applications/a1/webhooks";
+    let page = browse_signed_in(&double.gateway, path).await;
+    page.is_page(StatusCode::OK);
+    for told in ["access.changed", "answered 503", "will try again", "value=\"w1 w2\"", "=next"] {
+        page.says(told);
+    }
+    let answer = submit_signed_in(&double.gateway, path, "resend=w1+w2").await;
+    let request = double.last_request::<ResendFailedCallbacksRequest>();
+    assert_eq!([request.application_id, request.ids.join(",")], ["a1", "w1,w2"]);
+    let page = browse_signed_in(&double.gateway, answer.header("location")).await;
+    page.says("The webhook is being resent");
+
+    let path = "/api/applications/a2/failed-callbacks";
+    let listed = call(&double.gateway, "GET", path, "").await.json();
+    assert_eq!(listed["failed_callbacks"][0]["status"], "retrying");
+    call(&double.gateway, "POST", &format!("{path}/resend"), r#"{"ids":["w2"]}"#).await;
+    let request = double.last_request::<ResendFailedCallbacksRequest>();
+    assert_eq!([request.application_id, request.ids.join(",")], ["a2", "w2"]);
+}
+
+#[tokio::test]
 async fn changed_settings_keep_the_typed_text_and_name_the_difference() {
     let double = Double::start().await;
     double.permissions_are(&MANAGER);

@@ -11,7 +11,7 @@ use super::callback_url::CallbackUrl;
 use crate::{
     Organisations,
     entity::{
-        application, organisation, removed_application,
+        application, failed_callback, organisation, removed_application,
         webhook_endpoint::{self, WebhookAttempt},
     },
 };
@@ -124,9 +124,59 @@ pub(crate) async fn send(
     outcome
 }
 
-/// Lets a message be handled again after an error of the database.
+/// A callback as the managers of its application see it if it fails.
+pub(crate) struct Summary {
+    pub application_id: Uuid,
+    /// The `type` in the body.
+    pub kind: String,
+    pub user_id: Option<Uuid>,
+    pub invitation_id: Option<Uuid>,
+}
+
+/// Keeps a callback that has failed, and forgets one that needs no further attempt. Returns the outcome.
+pub(crate) async fn track(
+    service: &Organisations,
+    queue: &Queue,
+    message: &Message,
+    summary: Summary,
+    outcome: Result<(), HandlerError>,
+) -> Result<(), HandlerError> {
+    let database = service.database.write();
+    let why = match &outcome {
+        Ok(()) => return failed_callback::delete(database, message.id).await.map_err(retry),
+        Err(HandlerError::Defer(..)) => return outcome,
+        Err(
+            HandlerError::Retry(why)
+            | HandlerError::RetryAttempt(.., why)
+            | HandlerError::Reject(why),
+        ) => why,
+    };
+    let Summary { application_id, kind, user_id, invitation_id } = summary;
+    let row = failed_callback::Model {
+        id: message.id,
+        application_id,
+        kind,
+        user_id,
+        invitation_id,
+        queue: queue.name.to_owned(),
+        routing_key: message.routing_key.clone(),
+        payload: message.payload.clone(),
+        attempts: 1,
+        error: webhook_endpoint::printable(why),
+        created_at: message.time,
+        failed_at: service.clock.now(),
+    };
+    if let Err(error) = failed_callback::record(database, row).await {
+        tracing::warn!(%error, "a failed webhook is not stored");
+    }
+    outcome
+}
+
+/// Lets a message be handled again after an error of the database. Only the log has the cause, because the managers
+/// of the application can read the result.
 pub(crate) fn retry(error: DbErr) -> HandlerError {
-    HandlerError::Retry(error.to_string())
+    tracing::warn!(%error, "the database failed during a webhook");
+    HandlerError::Retry("Usher's database failed".to_owned())
 }
 
 pub(crate) fn sign(key: &[u8], signed: &str) -> String {

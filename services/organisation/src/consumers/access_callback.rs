@@ -8,7 +8,7 @@ use service::{Consumer, HandlerError, Message, RootSlots};
 
 use crate::{
     Organisations, access_webhooks,
-    applications::callback::{self, Endpoint, retry},
+    applications::callback::{self, Endpoint, Summary, retry},
     entity::{application, removed_application},
 };
 
@@ -42,7 +42,16 @@ async fn handle(
         true => Ok(()),
         false => deliver(service, slots, &message, id, &event).await,
     };
-    if event.is_removed && is_final(service, &message, &outcome) {
+    if !event.is_removed {
+        let summary = Summary {
+            application_id: id,
+            kind: access_webhooks::TYPE.to_owned(),
+            user_id: parse_id(&event.user_id).ok(),
+            invitation_id: None,
+        };
+        return callback::track(service, &QUEUE, &message, summary, outcome).await;
+    }
+    if is_final(service, &message, &outcome) {
         let removed = removed_application::Entity::delete_by_id(id);
         removed.exec(service.database.write()).await.map_err(retry)?;
     }

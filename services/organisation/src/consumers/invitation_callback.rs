@@ -7,8 +7,8 @@ use service::{Consumer, HandlerError, Message, RootSlots};
 
 use crate::{
     Organisations,
-    applications::callback::{self, Endpoint, retry},
-    entity::{application, invitation},
+    applications::callback::{self, Endpoint, Summary, retry},
+    entity::{application, failed_callback, invitation},
 };
 
 const QUEUE: Queue = Queue {
@@ -36,12 +36,13 @@ async fn handle(
     let event = event.map_err(|_| HandlerError::unreadable())?;
     let id = parse_id(&event.invitation_id).map_err(|_| HandlerError::unreadable())?;
     if db::inbox::is_handled(&service.database, QUEUE.name, message.id).await.map_err(retry)? {
-        return Ok(());
+        return failed_callback::delete(service.database.write(), message.id).await.map_err(retry);
     }
     let (invitation, application) = find_invitation(service, id).await?;
 
+    let kind = format!("invitation.{}", event.state);
     let body = serde_json::json!({
-        "type": format!("invitation.{}", event.state),
+        "type": kind,
         "timestamp": api::timestamp(message.time).to_string(),
         "data": {
             "id": event.invitation_id,
@@ -51,8 +52,13 @@ async fn handle(
         },
     })
     .to_string();
-    let endpoint = Endpoint::of(&application, &invitation.callback_url)?;
-    callback::send(service, slots, &message, &endpoint, body).await
+    let outcome = match Endpoint::of(&application, &invitation.callback_url) {
+        Ok(endpoint) => callback::send(service, slots, &message, &endpoint, body).await,
+        Err(refusal) => Err(refusal),
+    };
+    let summary =
+        Summary { application_id: application.id, kind, user_id: None, invitation_id: Some(id) };
+    callback::track(service, &QUEUE, &message, summary, outcome).await
 }
 
 async fn find_invitation(

@@ -43,7 +43,6 @@ pub(crate) async fn record(
     now: Time,
 ) -> Result<(), DbErr> {
     let WebhookAttempt { application_id, queue, root_id, error } = attempt;
-    let printable = error.unwrap_or_default().chars().filter(|it| !it.is_control());
     let row = Model {
         application_id,
         queue: queue.to_owned(),
@@ -51,7 +50,7 @@ pub(crate) async fn record(
         attempted_at: now,
         delivered_at: error.is_none().then_some(now),
         failing_since: error.map(|_| now),
-        error: printable.take(MAX_WEBHOOK_ERROR_CHARS).collect(),
+        error: printable(error.unwrap_or_default()),
     };
     let mut update = OnConflict::columns([Column::ApplicationId, Column::Queue]);
     update.update_columns([Column::RootId, Column::AttemptedAt, Column::Error]);
@@ -63,6 +62,11 @@ pub(crate) async fn record(
     };
     let upsert = Entity::insert(row.into_active_model()).on_conflict(update);
     upsert.exec_without_returning(connection).await.map(drop)
+}
+
+/// Returns the error of a webhook as it is stored.
+pub(crate) fn printable(error: &str) -> String {
+    error.chars().filter(|it| !it.is_control()).take(MAX_WEBHOOK_ERROR_CHARS).collect()
 }
 
 /// Selects the endpoints whose last attempt has failed.

@@ -4,6 +4,7 @@ mod people;
 mod role;
 mod roles;
 mod settings;
+mod webhooks;
 
 use api::organisation::v1::{
     Application, ApplicationRegistration, GetApplicationRequest, ListApplicationsRequest, Role,
@@ -42,6 +43,7 @@ pub(super) fn routes() -> Router<Gateway> {
         .route(&below("/roles"), get(roles::list).post(roles::create))
         .route(&below("/roles/{role_id}"), get(role::show).post(role::change))
         .route(&below("/settings"), get(settings::show).post(settings::change))
+        .route(&below("/webhooks"), get(webhooks::list).post(webhooks::resend))
 }
 
 #[derive(Template)]
@@ -131,13 +133,14 @@ impl ApplicationTabs {
     }
 
     /// Returns the tabs of the application: the name of each, and its path.
-    fn parts(&self) -> [(&'static str, String); 3] {
+    fn parts(&self) -> [(&'static str, String); 4] {
         let at = &self.tabs.organisation.id;
         let id = &self.application.id;
         let path = |end: &str| format!("/organisations/{at}/applications/{id}{end}");
         [
             ("application-people", path("")),
             ("application-roles", path("/roles")),
+            ("application-webhooks", path("/webhooks")),
             ("application-settings", path("/settings")),
         ]
     }

@@ -1,6 +1,9 @@
 use std::sync::Arc;
 
-use api::organisation::v1::{AcceptInvitationRequest, RevokeInvitationRequest};
+use api::organisation::v1::{
+    AcceptInvitationRequest, ListFailedCallbacksRequest, ResendFailedCallbacksRequest,
+    RevokeInvitationRequest,
+};
 use base64::{Engine as _, engine::general_purpose::STANDARD};
 use db::outbox;
 use kernel::{Duration, SealKey};
@@ -24,6 +27,7 @@ testkit::on_both_databases!(
     retry_after_counts_up_to_the_longest_step,
     a_repeated_event_causes_one_callback,
     a_host_that_is_no_longer_registered_gets_no_callback,
+    a_callback_can_be_resent_when_its_host_is_registered_again,
     a_redirect_is_not_followed,
     no_callback_is_sent_again_after_status_410,
     no_callback_is_sent_to_a_private_address,
@@ -213,6 +217,44 @@ async fn a_host_that_is_no_longer_registered_gets_no_callback(test_infra: TestIn
     scene.revoke().await;
     assert!(scene.dead_letter().await.contains("not registered"));
     assert!(listener.got().is_empty());
+}
+
+async fn a_callback_can_be_resent_when_its_host_is_registered_again(test_infra: TestInfra) {
+    let (listener, url) = HttpSink::start(&[]).await;
+    let scene = Scene::set(test_infra, &url).await;
+    let register = async |hosts: &str| {
+        let update = application::Entity::update_many();
+        let update = update.col_expr(application::Column::CallbackHosts, Expr::value(hosts));
+        update.exec(scene.fixture.service.database.write()).await.unwrap();
+    };
+    let application_id = scene.application.id.to_string();
+    let list = async || {
+        let application_id = application_id.clone();
+        let request = ListFailedCallbacksRequest { application_id, ..Default::default() };
+        let listed = scene.owner.applications().list_failed_callbacks(request).await;
+        listed.unwrap().into_inner().failed_callbacks
+    };
+    register("").await;
+    scene.revoke().await;
+    let error = scene.dead_letter().await;
+    let failed = list().await.remove(0);
+    assert_eq!((failed.r#type.as_str(), failed.error), ("invitation.revoked", error));
+    assert_eq!(failed.invitation_id, scene.invitation);
+
+    register(&scene.application.callback_hosts).await;
+    let request = ResendFailedCallbacksRequest {
+        application_id: application_id.clone(),
+        ids: vec![failed.id.clone()],
+        ..Default::default()
+    };
+    // The event may not have left the outbox yet.
+    eventually("the resend", async || {
+        let resent = scene.owner.applications().resend_failed_callbacks(request.clone()).await;
+        resent.unwrap().into_inner().resent_ids.pop()
+    })
+    .await;
+    assert_eq!(listener.first().await.header("webhook-id"), failed.id);
+    eventually("the delivery", async || list().await.is_empty().then_some(())).await;
 }
 
 async fn a_redirect_is_not_followed(test_infra: TestInfra) {

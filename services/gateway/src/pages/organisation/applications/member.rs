@@ -126,13 +126,12 @@ pub(super) async fn change(
     let next = format!("/organisations/{organisation_id}/applications/{application_id}?saved=1");
     let mut service = gateway.applications(person.clone());
     let change = async {
-        let request_id = String::new();
         if form.text("action") == "take" {
             let request = WithdrawApplicationAccessRequest {
                 application_id,
                 organisation_id,
                 user_id,
-                request_id,
+                ..Default::default()
             };
             service.withdraw_application_access(request).await?;
         } else if ticked.is_empty() {
@@ -147,7 +146,7 @@ pub(super) async fn change(
                 organisation_id,
                 user_id,
                 roles,
-                request_id,
+                ..Default::default()
             };
             service.grant_application_access(request).await?;
         }

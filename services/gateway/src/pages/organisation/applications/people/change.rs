@@ -94,7 +94,7 @@ async fn answer(
             application_id: held.application_id,
             organisation_id: held.organisation_id,
             user_id: held.user_id,
-            request_id: String::new(),
+            ..Default::default()
         };
         gateway.applications(person.clone()).withdraw_application_access(request).await?;
         Ok("answer-withdrawn")
@@ -187,7 +187,7 @@ impl<'a> Switch<'a> {
             organisation_id: self.organisation.to_owned(),
             user_id: self.user.to_owned(),
             roles,
-            request_id: String::new(),
+            ..Default::default()
         };
         Ok(gateway
             .applications(person.clone())
