@@ -2,6 +2,7 @@
 //!
 //! All of them must refuse, except those in the documented lists.
 
+mod conventions;
 mod help_desk;
 
 use api::identity::v1::{ExchangeAccessTokenRequest, open_id_service_client::OpenIdServiceClient};
@@ -269,6 +270,8 @@ async fn malformed_frames_and_ids_cause_typed_errors() {
             if let Err(refused) = answer {
                 let internal = [Code::Internal, Code::Unknown].contains(&refused.code());
                 assert!(!internal, "{name}: {refused:?}");
+                let has_reason = refused.get_details_error_info().is_some();
+                assert!(has_reason || refused.code() != Code::InvalidArgument, "{name}: no reason");
             }
         }
     }
@@ -310,6 +313,7 @@ async fn every_service_reports_its_health_and_its_schema() {
         let answer = answers.expect("an answer").into_inner().message().await.expect("an answer");
         let answer = format!("{answer:?}");
         assert!(answer.contains("usher.organisation.v1.InvitationService"), "{answer}");
+        assert!(answer.contains("grpc.health.v1.Health"), "{answer}");
     }
 }
 
