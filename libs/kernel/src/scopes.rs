@@ -1,11 +1,12 @@
 //! The scopes of service accounts and of OpenID Connect clients.
 
 /// All scopes that a service account can have, in the order in which pages offer them.
-pub const SCOPES: [&str; 17] = [
+pub const SCOPES: [&str; 18] = [
     "users.read",
     "users.invite",
     "users.suspend",
     "permissions.check",
+    "organisations.onboard",
     "templates.read",
     "templates.update",
     "deliveries.read",

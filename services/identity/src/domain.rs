@@ -1,6 +1,7 @@
-//! Rules for MFA steps, passwords, scopes and redirect URLs, without I/O.
+//! Rules for MFA steps, passwords, scopes, etags and redirect URLs, without I/O.
 
 pub(crate) mod client_scope;
+pub(crate) mod etag;
 pub(crate) mod issuer;
 pub(crate) mod next_step;
 pub(crate) mod password;

@@ -274,6 +274,15 @@ impl ServiceAccountService for Identity {
         ))
     }
 
+    async fn set_service_account_scopes(
+        &self,
+        request: Request<SetServiceAccountScopesRequest>,
+    ) -> Result<Response<SetServiceAccountScopesResponse>, Status> {
+        let caller = Caller::of(&request)?;
+        let answer = service_accounts::set_scopes::set_scopes(self, &caller, request.into_inner());
+        Ok(Response::new(answer.await?))
+    }
+
     async fn delete_service_account(
         &self,
         request: Request<DeleteServiceAccountRequest>,

@@ -34,7 +34,7 @@ where
     Arc::new(move || Box::pin(run(identity.clone())))
 }
 
-/// Deletes expired tickets, device logins, remembered browsers, sign-ins and sessions.
+/// Deletes expired tickets, device logins, remembered browsers, sign-ins, idempotency keys and sessions.
 async fn prune_expired(identity: Identity) -> Result<(), DbErr> {
     let database = &identity.database;
     let now = identity.clock.now();
@@ -42,6 +42,7 @@ async fn prune_expired(identity: Identity) -> Result<(), DbErr> {
     entity::device_login::prune(database, now).await?;
     entity::remembered_browser::prune(database, now).await?;
     entity::sign_in::prune(database, now, identity.sign_in_retention).await?;
+    db::idempotency::prune(database, now - db::idempotency::KEY_RETENTION).await?;
     identity.end_expired_sessions(now).await?;
     entity::session::prune(database, now).await?;
     entity::client_session::prune(database, now).await

@@ -10,6 +10,7 @@
 //! - `device`: the device and network of a call.
 //! - `rate_limits`: all rate limits, and their backoff.
 //! - `permissions`: who may manage accounts.
+//! - `idempotency`: recognises retries by their `request_id`.
 //! - `events`: events about users, and requests for emails.
 //! - `email_addresses`: stores addresses, and keeps them unique.
 //! - `links`: emailed links and one-time codes.
@@ -47,6 +48,7 @@ mod error;
 mod events;
 mod factors;
 mod grpc;
+mod idempotency;
 mod jobs;
 mod keys;
 mod links;
@@ -182,6 +184,8 @@ struct Identity {
     recovery_key: SealKey,
     /// Encrypts the secrets of authenticator apps.
     totp_key: SealKey,
+    /// Derives the fingerprints of requests that have an idempotency key.
+    fingerprint_key: SealKey,
     /// Verifies passkeys. `None` if the public URL has no host name.
     webauthn: Option<Arc<webauthn_rs::Webauthn>>,
     openid: Arc<openid::Provider>,
@@ -227,6 +231,7 @@ impl Identity {
             new_totp_key: infra.seal_key("new-authenticator-app"),
             totp_key: infra.seal_key("authenticator-app"),
             recovery_key: infra.seal_key("recovery-codes"),
+            fingerprint_key: infra.seal_key("request-fingerprint"),
             webauthn: authenticators::passkey::relying_party(&infra.settings.public_url)
                 .map(Arc::new),
             openid: Arc::new(openid::Provider::open(infra)),

@@ -14,6 +14,9 @@
 //! When the session of the person ends, or they lose their access, the application gets a logout token
 //! ([`logout_token`]).
 //!
+//! A service account gets a JWT for an application's API without a person ([`client_credentials`]). That token has no
+//! row ([`service_token`]).
+//!
 //! The applications are those of the organisation service.
 
 mod access_token;
@@ -22,6 +25,7 @@ pub(crate) mod batch;
 pub(crate) mod check_logout;
 mod claims;
 pub(crate) mod client;
+mod client_credentials;
 mod client_query;
 pub(crate) mod exchange_access_token;
 pub(crate) mod get_user_info;
@@ -36,6 +40,7 @@ pub(crate) mod list_keys;
 pub(crate) mod logout_token;
 mod parameters;
 pub(crate) mod revoke;
+mod service_token;
 
 use std::sync::Arc;
 

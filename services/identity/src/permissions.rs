@@ -23,6 +23,26 @@ pub(crate) async fn require(
     if may { Ok(()) } else { Err(Error::PermissionMissing(permission)) }
 }
 
+/// Requires a scope, or else that another check passes. The refusal of a service account names the scope.
+pub(crate) async fn require_scope_or(
+    caller: &Caller,
+    scope: &'static str,
+    otherwise: impl Future<Output = Result<(), Error>>,
+) -> Result<(), Error> {
+    if caller.has_scope(scope) {
+        return Ok(());
+    }
+    otherwise.await.map_err(|error| match error {
+        error if caller.is_person() => error,
+        Error::PermissionMissing(permission) => {
+            Error::PermissionAndScopeMissing { permission, scope }
+        }
+        // A service account cannot become the platform owner.
+        Error::ScopeMissing(_) => Error::ScopeMissing(scope),
+        error => error,
+    })
+}
+
 /// Requires the permission `users.manage` at the platform.
 pub(crate) async fn require_manager(identity: &Identity, caller: &Caller) -> Result<(), Error> {
     require(identity, caller, MANAGE).await

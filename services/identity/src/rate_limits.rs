@@ -55,6 +55,10 @@ pub(crate) const DEVICE_LOGINS: RateLimit =
 pub(crate) const DEVICE_CODES: RateLimit =
     RateLimit::new("device-codes", 10, RateLimit::DAY, CountLocally);
 
+/// Token requests with `client_credentials` of one service account.
+pub(crate) const TOKENS_PER_SERVICE_ACCOUNT: RateLimit =
+    RateLimit::new("service-tokens", 300, RateLimit::MINUTE, CountLocally);
+
 /// LDAP searches of one caller.
 pub(crate) const SEARCHES_HOURLY: RateLimit =
     RateLimit::new("searches:3600", 60, RateLimit::HOUR, Refuse);

@@ -10,6 +10,7 @@ pub(crate) mod issue_token;
 pub(crate) mod list;
 pub(crate) mod rotate_secret;
 pub(crate) mod seed;
+pub(crate) mod set_scopes;
 pub(crate) mod update;
 
 use api::identity::v1::{ServiceAccountChange, ServiceAccountChanged};
@@ -20,13 +21,14 @@ use service::{Caller, Event};
 
 use crate::{
     Identity,
+    domain::etag,
     entity::{service_account, session},
     error::Error,
     permissions::require_owner,
 };
 
 /// The hash of a secret, which is stored in its place.
-fn hash(secret: &str) -> Vec<u8> {
+pub(crate) fn hash(secret: &str) -> Vec<u8> {
     ring::digest::digest(&ring::digest::SHA256, secret.as_bytes()).as_ref().to_vec()
 }
 
@@ -41,6 +43,19 @@ async fn lock(tx: &Transaction, id: Uuid) -> Result<Option<(service_account::Mod
     let Some(account) = found else { return Ok(None) };
     let session = account.session_id.ok_or(Error::ServiceAccountBuiltIn)?;
     Ok(Some((account, session)))
+}
+
+/// Locks an account as [`lock`] does, if it exists and still has this etag. An empty etag matches every version.
+async fn lock_unchanged(
+    tx: &Transaction,
+    id: Uuid,
+    given: &str,
+) -> Result<(service_account::Model, Uuid), Error> {
+    let (account, session) = lock(tx, id).await?.ok_or(Error::ServiceAccountNotFound)?;
+    if !etag::matches(given, &account.etag()) {
+        return Err(Error::EtagMismatch);
+    }
+    Ok((account, session))
 }
 
 /// Begins a session for the tokens of an account.
@@ -65,14 +80,31 @@ async fn publish_change(
     change: ServiceAccountChange,
     by: &Caller,
 ) -> Result<(), DbErr> {
-    let event = ServiceAccountChanged {
+    publish_event(identity, tx, account.id, &change_event(account, change, by)).await
+}
+
+fn change_event(
+    account: &service_account::Model,
+    change: ServiceAccountChange,
+    by: &Caller,
+) -> ServiceAccountChanged {
+    ServiceAccountChanged {
         service_account_id: account.id.to_string(),
         change: change.into(),
         actor_id: by.subject.to_string(),
         organisation_id: account.organisation_id.map(|id| id.to_string()).unwrap_or_default(),
-    };
+        ..Default::default()
+    }
+}
+
+async fn publish_event(
+    identity: &Identity,
+    tx: &Transaction,
+    account: Uuid,
+    event: &ServiceAccountChanged,
+) -> Result<(), DbErr> {
     let key = "identity.service_account.changed.v1";
-    service::publish(tx, &identity.clock, [Event::required(key, account.id, &event)]).await
+    service::publish(tx, &identity.clock, [Event::required(key, account, event)]).await
 }
 
 #[cfg(test)]

@@ -23,7 +23,7 @@ pub(super) fn routes() -> Routes<Gateway> {
         .tagged("directories")
 }
 
-/// `GET /api/directories`: lists all directories in the order of their creation.
+/// `GET /api/directories`: lists the directories in the order of their creation.
 async fn list(mut call: Call) -> Reply {
     let response = service(&call).list_directories(call.request()?).await;
     call.answer(response)
@@ -35,6 +35,7 @@ fn about_list() -> Operation {
         "List directories (SSO identity providers and LDAP servers)",
         200,
     )
+    .query(Field::all::<ListDirectoriesRequest>(&[]))
     .answers::<ListDirectoriesResponse>()
     .refuses(403, &["SCOPE_MISSING"])
 }
@@ -47,6 +48,7 @@ async fn create(mut call: Call) -> Reply {
 
 fn about_create() -> Operation {
     Operation::new("createDirectory", "Create a directory (SSO or LDAP)", 201)
+        .idempotent()
         .body(Field::some::<Directory>(&["issuer"]))
         .body(changeable())
         .required(&["display_name", "issuer", "client_id", "client_secret", "domains"])

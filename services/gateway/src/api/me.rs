@@ -34,7 +34,7 @@ async fn get(mut call: Call) -> Reply {
 }
 
 fn about_get() -> Operation {
-    Operation::new("getOwnUser", "Read the caller's account", 200).answers::<User>()
+    Operation::new("getOwnUser", "Read the caller's account", 200).answers::<User>().with_etag()
 }
 
 /// `PATCH /api/me`: changes the own account.
@@ -45,9 +45,11 @@ async fn update(mut call: Call) -> Reply {
 
 fn about_update() -> Operation {
     Operation::new("updateOwnUser", "Change the caller's account", 200)
+        .conditional()
         .body(super::users::changeable())
         .body_example(json!({"display_name": "Ada Lovelace", "locale": "en-GB"}))
         .answers::<User>()
+        .with_etag()
         .refuses(401, &["CREDENTIALS_INVALID"])
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(409, &["SECOND_FACTOR_REQUIRED"])

@@ -4,11 +4,13 @@ use api::identity::v1::{
     CreateServiceAccountRequest, CreateServiceAccountResponse, IssueServiceTokenRequest,
     IssueServiceTokenResponse, ListServiceAccountsRequest, ListServiceAccountsResponse,
     RotateServiceAccountSecretRequest, RotateServiceAccountSecretResponse, ServiceAccount,
-    UpdateServiceAccountRequest, service_account_service_client::ServiceAccountServiceClient,
+    SetServiceAccountScopesRequest, UpdateServiceAccountRequest,
+    service_account_service_client::ServiceAccountServiceClient,
 };
 use axum::{Json, response::IntoResponse as _};
 use prost_types::FieldMask;
 use serde::Serialize;
+use serde_json::json;
 use service::Peer;
 use utoipa::ToSchema;
 
@@ -70,12 +72,20 @@ async fn get(mut call: Call) -> Reply {
 fn about_get() -> Operation {
     Operation::new("getServiceAccount", "Read a service account", 200)
         .answers::<ServiceAccount>()
+        .with_etag()
         .refuses(404, &["SERVICE_ACCOUNT_NOT_FOUND"])
 }
 
-/// `PATCH /api/service-accounts/{id}`: disables or enables a service account.
+/// `PATCH /api/service-accounts/{id}`: disables or enables a service account, or replaces its scopes.
+///
+/// `disabled` and `scopes` cannot be combined.
 async fn update(mut call: Call) -> Reply {
-    call.require_alone("disabled");
+    if call.has("scopes") {
+        call.body.require_alone("scopes", &["disabled"]);
+        let response = service(&call).set_service_account_scopes(call.request()?).await;
+        return call.answer(response);
+    }
+    call.body.require_alone("disabled", &[]);
     let mut request = call.request::<UpdateServiceAccountRequest>()?;
     request.get_mut().update_mask = Some(FieldMask { paths: vec!["disabled".to_owned()] });
     let response = service(&call).update_service_account(request).await;
@@ -83,10 +93,15 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("updateServiceAccount", "Disable or enable a service account", 200)
-        .body(Field::all::<UpdateServiceAccountRequest>(&["id"]))
-        .required(&["disabled"])
+    let summary = "Disable or enable a service account, or replace its scopes";
+    Operation::new("updateServiceAccount", summary, 200)
+        .conditional()
+        .body(Field::some::<UpdateServiceAccountRequest>(&["disabled"]))
+        .body(Field::some::<SetServiceAccountScopesRequest>(&["scopes"]))
+        .body([Field::etag()])
+        .body_example(json!({"disabled": true}))
         .answers::<ServiceAccount>()
+        .with_etag()
         .refuses(404, &["SERVICE_ACCOUNT_NOT_FOUND"])
         .refuses(409, &["SERVICE_ACCOUNT_BUILT_IN"])
 }

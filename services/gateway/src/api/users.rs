@@ -55,6 +55,7 @@ async fn get(mut call: Call) -> Reply {
 fn about_get() -> Operation {
     Operation::new("getUser", "Read an account", 200)
         .answers::<User>()
+        .with_etag()
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["USER_NOT_FOUND"])
 }
@@ -62,7 +63,7 @@ fn about_get() -> Operation {
 /// `PATCH /api/users/{id}`: changes, suspends or resumes an account.
 ///
 /// `{"status": "suspended" | "active"}` cannot be combined with other fields. Nor can `email`, which decides a
-/// dispute between two addresses.
+/// dispute between two addresses. Neither takes a version; the other changes do.
 async fn update(mut call: Call) -> Reply {
     let mut service = service(&call);
     if call.has("email") {
@@ -88,7 +89,7 @@ async fn update(mut call: Call) -> Reply {
 }
 
 fn about_update() -> Operation {
-    Operation::new("updateUser", "Change, suspend or resume an account", 200).refuses(409, &["PHONE_CONFIRMED", "SECOND_FACTOR_REQUIRED", "DIRECTORY_REQUIRED"]).body(changeable()).body([Field::one_of("status", &STATUSES, "Suspends or resumes the account; send no other field with it."), Field::text("email", "The email address that wins a disputed change (`email_dispute`); send no other field with it.")]).body_example(json!({"display_name": "Ada Lovelace", "locale": "en-GB"})).answers::<User>().refuses(401, &["CREDENTIALS_INVALID"]).refuses(403, &["PERMISSION_MISSING"]).refuses(404, &["USER_NOT_FOUND"]).refuses(409, &["PLATFORM_OWNER", "USER_NOT_ENROLLED", "EMAIL_TAKEN"]).refuses(429, &["TOO_MANY_ATTEMPTS"])
+    Operation::new("updateUser", "Change, suspend or resume an account", 200).conditional().with_etag().refuses(409, &["PHONE_CONFIRMED", "SECOND_FACTOR_REQUIRED", "DIRECTORY_REQUIRED"]).body(changeable()).body([Field::one_of("status", &STATUSES, "Suspends or resumes the account; send no other field with it."), Field::text("email", "The email address that wins a disputed change (`email_dispute`); send no other field with it.")]).body_example(json!({"display_name": "Ada Lovelace", "locale": "en-GB"})).answers::<User>().refuses(401, &["CREDENTIALS_INVALID"]).refuses(403, &["PERMISSION_MISSING"]).refuses(404, &["USER_NOT_FOUND"]).refuses(409, &["PLATFORM_OWNER", "USER_NOT_ENROLLED", "EMAIL_TAKEN"]).refuses(429, &["TOO_MANY_ATTEMPTS"])
 }
 
 /// `DELETE /api/users/{id}`: removes the account of another person permanently.
@@ -197,5 +198,6 @@ fn service(call: &Call) -> UserServiceClient<Peer> {
 pub(super) fn changeable() -> Vec<Field> {
     let names =
         ["display_name", "locale", "time_zone", "phone", "recovery_email", "must_change_password"];
-    [Field::some::<User>(&names), Field::all::<UpdateUserRequest>(&["user"])].concat()
+    [Field::some::<User>(&names), Field::all::<UpdateUserRequest>(&["user"]), vec![Field::etag()]]
+        .concat()
 }

@@ -31,6 +31,7 @@ async fn send_code(mut call: Call) -> Reply {
 
 fn about_send_code() -> Operation {
     Operation::new("sendVerificationCode", "Send a verification code by email or SMS", 200)
+        .idempotent()
         .body(Field::all::<SendVerificationCodeRequest>(&[]))
         .body_example(json!({"email": "ada@example.com"}))
         .answers::<SendVerificationCodeResponse>()
@@ -64,6 +65,7 @@ async fn create_registration(mut call: Call) -> Reply {
 
 fn about_create_registration() -> Operation {
     Operation::new("createRegistration", "Email a link that confirms a registration with an application", 201)
+        .idempotent()
         .body(Field::all::<CreateRegistrationRequest>(&[]))
         .body_example(json!({"email": "ada@example.com", "application_id": "2e8ccd2b-f83f-4fe8-b845-c54ab7808715"}))
         .required(&["email", "application_id"])

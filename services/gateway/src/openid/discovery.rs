@@ -29,7 +29,7 @@ pub(super) async fn show(State(gateway): State<Gateway>) -> impl IntoResponse {
         ],
         "response_types_supported": ["code"],
         "response_modes_supported": ["query", "form_post"],
-        "grant_types_supported": ["authorization_code", "refresh_token"],
+        "grant_types_supported": ["authorization_code", "refresh_token", "client_credentials"],
         "subject_types_supported": ["public"],
         "acr_values_supported": kernel::Strength::ALL.map(kernel::Strength::acr),
         "id_token_signing_alg_values_supported": ["RS256", "ES256"],

@@ -17,6 +17,8 @@ use crate::http::problem::Problem;
 /// |---|---|---|
 /// | `CLIENT_INVALID` | `invalid_client` | 401 |
 /// | `GRANT_INVALID` | `invalid_grant` | 400 |
+/// | `CLIENT_UNAUTHORISED` | `unauthorized_client` | 400 |
+/// | `TARGET_INVALID` | `invalid_target` (RFC 8707) | 400 |
 /// | a wrong `grant_type` | `unsupported_grant_type` | 400 |
 /// | a wrong `scope` | `invalid_scope` | 400 |
 /// | too many requests, or no answer in time | `temporarily_unavailable` | 429, 503 or 504 |
@@ -51,6 +53,8 @@ impl From<Status> for OAuthError {
         let (status, error) = match (&*problem.reason, problem.status) {
             ("CLIENT_INVALID", _) => (StatusCode::UNAUTHORIZED, "invalid_client"),
             ("GRANT_INVALID", _) => (StatusCode::BAD_REQUEST, "invalid_grant"),
+            ("CLIENT_UNAUTHORISED", _) => (StatusCode::BAD_REQUEST, "unauthorized_client"),
+            ("TARGET_INVALID", _) => (StatusCode::BAD_REQUEST, "invalid_target"),
             (
                 _,
                 status @ (StatusCode::TOO_MANY_REQUESTS

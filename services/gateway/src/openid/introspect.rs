@@ -2,7 +2,7 @@ use api::identity::v1::{IntrospectTokenRequest, IntrospectTokenResponse};
 use axum::{Json, extract::State, http::HeaderMap, response::IntoResponse};
 use serde::Serialize;
 
-use super::{client::Client, error::OAuthError, parameters::Parameters};
+use super::{client::Client, error::OAuthError, parameters::Parameters, user_info::Organisation};
 use crate::http::{clients::Gateway, token_calls::IntrospectionCall};
 
 /// The state of a token (RFC 7662, section 2.2). A token that is not active has no other members.
@@ -38,6 +38,18 @@ struct JwtClaims {
     roles: Vec<String>,
     #[serde(skip_serializing_if = "String::is_empty")]
     organisation_id: String,
+    #[serde(flatten)]
+    service: Option<ServiceClaims>,
+}
+
+/// The members that only the token of a service account has.
+#[derive(Serialize)]
+struct ServiceClaims {
+    kind: &'static str,
+    organisations: Vec<Organisation>,
+    /// True if `organisations` leaves some out. Otherwise it is absent.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    more_organisations: Option<bool>,
 }
 
 /// `POST /oauth2/introspect` → 200: says whether a token of the application is valid (RFC 7662).
@@ -69,12 +81,20 @@ pub(super) async fn introspect(
         client_id,
         roles,
         organisation_id,
+        is_service_account,
+        organisations,
+        has_more_organisations,
     } = answer;
+    let service = is_service_account.then(|| ServiceClaims {
+        kind: "service",
+        organisations: organisations.into_iter().map(Organisation::from).collect(),
+        more_organisations: has_more_organisations.then_some(true),
+    });
     let is_jwt = !client_id.is_empty();
     let token = active.then(|| Token {
         iss: gateway.public_url.to_string(),
         sub,
-        jwt: is_jwt.then(|| JwtClaims { aud: client.id.clone(), roles, organisation_id }),
+        jwt: is_jwt.then(|| JwtClaims { aud: client.id.clone(), roles, organisation_id, service }),
         client_id: if is_jwt { client_id } else { client.id },
         scope,
         iat: issued_at.map(|at| at.seconds),

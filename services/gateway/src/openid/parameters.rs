@@ -22,7 +22,9 @@ impl Parameters {
     fn parse(pairs: Vec<(String, String)>) -> Result<Self, OAuthError> {
         if let Some(name) = find_repeated(&pairs) {
             let description = format!("The parameter {name} occurs more than once.");
-            return Err(OAuthError::invalid_request(description));
+            // RFC 8707 allows several resources, but a token of Usher has one audience.
+            let error = if name == "resource" { "invalid_target" } else { "invalid_request" };
+            return Err(OAuthError { error, ..OAuthError::invalid_request(description) });
         }
         Ok(Self(pairs))
     }

@@ -1,4 +1,4 @@
-use api::identity::v1::{IssueTokensRequest, IssueTokensResponse};
+use api::identity::v1::{IssueTokensRequest, IssueTokensResponse, TokenTarget};
 use axum::{
     Json,
     extract::State,
@@ -28,7 +28,7 @@ struct Tokens {
     session_state: String,
 }
 
-/// `POST /oauth2/token` → 200: exchanges a code or a refresh token for tokens.
+/// `POST /oauth2/token` → 200: exchanges a code, a refresh token or a service account's secret for tokens.
 ///
 /// Errors: those of [`OAuthError`].
 pub(super) async fn issue(
@@ -47,6 +47,11 @@ pub(super) async fn issue(
         code_verifier: text("code_verifier"),
         refresh_token: text("refresh_token"),
         scope: text("scope"),
+        target: (parameters.text("grant_type") == "client_credentials").then(|| TokenTarget {
+            resource: text("resource"),
+            audience: text("audience"),
+            organisation_id: text("organisation"),
+        }),
     };
     let missing = match &*request.grant_type {
         "" => "The parameter grant_type is missing.",

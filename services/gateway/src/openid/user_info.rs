@@ -49,7 +49,7 @@ struct UserInfo {
 
 /// An organisation, with the person's roles and permissions in the application.
 #[derive(Serialize)]
-struct Organisation {
+pub(super) struct Organisation {
     id: String,
     display_name: String,
     #[serde(skip_serializing_if = "String::is_empty")]

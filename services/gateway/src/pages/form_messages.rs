@@ -284,6 +284,10 @@ pub(super) const SERVICE_ACCOUNT: &[Row] = &[
     ("organisation_id", "organisation", "organisations-not-found"),
     ("SERVICE_ACCOUNT_EXISTS", "name", "account-exists"),
     ("SERVICE_ACCOUNT_BUILT_IN", "actions", "account-built-in-about"),
+    ("ETAG_MISMATCH", "scopes", "account-scopes-changed"),
+    ("ORGANISATION_NOT_FOUND", "organisation", "organisations-not-found"),
+    ("ALREADY_MEMBER", "organisation", "account-join-member"),
+    ("SERVICE_ACCOUNT_BOUND", "organisation", "account-join-bound"),
 ];
 
 /// Resending an email.

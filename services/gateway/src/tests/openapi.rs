@@ -289,7 +289,8 @@ async fn every_described_parameter_and_field_is_read() {
         // Fields that cannot be combined with others are sent alone. All others get a value of the wrong
         // type.
         let (alone, rest): (Vec<_>, Vec<_>) = members.iter().partition(|member| {
-            method == "PATCH" && ["status", "archived", "email"].contains(&member.as_str())
+            let is_alone = ["status", "archived", "email", "disabled"].contains(&member.as_str());
+            method == "PATCH" && is_alone
         });
         // A problem names at most 20 fields.
         let parts =
@@ -353,8 +354,7 @@ async fn every_change_documents_its_request_headers() {
             "/api/forgotten-password",
             "/api/organisations/{id}/mail-",
             "/api/factor-challenges",
-            "/api/registrations",
-            "/api/verification-codes",
+            "/api/verification-codes/check",
         ];
         if method == "GET" || unchanging.iter().any(|start| path.starts_with(start)) {
             continue;

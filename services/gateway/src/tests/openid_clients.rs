@@ -1,6 +1,6 @@
 //! The endpoints of OpenID Connect that applications call.
 
-use api::identity::v1::{BatchIntrospectTokensRequest, IssueTokensRequest};
+use api::identity::v1::{BatchIntrospectTokensRequest, IssueTokensRequest, TokenTarget};
 use futures::future::join_all;
 use serde_json::json;
 use tonic::{Code, Status};
@@ -99,6 +99,21 @@ async fn an_application_exchanges_a_code_for_tokens() {
 }
 
 #[tokio::test]
+async fn a_service_account_names_one_application_for_its_token() {
+    let double = Double::start().await;
+    let form = "grant_type=client_credentials&client_id=job&resource=r&audience=a&organisation=o";
+    submit(&double.gateway, "/oauth2/token", form).await;
+    let expected = TokenTarget {
+        resource: "r".to_owned(),
+        audience: "a".to_owned(),
+        organisation_id: "o".to_owned(),
+    };
+    assert_eq!(double.last_request::<IssueTokensRequest>().target, Some(expected));
+    let answer = submit(&double.gateway, "/oauth2/token", &format!("{form}&resource=s")).await;
+    assert_eq!(answer.json()["error"], "invalid_target");
+}
+
+#[tokio::test]
 async fn a_refused_application_learns_why() {
     let double = Double::start().await;
     let wrong = |field: &str| service::invalid(&kernel::Fields::rejected(field, "no \"x\""));
@@ -106,6 +121,8 @@ async fn a_refused_application_learns_why() {
     for (refused, status, error) in [
         (refusal(Code::Unauthenticated, "CLIENT_INVALID", &[]), 401, "invalid_client"),
         (refusal(Code::FailedPrecondition, "GRANT_INVALID", &[]), 400, "invalid_grant"),
+        (refusal(Code::PermissionDenied, "CLIENT_UNAUTHORISED", &[]), 400, "unauthorized_client"),
+        (refusal(Code::FailedPrecondition, "TARGET_INVALID", &[]), 400, "invalid_target"),
         (wrong("grant_type"), 400, "unsupported_grant_type"),
         (wrong("scope"), 400, "invalid_scope"),
         (wrong("code"), 400, "invalid_request"),

@@ -202,6 +202,15 @@ async fn the_secret_of_a_service_account_is_shown_once() {
     let request = double.last_request::<UpdateServiceAccountRequest>();
     assert!(request.disabled);
     assert_eq!(request.update_mask.unwrap().paths, ["disabled"]);
+    submit_signed_in(&double.gateway, path, "action=scopes&users.read=1&etag=e").await;
+    let request = double.last_request::<SetServiceAccountScopesRequest>();
+    assert_eq!(request.scopes, ["users.read"]);
+    assert_eq!(request.etag, "e");
+    double.refuse("SetServiceAccountScopes", refusal(Code::Aborted, "ETAG_MISMATCH"));
+    let page = submit_signed_in(&double.gateway, path, "action=scopes&users.read=1&etag=e").await;
+    page.says("was changed after you opened the page");
+    let page = submit_signed_in(&double.gateway, path, "action=join&organisation=").await;
+    page.says("Enter the name of an organisation.");
     double.calls();
     submit_signed_in(&double.gateway, path, "action=unknown").await;
     assert!(!double.calls().iter().any(|call| call.starts_with("UpdateServiceAccount")));

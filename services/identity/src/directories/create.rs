@@ -11,6 +11,7 @@ use crate::{
     Identity,
     entity::{directory, user},
     error::Error,
+    idempotency::RequestKey,
     permissions::require_owner,
 };
 
@@ -22,10 +23,11 @@ pub(crate) async fn create(
     caller: &Caller,
     request: CreateDirectoryRequest,
 ) -> Result<CreateDirectoryResponse, Error> {
-    let CreateDirectoryRequest { directory } = request;
+    let mut fields = Fields::default();
+    let key = RequestKey::read(identity, caller, &request, &request.request_id, &mut fields);
+    let CreateDirectoryRequest { directory, request_id: _ } = request;
     let wanted = directory.unwrap_or_default();
     require_owner(identity, caller).await?;
-    let mut fields = Fields::default();
     let row = directory::Model {
         id: identity.clock.new_id(),
         version: 1,
@@ -42,6 +44,9 @@ pub(crate) async fn create(
     }
 
     let tx = identity.database.begin().await?;
+    if let Some(first) = key.claim(identity, &tx).await? {
+        return Ok(first);
+    }
     // There is one owner, so this lock lets one call count at a time.
     user::lock(&tx, caller.subject).await?;
     if directory::Entity::find().count(&*tx).await? >= MAX_DIRECTORIES {
@@ -55,8 +60,6 @@ pub(crate) async fn create(
     }
     settings.save_domains(&tx).await?;
     publish_change(identity, &tx, caller, &settings.row, &settings.domains, Vec::new()).await?;
-    tx.commit().await?;
-    Ok(CreateDirectoryResponse {
-        directory: Some(describe(identity, settings.row, settings.domains)),
-    })
+    let directory = Some(describe(identity, settings.row, settings.domains));
+    key.commit(tx, CreateDirectoryResponse { directory }).await
 }

@@ -1,22 +1,35 @@
-use api::identity::v1::ListDirectoriesResponse;
+use api::identity::v1::{ListDirectoriesRequest, ListDirectoriesResponse};
+use db::PageRequest;
+use kernel::Fields;
 use sea_orm::{EntityTrait, QueryOrder};
 use service::Caller;
 
-use super::describe;
+use super::{MAX_DIRECTORIES, describe};
 use crate::{
     Identity,
-    entity::{directory, directory_domain},
+    entity::{
+        directory::{self, Column},
+        directory_domain,
+    },
     error::Error,
     permissions::require_owner,
 };
 
-/// Returns all directories to the platform owner. They are few, so the list has no pages.
+/// Lists the directories for the platform owner. Without a page size, one page holds them all, as it was released.
 pub(crate) async fn list(
     identity: &Identity,
     caller: &Caller,
+    request: ListDirectoriesRequest,
 ) -> Result<ListDirectoriesResponse, Error> {
+    let ListDirectoriesRequest { page_size, page_token } = request;
+    let page_size = if page_size == 0 { MAX_DIRECTORIES as i32 } else { page_size };
+    let mut fields = Fields::default();
+    let page = PageRequest::parse(&mut fields, page_size, &page_token);
+    let page = page.ok_or(Error::Invalid(fields))?;
     require_owner(identity, caller).await?;
     let database = identity.database.read();
+    let rows = page.apply(directory::Entity::find(), None::<Column>, Column::Id);
+    let page = page.cut(rows.all(database).await?, |row| row.id);
     let domains = directory_domain::Entity::find()
         .order_by_asc(directory_domain::Column::Domain)
         .all(database)
@@ -30,6 +43,7 @@ pub(crate) async fn list(
         describe(identity, row, own)
     };
     Ok(ListDirectoriesResponse {
-        directories: directory::all(database).await?.into_iter().map(describe).collect(),
+        directories: page.rows.into_iter().map(describe).collect(),
+        next_page_token: page.next_page_token,
     })
 }

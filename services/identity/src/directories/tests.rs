@@ -20,6 +20,8 @@ testkit::on_both_databases!(
     the_help_desk_sees_that_a_domain_was_removed,
     one_answer_names_every_wrong_field_of_a_directory,
     a_domain_and_an_issuer_have_one_directory,
+    a_retry_gets_the_directory_that_was_created,
+    directories_are_listed_in_pages_only_on_request,
     another_ldap_server_needs_its_password_again,
     joining_ends_the_sessions_and_removes_the_password,
     the_platform_owner_keeps_their_password,
@@ -37,7 +39,10 @@ async fn create(fixture: &TestService, directory: Directory) -> Result<Directory
         .owner()
         .await
         .directories()
-        .create_directory(CreateDirectoryRequest { directory: Some(directory) })
+        .create_directory(CreateDirectoryRequest {
+            directory: Some(directory),
+            ..Default::default()
+        })
         .await;
     Ok(created?.into_inner().directory.unwrap())
 }
@@ -99,6 +104,49 @@ async fn one_answer_names_every_wrong_field_of_a_directory(test_infra: TestInfra
     }
 }
 
+async fn a_retry_gets_the_directory_that_was_created(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let owner = fixture.owner().await;
+    let request_id = fixture.new_id().to_string();
+    let create = async |secret: &str| {
+        let directory = Some(Directory {
+            display_name: "Staff".to_owned(),
+            issuer: "https://id.staff.example".to_owned(),
+            client_id: "usher".to_owned(),
+            client_secret: secret.to_owned(),
+            domains: vec!["staff.example".to_owned()],
+            ..Default::default()
+        });
+        let request = CreateDirectoryRequest { directory, request_id: request_id.clone() };
+        owner.directories().create_directory(request).await.map(tonic::Response::into_inner)
+    };
+    let first = create("a secret").await.unwrap();
+    assert_eq!(create("a secret").await.unwrap(), first);
+    assert_eq!(reason(create("another secret").await), "REQUEST_ID_REUSED");
+}
+
+async fn directories_are_listed_in_pages_only_on_request(test_infra: TestInfra) {
+    let fixture = TestService::without_jobs(test_infra).await;
+    let row = |index| {
+        let issuer = format!("not a URL {index}");
+        let row = directory::Model { id: fixture.new_id(), issuer, ..Default::default() };
+        sea_orm::IntoActiveModel::into_active_model(row)
+    };
+    let insert = directory::Entity::insert_many((0..60).map(row));
+    insert.exec_without_returning(fixture.database.write()).await.unwrap();
+    let owner = fixture.owner().await;
+    let list = async |page_size, page_token| {
+        let request = ListDirectoriesRequest { page_size, page_token };
+        owner.directories().list_directories(request).await.unwrap().into_inner()
+    };
+    let all = list(0, String::new()).await;
+    assert_eq!((all.directories.len(), &*all.next_page_token), (60, ""));
+    let first = list(40, String::new()).await;
+    let rest = list(40, first.next_page_token).await;
+    assert_eq!((first.directories.len(), rest.directories.len()), (40, 20));
+    assert_eq!(rest.directories[0].id, all.directories[40].id);
+}
+
 async fn a_domain_and_an_issuer_have_one_directory(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let (_, first) = fixture.with_directory(false).await;
@@ -120,7 +168,7 @@ async fn a_domain_and_an_issuer_have_one_directory(test_infra: TestInfra) {
         .owner()
         .await
         .directories()
-        .list_directories(ListDirectoriesRequest {})
+        .list_directories(ListDirectoriesRequest::default())
         .await
         .unwrap()
         .into_inner();
@@ -324,7 +372,7 @@ async fn a_person_without_a_password_erases_only_after_a_new_sign_in(test_infra:
                 .await,
         )
     };
-    assert_eq!(erase(fixture.sign_in(STAFF).await.unwrap().tokens).await, "InvalidArgument");
+    assert_eq!(erase(fixture.sign_in(STAFF).await.unwrap().tokens).await, "INVALID_ARGUMENT");
     let old = fixture.sign_in_at(&issuer, staff()).await.tokens;
     fixture.pass(Duration::minutes(5));
     assert_eq!(erase(old).await, "RECENT_SIGN_IN_REQUIRED");

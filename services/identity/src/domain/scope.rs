@@ -1,7 +1,7 @@
-use kernel::{Malformed, SCOPES};
+use kernel::{Fields, Malformed, SCOPES};
 
 /// The scopes that the account of one organisation can have. All others hold on the whole platform.
-pub(crate) const BOUND: &[&str] = &["verifications.create"];
+const BOUND: &[&str] = &["verifications.create"];
 
 /// The scopes of a service's own account. `None` if there is no service with this name.
 pub(crate) fn built_in(account: &str) -> Option<&'static [&'static str]> {
@@ -21,8 +21,33 @@ pub(crate) fn built_in(account: &str) -> Option<&'static [&'static str]> {
     })
 }
 
+/// Reads the field `scopes`, and notes its violations. Returns the scopes as they are stored: sorted, with spaces.
+///
+/// `is_bound` is true for the account of one organisation.
+pub(crate) fn read_all(fields: &mut Fields, scopes: &[String], is_bound: bool) -> String {
+    let mut held = Vec::new();
+    for (index, text) in scopes.iter().take(100).enumerate() {
+        let field = format!("scopes[{index}]");
+        match parse(text) {
+            Ok(scope) if is_bound && !BOUND.contains(&scope) => {
+                fields.reject(field, Malformed("a scope for the account of an organisation"));
+            }
+            scope => held.extend(fields.read(field, scope)),
+        }
+    }
+    held.sort_unstable();
+    held.dedup();
+    held.join(" ")
+}
+
+/// Returns the stored scopes in `all` that `some` does not have.
+pub(crate) fn difference(all: &str, some: &str) -> Vec<String> {
+    let is_missing = |scope: &&str| !some.split_whitespace().any(|it| it == *scope);
+    all.split_whitespace().filter(is_missing).map(str::to_owned).collect()
+}
+
 /// Parses a scope: one of [`SCOPES`].
-pub(crate) fn parse(text: &str) -> Result<&'static str, Malformed> {
+fn parse(text: &str) -> Result<&'static str, Malformed> {
     let found = SCOPES.iter().find(|scope| **scope == text);
     found
         .copied()

@@ -2,6 +2,8 @@ use api::identity::v1 as proto;
 use kernel::Time;
 use sea_orm::entity::prelude::*;
 
+use crate::domain::etag;
+
 /// A caller that is not a person.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
 #[sea_orm(table_name = "service_accounts")]
@@ -40,6 +42,17 @@ impl Model {
             earlier.filter(|_| self.earlier_secret_expires_at.is_some_and(|end| end > now));
         !self.is_disabled && (self.secret_hash == hash || earlier == Some(hash))
     }
+
+    /// Returns the version of the account. Every rotation of the secret changes the session or the end of the overlap.
+    pub(crate) fn etag(&self) -> String {
+        let overlap_end = self.earlier_secret_expires_at.unwrap_or_default();
+        etag::of(&[
+            &self.scopes,
+            &self.is_disabled.to_string(),
+            &self.session_id.unwrap_or_default().to_string(),
+            &overlap_end.timestamp_micros().to_string(),
+        ])
+    }
 }
 
 /// Selects the account that has this name.
@@ -50,6 +63,7 @@ pub(crate) fn of_name(name: &str) -> Select<Entity> {
 impl From<Model> for proto::ServiceAccount {
     fn from(account: Model) -> Self {
         Self {
+            etag: account.etag(),
             id: account.id.to_string(),
             name: account.name,
             scopes: account.scopes.split_whitespace().map(str::to_owned).collect(),

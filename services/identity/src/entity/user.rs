@@ -8,6 +8,7 @@ use sea_orm::{
 };
 
 use super::former_user;
+use crate::domain::etag;
 
 /// One account for one person.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -119,6 +120,21 @@ impl Model {
     fn password_since(&self) -> Option<Time> {
         let since = self.first_password_at.or(self.password_changed_at).unwrap_or(self.created_at);
         (self.has_password && self.status != Status::Invited).then_some(since)
+    }
+
+    /// Returns the version of the account. A sign-in does not change it, so it gets in no administrator's way.
+    pub(crate) fn etag(&self) -> String {
+        etag::of(&[
+            &self.updated_at.timestamp_micros().to_string(),
+            &self.status.to_value(),
+            &self.email,
+            &self.display_name,
+            &self.locale,
+            &self.time_zone,
+            &self.phone,
+            &self.recovery_email,
+            &self.must_change_password.to_string(),
+        ])
     }
 
     /// Returns the dispute about the account for the API.
@@ -245,6 +261,7 @@ impl From<Model> for proto::User {
             Status::Suspended => proto::UserStatus::Suspended,
         };
         Self {
+            etag: user.etag(),
             email_dispute: user.dispute(),
             password_since: user.password_since().map(api::timestamp),
             phone_confirmed: user.is_phone_confirmed(),

@@ -27,7 +27,7 @@ impl DirectoryService for Identity {
         request: Request<ListDirectoriesRequest>,
     ) -> Result<Response<ListDirectoriesResponse>, Status> {
         let caller = Caller::of(&request)?;
-        Ok(Response::new(directories::list::list(self, &caller).await?))
+        Ok(Response::new(directories::list::list(self, &caller, request.into_inner()).await?))
     }
 
     async fn update_directory(

@@ -13,7 +13,7 @@ use crate::{
 };
 
 /// The type of access tokens that are JWTs (RFC 9068, 2.1).
-const TYPE: &str = "at+jwt";
+pub(super) const TYPE: &str = "at+jwt";
 
 /// An access token that Usher has issued. It may have expired, or been revoked.
 pub(super) struct AccessToken {
@@ -48,7 +48,7 @@ pub(super) fn write(
     jwt::sign(key, TYPE, claims)
 }
 
-/// Reads an access token of either form. `None` for all other texts.
+/// Reads a person's access token of either form. `None` for all other texts, also for a service account's token.
 pub(super) async fn read(identity: &Identity, token: &str) -> Result<Option<AccessToken>, Error> {
     if let Some(sealed) = identity.openid.access_tokens.open(token) {
         return Ok(Some(AccessToken { sealed, audience: None }));

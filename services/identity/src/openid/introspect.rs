@@ -3,9 +3,15 @@ use api::{
     organisation::v1::GetClientRequest,
 };
 use kernel::{Duration, parse_id};
+use prost_types::Timestamp;
 use service::ACCESS_TOKEN_SECONDS;
 
-use super::{access_token, client, grant::Grant};
+use super::{
+    access_token,
+    client::{self, Client},
+    grant::Grant,
+    service_token::{self, ServiceToken},
+};
 use crate::{Identity, error::Error};
 
 /// Says whether a token of the application is valid (RFC 7662).
@@ -21,6 +27,12 @@ pub(crate) async fn introspect(
 ) -> Result<IntrospectTokenResponse, Error> {
     let IntrospectTokenRequest { client_id, client_secret, token } = request;
     let access = access_token::read(identity, &token).await?;
+    if access.is_none()
+        && let Some(token) = service_token::find_valid(identity, &token).await?
+        && parse_id(&client_id) == Ok(token.aud)
+    {
+        return introspect_service_token(identity, client_secret, token).await;
+    }
     let is_refresh_token = access.is_none();
     let audience = access.as_ref().and_then(|it| it.audience);
     let sealed = access.map(|it| it.sealed).or_else(|| identity.openid.refresh_tokens.open(&token));
@@ -39,11 +51,8 @@ pub(crate) async fn introspect(
         let session = &grant.as_ref().filter(|_| own.is_none())?.session;
         Some(client::find_of(identity, session).await)
     };
-    let (client, other) = tokio::join!(client::authenticate(identity, client_request), other);
+    let (client, other) = tokio::join!(authenticate(identity, client_request), other);
     let client = client?;
-    if client.application.public {
-        return Err(Error::ClientInvalid);
-    }
     let Some(grant) = grant else { return Ok(IntrospectTokenResponse::default()) };
 
     let (issued_at, expires_at, is_current) = if is_refresh_token {
@@ -82,4 +91,42 @@ pub(crate) async fn introspect(
             session.organisation_id.map(|id| id.to_string()).unwrap_or_default();
     }
     Ok(answer)
+}
+
+/// Answers the application in a service account's token with the access that the account has now.
+async fn introspect_service_token(
+    identity: &Identity,
+    client_secret: String,
+    token: ServiceToken,
+) -> Result<IntrospectTokenResponse, Error> {
+    let organisation_id = token.organisation_id.map(|id| id.to_string()).unwrap_or_default();
+    let request = GetClientRequest {
+        client_id: token.aud.to_string(),
+        client_secret,
+        user_id: token.sub.to_string(),
+        organisation_id: organisation_id.clone(),
+    };
+    let client = authenticate(identity, request).await?;
+    if client.access.is_empty() {
+        return Ok(IntrospectTokenResponse::default());
+    }
+    Ok(IntrospectTokenResponse {
+        active: true,
+        sub: token.sub.to_string(),
+        client_id: token.sub.to_string(),
+        issued_at: Some(Timestamp { seconds: token.iat, nanos: 0 }),
+        expires_at: Some(Timestamp { seconds: token.exp, nanos: 0 }),
+        is_service_account: true,
+        organisation_id,
+        organisations: client.organisations(),
+        has_more_organisations: client.has_more_access,
+        roles: client.roles,
+        ..Default::default()
+    })
+}
+
+/// Returns the application that has this secret. A public one has none.
+async fn authenticate(identity: &Identity, request: GetClientRequest) -> Result<Client, Error> {
+    let client = client::authenticate(identity, request).await?;
+    if client.application.public { Err(Error::ClientInvalid) } else { Ok(client) }
 }

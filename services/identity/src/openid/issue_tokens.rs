@@ -6,7 +6,7 @@ use base64::{Engine as _, engine::general_purpose::URL_SAFE_NO_PAD};
 use kernel::{Duration, Fields, Malformed, Sealed, parse_id, sha256};
 use sea_orm::{ColumnTrait as _, ExprTrait as _};
 
-use super::{access_token, client, grant::Grant, id_token, keys};
+use super::{access_token, client, client_credentials, grant::Grant, id_token, keys};
 use crate::{
     Identity,
     domain::client_scope::OFFLINE,
@@ -19,7 +19,8 @@ const REFRESH_REUSE_TIMEOUT: Duration = Duration::minutes(1);
 /// Lifetime of a refresh token with the scope `offline_access`.
 const OFFLINE_TOKEN_LIFETIME: Duration = Duration::days(90);
 
-/// Exchanges a code or a refresh token for tokens (RFC 6749, 4.1.3 and 6).
+/// Exchanges a code or a refresh token for tokens (RFC 6749, 4.1.3 and 6). For service accounts, see
+/// [`client_credentials`].
 ///
 /// A conditional update allows each of them once. If a code or an old refresh token is used again, somebody may
 /// have a copy. Then all tokens of the sign-in are revoked, and the person must sign in again.
@@ -40,12 +41,16 @@ pub(crate) async fn issue_tokens(
         refresh_token,
         // The tokens always have the scopes of the sign-in, as RFC 6749, 3.3 allows. The answer names them.
         scope: _,
+        target,
     } = request;
-    let sealed = match &*grant_type {
-        "authorization_code" => identity.openid.codes.open(&code),
-        "refresh_token" => identity.openid.refresh_tokens.open(&refresh_token),
+    let sealed = match (&*grant_type, target) {
+        ("authorization_code", _) => identity.openid.codes.open(&code),
+        ("refresh_token", _) => identity.openid.refresh_tokens.open(&refresh_token),
+        ("client_credentials", Some(target)) => {
+            return client_credentials::issue(identity, client_id, client_secret, target).await;
+        }
         _ => {
-            let expected = Malformed("authorization_code or refresh_token");
+            let expected = Malformed("authorization_code, refresh_token or client_credentials");
             return Err(Fields::rejected("grant_type", expected).into());
         }
     };

@@ -3,6 +3,7 @@
 mod authorise;
 mod back_channel;
 mod batches;
+mod client_credentials;
 mod keys;
 mod logout;
 mod tokens;

@@ -1,12 +1,13 @@
 use api::identity::v1::{
     CreateServiceAccountRequest, CreateServiceAccountResponse, ServiceAccountChange,
+    ServiceAccountChanged,
 };
 use kernel::{Fields, Malformed, parse_id};
 use sea_orm::{IntoActiveModel as _, entity::prelude::*, sea_query::OnConflict};
 use service::Caller;
 use tonic::Code;
 
-use super::{begin_session, hash, new_secret, publish_change, require_owner};
+use super::{begin_session, change_event, hash, new_secret, publish_event, require_owner};
 use crate::{
     Identity, domain::scope, entity::service_account, error::Error, users::organisation_path,
 };
@@ -24,23 +25,12 @@ pub(crate) async fn create(
     let mut fields = Fields::default();
     let name = fields.read("name", scope::parse_account_name(&name));
     let organisation = fields.read_optional("organisation_id", &organisation_id, parse_id);
-    let mut held = Vec::new();
-    for (index, text) in scopes.iter().take(100).enumerate() {
-        let field = format!("scopes[{index}]");
-        match scope::parse(text) {
-            Ok(scope) if !organisation_id.is_empty() && !scope::BOUND.contains(&scope) => {
-                fields.reject(field, Malformed("a scope for the account of an organisation"));
-            }
-            scope => held.extend(fields.read(field, scope)),
-        }
-    }
+    let scopes = scope::read_all(&mut fields, &scopes, !organisation_id.is_empty());
     let (Some(name), Some(organisation_id), true) =
         (name, organisation, fields.violations().is_empty())
     else {
         return Err(Error::Invalid(fields));
     };
-    held.sort_unstable();
-    held.dedup();
     require_owner(identity, caller).await?;
     if let Some(id) = organisation_id {
         organisation_path(identity, id).await.map_err(|error| match error {
@@ -59,7 +49,7 @@ pub(crate) async fn create(
         secret_hash: hash(&secret),
         earlier_secret_hash: None,
         earlier_secret_expires_at: None,
-        scopes: held.join(" "),
+        scopes,
         organisation_id,
         is_disabled: false,
         session_id: Some(begin_session(identity, &tx, id).await?),
@@ -71,7 +61,11 @@ pub(crate) async fn create(
     if insert.exec_without_returning(&*tx).await? == 0 {
         return Err(Error::ServiceAccountExists);
     }
-    publish_change(identity, &tx, &account, ServiceAccountChange::Created, caller).await?;
+    let event = ServiceAccountChanged {
+        added_scopes: scope::difference(&account.scopes, ""),
+        ..change_event(&account, ServiceAccountChange::Created, caller)
+    };
+    publish_event(identity, &tx, account.id, &event).await?;
     tx.commit().await?;
     Ok(CreateServiceAccountResponse { service_account: Some(account.into()), secret })
 }

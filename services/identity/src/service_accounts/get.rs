@@ -4,7 +4,7 @@ use sea_orm::EntityTrait as _;
 use service::Caller;
 
 use super::require_owner;
-use crate::{Identity, entity::service_account, error::Error};
+use crate::{Identity, entity::service_account, error::Error, permissions::require_scope_or};
 
 /// Returns one service account by id, without its secret. Needs the scope `users.read`, or the platform
 /// owner.
@@ -17,9 +17,7 @@ pub(crate) async fn get(
 ) -> Result<GetServiceAccountResponse, Error> {
     let GetServiceAccountRequest { id } = request;
     let id = Fields::only("id", parse_id(&id))?;
-    if !caller.has_scope("users.read") {
-        require_owner(identity, caller).await?;
-    }
+    require_scope_or(caller, "users.read", require_owner(identity, caller)).await?;
     let account = service_account::Entity::find_by_id(id).one(identity.database.read()).await?;
     let account = account.ok_or(Error::ServiceAccountNotFound)?;
     Ok(GetServiceAccountResponse { service_account: Some(account.into()) })

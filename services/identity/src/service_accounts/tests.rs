@@ -3,6 +3,7 @@ use kernel::{Duration, Uuid};
 use prost::Message as _;
 use sea_orm::{EntityTrait as _, QueryOrder as _};
 use testkit::TestInfra;
+use tonic_types::StatusExt as _;
 
 use crate::testing::{Caller, OWNER, TestService, reason, violations};
 
@@ -16,6 +17,9 @@ testkit::on_both_databases!(
     the_accounts_of_the_services_come_from_the_settings,
     an_account_belongs_to_an_organisation_that_exists,
     every_change_is_announced,
+    removing_a_scope_ends_the_tokens_and_adding_one_does_not,
+    an_outdated_etag_changes_no_account,
+    a_refusal_names_the_scope_that_would_do,
 );
 
 async fn owner(fixture: &TestService) -> Caller {
@@ -58,6 +62,98 @@ async fn rotate(owner: &Caller, id: &str, seconds: i64) -> Result<String, tonic:
     Ok(answer?.into_inner().secret)
 }
 
+async fn set_scopes(
+    who: &Caller,
+    id: &str,
+    scopes: &[&str],
+    etag: &str,
+) -> Result<ServiceAccount, tonic::Status> {
+    let scopes = scopes.iter().map(|&scope| scope.to_owned()).collect();
+    let request =
+        SetServiceAccountScopesRequest { id: id.to_owned(), scopes, etag: etag.to_owned() };
+    let answer = who.service_accounts().set_service_account_scopes(request).await?;
+    Ok(answer.into_inner().service_account.unwrap())
+}
+
+async fn events(fixture: &TestService) -> Vec<ServiceAccountChanged> {
+    let events = db::outbox::Entity::find().order_by_asc(db::outbox::Column::Id);
+    let events = events.all(fixture.database.read()).await.unwrap().into_iter();
+    let events = events.filter(|it| it.routing_key == "identity.service_account.changed.v1");
+    events.map(|it| ServiceAccountChanged::decode(&*it.payload).unwrap()).collect()
+}
+
+async fn removing_a_scope_ends_the_tokens_and_adding_one_does_not(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let owner = owner(&fixture).await;
+    let (id, secret) = create(&owner, "portal").await;
+    let before = issue(&fixture, "portal", &secret).await.unwrap();
+    for _ in 0..2 {
+        let after = set_scopes(&owner, &id, &["users.read", "organisations.onboard"], "").await;
+        assert_eq!(after.unwrap().scopes, ["organisations.onboard", "users.read"]);
+    }
+    assert_eq!(works(&before, &id).await, "OK");
+    assert_eq!(violations(set_scopes(&owner, &id, &["clients.read"], "").await), ["scopes[0]"]);
+
+    set_scopes(&owner, &id, &[], "").await.unwrap();
+    assert_eq!(works(&before, &id).await, "TOKEN_INVALID");
+    let after = issue(&fixture, "portal", &secret).await.unwrap();
+    assert_eq!(works(&after, &id).await, "SCOPE_MISSING");
+    let line = |it: ServiceAccountChanged| {
+        format!("+{} -{}", it.added_scopes.join(","), it.removed_scopes.join(","))
+    };
+    assert_eq!(
+        Vec::from_iter(events(&fixture).await.into_iter().map(line)),
+        ["+users.read -", "+organisations.onboard -", "+ -organisations.onboard,users.read"]
+    );
+}
+
+async fn an_outdated_etag_changes_no_account(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let owner = owner(&fixture).await;
+    let (id, _) = create(&owner, "portal").await;
+    let disable = async |etag: &str| {
+        let etag = etag.to_owned();
+        let request =
+            UpdateServiceAccountRequest { id: id.clone(), disabled: true, update_mask: None, etag };
+        owner.service_accounts().update_service_account(request).await
+    };
+    let first = set_scopes(&owner, &id, &[], "").await.unwrap().etag;
+    let second = set_scopes(&owner, &id, &["users.read"], &first).await.unwrap().etag;
+    assert_eq!(reason(set_scopes(&owner, &id, &[], &first).await), "ETAG_MISMATCH");
+    assert_eq!(reason(disable(&first).await), "ETAG_MISMATCH");
+    disable(&format!("{first},{second}")).await.unwrap();
+    assert_eq!(reason(set_scopes(&owner, &id, &[], &second).await), "ETAG_MISMATCH");
+    assert!(set_scopes(&owner, &id, &[], "").await.unwrap().disabled);
+}
+
+async fn a_refusal_names_the_scope_that_would_do(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let id = fixture.new_id().to_string();
+    let refusals = async |who: Caller| {
+        let mut users = who.users();
+        let find = |query: &str| ListUsersRequest { query: query.to_owned(), ..Default::default() };
+        let account = GetServiceAccountRequest { id: id.clone() };
+        let refusals = [
+            users.get_user(GetUserRequest { id: id.clone() }).await.unwrap_err(),
+            users.suspend_user(SuspendUserRequest { id: id.clone() }).await.unwrap_err(),
+            users.list_users(find("ada@example.com")).await.unwrap_err(),
+            users.list_users(find("Ada")).await.unwrap_err(),
+            who.sessions().count_sign_ins(CountSignInsRequest {}).await.unwrap_err(),
+            who.service_accounts().get_service_account(account).await.unwrap_err(),
+        ];
+        refusals.map(|status| {
+            let metadata = status.get_details_error_info().unwrap().metadata;
+            let named = metadata.get("scope").or(metadata.get("required"));
+            named.filter(|it| status.message().contains(*it)).cloned().unwrap_or_default()
+        })
+    };
+    assert_eq!(
+        refusals(fixture.account("users.invite")).await,
+        ["users.read", "users.suspend", "users.suspend", "", "operations.manage", "users.read"]
+    );
+    assert_eq!(refusals(fixture.person()).await, ["", "", "", "", "", "platform owner"]);
+}
+
 async fn a_new_secret_can_be_introduced_without_a_gap(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let owner = owner(&fixture).await;
@@ -89,7 +185,8 @@ async fn a_disabled_account_has_no_valid_token_and_enabling_revives_none(test_in
     let (id, secret) = create(&owner, "portal").await;
     let before = issue(&fixture, "portal", &secret).await.unwrap();
     for disabled in [true, true, false] {
-        let request = UpdateServiceAccountRequest { id: id.clone(), disabled, update_mask: None };
+        let request =
+            UpdateServiceAccountRequest { id: id.clone(), disabled, ..Default::default() };
         let answer = owner.service_accounts().update_service_account(request).await.unwrap();
         assert_eq!(answer.into_inner().service_account.unwrap().disabled, disabled);
         assert_eq!(works(&before, &id).await, "TOKEN_INVALID");
@@ -104,7 +201,12 @@ async fn an_update_with_a_mask_changes_only_what_it_names(test_infra: TestInfra)
     let update = async |disabled, paths: &[&str]| {
         let paths = paths.iter().map(|&path| path.to_owned()).collect();
         let update_mask = Some(prost_types::FieldMask { paths });
-        let request = UpdateServiceAccountRequest { id: id.clone(), disabled, update_mask };
+        let request = UpdateServiceAccountRequest {
+            id: id.clone(),
+            disabled,
+            update_mask,
+            etag: String::new(),
+        };
         owner.service_accounts().update_service_account(request).await
     };
     update(true, &["disabled"]).await.unwrap();
@@ -139,11 +241,12 @@ async fn only_the_platform_owner_manages_accounts(test_infra: TestInfra) {
         let request = ListServiceAccountsRequest::default();
         assert_eq!(reason(accounts.list_service_accounts(request).await), missing);
         let request =
-            UpdateServiceAccountRequest { id: id.clone(), disabled: true, update_mask: None };
+            UpdateServiceAccountRequest { id: id.clone(), disabled: true, ..Default::default() };
         assert_eq!(reason(accounts.update_service_account(request).await), missing);
         let request = DeleteServiceAccountRequest { id: id.clone() };
         assert_eq!(reason(accounts.delete_service_account(request).await), missing);
         assert_eq!(reason(rotate(&other, &id, 0).await), missing);
+        assert_eq!(reason(set_scopes(&other, &id, &["organisations.onboard"], "").await), missing);
     }
 }
 
@@ -164,6 +267,8 @@ async fn the_account_of_an_organisation_has_no_rights_on_the_platform(test_infra
     let created = created.service_account.unwrap();
     assert_eq!(created.organisation_id, organisation);
     assert!(!created.built_in);
+    let refused = set_scopes(&owner, &created.id, &["organisations.onboard"], "").await;
+    assert_eq!(violations(refused), ["scopes[0]"]);
 }
 
 async fn the_accounts_of_the_services_come_from_the_settings(test_infra: TestInfra) {
@@ -174,6 +279,7 @@ async fn the_accounts_of_the_services_come_from_the_settings(test_infra: TestInf
     let mailer = listed.service_accounts.into_iter().find(|it| it.name == "mailer").unwrap();
     assert!(mailer.built_in);
     assert_eq!(reason(rotate(&owner, &mailer.id, 0).await), "SERVICE_ACCOUNT_BUILT_IN");
+    assert_eq!(reason(set_scopes(&owner, &mailer.id, &[], "").await), "SERVICE_ACCOUNT_BUILT_IN");
     let request = DeleteServiceAccountRequest { id: mailer.id };
     let refused = owner.service_accounts().delete_service_account(request).await;
     assert_eq!(reason(refused), "SERVICE_ACCOUNT_BUILT_IN");
@@ -197,15 +303,12 @@ async fn every_change_is_announced(test_infra: TestInfra) {
     rotate(&owner, &id, 0).await.unwrap();
     let mut accounts = owner.service_accounts();
     for disabled in [true, true, false] {
-        let request = UpdateServiceAccountRequest { id: id.clone(), disabled, update_mask: None };
+        let request =
+            UpdateServiceAccountRequest { id: id.clone(), disabled, ..Default::default() };
         accounts.update_service_account(request).await.unwrap();
     }
     accounts.delete_service_account(DeleteServiceAccountRequest { id }).await.unwrap();
-    let events = db::outbox::Entity::find().order_by_asc(db::outbox::Column::Id);
-    let events = events.all(fixture.database.read()).await.unwrap().into_iter();
-    let events = events.filter(|it| it.routing_key == "identity.service_account.changed.v1");
-    let changes: Vec<_> =
-        events.map(|it| ServiceAccountChanged::decode(&*it.payload).unwrap().change()).collect();
+    let changes: Vec<_> = events(&fixture).await.iter().map(|it| it.change()).collect();
     use ServiceAccountChange::*;
     assert_eq!(changes, [Created, SecretRotated, Disabled, Enabled, Deleted]);
 }

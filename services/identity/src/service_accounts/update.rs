@@ -5,7 +5,7 @@ use kernel::{Fields, Mask, parse_id};
 use sea_orm::{ActiveModelTrait as _, EntityTrait as _, IntoActiveModel as _};
 use service::Caller;
 
-use super::{begin_session, lock, publish_change, require_owner};
+use super::{begin_session, lock_unchanged, publish_change, require_owner};
 use crate::{
     Identity,
     entity::{
@@ -24,7 +24,7 @@ pub(crate) async fn update(
     caller: &Caller,
     request: UpdateServiceAccountRequest,
 ) -> Result<UpdateServiceAccountResponse, Error> {
-    let UpdateServiceAccountRequest { id, disabled, update_mask } = request;
+    let UpdateServiceAccountRequest { id, disabled, update_mask, etag } = request;
     let mut fields = Fields::default();
     let id = fields.read("id", parse_id(&id));
     // The first releases had no mask. A valid one names the only field that can be changed.
@@ -35,7 +35,7 @@ pub(crate) async fn update(
     require_owner(identity, caller).await?;
 
     let tx = identity.database.begin().await?;
-    let (before, session) = lock(&tx, id).await?.ok_or(Error::ServiceAccountNotFound)?;
+    let (before, session) = lock_unchanged(&tx, id, &etag).await?;
     if before.is_disabled == disabled {
         return Ok(UpdateServiceAccountResponse { service_account: Some(before.into()) });
     }

@@ -9,15 +9,18 @@ use crate::{
     Identity,
     entity::sign_in::{Column, Entity},
     error::Error,
-    permissions::require,
+    permissions::{require, require_scope_or},
 };
+
+/// The name of both a permission and a scope.
+const NEEDED: &str = "operations.manage";
 
 /// Counts the sign-in attempts of the last 24 hours by outcome. Needs `operations.manage` at the platform.
 pub(crate) async fn count_sign_ins(
     identity: &Identity,
     caller: &Caller,
 ) -> Result<CountSignInsResponse, Error> {
-    require(identity, caller, "operations.manage").await?;
+    require_scope_or(caller, NEEDED, require(identity, caller, NEEDED)).await?;
 
     let starts = db::last_24_hours(identity.clock.now());
     let groups = Entity::find()

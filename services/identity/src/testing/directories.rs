@@ -38,7 +38,10 @@ impl TestService {
             .owner()
             .await
             .directories()
-            .create_directory(CreateDirectoryRequest { directory: Some(directory) })
+            .create_directory(CreateDirectoryRequest {
+                directory: Some(directory),
+                ..Default::default()
+            })
             .await;
         let owner = user::Entity::find().one(self.database.read()).await.unwrap().unwrap();
         let ada = user::Model {

@@ -206,6 +206,17 @@ impl ApplicationService for FakeOrganisations {
         Ok(Response::new(BatchGetClientsResponse { responses: responses.collect() }))
     }
 
+    async fn list_own_applications(
+        &self,
+        _: Request<ListOwnApplicationsRequest>,
+    ) -> Answer<ListOwnApplicationsResponse> {
+        let state = self.state();
+        let own = state.clients.iter().filter(|(_, client)| !client.access.is_empty());
+        let own = own.map(|(id, _)| OwnApplication { id: id.clone(), ..Default::default() });
+        let applications = own.collect();
+        Ok(Response::new(ListOwnApplicationsResponse { applications, ..Default::default() }))
+    }
+
     async fn find_lost_access(
         &self,
         request: Request<FindLostAccessRequest>,

@@ -17,6 +17,7 @@ use service::{Caller, batch};
 use super::activation::new_row;
 use crate::{
     Identity, device::network::ClientNetwork, domain::password, entity::user, error::Error,
+    idempotency::RequestKey,
 };
 
 /// One parsed request for an account.
@@ -39,9 +40,14 @@ pub(crate) async fn create_invited(
     request: CreateInvitedUserRequest,
 ) -> Result<CreateInvitedUserResponse, Error> {
     let mut fields = Fields::default();
+    let key = RequestKey::read(identity, caller, &request, &request.request_id, &mut fields);
     let wanted = read(&mut fields, "", request).into_iter().collect();
-    let users = find_or_create(identity, caller, fields, wanted).await?;
-    Ok(CreateInvitedUserResponse { user: users.into_iter().next().map(Into::into) })
+    require_valid_and_allowed(caller, fields)?;
+    if let Some(first) = key.replay(identity).await? {
+        return Ok(first);
+    }
+    let user = find_or_create(identity, wanted).await?.pop().map(Into::into);
+    key.remember(identity, CreateInvitedUserResponse { user }).await
 }
 
 /// Returns the accounts of up to 100 addresses, and creates missing ones like [`create_invited`].
@@ -53,13 +59,18 @@ pub(crate) async fn create_many(
     caller: &Caller,
     request: BatchCreateInvitedUsersRequest,
 ) -> Result<BatchCreateInvitedUsersResponse, Error> {
-    let BatchCreateInvitedUsersRequest { requests } = request;
-    batch::require_at_most(&requests, batch::MAX_REQUESTS)?;
     let mut fields = Fields::default();
+    let key = RequestKey::read(identity, caller, &request, &request.request_id, &mut fields);
+    let BatchCreateInvitedUsersRequest { requests, request_id: _ } = request;
+    batch::require_at_most(&requests, batch::MAX_REQUESTS)?;
     let read = |(index, request)| read(&mut fields, &format!("requests[{index}]."), request);
     let wanted = requests.into_iter().enumerate().filter_map(read).collect();
-    let users = find_or_create(identity, caller, fields, wanted).await?;
-    Ok(BatchCreateInvitedUsersResponse { users: users.into_iter().map(Into::into).collect() })
+    require_valid_and_allowed(caller, fields)?;
+    if let Some(first) = key.replay(identity).await? {
+        return Ok(first);
+    }
+    let users = find_or_create(identity, wanted).await?.into_iter().map(Into::into).collect();
+    key.remember(identity, BatchCreateInvitedUsersResponse { users }).await
 }
 
 /// Parses one request, and notes its violations. `place` comes before the names of its fields.
@@ -68,7 +79,7 @@ fn read(
     place: &str,
     request: CreateInvitedUserRequest,
 ) -> Option<AccountRequest> {
-    let CreateInvitedUserRequest { email, display_name, random_password } = request;
+    let CreateInvitedUserRequest { email, display_name, random_password, request_id: _ } = request;
     let email = fields.read(format!("{place}email"), EmailAddress::parse(&email));
     let name = format!("{place}display_name");
     let name = fields.read(name, DisplayName::parse_optional(&display_name))?;
@@ -76,18 +87,20 @@ fn read(
     Some(AccountRequest { email: email?, display_name, random_password })
 }
 
-async fn find_or_create(
-    identity: &Identity,
-    caller: &Caller,
-    fields: Fields,
-    wanted: Vec<AccountRequest>,
-) -> Result<Vec<user::Model>, Error> {
+fn require_valid_and_allowed(caller: &Caller, fields: Fields) -> Result<(), Error> {
     if !fields.violations().is_empty() {
         return Err(Error::Invalid(fields));
     }
     if !caller.has_scope("users.invite") {
         return Err(Error::ScopeMissing("users.invite"));
     }
+    Ok(())
+}
+
+async fn find_or_create(
+    identity: &Identity,
+    wanted: Vec<AccountRequest>,
+) -> Result<Vec<user::Model>, Error> {
     let mut known = of_emails(identity.database.read(), &wanted).await?;
     if renew_invitations(identity, &known).await? {
         known = of_emails(identity.database.read(), &wanted).await?;
@@ -264,7 +277,7 @@ mod tests {
         requests: Vec<CreateInvitedUserRequest>,
     ) -> Result<Vec<User>, tonic::Status> {
         let mut organisation = fixture.account("users.invite").users();
-        let request = BatchCreateInvitedUsersRequest { requests };
+        let request = BatchCreateInvitedUsersRequest { requests, ..Default::default() };
         Ok(organisation.batch_create_invited_users(request).await?.into_inner().users)
     }
 
@@ -372,7 +385,7 @@ mod tests {
             let answer = caller.users().create_invited_user(wanted("ada@example.com", true)).await;
             assert_eq!(reason(answer), "SCOPE_MISSING");
             let requests = vec![wanted("ada@example.com", true)];
-            let request = BatchCreateInvitedUsersRequest { requests };
+            let request = BatchCreateInvitedUsersRequest { requests, ..Default::default() };
             let answer = caller.users().batch_create_invited_users(request).await;
             assert_eq!(reason(answer), "SCOPE_MISSING");
         }

@@ -11,7 +11,7 @@ use crate::{
     Identity,
     entity::{former_user, user},
     error::Error,
-    permissions::require_support,
+    permissions::{require_scope_or, require_support},
 };
 
 /// Returns one user by id. Of a removed account, only the identifier is known. For the accounts of others,
@@ -23,8 +23,8 @@ pub(crate) async fn get(
 ) -> Result<GetUserResponse, Error> {
     let GetUserRequest { id } = request;
     let id = Fields::only("id", parse_id(&id))?;
-    if id != caller.subject && !caller.has_scope("users.read") {
-        require_support(identity, caller).await?;
+    if id != caller.subject {
+        require_scope_or(caller, "users.read", require_support(identity, caller)).await?;
     }
     let user = find_all(identity, &[id]).await?.remove(&id).ok_or(Error::UserNotFound)?;
     Ok(GetUserResponse { user: Some(user) })

@@ -12,7 +12,7 @@ use crate::{
     Identity,
     entity::user::{self, Column, Status},
     error::Error,
-    permissions::require_support,
+    permissions::{require_scope_or, require_support},
 };
 
 /// Characters of a search for users.
@@ -63,7 +63,9 @@ pub(crate) async fn list(
     let (Some(page), Some(status), Some(query), Some(days)) = (page, status, query, days) else {
         return Err(Error::Invalid(fields));
     };
-    if !(query.contains('@') && caller.has_scope(super::SUSPEND)) {
+    if query.contains('@') {
+        require_scope_or(caller, super::SUSPEND, require_support(identity, caller)).await?;
+    } else {
         require_support(identity, caller).await?;
     }
 

@@ -10,7 +10,7 @@ use crate::{
     },
     error::Error,
     events::publish_change,
-    permissions::require_manager,
+    permissions::{require_manager, require_scope_or},
 };
 
 /// Suspends a user: the person is signed out everywhere at once and cannot sign in.
@@ -26,9 +26,7 @@ pub(crate) async fn suspend(
 ) -> Result<SuspendUserResponse, Error> {
     let SuspendUserRequest { id } = request;
     let id = Fields::only("id", parse_id(&id))?;
-    if !caller.has_scope(super::SUSPEND) {
-        require_manager(identity, caller).await?;
-    }
+    require_scope_or(caller, super::SUSPEND, require_manager(identity, caller)).await?;
 
     let now = identity.clock.now();
     let tx = identity.database.begin().await?;

@@ -12,6 +12,8 @@ use crate::{
 
 testkit::on_both_databases!(
     a_person_changes_their_own_account,
+    an_outdated_etag_changes_no_user,
+    a_retry_gets_the_invited_user_as_first_returned,
     another_phone_number_needs_the_password,
     a_new_password_ends_the_other_sessions,
     t16_a_suspended_user_is_signed_out_and_resuming_revives_no_session,
@@ -29,7 +31,7 @@ async fn invite(fixture: &TestService, email: &str, display_name: &str) -> User 
     let request = CreateInvitedUserRequest {
         email: email.to_owned(),
         display_name: display_name.to_owned(),
-        random_password: false,
+        ..Default::default()
     };
     let mut users = fixture.account("users.invite").users();
     users.create_invited_user(request).await.unwrap().into_inner().user.unwrap()
@@ -59,6 +61,51 @@ async fn refresh(fixture: &TestService, tokens: &SessionTokens) -> String {
 async fn changes(fixture: &TestService) -> usize {
     let events = db::outbox::Entity::find().all(fixture.database.read()).await.unwrap();
     events.iter().filter(|event| event.routing_key == "identity.user.changed.v1").count()
+}
+
+async fn a_retry_gets_the_invited_user_as_first_returned(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let mut users = fixture.account("users.invite").users();
+    let one = CreateInvitedUserRequest {
+        email: "ada@example.com".to_owned(),
+        request_id: fixture.new_id().to_string(),
+        ..Default::default()
+    };
+    let many = BatchCreateInvitedUsersRequest {
+        requests: vec![one.clone()],
+        request_id: fixture.new_id().to_string(),
+    };
+    for _ in 0..2 {
+        let created = users.create_invited_user(one.clone()).await.unwrap();
+        let user = created.into_inner().user.unwrap();
+        let batch = users.batch_create_invited_users(many.clone()).await.unwrap().into_inner();
+        assert_eq!([&user.display_name, &batch.users[0].display_name], ["", ""]);
+        let rename = RenameInvitedUserRequest { id: user.id, display_name: "Ada".to_owned() };
+        users.rename_invited_user(rename).await.unwrap();
+    }
+    let other = CreateInvitedUserRequest { email: "eve@example.com".to_owned(), ..one };
+    assert_eq!(reason(users.create_invited_user(other).await), "REQUEST_ID_REUSED");
+}
+
+async fn an_outdated_etag_changes_no_user(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let (person, _) = owner(&fixture).await;
+    let read = person.users().get_current_user(GetCurrentUserRequest {}).await.unwrap();
+    let read = read.into_inner().user.unwrap();
+    let rename = async |user: &User, name: &str| {
+        let wanted = User { display_name: name.to_owned(), ..user.clone() };
+        update(&person, wanted, &["display_name"], "").await
+    };
+    fixture.pass(Duration::seconds(1));
+    fixture.sign_in(OWNER).await.unwrap();
+    let renamed = rename(&read, "Grace").await.unwrap();
+    assert_eq!(reason(rename(&read, "Ada").await), "ETAG_MISMATCH");
+    let renamed = rename(&renamed, "Ada").await.unwrap();
+
+    // An earlier release knows nothing of etags.
+    let change = "UPDATE users SET locale = 'fr'";
+    fixture.database.write().execute_unprepared(change).await.unwrap();
+    assert_eq!(reason(rename(&renamed, "Eve").await), "ETAG_MISMATCH");
 }
 
 async fn a_person_changes_their_own_account(test_infra: TestInfra) {
@@ -343,7 +390,7 @@ async fn a_stored_number_stays_confirmed_when_a_client_sends_it_back(test_infra:
     let manager = fixture.manager();
     let ada = invite(&fixture, "ada@example.com", "Ada").await;
     let set = async |phone: &str| {
-        let wanted = User { phone: phone.to_owned(), ..ada.clone() };
+        let wanted = User { phone: phone.to_owned(), etag: String::new(), ..ada.clone() };
         update(&manager, wanted, &["display_name", "phone"], "").await
     };
     assert_eq!(violations(set("+9991234567").await), ["user.phone"]);

@@ -9,6 +9,7 @@ use crate::{
     Identity,
     authenticators::changes::{self, Change},
     device::network::ClientNetwork,
+    domain::etag,
     entity::{
         ticket,
         user::{self, Column},
@@ -93,6 +94,9 @@ pub(crate) async fn update(
         Some(verified) => lock_own(&tx, caller, verified, now).await?,
         None => user::lock(&tx, id).await?.ok_or(Error::UserNotFound)?,
     };
+    if !etag::matches(&wanted.etag, &before.etag()) {
+        return Err(Error::EtagMismatch);
+    }
     let mut after = before.clone();
     if let Some(name) = name.flatten() {
         after.display_name = name.into();

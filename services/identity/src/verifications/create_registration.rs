@@ -7,6 +7,7 @@ use crate::{
     Identity,
     entity::ticket::{self, Purpose},
     error::Error,
+    idempotency::RequestKey,
     links,
 };
 
@@ -19,19 +20,29 @@ pub(crate) async fn create_registration(
     caller: &Caller,
     request: CreateRegistrationRequest,
 ) -> Result<CreateRegistrationResponse, Error> {
-    let CreateRegistrationRequest { email, display_name, application_id, redirect_url, locale } =
-        request;
     let mut fields = Fields::default();
+    let key = RequestKey::read(identity, caller, &request, &request.request_id, &mut fields);
+    let CreateRegistrationRequest {
+        email,
+        display_name,
+        application_id,
+        redirect_url,
+        locale,
+        request_id: _,
+    } = request;
     let email = fields.read("email", EmailAddress::parse(&email));
     let name = fields.read("display_name", DisplayName::parse_optional(&display_name));
     let application = fields.read("application_id", parse_id(&application_id));
     let locale = fields.read("locale", Locale::parse(&locale));
-    let (Some(email), Some(name), Some(application), Some(locale)) =
-        (email, name, application, locale)
+    let (Some(email), Some(name), Some(application), Some(locale), []) =
+        (email, name, application, locale, fields.violations())
     else {
         return Err(Error::Invalid(fields));
     };
     require_scope(caller)?;
+    if let Some(first) = key.replay(identity).await? {
+        return Ok(first);
+    }
     let application = Application::read(identity, caller, application).await?;
     let mut registered = application.redirect_urls.iter();
     let return_to = registered.find(|url| redirect_url.is_empty() || **url == redirect_url);
@@ -52,7 +63,9 @@ pub(crate) async fn create_registration(
     });
     let registration = Some(into_registration(link.clone()));
     let tx = identity.database.begin().await?;
+    if let Some(first) = key.claim(identity, &tx).await? {
+        return Ok(first);
+    }
     links::send(identity, &tx, link, AccountMail::Registration).await?;
-    tx.commit().await?;
-    Ok(CreateRegistrationResponse { registration })
+    key.commit(tx, CreateRegistrationResponse { registration }).await
 }

@@ -7,6 +7,7 @@ use crate::{
     Identity,
     entity::ticket::{self, Purpose},
     error::Error,
+    idempotency::RequestKey,
     links::{self, codes::is_phone},
 };
 
@@ -19,15 +20,22 @@ pub(crate) async fn send_code(
     caller: &Caller,
     request: SendVerificationCodeRequest,
 ) -> Result<SendVerificationCodeResponse, Error> {
-    let SendVerificationCodeRequest { email, phone, locale, application_id } = request;
     let mut fields = Fields::default();
+    let key = RequestKey::read(identity, caller, &request, &request.request_id, &mut fields);
+    let SendVerificationCodeRequest { email, phone, locale, application_id, request_id: _ } =
+        request;
     let address = read_address(&mut fields, &email, &phone);
     let locale = fields.read("locale", Locale::parse(&locale));
     let application = fields.read_optional("application_id", &application_id, parse_id);
-    let (Some(address), Some(locale), Some(application)) = (address, locale, application) else {
+    let (Some(address), Some(locale), Some(application), []) =
+        (address, locale, application, fields.violations())
+    else {
         return Err(Error::Invalid(fields));
     };
     require_scope(caller)?;
+    if let Some(first) = key.replay(identity).await? {
+        return Ok(first);
+    }
     if is_phone(&address) && !identity.can_send_sms {
         return Err(Error::PhonesUnsupported);
     }
@@ -57,7 +65,9 @@ pub(crate) async fn send_code(
         None => code,
     };
     let tx = identity.database.begin().await?;
+    if let Some(first) = key.claim(identity, &tx).await? {
+        return Ok(first);
+    }
     links::send(identity, &tx, code, AccountMail::VerificationCode).await?;
-    tx.commit().await?;
-    Ok(SendVerificationCodeResponse { expires_at })
+    key.commit(tx, SendVerificationCodeResponse { expires_at }).await
 }

@@ -12,6 +12,7 @@ use crate::{
 testkit::on_both_databases!(
     every_code_works_until_it_expires,
     wrong_codes_are_counted_together,
+    a_retry_sends_no_second_message_and_is_not_limited,
     t17_of_fifty_right_codes_one_succeeds,
     a_phone_gets_its_code_by_sms,
     a_registration_leads_back_to_its_application,
@@ -147,7 +148,38 @@ fn registration(redirect_url: &str) -> CreateRegistrationRequest {
         application_id: Uuid::from_u128(7).to_string(),
         redirect_url: redirect_url.to_owned(),
         locale: "de".to_owned(),
+        request_id: String::new(),
     }
+}
+
+async fn a_retry_sends_no_second_message_and_is_not_limited(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let portal = fixture.account("verifications.create");
+    let code = SendVerificationCodeRequest {
+        email: ADA.to_owned(),
+        request_id: fixture.new_id().to_string(),
+        ..Default::default()
+    };
+    let link =
+        CreateRegistrationRequest { request_id: fixture.new_id().to_string(), ..registration("") };
+    let mut verifications = portal.verifications();
+    let mut answers = Vec::new();
+    for _ in 0..5 {
+        let sent = verifications.send_verification_code(code.clone()).await.unwrap();
+        let created = verifications.create_registration(link.clone()).await.unwrap();
+        answers.push((sent.into_inner(), created.into_inner()));
+        fixture.pass(Duration::seconds(1));
+    }
+    answers.dedup();
+    assert_eq!(answers.len(), 1);
+    assert_eq!(ticket::Entity::find().all(fixture.database.read()).await.unwrap().len(), 2);
+
+    let other = SendVerificationCodeRequest { email: "eve@example.com".to_owned(), ..code.clone() };
+    assert_eq!(reason(verifications.send_verification_code(other).await), "REQUEST_ID_REUSED");
+    let code = SendVerificationCodeRequest { request_id: "7".to_owned(), ..code };
+    assert_eq!(violations(verifications.send_verification_code(code).await), ["request_id"]);
+    let link = CreateRegistrationRequest { request_id: "7".to_owned(), ..link };
+    assert_eq!(violations(verifications.create_registration(link).await), ["request_id"]);
 }
 
 async fn a_registration_leads_back_to_its_application(test_infra: TestInfra) {

@@ -33,7 +33,10 @@ pub(crate) async fn list_own(
         .column(Column::Id)
         .filter(application_access::Column::SubjectId.eq(call.subject));
     // Without the identity service, the rest of the list is still of use.
-    let account = account_of(service, call.subject, false).await.ok();
+    let account = match call.is_person() {
+        true => account_of(service, call.subject, false).await.ok(),
+        false => None,
+    };
     let registered_with = account.and_then(|it| parse_id(&it.sign_up?.application_id).ok());
     let is_registered = Column::Id.is_in(registered_with).and(Column::IsOpen.eq(true));
     let rows = application::Entity::find()

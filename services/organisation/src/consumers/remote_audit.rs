@@ -188,8 +188,11 @@ fn service_account_action(message: &Message) -> Option<RemoteAction> {
         ServiceAccountChange::SecretRotated => "service_accounts.rotate_secret",
         ServiceAccountChange::Disabled => "service_accounts.disable",
         ServiceAccountChange::Enabled => "service_accounts.enable",
+        ServiceAccountChange::Scopes => "service_accounts.set_scopes",
         ServiceAccountChange::Deleted => ACCOUNT_DELETED,
     };
+    let scopes = [("added_scopes", &event.added_scopes), ("removed_scopes", &event.removed_scopes)];
+    let scopes = scopes.into_iter().filter(|(_, scopes)| !scopes.is_empty());
     let organisation = match event.organisation_id.as_str() {
         "" => PLATFORM,
         id => parse_id(id).ok()?,
@@ -201,7 +204,7 @@ fn service_account_action(message: &Message) -> Option<RemoteAction> {
         at: message.time,
         organisation,
         target: ("service_account", Some(account)),
-        details: Vec::new(),
+        details: scopes.map(|(name, scopes)| format!("{name}={}", scopes.join(" "))).collect(),
     })
 }
 
@@ -270,13 +273,16 @@ mod tests {
         let account = Uuid::from_u128(9).to_string();
         let event = ServiceAccountChanged {
             service_account_id: account.clone(),
-            change: ServiceAccountChange::SecretRotated.into(),
+            change: ServiceAccountChange::Scopes.into(),
             actor_id: owner.id.to_string(),
             organisation_id: root.clone(),
+            added_scopes: Vec::new(),
+            removed_scopes: vec!["verifications.create".to_owned()],
         };
         let message = message(&fixture, SERVICE_ACCOUNT_CHANGED, event.encode_to_vec());
         handle(&fixture.service, message).await.unwrap();
-        let found = history(&owner, &root, "service_accounts.rotate_secret").await.remove(0);
+        let found = history(&owner, &root, "service_accounts.set_scopes").await.remove(0);
+        assert_eq!(found.details, ["removed_scopes=verifications.create"]);
         assert_eq!((found.target_id, found.actor_id), (account, owner.id.to_string()));
     }
 
@@ -346,6 +352,7 @@ mod tests {
             change: ServiceAccountChange::Deleted.into(),
             actor_id: owner.id.to_string(),
             organisation_id: String::new(),
+            ..Default::default()
         };
         let message = message(&fixture, SERVICE_ACCOUNT_CHANGED, event.encode_to_vec());
         handle(&fixture.service, message).await.unwrap();

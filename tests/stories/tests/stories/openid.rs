@@ -2,6 +2,7 @@
 
 mod access_tokens;
 mod claims;
+mod client_credentials;
 mod lost_access;
 mod prompts;
 pub mod scene;

@@ -24,6 +24,7 @@ pub(super) async fn list(
     SignedIn(person): SignedIn,
 ) -> Result<Response, Problem> {
     let tabs = tabs(&gateway, &person, "directories").await?;
-    let listed = gateway.directories(person).list_directories(ListDirectoriesRequest {}).await?;
+    let request = ListDirectoriesRequest::default();
+    let listed = gateway.directories(person).list_directories(request).await?;
     Ok(page(StatusCode::OK, Directories { tabs, directories: listed.into_inner().directories }))
 }

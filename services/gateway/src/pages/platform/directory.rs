@@ -194,7 +194,10 @@ async fn save(
     let mut directories = gateway.directories(person.clone());
     let saved = if id == NEW {
         directories
-            .create_directory(CreateDirectoryRequest { directory: Some(typed) })
+            .create_directory(CreateDirectoryRequest {
+                directory: Some(typed),
+                ..Default::default()
+            })
             .await?
             .into_inner()
             .directory

@@ -1,9 +1,11 @@
 use api::{
     identity::v1::{
         DeleteServiceAccountRequest, GetServiceAccountRequest, RotateServiceAccountSecretRequest,
-        ServiceAccount, UpdateServiceAccountRequest,
+        ServiceAccount, SetServiceAccountScopesRequest, UpdateServiceAccountRequest,
     },
-    organisation::v1::GetOrganisationRequest,
+    organisation::v1::{
+        CreateMembershipRequest, GetOrganisationRequest, ListSubjectMembershipsRequest, Membership,
+    },
 };
 use askama::Template;
 use axum::{
@@ -11,12 +13,17 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse as _, Redirect, Response},
 };
+use kernel::SCOPES;
 use service::Auth;
 
-use super::{programs::scope_in_words, service_accounts::NewSecret, tabs};
+use super::{
+    organisation_field::find_organisation, programs::scope_in_words, service_accounts::NewSecret,
+    tabs,
+};
 use crate::{
     http::{clients::Gateway, problem::Problem, timestamp::moment},
     pages::{form_messages, overlap, tabs::Tabs},
+    translate,
     web::{FormErrors, FormRejection, SignedIn, Submitted, language, page},
 };
 
@@ -27,6 +34,10 @@ struct OneAccount {
     account: ServiceAccount,
     /// The name of the organisation that the account is bound to; may be empty.
     organisation: String,
+    /// The first 100 memberships, with their applications.
+    memberships: Vec<Membership>,
+    /// The typed name of the organisation to join.
+    typed: String,
     errors: FormErrors,
 }
 
@@ -50,7 +61,19 @@ impl OneAccount {
             let found = gateway.organisations(person.clone()).get_organisation(request).await?;
             found.into_inner().organisation.unwrap_or_default().display_name
         };
-        Ok(Self { tabs, account, organisation, errors })
+        let request = ListSubjectMembershipsRequest {
+            user_id: account.id.clone(),
+            page_size: 100,
+            show_applications: true,
+            ..Default::default()
+        };
+        let listed = gateway.memberships(person.clone()).list_subject_memberships(request).await?;
+        let memberships = listed.into_inner().memberships;
+        Ok(Self { tabs, account, organisation, memberships, typed: String::new(), errors })
+    }
+
+    fn has(&self, scope: &str) -> bool {
+        self.account.scopes.iter().any(|it| it == scope)
     }
 
     /// Returns the time until which the earlier secret is valid. Empty if it is not.
@@ -108,9 +131,20 @@ pub(super) async fn change(
                     update_mask: Some(prost_types::FieldMask {
                         paths: vec!["disabled".to_owned()],
                     }),
+                    etag: String::new(),
                 };
                 accounts.update_service_account(request).await?;
             }
+            "scopes" => {
+                let ticked = SCOPES.into_iter().filter(|scope| !form.text(scope).is_empty());
+                let request = SetServiceAccountScopesRequest {
+                    id,
+                    scopes: ticked.map(str::to_owned).collect(),
+                    etag: form.text("etag").to_owned(),
+                };
+                accounts.set_service_account_scopes(request).await?;
+            }
+            "join" => join(&gateway, &person, id, form.text("organisation").trim()).await?,
             // No button sends anything else.
             _ => {}
         }
@@ -120,5 +154,29 @@ pub(super) async fn change(
         Ok(response) => return Ok(response),
         Err(rejection) => rejection.explain(form_messages::SERVICE_ACCOUNT)?,
     };
-    Ok(page(errors.status(), OneAccount::read(&gateway, &person, &id, errors).await?))
+    let status = errors.status();
+    let content = OneAccount::read(&gateway, &person, &id, errors).await?;
+    Ok(page(status, OneAccount { typed: form.text("organisation").to_owned(), ..content }))
+}
+
+/// Makes an account a member of the organisation with this name, with its default role.
+async fn join(
+    gateway: &Gateway,
+    person: &Auth,
+    account: String,
+    name: &str,
+) -> Result<(), FormRejection> {
+    let mut errors = FormErrors::default();
+    if name.is_empty() {
+        errors.add("organisation", translate("account-join-empty"));
+    }
+    let found = find_organisation(gateway, person, name, &mut errors).await?;
+    let request = CreateMembershipRequest {
+        organisation_id: found.filter(|id| !id.is_empty()).ok_or(errors)?,
+        user_id: account,
+        is_service_account: true,
+        ..Default::default()
+    };
+    gateway.memberships(person.clone()).create_membership(request).await?;
+    Ok(())
 }

@@ -413,6 +413,16 @@ impl ServiceAccountService for FakeServices {
         }))
     }
 
+    async fn set_service_account_scopes(
+        &self,
+        request: Request<identity::SetServiceAccountScopesRequest>,
+    ) -> Answer<identity::SetServiceAccountScopesResponse> {
+        self.keep("SetServiceAccountScopes", request)?;
+        Ok(Response::new(identity::SetServiceAccountScopesResponse {
+            service_account: service_account(),
+        }))
+    }
+
     async fn delete_service_account(
         &self,
         request: Request<identity::DeleteServiceAccountRequest>,

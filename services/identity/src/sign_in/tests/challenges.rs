@@ -244,7 +244,7 @@ async fn without_an_sms_gateway_codes_go_by_email(test_infra: TestInfra) {
     assert_eq!(fixture.enter_code(&token).await, OWNER.0);
     assert_eq!(
         reason(fixture.answer(&token, Answer::Phone(String::new())).await),
-        "InvalidArgument"
+        "INVALID_ARGUMENT"
     );
     fixture.answer(&token, Answer::Phone(PHONE.to_owned())).await.unwrap();
     let user = fixture.complete(&token).await.unwrap().user.unwrap();

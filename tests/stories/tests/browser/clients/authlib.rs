@@ -1,11 +1,12 @@
 //! Authlib, a library for Python, uses every endpoint of OpenID Connect.
 
-use serde_json::json;
+use serde_json::{Value, json};
+use tokio::process::Command;
 
 use super::Company;
 use crate::{
     application::{Application, Library, claims},
-    browser::Browser,
+    browser::{Browser, variable},
 };
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -53,4 +54,28 @@ async fn authlib_signs_in_refreshes_introspects_revokes_and_signs_out() {
     browser.sees("Nobody is signed in.").await;
     browser.press("Sign in").await;
     browser.sees("Password").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn authlib_gets_and_validates_the_token_of_a_service_account() {
+    let company = Company::start().await;
+    let payroll = company.add_api("Payroll").await;
+    let archive = company.add_api("Archive").await;
+    let (job, secret) = company.add_service_account("nightly-export").await;
+    company.give_new_role(&archive, &job, "reader").await;
+    let run = async || {
+        let output = Command::new("python3")
+            .arg(concat!(env!("CARGO_MANIFEST_DIR"), "/clients/authlib_service.py"))
+            .args([&company.platform.http, &job, &secret, &payroll, &archive])
+            .env("PYTHONPATH", variable("USHER_TEST_AUTHLIB"))
+            .output()
+            .await
+            .expect("Python");
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        serde_json::from_slice::<Value>(&output.stdout).expect("JSON")
+    };
+    company.give_new_role(&payroll, &job, "guest").await;
+    assert_eq!(run().await, json!({ "status": 403, "caller": null, "other_audience": 401 }));
+    company.give_new_role(&payroll, &job, "reader").await;
+    assert_eq!(run().await, json!({ "status": 200, "caller": job, "other_audience": 401 }));
 }

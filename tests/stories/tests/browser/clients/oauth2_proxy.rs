@@ -2,7 +2,7 @@
 
 use std::process::Stdio;
 
-use serde_json::json;
+use serde_json::{Value, json};
 use stories::free_address;
 use testkit::eventually;
 use tokio::process::{Child, Command};
@@ -54,6 +54,31 @@ async fn signing_out_at_oauth2_proxy_ends_the_session_at_usher() {
     telephone.sees(SITE).await;
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn oauth2_proxy_admits_a_service_account_with_the_allowed_role() {
+    let company = Company::start().await;
+    let proxy = Proxy::start(&company).await;
+    let other = company.add_api("Payroll").await;
+    let (monitor, secret) = company.add_service_account("monitor").await;
+    let http = testkit::http::builder().redirect(reqwest::redirect::Policy::none());
+    let http = http.build().expect("a client");
+    let status_with_token_for = async |application: &str| {
+        let form = [("grant_type", "client_credentials"), ("audience", application)];
+        let request = http.post(company.owner.url("/oauth2/token")).form(&form);
+        let answer = request.basic_auth(&monitor, Some(&secret)).send().await.expect("an answer");
+        let tokens: Value = answer.json().await.expect("JSON");
+        let token = tokens["access_token"].as_str().expect("a token");
+        http.get(&proxy.url).bearer_auth(token).send().await.expect("an answer").status()
+    };
+    company.give_new_role(&proxy.id, &monitor, "guest").await;
+    assert_eq!(status_with_token_for(&proxy.id).await, 403);
+    for application in [&proxy.id, &other] {
+        company.give_new_role(application, &monitor, "editor").await;
+    }
+    assert_eq!(status_with_token_for(&proxy.id).await, 200);
+    assert_eq!(status_with_token_for(&other).await, 403);
+}
+
 /// The text of the site behind the proxy.
 const SITE: &str = "Authenticated";
 
@@ -91,6 +116,8 @@ impl Proxy {
                 "--email-domain=*",
                 "--oidc-groups-claim=roles",
                 "--allowed-group=editor",
+                "--skip-jwt-bearer-tokens",
+                "--bearer-token-login-fallback=false",
                 &format!("--backend-logout-url={issuer}/oauth2/logout?id_token_hint={{id_token}}"),
             ])
             // These settings have nothing to do with Usher.
