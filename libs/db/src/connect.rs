@@ -70,6 +70,7 @@ pub enum Engine {
 pub struct Database {
     pools: Pools,
     reader: Arc<Connection>,
+    custom_reader: Arc<Connection>,
     writer: Arc<Connection>,
     published: Arc<Published>,
 }
@@ -94,7 +95,13 @@ impl Database {
             }
         };
         let [reader, writer] = targets.map(|it| Arc::new(Connection::new(it, observer.clone())));
-        Self { pools, reader, writer, published }
+        let custom_reader = match &pools {
+            Pools::Postgres(pool) => {
+                Arc::new(Connection::new(Target::PostgresCustomPlans(pool.clone()), observer))
+            }
+            Pools::Sqlite { .. } => reader.clone(),
+        };
+        Self { pools, reader, custom_reader, writer, published }
     }
 
     /// Returns this connection with an observer that is called after each statement.
@@ -139,6 +146,14 @@ impl Database {
     /// The connections for reads outside a transaction. On SQLite, they refuse to write.
     pub fn read(&self) -> &Connection {
         &self.reader
+    }
+
+    /// The connections for reads whose best plan depends on their values, such as a filter by a role that may be rare.
+    ///
+    /// After five runs, PostgreSQL would keep a generic plan for an average organisation. Here it plans each statement
+    /// again, which also costs two more round trips.
+    pub fn read_with_custom_plans(&self) -> &Connection {
+        &self.custom_reader
     }
 
     /// The connections for a single statement that writes.

@@ -28,6 +28,8 @@ pub struct Connection {
 
 pub(crate) enum Target {
     Postgres(Arc<Pool>),
+    /// Plans each statement for its values.
+    PostgresCustomPlans(Arc<Pool>),
     PostgresTransaction(Box<Mutex<Lease>>),
     Sqlite(DatabaseConnection),
     SqliteTransaction(DatabaseTransaction),
@@ -42,7 +44,7 @@ impl Connection {
         let target = match &self.target {
             Target::Postgres(pool) => {
                 let mut lease = pool.acquire().await?;
-                lease.begin().await.map_err(failed)?;
+                lease.begin("BEGIN").await.map_err(failed)?;
                 Target::PostgresTransaction(Box::new(Mutex::new(lease)))
             }
             Target::Sqlite(pool) => {
@@ -91,7 +93,9 @@ impl Connection {
         match &self.target {
             Target::Sqlite(pool) => Some(pool.into()),
             Target::SqliteTransaction(tx) => Some(tx.into()),
-            Target::Postgres(_) | Target::PostgresTransaction(_) => None,
+            Target::Postgres(_)
+            | Target::PostgresCustomPlans(_)
+            | Target::PostgresTransaction(_) => None,
         }
     }
 
@@ -101,6 +105,14 @@ impl Connection {
     ) -> Result<T, DbErr> {
         let answer = match &self.target {
             Target::Postgres(pool) => pool.acquire().await?.run(send).await,
+            Target::PostgresCustomPlans(pool) => {
+                // Behind PgBouncer, a setting is safe only within a transaction.
+                let mut lease = pool.acquire().await?;
+                let begin = "BEGIN; SET LOCAL plan_cache_mode = force_custom_plan";
+                lease.begin(begin).await.map_err(failed)?;
+                let answer = lease.run(send).await.map_err(failed)?;
+                lease.commit().await.map(|()| answer)
+            }
             Target::PostgresTransaction(lease) => lease.lock().await.run(send).await,
             _ => unreachable!("the caller has asked for the engine"),
         };

@@ -200,10 +200,11 @@ impl Lease {
         answer
     }
 
-    pub(crate) async fn begin(&mut self) -> sqlx::Result<()> {
+    /// Begins a transaction with `BEGIN`, and any further statements in the same message.
+    pub(crate) async fn begin(&mut self, sql: &'static str) -> sqlx::Result<()> {
         // If the caller goes away now, the server may begin the transaction all the same.
         self.in_transaction = true;
-        self.run(|connection| connection.execute("BEGIN")).await.map(drop)
+        self.run(|connection| connection.execute(sql)).await.map(drop)
     }
 
     pub(crate) async fn commit(mut self) -> sqlx::Result<()> {

@@ -233,11 +233,10 @@ mod tests {
     /// The most rows that a step of a query may handle. Lists count up to 1000 matches.
     const MAX_ROWS: u64 = 2_500;
 
-    /// This covers the plans for the actual values. A generic plan, which PostgreSQL may use instead, can be worse.
+    /// Each list runs often enough for PostgreSQL to keep a generic plan, if it may.
     #[tokio::test(flavor = "multi_thread")]
     async fn lists_read_little_of_a_large_organisation() {
-        let (fixture, plans) =
-            TestService::start(true, &["plan_cache_mode = force_custom_plan"]).await.unwrap();
+        let (fixture, plans) = TestService::start(true, &[]).await.unwrap();
         // Statistics from all rows are the same in every run, and so are the plans.
         let all_rows = "SET default_statistics_target = 1000";
         fixture.connection().execute_unprepared(all_rows).await.unwrap();
@@ -256,6 +255,9 @@ mod tests {
         let mut plans = plans.into_inner();
         let mut slow = Vec::new();
         for listing in listings(&population) {
+            for _ in 0..9 {
+                fixture.page(&population, &listing, "").await.unwrap();
+            }
             plans.take(1).unwrap();
             for _ in 0..3 {
                 fixture.page(&population, &listing, "").await.unwrap();

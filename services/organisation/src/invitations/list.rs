@@ -78,6 +78,11 @@ pub(crate) async fn list(
         }
         false => Extent::Organisation(id),
     };
+    let is_filtered = inviter.or(application).is_some() || source.is_some() || !query.is_empty();
+    let planned = match is_filtered || recursive && !only_total {
+        true => service.database.read_with_custom_plans(),
+        false => database,
+    };
     let mut wanted = invitation::Entity::find()
         .filter(place.contains(Column::OrganisationId))
         .filter(invitation::in_delivery_states(&delivered))
@@ -93,13 +98,13 @@ pub(crate) async fn list(
     let in_states = states.into_iter().flat_map(|state| invitation::in_state(state, now));
     let parts: Vec<_> = in_states.map(|in_state| wanted.clone().filter(in_state)).collect();
     if only_total {
-        let total_size = count(database, parts).await?;
+        let total_size = count(planned, parts).await?;
         return Ok(ListInvitationsResponse { total_size, ..Default::default() });
     }
     let mut rows = Vec::new();
     for part in &parts {
         let some = page.apply(part.clone(), None::<Column>, Column::Id);
-        rows.extend(some.all(database).await?);
+        rows.extend(some.all(planned).await?);
     }
     rows.sort_by_key(|row| row.id);
     rows.dedup_by_key(|row| row.id);
@@ -115,7 +120,7 @@ pub(crate) async fn list(
     let total_size = match found {
         _ if !show_total => 0,
         Some(found) => found,
-        None => count(database, parts).await?,
+        None => count(planned, parts).await?,
     };
     Ok(ListInvitationsResponse { invitations, next_page_token: page.next_page_token, total_size })
 }

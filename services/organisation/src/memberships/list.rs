@@ -126,8 +126,12 @@ pub(crate) async fn list(
     ];
     let of_members = of_members.into_iter().flatten().collect();
     let filter = Filter { place, state, role, application, of_members, query, now };
-    let rows = filter.rows(database, &page).await?;
-    let total_size = if show_total { filter.count(database).await? } else { 0 };
+    let planned = match filter.role.is_some() || filter.query.is_some() || application.is_some() {
+        true => service.database.read_with_custom_plans(),
+        false => database,
+    };
+    let rows = filter.rows(planned, &page).await?;
+    let total_size = if show_total { filter.count(planned).await? } else { 0 };
     let page = page.cut_ordered(rows, |row| row.place(&page));
     let places: Vec<_> = page.rows.iter().map(Row::organisation).collect();
     let members: Vec<_> = page.rows.iter().filter_map(Row::member).cloned().collect();
