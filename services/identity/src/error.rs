@@ -1,7 +1,7 @@
 use std::time::Duration;
 
 use db::DbErr;
-use kernel::Fields;
+use kernel::{Fields, Uuid};
 use service::{internal, invalid, refusal, unavailable};
 use tonic::{
     Code::{
@@ -32,7 +32,8 @@ pub(crate) enum Error {
     LinkExpired,
     LinkRevoked,
     LinkUsed,
-    ServiceAccountExists,
+    /// The existing account, unless it was deleted just now. The same holds for directories.
+    ServiceAccountExists(Option<Uuid>),
     ServiceAccountNotFound,
     SessionNotFound,
     PermissionMissing(&'static str),
@@ -72,8 +73,8 @@ pub(crate) enum Error {
     DirectoryNotFound,
     EtagMismatch,
     RequestIdReused,
-    DirectoryExists,
-    DirectoryDomainTaken(String),
+    DirectoryExists(Option<Uuid>),
+    DirectoryDomainTaken(String, Option<Uuid>),
     TooManyDirectories,
     DirectoryUnavailable,
     LdapSearchFailed {
@@ -106,6 +107,7 @@ impl From<Error> for Status {
         let plain = |code, reason, message: &str| refusal(DOMAIN, code, reason, message, &[], None);
         let with = |code, reason, message: &str, key, value| refusal(DOMAIN, code, reason, message, &[(key, value)], None);
         let retry = |code, reason, message: &str, wait| refusal(DOMAIN, code, reason, message, &[], Some(wait));
+        let named = |key, id: Option<Uuid>| Vec::from_iter(id.map(|id| (key, id.to_string())));
         match error {
             Error::Invalid(fields) => invalid(&fields),
             Error::CredentialsInvalid => plain(Unauthenticated, "CREDENTIALS_INVALID", "the email address or the password is wrong"),
@@ -121,7 +123,7 @@ impl From<Error> for Status {
             Error::LinkExpired => plain(FailedPrecondition, "LINK_EXPIRED", "this link has expired; ask for a new one"),
             Error::LinkRevoked => plain(FailedPrecondition, "LINK_REVOKED", "this invitation can no longer be accepted; ask for a new one"),
             Error::LinkUsed => plain(FailedPrecondition, "LINK_USED", "this link was used before; sign in instead"),
-            Error::ServiceAccountExists => plain(AlreadyExists, "SERVICE_ACCOUNT_EXISTS", "a service account with this name already exists; choose another name"),
+            Error::ServiceAccountExists(id) => refusal(DOMAIN, AlreadyExists, "SERVICE_ACCOUNT_EXISTS", "a service account with this name already exists; choose another name", &named("service_account_id", id), None),
             Error::ServiceAccountNotFound => plain(NotFound, "SERVICE_ACCOUNT_NOT_FOUND", "there is no such service account"),
             Error::PermissionMissing(permission) => with(PermissionDenied, "PERMISSION_MISSING", "you lack a permission at the platform", "permission", permission.to_owned()),
             Error::PermissionAndScopeMissing { permission, scope } => refusal(DOMAIN, PermissionDenied, "PERMISSION_MISSING", format!("the service account needs the scope {scope}, or the permission {permission} at the platform"), &[("permission", permission.to_owned()), ("scope", scope.to_owned())], None),
@@ -153,8 +155,8 @@ impl From<Error> for Status {
             Error::EtagMismatch => plain(Aborted, "ETAG_MISMATCH", "it was changed since you read it; read it again"),
             Error::RequestIdReused => plain(AlreadyExists, "REQUEST_ID_REUSED", "this request_id was already used for a different request; choose a new one"),
             Error::DirectoryNotFound => plain(NotFound, "DIRECTORY_NOT_FOUND", "there is no such directory"),
-            Error::DirectoryExists => plain(AlreadyExists, "DIRECTORY_EXISTS", "another directory has this issuer; add the domains to that one"),
-            Error::DirectoryDomainTaken(domain) => with(AlreadyExists, "DIRECTORY_DOMAIN_TAKEN", "another directory has this domain; remove it there first", "domain", domain),
+            Error::DirectoryExists(id) => refusal(DOMAIN, AlreadyExists, "DIRECTORY_EXISTS", "another directory has this issuer; add the domains to that one", &named("directory_id", id), None),
+            Error::DirectoryDomainTaken(domain, id) => refusal(DOMAIN, AlreadyExists, "DIRECTORY_DOMAIN_TAKEN", "another directory has this domain; remove it there first", &[vec![("domain", domain)], named("directory_id", id)].concat(), None),
             Error::TooManyDirectories => plain(FailedPrecondition, "TOO_MANY_DIRECTORIES", "the platform has 100 directories; delete one first"),
             Error::DirectoryUnavailable => plain(FailedPrecondition, "DIRECTORY_UNAVAILABLE", "the identity provider or LDAP server is unavailable; try again later"),
             Error::LdapSearchFailed { cause, hint } => with(FailedPrecondition, "DIRECTORY_UNAVAILABLE", &format!("the LDAP search has failed; the platform owner must {hint}"), "cause", cause.to_owned()),

@@ -236,6 +236,11 @@ pub(crate) fn reason<T>(answer: Result<T, Status>) -> String {
     info.map_or_else(|| format!("{:?}", status.code()), |info| info.reason)
 }
 
+/// One value in the metadata of an error.
+pub(crate) fn metadata<T>(answer: Result<T, Status>, key: &str) -> Option<String> {
+    answer.err()?.get_details_error_info()?.metadata.remove(key)
+}
+
 /// The fields that an error reports as invalid.
 pub(crate) fn violations<T>(answer: Result<T, Status>) -> Vec<String> {
     let Err(status) = answer else { return Vec::new() };

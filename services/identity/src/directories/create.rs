@@ -1,6 +1,8 @@
 use api::identity::v1::{CreateDirectoryRequest, CreateDirectoryResponse};
 use kernel::{Fields, Mask};
-use sea_orm::{EntityTrait, IntoActiveModel, PaginatorTrait, sea_query::OnConflict};
+use sea_orm::{
+    ColumnTrait, EntityTrait, IntoActiveModel, PaginatorTrait, QueryFilter, sea_query::OnConflict,
+};
 use service::Caller;
 
 use super::{
@@ -56,7 +58,9 @@ pub(crate) async fn create(
     let insert =
         directory::Entity::insert(settings.row.clone().into_active_model()).on_conflict(taken);
     if insert.exec_without_returning(&*tx).await? == 0 {
-        return Err(Error::DirectoryExists);
+        let has_issuer = directory::Column::Issuer.eq(&settings.row.issuer);
+        let existing = directory::Entity::find().filter(has_issuer).one(&*tx).await?;
+        return Err(Error::DirectoryExists(existing.map(|it| it.id)));
     }
     settings.save_domains(&tx).await?;
     publish_change(identity, &tx, caller, &settings.row, &settings.domains, Vec::new()).await?;

@@ -133,10 +133,11 @@ impl Settings {
             .exec_without_returning(&**tx)
             .await?;
         let stored = directory_domain::of(tx, id).await?;
-        match self.domains.iter().find(|domain| !stored.contains(domain)) {
-            Some(domain) => Err(Error::DirectoryDomainTaken(domain.clone())),
-            None => Ok(()),
-        }
+        let Some(domain) = self.domains.iter().find(|domain| !stored.contains(domain)) else {
+            return Ok(());
+        };
+        let existing = directory_domain::Entity::find_by_id(domain.clone()).one(&**tx).await?;
+        Err(Error::DirectoryDomainTaken(domain.clone(), existing.map(|it| it.directory_id)))
     }
 }
 

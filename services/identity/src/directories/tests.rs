@@ -11,7 +11,7 @@ use tonic::Status;
 use crate::{
     Identity,
     entity::{directory, ticket, user},
-    testing::{OWNER, STAFF, TestService, reason, staff, violations},
+    testing::{OWNER, STAFF, TestService, metadata, reason, staff, violations},
 };
 
 mod providers;
@@ -153,8 +153,11 @@ async fn a_domain_and_an_issuer_have_one_directory(test_infra: TestInfra) {
     assert_eq!(first.client_secret, "");
     let same = Directory { client_secret: "secret".to_owned(), ..first.clone() };
     assert_eq!(reason(create(&fixture, same.clone()).await), "DIRECTORY_EXISTS");
-    let other = Directory { issuer: "https://id.example".to_owned(), ..same };
+    let other = Directory { issuer: "https://id.example".to_owned(), ..same.clone() };
     assert_eq!(reason(create(&fixture, other.clone()).await), "DIRECTORY_DOMAIN_TAKEN");
+    for taken in [same, other.clone()] {
+        assert_eq!(metadata(create(&fixture, taken).await, "directory_id").unwrap(), first.id);
+    }
     let second = create(&fixture, Directory { domains: vec!["Other.Example".to_owned()], ..other })
         .await
         .unwrap();
@@ -226,6 +229,7 @@ async fn joining_ends_the_sessions_and_removes_the_password(test_infra: TestInfr
         user: Some(User { must_change_password: true, ..user }),
         update_mask,
         password: String::new(),
+        etag: String::new(),
     };
     assert_eq!(reason(fixture.manager().users().update_user(request).await), "DIRECTORY_REQUIRED");
 }
@@ -447,7 +451,7 @@ async fn the_help_desk_sees_that_a_domain_was_removed(test_infra: TestInfra) {
     let status = fixture.sign_in_status(&id).await;
     assert_eq!(status.directory_display_name, directory.display_name);
     assert!(!status.is_domain_removed);
-    let request = SendPasswordResetRequest { id: id.clone() };
+    let request = SendPasswordResetRequest { id: id.clone(), ..Default::default() };
     let answer = fixture.helpdesk().users().send_password_reset(request).await;
     assert_eq!(reason(answer), "DIRECTORY_REQUIRED");
 

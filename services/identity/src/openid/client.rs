@@ -161,6 +161,13 @@ impl Client {
         });
     }
 
+    /// Leaves out the flat roles that are not held in `access`, for a service account's token for one organisation.
+    ///
+    /// It adds none, because a school's `admin` must not become an `admin` of the whole application.
+    pub(super) fn retain_held_roles(&mut self) {
+        self.roles.retain(|role| self.access.iter().any(|it| it.roles.contains(role)));
+    }
+
     /// Returns true if everybody can create an account for the application.
     pub(super) fn has_registration(&self) -> bool {
         self.application.registration() == ApplicationRegistration::Everybody

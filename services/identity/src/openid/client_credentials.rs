@@ -54,6 +54,9 @@ pub(super) async fn issue(
     }
     let key = keys::signing(identity, client.algorithm()).await?;
     let organisation = parse_id(&organisation_id).ok();
+    if organisation.is_some() {
+        client.retain_held_roles();
+    }
     Ok(IssueTokensResponse {
         access_token: service_token::write(identity, &key, &client, &account, organisation)?,
         expires_in: Some(prost_types::Duration { seconds: ACCESS_TOKEN_SECONDS, nanos: 0 }),

@@ -106,9 +106,12 @@ async fn introspect_service_token(
         user_id: token.sub.to_string(),
         organisation_id: organisation_id.clone(),
     };
-    let client = authenticate(identity, request).await?;
+    let mut client = authenticate(identity, request).await?;
     if client.access.is_empty() {
         return Ok(IntrospectTokenResponse::default());
+    }
+    if token.organisation_id.is_some() {
+        client.retain_held_roles();
     }
     Ok(IntrospectTokenResponse {
         active: true,

@@ -59,7 +59,8 @@ pub(crate) async fn create(
     let taken = OnConflict::column(service_account::Column::Name).do_nothing().to_owned();
     let insert = service_account::Entity::insert(row).on_conflict(taken);
     if insert.exec_without_returning(&*tx).await? == 0 {
-        return Err(Error::ServiceAccountExists);
+        let existing = service_account::of_name(&account.name).one(&*tx).await?;
+        return Err(Error::ServiceAccountExists(existing.map(|it| it.id)));
     }
     let event = ServiceAccountChanged {
         added_scopes: scope::difference(&account.scopes, ""),

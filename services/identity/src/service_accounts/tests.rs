@@ -5,7 +5,7 @@ use sea_orm::{EntityTrait as _, QueryOrder as _};
 use testkit::TestInfra;
 use tonic_types::StatusExt as _;
 
-use crate::testing::{Caller, OWNER, TestService, reason, violations};
+use crate::testing::{Caller, OWNER, TestService, metadata, reason, violations};
 
 testkit::on_both_databases!(
     a_new_secret_can_be_introduced_without_a_gap,
@@ -20,6 +20,7 @@ testkit::on_both_databases!(
     removing_a_scope_ends_the_tokens_and_adding_one_does_not,
     an_outdated_etag_changes_no_account,
     a_refusal_names_the_scope_that_would_do,
+    a_taken_name_is_refused_with_its_account,
 );
 
 async fn owner(fixture: &TestService) -> Caller {
@@ -80,6 +81,15 @@ async fn events(fixture: &TestService) -> Vec<ServiceAccountChanged> {
     let events = events.all(fixture.database.read()).await.unwrap().into_iter();
     let events = events.filter(|it| it.routing_key == "identity.service_account.changed.v1");
     events.map(|it| ServiceAccountChanged::decode(&*it.payload).unwrap()).collect()
+}
+
+async fn a_taken_name_is_refused_with_its_account(test_infra: TestInfra) {
+    let fixture = TestService::set(test_infra).await;
+    let owner = owner(&fixture).await;
+    let (id, _) = create(&owner, "portal").await;
+    let request = CreateServiceAccountRequest { name: "portal".to_owned(), ..Default::default() };
+    let refused = owner.service_accounts().create_service_account(request).await;
+    assert_eq!(metadata(refused, "service_account_id"), Some(id));
 }
 
 async fn removing_a_scope_ends_the_tokens_and_adding_one_does_not(test_infra: TestInfra) {

@@ -123,13 +123,12 @@ async fn sign_ins_are_for_the_person_and_for_staff(test_infra: TestInfra) {
     let of_owner = ListSignInsRequest { user_id: id.clone(), ..Default::default() };
     assert_eq!(reason(fixture.manager().sessions().list_sign_ins(of_owner.clone()).await), "OK");
     for who in [fixture.person(), fixture.account("users.read")] {
+        let reset = SendPasswordResetRequest { id: id.clone(), ..Default::default() };
         let refusals = [
             reason(who.sessions().list_sign_ins(of_owner.clone()).await),
             reason(who.users().get_sign_in_status(GetSignInStatusRequest { id: id.clone() }).await),
             reason(who.users().unlock_user(UnlockUserRequest { id: id.clone() }).await),
-            reason(
-                who.users().send_password_reset(SendPasswordResetRequest { id: id.clone() }).await,
-            ),
+            reason(who.users().send_password_reset(reset).await),
         ];
         assert_eq!(refusals, ["PERMISSION_MISSING"; 4]);
     }
@@ -277,11 +276,17 @@ async fn the_help_desk_sends_a_password_reset_and_changes_no_account(test_infra:
     let fixture = TestService::set(test_infra).await;
     let helpdesk = fixture.helpdesk();
     let send = async |id: &str| {
-        let request = SendPasswordResetRequest { id: id.to_owned() };
+        let request = SendPasswordResetRequest { id: id.to_owned(), ..Default::default() };
         reason(helpdesk.users().send_password_reset(request).await)
     };
     let id = fixture.id_of(OWNER.0).await;
-    for expected in ["OK", "OK", "OK", "TOO_MANY_ATTEMPTS"] {
+    // A retry sends nothing, and does not count.
+    let once =
+        SendPasswordResetRequest { id: id.clone(), request_id: fixture.new_id().to_string() };
+    for _ in 0..2 {
+        helpdesk.users().send_password_reset(once.clone()).await.unwrap();
+    }
+    for expected in ["OK", "OK", "TOO_MANY_ATTEMPTS"] {
         assert_eq!(send(&id).await, expected);
     }
     let events = db::outbox::Entity::find().all(fixture.database.read()).await.unwrap();

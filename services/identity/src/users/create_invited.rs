@@ -2,9 +2,9 @@ use std::collections::{BTreeMap, HashMap};
 
 use api::identity::v1::{
     BatchCreateInvitedUsersRequest, BatchCreateInvitedUsersResponse, CreateInvitedUserRequest,
-    CreateInvitedUserResponse,
+    CreateInvitedUserResponse, User,
 };
-use kernel::{DisplayName, Duration, EmailAddress, Fields, Time};
+use kernel::{DisplayName, Duration, EmailAddress, Fields, Time, parse_id};
 use ring::rand::{SecureRandom as _, SystemRandom};
 use sea_orm::{
     ActiveValue::Set,
@@ -43,11 +43,8 @@ pub(crate) async fn create_invited(
     let key = RequestKey::read(identity, caller, &request, &request.request_id, &mut fields);
     let wanted = read(&mut fields, "", request).into_iter().collect();
     require_valid_and_allowed(caller, fields)?;
-    if let Some(first) = key.replay(identity).await? {
-        return Ok(first);
-    }
-    let user = find_or_create(identity, wanted).await?.pop().map(Into::into);
-    key.remember(identity, CreateInvitedUserResponse { user }).await
+    let user = replay_or_create(identity, key, wanted).await?.pop().map(Into::into);
+    Ok(CreateInvitedUserResponse { user })
 }
 
 /// Returns the accounts of up to 100 addresses, and creates missing ones like [`create_invited`].
@@ -66,11 +63,28 @@ pub(crate) async fn create_many(
     let read = |(index, request)| read(&mut fields, &format!("requests[{index}]."), request);
     let wanted = requests.into_iter().enumerate().filter_map(read).collect();
     require_valid_and_allowed(caller, fields)?;
-    if let Some(first) = key.replay(identity).await? {
-        return Ok(first);
+    let users = replay_or_create(identity, key, wanted).await?;
+    Ok(BatchCreateInvitedUsersResponse { users: users.into_iter().map(Into::into).collect() })
+}
+
+/// Stores only identifiers with the key, so that nothing of an erased person stays. A retry reads the accounts again.
+async fn replay_or_create(
+    identity: &Identity,
+    key: RequestKey,
+    wanted: Vec<AccountRequest>,
+) -> Result<Vec<user::Model>, Error> {
+    if let Some(BatchCreateInvitedUsersResponse { users }) = key.replay(identity).await? {
+        let ids = Vec::from_iter(users.iter().filter_map(|it| parse_id(&it.id).ok()));
+        let found = user::Entity::find().filter(user::Column::Id.is_in(ids.iter().copied()));
+        let found = found.all(identity.database.read()).await?;
+        let account = |id| found.iter().find(|it| it.id == id).cloned().ok_or(Error::UserNotFound);
+        return ids.into_iter().map(account).collect();
     }
-    let users = find_or_create(identity, wanted).await?.into_iter().map(Into::into).collect();
-    key.remember(identity, BatchCreateInvitedUsersResponse { users }).await
+    let accounts = find_or_create(identity, wanted).await?;
+    let users = accounts.iter().map(|it| User { id: it.id.to_string(), ..Default::default() });
+    let stored = BatchCreateInvitedUsersResponse { users: users.collect() };
+    key.remember(identity, stored).await?;
+    Ok(accounts)
 }
 
 /// Parses one request, and notes its violations. `place` comes before the names of its fields.

@@ -13,7 +13,7 @@ use crate::{
 testkit::on_both_databases!(
     a_person_changes_their_own_account,
     an_outdated_etag_changes_no_user,
-    a_retry_gets_the_invited_user_as_first_returned,
+    a_retry_reads_the_invited_user_again,
     another_phone_number_needs_the_password,
     a_new_password_ends_the_other_sessions,
     t16_a_suspended_user_is_signed_out_and_resuming_revives_no_session,
@@ -43,6 +43,7 @@ async fn update(who: &Caller, user: User, paths: &[&str], password: &str) -> Res
         user: Some(user),
         update_mask: Some(FieldMask { paths }),
         password: password.to_owned(),
+        etag: String::new(),
     };
     Ok(who.users().update_user(request).await?.into_inner().user.unwrap())
 }
@@ -63,7 +64,7 @@ async fn changes(fixture: &TestService) -> usize {
     events.iter().filter(|event| event.routing_key == "identity.user.changed.v1").count()
 }
 
-async fn a_retry_gets_the_invited_user_as_first_returned(test_infra: TestInfra) {
+async fn a_retry_reads_the_invited_user_again(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let mut users = fixture.account("users.invite").users();
     let one = CreateInvitedUserRequest {
@@ -75,14 +76,21 @@ async fn a_retry_gets_the_invited_user_as_first_returned(test_infra: TestInfra) 
         requests: vec![one.clone()],
         request_id: fixture.new_id().to_string(),
     };
-    for _ in 0..2 {
+    for name in ["", "Ada"] {
         let created = users.create_invited_user(one.clone()).await.unwrap();
         let user = created.into_inner().user.unwrap();
         let batch = users.batch_create_invited_users(many.clone()).await.unwrap().into_inner();
-        assert_eq!([&user.display_name, &batch.users[0].display_name], ["", ""]);
+        assert_eq!([&user.display_name, &batch.users[0].display_name], [name, name]);
         let rename = RenameInvitedUserRequest { id: user.id, display_name: "Ada".to_owned() };
         users.rename_invited_user(rename).await.unwrap();
     }
+    for stored in db::idempotency::Entity::find().all(fixture.database.read()).await.unwrap() {
+        assert!(!stored.answer.unwrap().contains(&b'@'));
+    }
+    let id = fixture.id_of("ada@example.com").await;
+    let erase = EraseUserRequest { id, ..Default::default() };
+    fixture.manager().users().erase_user(erase).await.unwrap();
+    assert_eq!(reason(users.create_invited_user(one.clone()).await), "USER_NOT_FOUND");
     let other = CreateInvitedUserRequest { email: "eve@example.com".to_owned(), ..one };
     assert_eq!(reason(users.create_invited_user(other).await), "REQUEST_ID_REUSED");
 }
@@ -93,8 +101,13 @@ async fn an_outdated_etag_changes_no_user(test_infra: TestInfra) {
     let read = person.users().get_current_user(GetCurrentUserRequest {}).await.unwrap();
     let read = read.into_inner().user.unwrap();
     let rename = async |user: &User, name: &str| {
-        let wanted = User { display_name: name.to_owned(), ..user.clone() };
-        update(&person, wanted, &["display_name"], "").await
+        let request = UpdateUserRequest {
+            user: Some(User { display_name: name.to_owned(), ..Default::default() }),
+            update_mask: Some(FieldMask { paths: vec!["display_name".to_owned()] }),
+            etag: user.etag.clone(),
+            ..Default::default()
+        };
+        person.users().update_user(request).await.map(|it| it.into_inner().user.unwrap())
     };
     fixture.pass(Duration::seconds(1));
     fixture.sign_in(OWNER).await.unwrap();
@@ -106,6 +119,8 @@ async fn an_outdated_etag_changes_no_user(test_infra: TestInfra) {
     let change = "UPDATE users SET locale = 'fr'";
     fixture.database.write().execute_unprepared(change).await.unwrap();
     assert_eq!(reason(rename(&renamed, "Eve").await), "ETAG_MISMATCH");
+    // Its clients send the user back with the fields that they do not know.
+    assert_eq!(reason(update(&person, renamed, &["display_name"], "").await), "OK");
 }
 
 async fn a_person_changes_their_own_account(test_infra: TestInfra) {
@@ -390,7 +405,7 @@ async fn a_stored_number_stays_confirmed_when_a_client_sends_it_back(test_infra:
     let manager = fixture.manager();
     let ada = invite(&fixture, "ada@example.com", "Ada").await;
     let set = async |phone: &str| {
-        let wanted = User { phone: phone.to_owned(), etag: String::new(), ..ada.clone() };
+        let wanted = User { phone: phone.to_owned(), ..ada.clone() };
         update(&manager, wanted, &["display_name", "phone"], "").await
     };
     assert_eq!(violations(set("+9991234567").await), ["user.phone"]);

@@ -40,7 +40,7 @@ pub(crate) async fn update(
     from: ClientNetwork,
     request: UpdateUserRequest,
 ) -> Result<UpdateUserResponse, Error> {
-    let UpdateUserRequest { user, update_mask, password } = request;
+    let UpdateUserRequest { user, update_mask, password, etag } = request;
     let wanted = user.unwrap_or_default();
     let mask = update_mask.unwrap_or_default().paths;
     let mut fields = Fields::default();
@@ -94,7 +94,8 @@ pub(crate) async fn update(
         Some(verified) => lock_own(&tx, caller, verified, now).await?,
         None => user::lock(&tx, id).await?.ok_or(Error::UserNotFound)?,
     };
-    if !etag::matches(&wanted.etag, &before.etag()) {
+    // Not `user.etag`: clients of 0.2.0 send it back as an unknown field, without meaning a precondition.
+    if !etag::matches(&etag, &before.etag()) {
         return Err(Error::EtagMismatch);
     }
     let mut after = before.clone();

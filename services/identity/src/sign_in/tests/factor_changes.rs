@@ -30,6 +30,7 @@ async fn set_phone(caller: &Caller, id: &str) -> Result<User, Status> {
         }),
         update_mask: Some(FieldMask { paths: vec!["phone".to_owned()] }),
         password: OWNER.1.to_owned(),
+        etag: String::new(),
     };
     Ok(caller.users().update_user(request).await?.into_inner().user.unwrap())
 }
@@ -141,6 +142,7 @@ async fn a_confirmed_number_changes_only_with_a_code_to_it(test_infra: TestInfra
         }),
         update_mask: Some(FieldMask { paths: vec!["phone".to_owned()] }),
         password: String::new(),
+        etag: String::new(),
     };
     assert!(
         !fixture

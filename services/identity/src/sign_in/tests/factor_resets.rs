@@ -58,6 +58,7 @@ async fn the_emailed_link_stops_a_reset_whatever_administrators_do(test_infra: T
             paths: vec!["must_change_password".to_owned()],
         }),
         password: String::new(),
+        etag: String::new(),
     };
     fixture.manager().users().update_user(update).await.unwrap();
 

@@ -117,6 +117,7 @@ async fn a_removed_passkey_or_a_due_password_change_signs_nobody_in(test_infra: 
             paths: vec!["must_change_password".to_owned()],
         }),
         password: String::new(),
+        etag: String::new(),
     };
     fixture.manager().users().update_user(request).await.unwrap();
     assert_eq!(reason(sign_in(&fixture, &second).await), "PASSWORD_CHANGE_REQUIRED");
