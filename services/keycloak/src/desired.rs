@@ -27,6 +27,10 @@ pub(crate) struct DesiredUser {
 
 impl DesiredUser {
     fn add(&mut self, page: GetPersonAccessResponse) {
+        // Only a service account has no email address. It never signs in, so it gets no user.
+        if page.email.is_empty() {
+            return;
+        }
         let name: String = page.display_name.replace(|c| FORBIDDEN.contains(c), " ");
         let name = name.split_whitespace().collect::<Vec<_>>().join(" ");
         // Keycloak asks people for a missing name at their sign-in.
@@ -190,6 +194,17 @@ mod tests {
     }
 
     #[test]
+    fn a_service_account_gets_no_user() {
+        let mut desired = DesiredUser::default();
+        desired.add(GetPersonAccessResponse {
+            display_name: "nightly-export".to_owned(),
+            roles: vec!["user".to_owned()],
+            ..Default::default()
+        });
+        assert_eq!(desired, DesiredUser::default());
+    }
+
+    #[test]
     fn each_name_becomes_two_that_keycloak_takes() {
         for (name, expected) in [
             ("Tess de la Cruz", ["Tess de la", "Cruz"]),
@@ -199,6 +214,7 @@ mod tests {
         ] {
             let mut desired = DesiredUser::default();
             desired.add(GetPersonAccessResponse {
+                email: "ada@example.com".to_owned(),
                 display_name: name.to_owned(),
                 ..Default::default()
             });
@@ -214,6 +230,7 @@ mod tests {
         };
         let mut desired = DesiredUser::default();
         desired.add(GetPersonAccessResponse {
+            email: "ada@example.com".to_owned(),
             organisations: ["", "RF4", "RF4/admins", "../admins"].map(at).into(),
             ..Default::default()
         });
