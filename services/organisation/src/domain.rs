@@ -3,6 +3,7 @@
 pub(crate) mod access_request;
 pub(crate) mod application_permission;
 pub(crate) mod client_scope;
+pub(crate) mod cursor;
 pub(crate) mod invitation;
 pub(crate) mod invitation_policy;
 pub(crate) mod note;

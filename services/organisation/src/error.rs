@@ -11,7 +11,7 @@ use tonic::{
 };
 
 use crate::{
-    domain::rights::Denied,
+    domain::{permission::Permission, rights::Denied},
     entity::invitation::{PendingInvitation, State},
 };
 
@@ -26,6 +26,15 @@ pub(crate) enum Error {
     RequestIdReused,
     Denied(Denied),
     ScopeMissing(&'static str),
+    /// Either the scope or the permission would do.
+    ScopeOrPermissionMissing(&'static str, Permission),
+    /// A service account lacks a right, and also the scope that would do instead.
+    DeniedWithoutScope(Denied, &'static str),
+    CursorExpired,
+    TooManyStreams {
+        retry_after: Duration,
+    },
+    RootHasOwner,
     RecentSignInRequired,
     OrganisationNotFound,
     DepthExceeded {
@@ -37,11 +46,16 @@ pub(crate) enum Error {
     },
     ExternalIdExists {
         external_id: String,
+        /// The organisation that has it, if the caller may see that.
+        organisation: Option<Uuid>,
     },
     EtagMismatch,
     MembershipNotFound,
     UserNotFound,
-    AlreadyMember,
+    AlreadyMember {
+        /// The member, if the caller may know them.
+        user: Option<Uuid>,
+    },
     MembershipSuspended,
     ApprovalRequired,
     InvitationRequired,
@@ -51,7 +65,9 @@ pub(crate) enum Error {
     },
     ServiceAccountBound,
     RoleNotFound,
-    RoleExists,
+    RoleExists {
+        id: Option<Uuid>,
+    },
     RoleHeld,
     RoleBuiltIn,
     InvitationNotFound,
@@ -149,6 +165,14 @@ fn with(
     Some(Refusal { code, reason, message, metadata, retry_after: None })
 }
 
+impl Refusal {
+    /// Adds metadata, if there is a value.
+    fn and(mut self, key: &'static str, value: Option<impl ToString>) -> Option<Self> {
+        self.metadata.extend(value.map(|value| (key, value.to_string())));
+        Some(self)
+    }
+}
+
 impl Error {
     /// The reason of a refusal. `None` for malformed input and for internal failures.
     pub(crate) fn reason(&self) -> Option<&'static str> {
@@ -206,16 +230,24 @@ impl Error {
             Self::NotPending(state) => of_state(*state),
             Self::RequestIdReused => plain(AlreadyExists, "REQUEST_ID_REUSED", "this request_id was already used for a different request; choose a new one"),
             Self::ScopeMissing(scope) => with(PermissionDenied, "SCOPE_MISSING", "the access token lacks a required scope", "required", scope),
+            Self::ScopeOrPermissionMissing(scope, permission) => with(PermissionDenied, "SCOPE_MISSING", "you may not ask about others at this organisation", "required", scope)?.and("permission", Some(permission.as_str())),
+            Self::DeniedWithoutScope(denied, scope) => of_denied(denied)?.and("scope", Some(scope)),
+            Self::CursorExpired => plain(FailedPrecondition, "CURSOR_EXPIRED", "the changes after this cursor are no longer kept; get a new cursor, and list everything again"),
+            Self::TooManyStreams { retry_after } => Some(Refusal {
+                retry_after: Some(*retry_after),
+                ..plain(ResourceExhausted, "TOO_MANY_STREAMS", "too many streams were opened; try again later")?
+            }),
+            Self::RootHasOwner => plain(FailedPrecondition, "ROOT_HAS_OWNER", "this root has had an owner; only its members can invite now"),
             Self::RecentSignInRequired => plain(FailedPrecondition, "RECENT_SIGN_IN_REQUIRED", "sign in again, and repeat this within five minutes"),
             Self::OrganisationNotFound => plain(NotFound, "ORGANISATION_NOT_FOUND", "there is no such organisation"),
             Self::DepthExceeded { max_depth } => with(FailedPrecondition, "DEPTH_EXCEEDED", "the tree of organisations would become deeper than the limit", "max_depth", max_depth),
             Self::MovePointless => plain(FailedPrecondition, "MOVE_POINTLESS", "an organisation cannot be moved below itself or to the parent that it already has"),
             Self::RoleLeftBehind { role } => with(FailedPrecondition, "ROLE_LEFT_BEHIND", "the organisation uses a role that the new root does not have; replace the role first", "role", role),
-            Self::ExternalIdExists { external_id } => with(AlreadyExists, "EXTERNAL_ID_EXISTS", "another organisation of the same root has this external identifier", "external_id", external_id),
+            Self::ExternalIdExists { external_id, organisation } => with(AlreadyExists, "EXTERNAL_ID_EXISTS", "another organisation of the same root has this external identifier", "external_id", external_id)?.and("organisation_id", *organisation),
             Self::EtagMismatch => plain(Aborted, "ETAG_MISMATCH", "this has changed since you read it; read it again"),
             Self::MembershipNotFound => plain(NotFound, "MEMBERSHIP_NOT_FOUND", "there is no such membership"),
             Self::UserNotFound => plain(NotFound, "USER_NOT_FOUND", "there is no such user or service account"),
-            Self::AlreadyMember => plain(AlreadyExists, "ALREADY_MEMBER", "this person is already a member"),
+            Self::AlreadyMember { user } => plain(AlreadyExists, "ALREADY_MEMBER", "this person is already a member")?.and("user_id", *user),
             Self::MembershipSuspended => plain(FailedPrecondition, "MEMBERSHIP_SUSPENDED", "this person's membership is suspended"),
             Self::ApprovalRequired => plain(FailedPrecondition, "APPROVAL_REQUIRED", "this organisation requires an approval for new members and additional rights; invite the person, or let them request access"),
             Self::InvitationRequired => plain(FailedPrecondition, "INVITATION_REQUIRED", "this person must agree to the membership; invite them instead"),
@@ -223,7 +255,7 @@ impl Error {
             Self::LastOwnerOf { organisation } => with(FailedPrecondition, "LAST_OWNER", "this person is the last owner of an organisation; make another person owner first", "organisation", organisation),
             Self::ServiceAccountBound => plain(FailedPrecondition, "SERVICE_ACCOUNT_BOUND", "this service account was made for another organisation"),
             Self::RoleNotFound => plain(NotFound, "ROLE_NOT_FOUND", "there is no such role"),
-            Self::RoleExists => plain(AlreadyExists, "ROLE_EXISTS", "a role with this key already exists"),
+            Self::RoleExists { id } => plain(AlreadyExists, "ROLE_EXISTS", "a role with this key already exists")?.and("role_id", *id),
             Self::RoleHeld => plain(FailedPrecondition, "ROLE_HELD", "the role is in use; name a role that replaces it"),
             Self::RoleBuiltIn => plain(FailedPrecondition, "ROLE_BUILT_IN", "built-in roles cannot be changed or deleted"),
             Self::InvitationNotFound => plain(NotFound, "INVITATION_NOT_FOUND", "there is no such invitation"),
@@ -287,6 +319,7 @@ fn of_denied(denied: &Denied) -> Option<Refusal> {
             Some(refusal)
         }
         Denied::NotInvitable(role) => with(PermissionDenied, "ROLE_NOT_INVITABLE", "a service account can grant only roles that a person has marked as invitable", "role", role),
+        Denied::ApplicationRoleNotInvitable { key, application } => with(PermissionDenied, "ROLE_NOT_INVITABLE", "this is a role of an application, and a service account can grant it only if it is invitable; ask a person who manages the application to mark it so, on its page Roles or with UpdateRole", "role", key)?.and("application_id", Some(application)),
     }
 }
 
@@ -305,6 +338,11 @@ fn of_state(state: State) -> Option<Refusal> {
 impl From<Error> for Status {
     fn from(error: Error) -> Self {
         if let Some(Refusal { code, reason, message, metadata, retry_after }) = error.refusal() {
+            let message = match metadata.iter().find(|(key, _)| ["required", "scope"].contains(key))
+            {
+                Some((_, scope)) => format!("{message}; the scope {scope} would allow this"),
+                None => message.to_owned(),
+            };
             return refusal(DOMAIN, code, reason, message, &metadata, retry_after);
         }
         match error {

@@ -5,7 +5,8 @@
 //! 3. Only that check returns a [`Grant`], and only a grant can write the change.
 //!
 //! So a longer or resumed membership is checked like a new one, with its roles in applications. Taking rights away
-//! needs no proof ([`withdrawal`]). `tests/architecture` fails if other code writes the three tables.
+//! needs no proof ([`withdrawal`]). `tests/architecture` fails if other code writes the three tables. Each write
+//! also adds its rows to the change feed.
 
 pub(crate) mod bookkeeping;
 mod check;

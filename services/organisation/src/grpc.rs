@@ -3,9 +3,11 @@
 mod access_requests;
 mod applications;
 mod audit;
+mod changes;
 mod invitation_imports;
 mod invitations;
 mod memberships;
+mod onboarding;
 mod organisations;
 mod permissions;
 mod roles;
@@ -15,9 +17,11 @@ use std::future::Future;
 use api::organisation::v1::{
     access_request_service_server::AccessRequestServiceServer,
     application_service_server::ApplicationServiceServer, audit_service_server::AuditServiceServer,
+    change_service_server::ChangeServiceServer,
     invitation_import_service_server::InvitationImportServiceServer,
     invitation_service_server::InvitationServiceServer,
     membership_service_server::MembershipServiceServer,
+    onboarding_service_server::OnboardingServiceServer,
     organisation_service_server::OrganisationServiceServer,
     permission_service_server::PermissionServiceServer, role_service_server::RoleServiceServer,
 };
@@ -39,6 +43,8 @@ pub(crate) fn routes(service: Organisations, limit: usize) -> Routes {
     let access_requests = AccessRequestServiceServer::new(service.clone());
     let applications = ApplicationServiceServer::new(service.clone());
     let permissions = PermissionServiceServer::new(service.clone());
+    let changes = ChangeServiceServer::new(service.clone());
+    let onboarding = OnboardingServiceServer::new(service.clone());
     let roles = RoleServiceServer::new(service.clone());
     let audit = AuditServiceServer::new(service);
     Routes::new(organisations.max_decoding_message_size(limit))
@@ -48,6 +54,8 @@ pub(crate) fn routes(service: Organisations, limit: usize) -> Routes {
         .add_service(invitation_imports.max_decoding_message_size(limit.max(REQUEST_BYTES)))
         .add_service(access_requests.max_decoding_message_size(limit))
         .add_service(applications.max_decoding_message_size(limit))
+        .add_service(changes.max_decoding_message_size(limit))
+        .add_service(onboarding.max_decoding_message_size(limit))
         .add_service(roles.max_decoding_message_size(limit))
         .add_service(permissions.max_decoding_message_size(limit))
         .add_service(audit.max_decoding_message_size(limit))

@@ -15,6 +15,7 @@ pub(crate) mod get;
 pub(crate) mod get_mail;
 pub(crate) mod import;
 pub(crate) mod inspect_link;
+pub(crate) mod invitee;
 pub(crate) mod joining;
 pub(crate) mod list;
 pub(crate) mod list_own;
@@ -41,8 +42,11 @@ use sea_orm::{EntityTrait as _, QuerySelect as _, Select, sea_query::LockType};
 use crate::{
     audit::write::Record,
     call::Call,
-    domain::{permission::Permission, rights::Rights},
-    entity::invitation,
+    domain::{
+        permission::{Permission, Permissions},
+        rights::Rights,
+    },
+    entity::{invitation, onboarding},
 };
 
 /// Finds an invitation for a caller with `invitations.read` at its organisation, and their rights there.
@@ -75,8 +79,35 @@ async fn visible(
     now: Time,
 ) -> Result<Option<(invitation::Model, Rights)>, DbErr> {
     let Some(found) = query.one(connection).await? else { return Ok(None) };
-    let rights = call.rights(connection, found.organisation_id, now).await?;
+    let mut rights = call.rights(connection, found.organisation_id, now).await?;
+    if call.has_scope(onboarding::SCOPE) {
+        rights.held.extend(Rights::of(of_onboarding(connection, call, &found).await?).held);
+    }
     Ok(rights.allow(Permission::InvitationsRead).then_some((found, rights)))
+}
+
+/// Returns the permissions that the account which has onboarded a root has for its first owner's invitation.
+async fn of_onboarding(
+    connection: &db::Connection,
+    call: &Call,
+    offer: &invitation::Model,
+) -> Result<Permissions, DbErr> {
+    use Permission::{InvitationsRead, InvitationsReissue, InvitationsRevoke, OrganisationsRead};
+    let onboarded = onboarding::Entity::find_by_id(offer.organisation_id).one(connection).await?;
+    if !onboarded.is_some_and(|it| it.account_id == call.subject && it.invitation_id == offer.id) {
+        return Ok(Permissions::NONE);
+    }
+    let is_over =
+        onboarding::first_owners(connection, std::slice::from_ref(offer)).await?.is_empty();
+    Ok(match is_over {
+        true => Permissions::of(&[OrganisationsRead, InvitationsRead]),
+        false => Permissions::of(&[
+            OrganisationsRead,
+            InvitationsRead,
+            InvitationsReissue,
+            InvitationsRevoke,
+        ]),
+    })
 }
 
 /// Adds the roles that an invitation offers to its record in the audit log.

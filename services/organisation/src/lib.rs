@@ -8,6 +8,7 @@
 //! - `people`: copies of the identity service's accounts.
 //! - `reindex`: search words and sort keys for the rows of earlier releases.
 //! - `call`, `audit`, `change`: the caller, the audit log, and the transaction of a use case.
+//! - `feed`: the change feed, for services that keep a copy.
 //! - `access_webhooks`, `announcements`: webhooks and events about changed memberships and access.
 //! - `offers`: the steps that invitations, access requests and direct additions share.
 //! - `permissions`: permission checks (RBAC).
@@ -18,6 +19,7 @@
 //! - `invitations`, `invitation_imports`: Usher's main job, for one person or for a whole file.
 //! - `application_access`: the roles of members and invitees in applications.
 //! - `organisations`: the tree, its policies and branding.
+//! - `onboarding`: a service account creates a root, and invites its first owner.
 //! - `consumers`, `grpc`: the entry points for events and RPCs.
 //!
 //! A use case takes a `Call`. It writes in a `Change`: one transaction with its events, its records in the
@@ -39,6 +41,7 @@ mod consumers;
 mod domain;
 mod entity;
 mod error;
+mod feed;
 mod grants;
 mod grpc;
 mod invitation_imports;
@@ -46,6 +49,7 @@ mod invitations;
 mod memberships;
 mod migration;
 mod offers;
+mod onboarding;
 mod organisations;
 mod people;
 mod permissions;
@@ -111,6 +115,8 @@ struct Organisations {
     rpc_timeout: std::time::Duration,
     webhooks: Arc<HttpClient>,
     retry_steps: RetrySteps,
+    /// The last sequence of the change feed, for this process's streams.
+    feed_end: tokio::sync::watch::Sender<i64>,
     /// The permission checks that wait for their query.
     checks: Batches<RightsQuery>,
     /// The invitations that wait for their transaction.
@@ -141,6 +147,7 @@ impl Organisations {
             rpc_timeout: infra.settings.rpc_timeout,
             webhooks: Arc::new(HttpClient::new(&infra.settings)),
             retry_steps: infra.settings.retry_steps.clone(),
+            feed_end: tokio::sync::watch::Sender::new(0),
             checks: Batches::default(),
             create_calls: Batches::default(),
             delivery_events: Batches::default(),
@@ -205,6 +212,7 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
     module.timers = vec![
         access_requests::remind_and_expire::timer(organisations.clone()),
         audit::seal::timer(organisations.clone()),
+        feed::seal::timer(organisations.clone()),
         invitation_imports::run::timer(organisations.clone()),
         invitations::expire::timer(organisations.clone()),
         invitations::reconcile::timer(organisations.clone(), infra.bus.clone()),
@@ -224,15 +232,17 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
     module
 }
 
-/// Deletes the removals, removed applications, webhook results and idempotency keys that nothing needs any more.
+/// Deletes the changes, removals, removed applications, webhook results and idempotency keys that nothing needs any more.
 fn prune_expired(database: Database, clock: Clock) -> PeriodicJob {
     Arc::new(move || {
         let database = database.clone();
         let now = clock.now();
         Box::pin(async move {
+            entity::feed_entry::prune(&database, now).await?;
             entity::removal::prune(database.write(), now).await?;
             entity::removed_application::prune(database.write(), now).await?;
             entity::webhook_endpoint::prune(database.write(), now).await?;
+            entity::failed_callback::prune(&database, now).await?;
             db::idempotency::prune(&database, now - db::idempotency::KEY_RETENTION).await
         })
     })

@@ -19,11 +19,15 @@ use crate::{
 };
 
 /// Stores the name and address from a person's access token. Does nothing for a service account.
-pub(crate) async fn remember_caller(tx: &db::Connection, caller: &Caller) -> Result<(), DbErr> {
+pub(crate) async fn remember_caller(
+    tx: &db::Connection,
+    caller: &Caller,
+    now: Time,
+) -> Result<(), DbErr> {
     match &caller.kind {
         CallerKind::Person { email, display_name, .. } => {
             let as_of = caller.issued_at();
-            remember(tx, caller.subject, email.as_str(), display_name, as_of).await
+            remember(tx, caller.subject, email.as_str(), display_name, as_of, now).await
         }
         CallerKind::Service { .. } => Ok(()),
     }
@@ -33,6 +37,7 @@ pub(crate) async fn remember_caller(tx: &db::Connection, caller: &Caller) -> Res
 pub(crate) async fn remember_callers(
     tx: &db::Connection,
     mut callers: Vec<&Caller>,
+    now: Time,
 ) -> Result<(), DbErr> {
     // All transactions write in the same order, so that they cannot deadlock. The newest token counts.
     callers.sort_by_key(|caller| (caller.subject, Reverse(caller.issued_at())));
@@ -47,7 +52,7 @@ pub(crate) async fn remember_callers(
         if let CallerKind::Person { email, display_name } = &caller.kind
             && !known.get(&caller.subject).is_some_and(|it| it.has(email.as_str(), display_name))
         {
-            remember_caller(tx, caller).await?;
+            remember_caller(tx, caller, now).await?;
         }
     }
     Ok(())
@@ -62,6 +67,7 @@ pub(crate) async fn suspend(
     user_id: Uuid,
     is_suspended: bool,
     as_of: Time,
+    now: Time,
 ) -> Result<(), DbErr> {
     let applied = Entity::update_many()
         .col_expr(Column::SuspensionAsOf, Expr::value(as_of))
@@ -73,7 +79,7 @@ pub(crate) async fn suspend(
     if applied.rows_affected == 0 {
         return Ok(());
     }
-    bookkeeping::copy_suspension(tx, user_id, is_suspended).await
+    bookkeeping::copy_suspension(tx, user_id, is_suspended, now).await
 }
 
 /// Stores the name and address of a user or service account, as the identity service knew them at a time.
@@ -86,6 +92,7 @@ pub(crate) async fn remember(
     email: &str,
     display_name: &str,
     as_of: Time,
+    now: Time,
 ) -> Result<(), DbErr> {
     let known = Entity::find_by_id(user_id).one(tx).await?;
     if known.is_some_and(|it| it.as_of > as_of || it.has(email, display_name)) {
@@ -113,5 +120,5 @@ pub(crate) async fn remember(
         return Ok(());
     }
     WORDS.replace(tx, user_id, display_name).await?;
-    bookkeeping::copy_name(tx, user_id, display_name).await
+    bookkeeping::copy_name(tx, user_id, display_name, now).await
 }

@@ -8,6 +8,7 @@ mod clients;
 mod dice;
 mod events;
 mod refusals;
+mod replica;
 mod tree;
 
 use std::sync::Arc;
@@ -30,7 +31,8 @@ use accounts::Accounts;
 pub(crate) use applications::{ACTING, application_row};
 pub(crate) use dice::Dice;
 pub(crate) use events::ReceivedEvents;
-pub(crate) use refusals::{reason, violations};
+pub(crate) use refusals::{metadata, reason, violations};
+pub(crate) use replica::Replica;
 
 use crate::{
     Organisations,
@@ -121,6 +123,11 @@ impl TestService {
             (backlog.waiting == 0).then_some(())
         })
         .await;
+    }
+
+    /// Gives all committed changes their place in the feed.
+    pub(crate) async fn seal_feed(&self) {
+        while crate::feed::seal::seal(&self.service).await.unwrap() {}
     }
 
     /// Counts the records in the audit log for an action and its target.
@@ -321,7 +328,7 @@ impl TestService {
         let roles: Roles = role::find(&tx, among, "roles", &keys).await.unwrap().unwrap();
         if !who.email.is_empty() {
             let name = who.email.split('@').next().unwrap_or_default();
-            people::remember(&tx, who.id, &who.email, name, self.now()).await.unwrap();
+            people::remember(&tx, who.id, &who.email, name, self.now(), self.now()).await.unwrap();
         }
         let offer = Holding::new(roles, Validity::default());
         add_unchecked(&tx, who.id, organisation, who.email.is_empty(), offer, &service.clock)

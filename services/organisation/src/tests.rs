@@ -8,6 +8,7 @@
 //! - `choosing`: chooses the person and the things of a step from what exists at that time.
 //! - `doing`: does a step with the service, and compares the outcome with the model.
 //! - `comparing`: compares everybody's permissions and lists with the model.
+//! - `following`: clients that only follow the change feed, and whose copies must equal the lists at the end.
 //!
 //! Each database has its own fixed seeds, so a failure comes from a change and not from chance. A failure
 //! prints its seed, and the shortest life found that fails. `USHER_TEST_LIVES=17..18` runs that life again,
@@ -16,6 +17,7 @@
 mod choosing;
 mod comparing;
 mod doing;
+mod following;
 mod life;
 mod model;
 mod steps;

@@ -8,16 +8,16 @@ const LAYERS: [(&str, &[&str]); 3] = [
     ("gateway", &["http", "web", "api", "openid", "mailbox", "pages", "middleware"]),
     ("identity", &[
         "domain", "error", "entity", "migration", "keys", "device", "rate_limits", "permissions", "appearance",
-        "events", "email_addresses", "links", "sessions", "sign_in_history", "passwords",
+        "idempotency", "events", "email_addresses", "links", "sessions", "sign_in_history", "passwords",
         "authenticators", "sign_in", "factors",
         "users", "email_changes", "password_resets", "verifications", "service_accounts", "device_logins", "openid",
         "sign_up", "directories", "owner", "consumers", "jobs", "grpc",
     ]),
     ("organisation", &[
         "domain", "entity", "error", "migration", "rate_limits", "grants", "people", "reindex", "call", "audit",
-        "change", "access_webhooks", "announcements", "offers", "permissions", "access_requests",
+        "change", "feed", "access_webhooks", "announcements", "offers", "permissions", "access_requests",
         "applications", "roles", "memberships", "invitations", "invitation_imports", "application_access",
-        "organisations", "consumers", "grpc",
+        "organisations", "onboarding", "consumers", "grpc",
     ]),
 ];
 

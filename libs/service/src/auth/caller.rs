@@ -145,6 +145,15 @@ impl Caller {
         }
     }
 
+    /// Returns an error if the cache knows that the caller's session has ended since the call began.
+    pub async fn require_session(&self, cache: &cache::Cache) -> Result<(), Status> {
+        let Some(session) = self.session else { return Ok(()) };
+        match cache.value(&crate::ended_session(session)).await {
+            Ok(1..) => Err(crate::server::grpc_middleware::unauthenticated()),
+            _ => Ok(()),
+        }
+    }
+
     /// Returns the authorisation to call other services in the name of this caller.
     pub fn auth(&self) -> Auth {
         Auth::Bearer(self.token.clone())

@@ -43,6 +43,7 @@ pub(crate) async fn grant(
         user_id,
         roles,
         request_id: _,
+        etag,
     } = request;
     let mut fields = Fields::default();
     let application = fields.read("application_id", parse_id(&application_id));
@@ -64,6 +65,10 @@ pub(crate) async fn grant(
     let offer = invited::lock_invitation(&change, subject, organisation).await?;
     // Nobody changes the access of this member before the transaction ends.
     let member = Member::lock(&change, subject, organisation).await?;
+    let held = member.as_ref().and_then(|it| it.holding().access.get(&application));
+    if !application_access::etag_matches(&etag, held.map(|held| &held.roles)) {
+        return Err(Error::EtagMismatch);
+    }
     if let Some(offer) =
         offer.filter(|it| member.is_none() && it.application_id.is_none_or(|id| id == application))
     {

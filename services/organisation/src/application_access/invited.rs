@@ -58,5 +58,6 @@ pub(super) fn to_access(offer: Model, assigned: &str, now: Time) -> ApplicationA
         state: state.into(),
         invitation_id: offer.id.to_string(),
         organisation_display_name: String::new(),
+        etag: String::new(),
     }
 }

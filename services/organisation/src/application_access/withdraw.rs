@@ -8,9 +8,12 @@ use crate::{
     audit::write::Record,
     call::Call,
     domain::permission::Permission,
-    entity::{application, application_access::Column as Access},
+    entity::{
+        application,
+        application_access::{self, Column as Access},
+    },
     error::Error,
-    grants::withdrawal,
+    grants::{Member, withdrawal},
 };
 
 /// Removes a member's access to an application. Removing it twice has the same effect as removing it once.
@@ -29,6 +32,7 @@ pub(crate) async fn withdraw(
         organisation_id,
         user_id,
         request_id: _,
+        etag,
     } = request;
     let mut fields = Fields::default();
     let application = fields.read("application_id", parse_id(&application_id));
@@ -43,6 +47,11 @@ pub(crate) async fn withdraw(
     let change = service.begin(call).await?;
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::ApplicationsGrant)?;
+    let member = Member::lock(&change, subject, organisation).await?;
+    let access = member.as_ref().and_then(|it| it.holding().access.get(&application));
+    if !application_access::etag_matches(&etag, access.map(|access| &access.roles)) {
+        return Err(Error::EtagMismatch);
+    }
     let held = Access::SubjectId
         .eq(subject)
         .and(Access::OrganisationId.eq(organisation))

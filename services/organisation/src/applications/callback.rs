@@ -165,6 +165,7 @@ pub(crate) async fn track(
         error: webhook_endpoint::printable(why),
         created_at: message.time,
         failed_at: service.clock.now(),
+        is_resent: false,
     };
     if let Err(error) = failed_callback::record(database, row).await {
         tracing::warn!(%error, "a failed webhook is not stored");
@@ -186,7 +187,11 @@ pub(crate) fn sign(key: &[u8], signed: &str) -> String {
 
 /// Marks the event as handled. It runs after the request, so that no transaction is open while the
 /// application answers.
-async fn mark_handled(service: &Organisations, queue: &Queue, event: Uuid) -> Result<(), DbErr> {
+pub(crate) async fn mark_handled(
+    service: &Organisations,
+    queue: &Queue,
+    event: Uuid,
+) -> Result<(), DbErr> {
     let tx = service.database.begin().await?;
     db::inbox::claim(&tx, queue.name, event, service.clock.now()).await?;
     tx.commit().await

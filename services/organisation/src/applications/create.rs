@@ -2,7 +2,9 @@ use api::organisation::v1::{
     Application, ApplicationChanged, CreateApplicationRequest, CreateApplicationResponse,
 };
 use kernel::{Fields, Mask, Time, Uuid, parse_id};
-use sea_orm::{ActiveValue::Set, EntityTrait as _, IntoActiveModel as _, TryIntoModel as _};
+use sea_orm::{
+    ActiveValue::Set, ColumnTrait as _, EntityTrait as _, IntoActiveModel as _, TryIntoModel as _,
+};
 use service::Event;
 
 use super::{
@@ -19,7 +21,7 @@ use crate::{
         permission::{Permission, Permissions},
         role::{BuiltIn, RoleKey},
     },
-    entity::{application, organisation, role},
+    entity::{application, feed_queue, organisation, role},
     error::Error,
 };
 
@@ -84,6 +86,8 @@ pub(crate) async fn create(
     insert.exec_without_returning(change.connection()).await?;
     let insert = application::Entity::insert(created.clone().into_active_model());
     insert.exec_without_returning(change.connection()).await?;
+    feed_queue::add_applications(&change, application::Column::Id.eq(id)).await?;
+    feed_queue::add_roles(&change, role::Column::OwnerId.eq(id)).await?;
     let event = ApplicationChanged {
         application_id: id.to_string(),
         organisation_id: organisation.to_string(),

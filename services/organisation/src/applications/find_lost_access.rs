@@ -136,7 +136,7 @@ mod tests {
         };
         let identity = fixture.account("identity", SCOPE);
         assert_eq!(find(&identity, MAX_SIGN_INS).await.unwrap(), [""; 0]);
-        assert_eq!(reason(find(&identity, MAX_SIGN_INS + 1).await), "InvalidArgument");
+        assert_eq!(reason(find(&identity, MAX_SIGN_INS + 1).await), "INVALID_ARGUMENT");
         assert_eq!(reason(find(&owner, 1).await), "SCOPE_MISSING");
         let archive = ArchiveOrganisationRequest { id: school, ..Default::default() };
         owner.organisations().archive_organisation(archive).await.unwrap();

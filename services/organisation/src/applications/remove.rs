@@ -16,7 +16,7 @@ use crate::{
     entity::{
         access_request,
         application::{self, Column as Application},
-        application_access,
+        application_access, feed_queue,
         invitation::{self, Column as Invitation},
         role,
     },
@@ -50,6 +50,8 @@ pub(crate) async fn remove(
     remove_as_api(&change, &found).await?;
     withdrawal::delete_access(&change, application_access::Column::ApplicationId.eq(id)).await?;
     access_webhooks::about_removal(&change, &found).await?;
+    feed_queue::add_roles(&change, role::Column::OwnerId.eq(id)).await?;
+    feed_queue::add_applications(&change, Application::Id.eq(id)).await?;
     application::Entity::delete_by_id(id).exec(change.connection()).await?;
     role::Entity::delete_many()
         .filter(role::Column::OwnerId.eq(id))
@@ -81,26 +83,30 @@ async fn withdraw_requests(change: &Change<'_>, id: Uuid) -> Result<(), Error> {
 
 /// Removes the application from pending invitations, and from expired ones, which can become pending again.
 async fn remove_from_invitations(change: &Change<'_>, id: Uuid) -> Result<(), Error> {
-    invitation::Entity::update_many()
+    let names_it = Invitation::ApplicationId
+        .eq(id)
+        .and(Invitation::State.is_in([invitation::State::Pending, invitation::State::Expired]));
+    let update = invitation::Entity::update_many()
         .col_expr(Invitation::ApplicationId, Expr::value(None::<Uuid>))
         .col_expr(Invitation::ApplicationRoles, Expr::value(""))
         .col_expr(Invitation::CallbackUrl, Expr::value(""))
         .col_expr(Invitation::UpdatedAt, Expr::value(change.now))
         .col_expr(Invitation::Version, Expr::col(Invitation::Version).add(1))
-        .filter(Invitation::ApplicationId.eq(id))
-        .filter(Invitation::State.is_in([invitation::State::Pending, invitation::State::Expired]))
-        .exec(change.connection())
-        .await?;
+        .filter(names_it);
+    feed_queue::update_invitations(change, update).await?;
     Ok(())
 }
 
 async fn remove_as_api(change: &Change<'_>, api: &application::Model) -> Result<(), DbErr> {
+    let calls_it = Application::OrganisationId
+        .eq(api.organisation_id)
+        .and(Application::ApiApplicationId.eq(api.id));
+    feed_queue::add_applications(change, calls_it.clone()).await?;
     application::Entity::update_many()
         .col_expr(Application::ApiApplicationId, Expr::value(None::<Uuid>))
         .col_expr(Application::UpdatedAt, Expr::value(change.now))
         .col_expr(Application::Version, Expr::col(Application::Version).add(1))
-        .filter(Application::OrganisationId.eq(api.organisation_id))
-        .filter(Application::ApiApplicationId.eq(api.id))
+        .filter(calls_it)
         .exec(change.connection())
         .await?;
     Ok(())

@@ -1,7 +1,10 @@
 use api::organisation::v1::{ResendFailedCallbacksRequest, ResendFailedCallbacksResponse};
 use db::outbox;
 use kernel::{Fields, Malformed, Uuid, parse_id};
-use sea_orm::{ColumnTrait as _, QueryFilter as _, QueryOrder as _};
+use sea_orm::{
+    ColumnTrait as _, EntityTrait as _, QueryFilter as _, QueryOrder as _, QuerySelect as _,
+    sea_query::LockType,
+};
 
 use super::find_managed;
 use crate::{
@@ -16,6 +19,9 @@ use crate::{
 const MAX_RESENT_WEBHOOKS: usize = 100;
 
 /// Resends failed webhooks of an application. Skips those that it does not have: they may be delivered by now.
+///
+/// An event cannot be taken out of the broker's delay queue, so a resend adds a copy. A webhook that was resent gets
+/// no further copy until one is dead-lettered. So at most two are alive.
 ///
 /// Needs `applications.manage` at its organisation. Event: that of each webhook, under its own identifier. So a retry
 /// or an operator's replay that comes after the delivery sends nothing.
@@ -34,20 +40,28 @@ pub(crate) async fn resend_failed_callbacks(
 
     let change = service.begin(call).await?;
     let application = find_managed(&change, call, id).await?;
-    // All calls write in the same order, so that they cannot deadlock.
+    // All calls lock in the same order, so that they cannot deadlock.
     let rows = failed_callback::of(id).filter(Column::Id.is_in(ids)).order_by_asc(Column::Id);
-    let rows = rows.all(change.connection()).await?;
+    let rows = rows.lock(LockType::NoKeyUpdate).all(change.connection()).await?;
     let retrying = failed_callback::retrying(change.connection(), &rows).await?;
     let mut resent_ids = Vec::new();
     let mut in_backoff = Vec::new();
     for row in rows {
         let event_id = row.id;
-        if !outbox::insert_again(&change, event(row)).await? {
-            if !retrying.contains(&event_id) {
-                continue;
+        let is_retrying = retrying.contains(&event_id);
+        let may_copy = !is_retrying || !row.is_resent;
+        if may_copy && outbox::insert_again(&change, event(row.clone())).await? {
+            failed_callback::mark_resent(change.connection(), event_id).await?;
+            if !is_retrying {
+                failed_callback::restart(change.connection(), &row, service.clock.now()).await?;
             }
+        } else if is_retrying
+            && outbox::Entity::find_by_id(event_id).one(change.connection()).await?.is_some()
+        {
             // Without a broker, an event waits in the outbox for its next attempt.
             in_backoff.push(event_id);
+        } else {
+            continue;
         }
         resent_ids.push(event_id.to_string());
     }
@@ -77,7 +91,7 @@ fn event(row: Model) -> outbox::Event {
         // The body has this time.
         at: row.created_at,
         must_arrive: true,
-        // This makes it a replay, whose attempts are counted anew if it was dead-lettered.
+        // Only the webhook's own queue gets the copy.
         queue: Some(row.queue),
         source: None,
     }

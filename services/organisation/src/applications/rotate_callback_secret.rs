@@ -7,7 +7,10 @@ use crate::{
     Organisations,
     audit::write::Record,
     call::Call,
-    entity::application::{self, Column},
+    entity::{
+        application::{self, Column},
+        feed_queue,
+    },
     error::Error,
 };
 
@@ -33,6 +36,7 @@ pub(crate) async fn rotate_callback_secret(
         .filter(Column::Id.eq(id))
         .exec(change.connection())
         .await?;
+    feed_queue::add_applications(&change, Column::Id.eq(id)).await?;
     let rotated = application::Entity::find_by_id(id).one(change.connection()).await?;
     let rotated = rotated.ok_or(Error::ApplicationNotFound)?;
     change.record(Record::of("application", id, found.organisation_id)).await?;

@@ -9,7 +9,7 @@ use crate::{
     call::Call,
     entity::{
         application::{self, Column},
-        role,
+        feed_queue, role,
     },
     error::Error,
 };
@@ -54,6 +54,7 @@ pub(crate) async fn rotate_client_secret(
         .filter(Column::Id.eq(id))
         .exec(change.connection())
         .await?;
+    feed_queue::add_applications(&change, Column::Id.eq(id)).await?;
     let rotated = application::Entity::find_by_id(id).one(change.connection()).await?;
     let rotated = rotated.ok_or(Error::ApplicationNotFound)?;
     change.record(Record::of("application", id, rotated.organisation_id)).await?;

@@ -59,7 +59,7 @@ pub(crate) fn grant(
         organisation_id: organisation.to_owned(),
         user_id: to.id.to_string(),
         roles: roles.iter().map(|&role| role.to_owned()).collect(),
-        request_id: String::new(),
+        ..Default::default()
     }
 }
 

@@ -18,7 +18,7 @@ use crate::{
     call::Call,
     entity::{
         application::{self, Column},
-        role,
+        application_access, feed_queue, role,
     },
     error::Error,
 };
@@ -94,6 +94,14 @@ pub(crate) async fn update(
     }
     let changed = application::Entity::find_by_id(id).one(change.connection()).await?;
     let changed = changed.ok_or(Error::ApplicationNotFound)?;
+    feed_queue::add_applications(&change, Column::Id.eq(id)).await?;
+    if changed.default_role_id != found.default_role_id {
+        // The default role is given below, unless it says otherwise.
+        feed_queue::add_roles(&change, role::Column::OwnerId.eq(id)).await?;
+    }
+    if changed.for_organisations_below != found.for_organisations_below {
+        feed_queue::add_access(&change, application_access::Column::ApplicationId.eq(id)).await?;
+    }
     let event = ApplicationChanged {
         application_id: id.to_string(),
         organisation_id: changed.organisation_id.to_string(),

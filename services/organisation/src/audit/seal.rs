@@ -2,7 +2,7 @@ use db::DbErr;
 use sea_orm::{
     ExprTrait as _, IntoActiveModel as _, QueryOrder as _, QuerySelect as _,
     entity::prelude::*,
-    sea_query::{Expr, LockType, OnConflict},
+    sea_query::{Expr, OnConflict},
 };
 use service::Timer;
 
@@ -10,7 +10,7 @@ use super::chain;
 use crate::{
     Organisations,
     entity::{
-        audit_chain::{Column as Chain, Entity as Chains},
+        audit_chain::{self, Column as Chain, Entity as Chains},
         audit_record::{Column, Entity, Model},
     },
 };
@@ -38,8 +38,7 @@ pub(crate) async fn seal(service: &Organisations) -> Result<bool, DbErr> {
         return Ok(false);
     }
     let tx = service.database.begin().await?;
-    let chain = Chains::find_by_id(1).lock(LockType::Update).one(&*tx).await?;
-    let chain = chain.ok_or_else(|| DbErr::RecordNotFound("the head of the chain".to_owned()))?;
+    let chain = audit_chain::lock(&tx).await?;
     let rows = oldest_waiting(BATCH).all(&*tx).await?;
     let (mut sequence, mut previous_hash) = (chain.sequence, chain.hash);
     let count = rows.len();

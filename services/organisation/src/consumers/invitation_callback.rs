@@ -39,6 +39,12 @@ async fn handle(
         return failed_callback::delete(service.database.write(), message.id).await.map_err(retry);
     }
     let (invitation, application) = find_invitation(service, id).await?;
+    let failed = failed_callback::Entity::find_by_id(message.id).one(service.database.read());
+    if failed.await.map_err(retry)?.is_some_and(|it| it.application_id != application.id) {
+        // The invitation has moved. The managers of its earlier application must not reach the new one's webhook.
+        callback::mark_handled(service, &QUEUE, message.id).await.map_err(retry)?;
+        return failed_callback::delete(service.database.write(), message.id).await.map_err(retry);
+    }
 
     let kind = format!("invitation.{}", event.state);
     let body = serde_json::json!({

@@ -38,7 +38,7 @@ async fn handle(service: &Organisations, message: Message) -> Result<(), Handler
     let now = service.clock.now();
     let tx = service.database.begin().await.map_err(retry)?;
     if db::inbox::claim(&tx, QUEUE.name, message.id, now).await.map_err(retry)? {
-        people::remember(&tx, id, &email, &display_name, now).await.map_err(retry)?;
+        people::remember(&tx, id, &email, &display_name, now, now).await.map_err(retry)?;
         let grant = Grant::of_founder(NewMember {
             subject: id,
             organisation: PLATFORM,

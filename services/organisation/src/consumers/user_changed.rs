@@ -115,9 +115,9 @@ async fn follow(
     let change = service.begin_as_usher(action.action).await?;
     if db::inbox::claim(&change, QUEUE.name, event, change.now).await? {
         let as_of = user.updated_at.as_ref().and_then(api::time).unwrap_or(action.at);
-        people::remember(&change, id, &user.email, &user.display_name, as_of).await?;
+        people::remember(&change, id, &user.email, &user.display_name, as_of, change.now).await?;
         let is_suspended = user.status() == UserStatus::Suspended;
-        people::suspend(&change, id, is_suspended, as_of).await?;
+        people::suspend(&change, id, is_suspended, as_of, change.now).await?;
         people::sign_in::store(&change, id, user, read_at).await?;
         if CHANGE_CLAIMS.contains(&action.action) {
             access_webhooks::about_person(&change, id).await?;
@@ -140,7 +140,7 @@ async fn follow(
 #[cfg(test)]
 mod tests {
     use api::organisation::v1::{
-        AcceptInvitationRequest, CreateApplicationRequest, GetInvitationRequest,
+        AcceptInvitationRequest, ChangesRecorded, CreateApplicationRequest, GetInvitationRequest,
         GetMembershipRequest, GrantApplicationAccessRequest, MembershipState,
         ReissueInvitationRequest,
     };
@@ -151,11 +151,12 @@ mod tests {
     use super::*;
     use crate::{
         entity::invitation_word,
-        testing::{Account, TestService, reason},
+        testing::{Account, Replica, TestService, reason},
     };
 
     testkit::on_both_databases!(
         a_suspended_account_has_no_rights_anywhere,
+        each_change_of_an_account_reaches_the_feed_and_the_bus,
         an_older_event_changes_nothing,
         the_help_of_staff_has_its_own_actions_in_the_audit_log,
         the_mfa_status_follows_the_account_and_is_erased_with_it,
@@ -193,6 +194,49 @@ mod tests {
         fixture.set_account_status(who, status);
         let user_id = who.id.to_string();
         report(fixture, UserChanged { user_id, change: change.into(), ..Default::default() }).await;
+    }
+
+    async fn each_change_of_an_account_reaches_the_feed_and_the_bus(test_infra: TestInfra) {
+        const KEY: &str = "organisation.change.membership.v1";
+        let fixture = TestService::set(test_infra).await;
+        let received = fixture.listen();
+        let (owner, root) = fixture.root("Trust").await;
+        let invitation = fixture.invite(&owner, &root, "ada@example.com").await;
+        let ada = fixture.person("ada@example.com");
+        let request = AcceptInvitationRequest { id: invitation, ..Default::default() };
+        ada.invitations().accept_invitation(request).await.unwrap();
+        let request = GrantApplicationAccessRequest {
+            application_id: crate::applications::tests::create(&owner, &root).await.id,
+            organisation_id: root.clone(),
+            user_id: ada.id.to_string(),
+            ..Default::default()
+        };
+        owner.applications().grant_application_access(request).await.unwrap();
+        fixture.seal_feed().await;
+        let mut replica = Replica::new(owner.clone(), &root).await;
+
+        for (status, change, name) in [
+            (UserStatus::Suspended, UserChange::Suspended, "ada"),
+            (UserStatus::Active, UserChange::Resumed, "ada"),
+            (UserStatus::Active, UserChange::Updated, "Ada King"),
+            (UserStatus::Disposed, UserChange::Erased, ""),
+        ] {
+            fixture.pass(Duration::seconds(1));
+            fixture.change_account(&ada, |user| user.display_name = name.to_owned());
+            set_status(&fixture, &ada, status, change).await;
+            fixture.seal_feed().await;
+
+            assert_eq!(replica.differences().await.unwrap(), [""; 0], "{change:?}");
+            let published = eventually("the event arrives", async || {
+                let events = received.events(KEY, &PLATFORM.to_string());
+                let decode = |it: Vec<u8>| ChangesRecorded::decode(&*it).unwrap().changes;
+                let now = Some(api::timestamp(fixture.now()));
+                events.into_iter().flat_map(decode).find(|it| it.at == now)
+            });
+            let published = published.await;
+            assert_eq!(published.user_id, ada.id.to_string());
+            assert_eq!(published.is_gone, change == UserChange::Erased);
+        }
     }
 
     async fn the_help_of_staff_has_its_own_actions_in_the_audit_log(test_infra: TestInfra) {
@@ -294,13 +338,13 @@ mod tests {
         let database = fixture.service.database.write();
         let now = fixture.now();
         let hour = Duration::hours(1);
-        people::suspend(database, ada.id, true, now + hour).await.unwrap();
-        people::suspend(database, ada.id, false, now).await.unwrap();
+        people::suspend(database, ada.id, true, now + hour, now + hour).await.unwrap();
+        people::suspend(database, ada.id, false, now, now).await.unwrap();
         assert!(!fixture.allows(&ada, &root, "members.read").await);
         // A token says nothing about the suspension, however new it is.
         let later = now + hour * 3;
-        people::remember(database, ada.id, "ada@example.com", "Ada L", later).await.unwrap();
-        people::suspend(database, ada.id, false, now + hour * 2).await.unwrap();
+        people::remember(database, ada.id, "ada@example.com", "Ada L", later, later).await.unwrap();
+        people::suspend(database, ada.id, false, now + hour * 2, now + hour * 2).await.unwrap();
         assert!(fixture.allows(&ada, &root, "members.read").await);
     }
 

@@ -26,7 +26,8 @@ pub(crate) fn read_all(fields: &mut Fields, field: &str, texts: &[String]) -> Op
 /// Characters in the key of an application's permission.
 const MAX_KEY_LENGTH: usize = 64;
 
-fn parse(text: &str) -> Result<&str, Malformed> {
+/// Parses the key of one permission.
+pub(crate) fn parse(text: &str) -> Result<&str, Malformed> {
     let is_word = |word: &str| {
         let fits = |b: u8| b.is_ascii_lowercase() || b.is_ascii_digit() || b == b'-' || b == b'_';
         !word.is_empty() && word.bytes().all(fits)

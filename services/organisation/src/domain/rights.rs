@@ -53,6 +53,8 @@ pub(crate) enum Denied {
     TooLong(String),
     /// Only a person may grant the role with this key, or mark it as invitable.
     NotInvitable(String),
+    /// Only a person may grant the role of an application with this key.
+    ApplicationRoleNotInvitable { key: String, application: Uuid },
     /// The role of an application with this key and name can be granted only at the organisation that runs it, or
     /// above. `reserved_for` is the name of that organisation.
     NotGivenBelow { key: String, name: String, reserved_for: String },
@@ -78,6 +80,12 @@ impl HeldRole {
 }
 
 impl Rights {
+    /// Returns rights that come from no membership, and do not end.
+    pub(crate) fn of(permissions: Permissions) -> Self {
+        let held = HeldRole { distance: 0, role: Uuid::nil(), permissions, until: None };
+        Self { held: vec![held], ..Self::default() }
+    }
+
     /// All permissions of the subject at the organisation.
     ///
     /// At an archived organisation, a subject who could restore it keeps the permissions to read it.
@@ -104,11 +112,20 @@ impl Rights {
         if self.allow_from(1, needed) { Ok(()) } else { Err(Denied::Missing(needed)) }
     }
 
-    /// Requires the right to set external identifiers: `organisations.update` at the root. The organisation has
+    /// Requires the right to set an external identifier: `organisations.update` at the root. The organisation has
     /// this depth, which is 1 for a root.
-    pub(crate) fn require_to_set_external_id(&self, depth: i32) -> Result<(), Denied> {
+    ///
+    /// `is_delegated` is true if it has none yet, and its root delegates them. Then `organisations.create` at its
+    /// parent is enough.
+    pub(crate) fn require_to_set_external_id(
+        &self,
+        depth: i32,
+        is_delegated: bool,
+    ) -> Result<(), Denied> {
         let needed = Permission::OrganisationsUpdate;
-        if self.allow_from(depth - 1, needed) { Ok(()) } else { Err(Denied::Missing(needed)) }
+        let is_allowed = self.allow_from(depth - 1, needed)
+            || is_delegated && self.allow_from(1, Permission::OrganisationsCreate);
+        if is_allowed { Ok(()) } else { Err(Denied::Missing(needed)) }
     }
 
     /// Returns true if the subject may set a sign-in policy that is looser than the inherited one.

@@ -55,11 +55,26 @@ pub(crate) fn to_proto(
         user_id: subject.to_string(),
         email,
         display_name,
+        etag: etag(&roles),
         roles,
         created_at: Some(api::timestamp(since)),
         state: proto::ApplicationAccessState::Granted.into(),
         ..Default::default()
     }
+}
+
+/// Returns the etag of an access with these sorted role keys.
+///
+/// It is a hash and not a version, so it also changes when an earlier release writes the roles.
+fn etag(roles: &[String]) -> String {
+    let hash = kernel::sha256(roles.join(" ").as_bytes());
+    hash[..8].iter().map(|byte| format!("{byte:02x}")).collect()
+}
+
+/// Returns true if a change may go on: the caller has named no etag, or that of these roles. See [`db::etag_matches`].
+pub(crate) fn etag_matches(given: &str, held: Option<&Roles>) -> bool {
+    let current = held.map(|roles| etag(&roles.keys()));
+    given.is_empty() || given.split(',').any(|it| Some(it) == current.as_deref())
 }
 
 /// Selects the rows of one member's access to one application.

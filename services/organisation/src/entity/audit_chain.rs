@@ -1,4 +1,4 @@
-use sea_orm::entity::prelude::*;
+use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
 /// The head of the audit log's chain. The table has one row, and a transaction locks it to append records.
 #[derive(Clone, Debug, PartialEq, Eq, DeriveEntityModel)]
@@ -17,3 +17,12 @@ pub(crate) struct Model {
 pub(crate) enum Relation {}
 
 impl ActiveModelBehavior for ActiveModel {}
+
+/// Locks the head of the chain until the transaction ends, and returns it.
+///
+/// Only the holder of this lock gives places, in the audit log or in the change feed. So places have no gaps, and
+/// become visible in their order.
+pub(crate) async fn lock(tx: &db::Transaction) -> Result<Model, DbErr> {
+    let head = Entity::find_by_id(1).lock(LockType::Update).one(&**tx).await?;
+    head.ok_or_else(|| DbErr::RecordNotFound("the head of the chain".to_owned()))
+}

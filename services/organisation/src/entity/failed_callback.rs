@@ -32,6 +32,8 @@ pub(crate) struct Model {
     /// The time of the event.
     pub created_at: DateTimeUtc,
     pub failed_at: DateTimeUtc,
+    /// True once a resend has published a copy of the event.
+    pub is_resent: bool,
 }
 
 #[derive(Copy, Clone, Debug, EnumIter, DeriveRelation)]
@@ -71,6 +73,35 @@ pub(crate) async fn retrying(
         .filter(attempts::Column::EventId.is_in(rows.iter().map(|row| row.id)))
         .filter(attempts::Column::IsGivenUp.eq(false));
     Ok(counted.into_tuple::<Uuid>().all(connection).await?.into_iter().collect())
+}
+
+/// Notes that a resend has published a copy of the event.
+pub(crate) async fn mark_resent(connection: &db::Connection, id: Uuid) -> Result<(), DbErr> {
+    let update = Entity::update_many().col_expr(Column::IsResent, Expr::value(true));
+    update.filter(Column::Id.eq(id)).exec(connection).await.map(drop)
+}
+
+/// Gives a dead-lettered webhook all its retries again. It is [`retrying`] at once, before its next attempt.
+pub(crate) async fn restart(
+    connection: &db::Connection,
+    row: &Model,
+    now: Time,
+) -> Result<(), DbErr> {
+    use attempts::Column::{Attempts, Consumer, EventId, IsGivenUp, UpdatedAt};
+    let counter = attempts::Model {
+        consumer: row.queue.clone(),
+        event_id: row.id,
+        attempts: 0,
+        is_given_up: false,
+        last_error: row.error.clone(),
+        created_at: now,
+        updated_at: now,
+    };
+    let again = OnConflict::columns([Consumer, EventId])
+        .update_columns([Attempts, IsGivenUp, UpdatedAt])
+        .to_owned();
+    let upsert = attempts::Entity::insert(counter.into_active_model()).on_conflict(again);
+    upsert.exec_without_returning(connection).await.map(drop)
 }
 
 pub(crate) async fn prune(database: &Database, now: Time) -> Result<(), DbErr> {

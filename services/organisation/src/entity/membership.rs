@@ -49,6 +49,8 @@ pub(crate) struct Model {
     pub last_name_key: Vec<u8>,
     pub version: i32,
     pub created_at: DateTimeUtc,
+    /// `None` until a release that knows this column has changed the row.
+    pub updated_at: Option<DateTimeUtc>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
@@ -94,6 +96,11 @@ impl Model {
         let active = self.state.at(now, validity) == proto::MembershipState::Active;
         active && self.expires_at.is_none() && roles.contains(BuiltIn::Owner.id())
     }
+}
+
+/// Returns the condition that a membership is that of a subject at an organisation.
+pub(crate) fn has_key(subject: Uuid, organisation: Uuid) -> Expr {
+    Column::SubjectId.eq(subject).and(Column::OrganisationId.eq(organisation))
 }
 
 /// Returns the condition that a membership is active at a given time. Only active memberships give rights.

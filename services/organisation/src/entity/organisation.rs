@@ -42,6 +42,8 @@ pub(crate) struct Model {
     /// The organisation's identifier in another system, such as the URN of a school. It may be empty.
     /// Otherwise it is unique in the tree.
     pub external_id: String,
+    /// True if creators of sub-organisations may give them their first external identifier. Only a root has it.
+    pub delegates_external_ids: bool,
     /// The organisation whose archiving also archived this one: itself, or one above it.
     pub archived_by: Option<Uuid>,
     /// The allowed email domains, separated by spaces. Empty allows all.
@@ -153,6 +155,7 @@ impl Model {
             help_text: self.help_text,
             has_sub_organisations: false,
             external_id: self.external_id,
+            delegates_external_ids: self.delegates_external_ids,
         }
     }
 }
@@ -270,12 +273,19 @@ pub(crate) async fn chains(
     Ok(chains)
 }
 
-/// Returns an external identifier that an organisation has, or one below it, and also one in another tree.
+/// Returns the condition that an organisation has this external identifier, which is not empty.
+pub(crate) fn has_external_id(external_id: &str) -> Expr {
+    // The constant lets the planner use the partial indexes.
+    let is_set = Column::ExternalId.into_expr().ne(Expr::Constant("".into()));
+    Column::ExternalId.eq(external_id).and(is_set)
+}
+
+/// Returns an organisation of another tree whose external identifier this organisation has too, or one below it.
 pub(crate) async fn find_shared_external_id(
     connection: &db::Connection,
     organisation: Uuid,
     other_root: Uuid,
-) -> Result<Option<String>, DbErr> {
+) -> Result<Option<Model>, DbErr> {
     let here = Entity::find()
         .select_only()
         .column(Column::ExternalId)
@@ -285,7 +295,7 @@ pub(crate) async fn find_shared_external_id(
         .filter(Column::RootId.eq(other_root))
         .filter(Column::ExternalId.ne(""))
         .filter(Column::ExternalId.in_subquery(here));
-    Ok(there.one(connection).await?.map(|it| it.external_id))
+    there.one(connection).await
 }
 
 /// Returns the names of organisations.

@@ -1,11 +1,11 @@
 //! The columns of a membership that no grantor decides: the copy of the account, the timer, and the consent.
 
-use kernel::{Uuid, fold};
+use kernel::{Time, Uuid, fold};
 use sea_orm::{ExprTrait as _, QuerySelect as _, UpdateMany, entity::prelude::*, sea_query::Expr};
 
 use crate::entity::{
-    last_name,
-    membership::{Column, Entity, Model},
+    feed_queue, last_name,
+    membership::{self, Column, Entity, Model},
 };
 
 /// Copies the suspension of an account to its memberships.
@@ -13,11 +13,17 @@ pub(crate) async fn copy_suspension(
     tx: &db::Connection,
     user: Uuid,
     is_suspended: bool,
+    now: Time,
 ) -> Result<(), DbErr> {
     let copy = Entity::update_many()
         .col_expr(Column::IsAccountSuspended, Expr::value(is_suspended))
-        .filter(Column::SubjectId.eq(user));
-    copy.exec(tx).await.map(drop)
+        .col_expr(Column::UpdatedAt, Expr::value(now))
+        .filter(Column::SubjectId.eq(user))
+        .filter(Column::IsAccountSuspended.ne(is_suspended));
+    if copy.exec(tx).await?.rows_affected == 0 {
+        return Ok(());
+    }
+    feed_queue::add_members(tx, Column::SubjectId.eq(user)).await
 }
 
 /// Copies the name of an account to its memberships, because lists of members are ordered by it.
@@ -25,12 +31,17 @@ pub(crate) async fn copy_name(
     tx: &db::Connection,
     subject: Uuid,
     display_name: &str,
+    now: Time,
 ) -> Result<(), DbErr> {
     let copy = Entity::update_many()
         .col_expr(Column::SearchName, Expr::value(fold(display_name).into_bytes()))
         .col_expr(Column::LastNameKey, Expr::value(Vec::<u8>::new()))
+        .col_expr(Column::UpdatedAt, Expr::value(now))
         .filter(Column::SubjectId.eq(subject));
-    copy.exec(tx).await?;
+    if copy.exec(tx).await?.rows_affected == 0 {
+        return Ok(());
+    }
+    feed_queue::add_members(tx, Column::SubjectId.eq(subject)).await?;
     // A person can have thousands of memberships. The timer sets the keys of the rest.
     let first = Entity::find().filter(Column::SubjectId.eq(subject)).limit(20).all(tx).await?;
     set_last_name_keys(tx, first).await
@@ -65,9 +76,16 @@ pub(crate) async fn clear_last_name_keys(
 }
 
 /// Sets the timer of a membership that has begun to its end.
-pub(crate) async fn schedule_end(tx: &db::Connection, member: &Model) -> Result<(), DbErr> {
-    let scheduled = update(member).col_expr(Column::NextChangeAt, Expr::value(member.expires_at));
-    scheduled.exec(tx).await.map(drop)
+pub(crate) async fn schedule_end(
+    tx: &db::Connection,
+    member: &Model,
+    now: Time,
+) -> Result<(), DbErr> {
+    let scheduled =
+        update(member, now).col_expr(Column::NextChangeAt, Expr::value(member.expires_at));
+    scheduled.exec(tx).await?;
+    feed_queue::add_members(tx, membership::has_key(member.subject_id, member.organisation_id))
+        .await
 }
 
 /// Notes that a member has agreed to their membership. See [`Model::lacks_consent`].
@@ -80,9 +98,10 @@ pub(crate) async fn note_consent(tx: &db::Connection, member: &Model) -> Result<
 }
 
 /// Builds an update that increases the version. It applies only if the membership is still as it was read.
-pub(super) fn update(member: &Model) -> UpdateMany<Entity> {
+pub(super) fn update(member: &Model, now: Time) -> UpdateMany<Entity> {
     Entity::update_many()
         .col_expr(Column::Version, Expr::col(Column::Version).add(1))
+        .col_expr(Column::UpdatedAt, Expr::value(now))
         .filter(Column::SubjectId.eq(member.subject_id))
         .filter(Column::OrganisationId.eq(member.organisation_id))
         .filter(Column::Version.eq(member.version))

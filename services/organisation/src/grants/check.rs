@@ -1,10 +1,12 @@
 //! The grant ceiling, and the proofs that it was checked.
 
+use std::sync::LazyLock;
+
 use kernel::{Time, Uuid};
 
 use super::{Holding, Member, NewMember, holding::Access};
 use crate::domain::{
-    permission::Permission,
+    permission::{Permission, Permissions},
     rights::{Denied, GrantorKind, Rights},
     role::{BuiltIn, Role, Roles},
     validity::Validity,
@@ -40,6 +42,12 @@ pub(crate) struct Replacement {
 }
 
 impl Grantor<'_> {
+    /// Returns the grantor of a root's first owner, whose invitation needs no inviter's rights.
+    pub(crate) fn of_first_owner() -> Grantor<'static> {
+        static ALL: LazyLock<Rights> = LazyLock::new(|| Rights::of(Permissions::all()));
+        Grantor { kind: GrantorKind::Person, rights: &ALL, to_self: false }
+    }
+
     /// Requires that the grantor may grant all of an offer.
     ///
     /// [`Rights::require_to_give`] has the rule for its roles. Access to an application needs `applications.grant`.
@@ -47,7 +55,7 @@ impl Grantor<'_> {
     /// Access for oneself needs `applications.manage` there.
     pub(crate) fn require(&self, offer: &Holding) -> Result<(), Denied> {
         self.rights.require_to_give(&offer.roles, self.kind, offer.validity.expires_at)?;
-        offer.access.values().try_for_each(|access| self.require_access(access))
+        offer.access.iter().try_for_each(|(id, access)| self.require_access(*id, access))
     }
 
     /// Grants a new membership.
@@ -85,7 +93,7 @@ impl Grantor<'_> {
         Ok(built_in.map(|old| Replacement { old: old.id, role }))
     }
 
-    fn require_access(&self, access: &Access) -> Result<(), Denied> {
+    fn require_access(&self, application: Uuid, access: &Access) -> Result<(), Denied> {
         let Access { roles, distance, default_role, organisation_name, since: _ } = access;
         self.rights.require(Permission::ApplicationsGrant)?;
         if self.to_self && !self.rights.allow_from(*distance, Permission::ApplicationsManage) {
@@ -103,7 +111,10 @@ impl Grantor<'_> {
                 reserved_for: if is_person { organisation_name.clone() } else { String::new() },
             });
         }
-        self.rights.require_to_give(roles, self.kind, None)
+        self.rights.require_to_give(roles, self.kind, None).map_err(|denied| match denied {
+            Denied::NotInvitable(key) => Denied::ApplicationRoleNotInvitable { key, application },
+            denied => denied,
+        })
     }
 }
 

@@ -1,4 +1,4 @@
-use kernel::Uuid;
+use kernel::{Time, Uuid};
 use sea_orm::{
     ExprTrait as _, QuerySelect as _, QueryTrait as _,
     entity::prelude::*,
@@ -6,11 +6,16 @@ use sea_orm::{
 };
 
 use super::{Replacement, write::ignore};
-use crate::entity::{ancestor, application_access, membership, membership_role};
+use crate::entity::{ancestor, application_access, feed_queue, membership, membership_role};
 
 impl Replacement {
     /// Exchanges a role for the members of an organisation, and of those below it.
-    pub(crate) async fn write_below(&self, tx: &db::Transaction, top: Uuid) -> Result<(), DbErr> {
+    pub(crate) async fn write_below(
+        &self,
+        tx: &db::Transaction,
+        top: Uuid,
+        now: Time,
+    ) -> Result<(), DbErr> {
         use membership_role::Column as HeldRole;
         let is_held = HeldRole::RoleId
             .eq(self.old())
@@ -27,13 +32,16 @@ impl Replacement {
             .on_conflict(ignore())
             .to_owned();
         tx.execute(&insert).await?;
-        let key =
-            [membership::Column::SubjectId, membership::Column::OrganisationId].map(Expr::col);
+        let key = [membership::Column::SubjectId, membership::Column::OrganisationId]
+            .map(|it| it.into_expr());
+        let is_holder = Expr::tuple(key).in_subquery(holders.into_query());
         membership::Entity::update_many()
             .col_expr(membership::Column::Version, Expr::col(membership::Column::Version).add(1))
-            .filter(Expr::tuple(key).in_subquery(holders.into_query()))
+            .col_expr(membership::Column::UpdatedAt, Expr::value(now))
+            .filter(is_holder.clone())
             .exec(&**tx)
             .await?;
+        feed_queue::add_members(tx, is_holder).await?;
         membership_role::Entity::delete_many().filter(is_held).exec(&**tx).await.map(drop)
     }
 
@@ -61,6 +69,7 @@ impl Replacement {
             .on_conflict(ignore())
             .to_owned();
         tx.execute(&insert).await?;
+        feed_queue::add_access(tx, Access::RoleId.eq(self.old())).await?;
         let old = application_access::Entity::delete_many().filter(Access::RoleId.eq(self.old()));
         old.exec(&**tx).await.map(drop)
     }

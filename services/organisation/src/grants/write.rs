@@ -1,15 +1,18 @@
 use kernel::{Time, Uuid, fold};
 use sea_orm::{
-    IntoActiveModel as _, QuerySelect as _,
+    ExprTrait as _, IntoActiveModel as _, QuerySelect as _,
     entity::prelude::*,
     sea_query::{Expr, LockType, OnConflict},
 };
 
 use super::{Grant, Holding, NewMember, bookkeeping::update, check::Target};
-use crate::entity::{
-    application_access, last_name,
-    membership::{self, Column, State},
-    membership_role, person,
+use crate::{
+    domain::role::BuiltIn,
+    entity::{
+        application_access, feed_queue, last_name,
+        membership::{self, Column, State},
+        membership_role, onboarding, person,
+    },
 };
 
 impl Grant {
@@ -17,27 +20,54 @@ impl Grant {
     pub(crate) async fn write(&self, tx: &db::Transaction, now: Time) -> Result<bool, DbErr> {
         let after = self.holding();
         let nothing = Holding::default();
-        let (key, before, is_written) = match self.target() {
-            Target::New(new) => {
-                ((new.subject, new.organisation), &nothing, insert(tx, new, after, now).await?)
-            }
+        let (key, before) = match self.target() {
+            Target::New(new) => ((new.subject, new.organisation), &nothing),
             Target::Existing(member) => {
-                let row = member.row();
-                let before = member.holding();
-                // Access to applications is no part of the membership's etag.
-                let is_unchanged = before.roles == after.roles
-                    && before.validity == after.validity
-                    && before.is_suspended == after.is_suspended;
-                let is_written = is_unchanged || save(tx, row, before, after, now).await?;
-                ((row.subject_id, row.organisation_id), before, is_written)
+                ((member.row().subject_id, member.row().organisation_id), member.holding())
             }
         };
-        if is_written {
-            delete_roles(tx, key, &before.without(after)).await?;
-            insert_roles(tx, key, &after.without(before), now).await?;
+        // Access to applications is no part of the membership's etag.
+        let changes_membership = matches!(self.target(), Target::New(_))
+            || before.roles != after.roles
+            || before.validity != after.validity
+            || before.is_suspended != after.is_suspended;
+        let is_written = match self.target() {
+            Target::New(new) => insert(tx, new, after, now).await?,
+            Target::Existing(member) => {
+                !changes_membership || save(tx, member.row(), before, after, now).await?
+            }
+        };
+        if !is_written {
+            return Ok(false);
         }
-        Ok(is_written)
+        let lost = before.without(after);
+        let added = after.without(before);
+        add_access_to_feed(tx, key, &lost).await?;
+        delete_roles(tx, key, &lost).await?;
+        insert_roles(tx, key, &added, now).await?;
+        if added.roles.contains(BuiltIn::Owner.id()) {
+            onboarding::note_owner(tx, key.1).await?;
+        }
+        match changes_membership {
+            true => feed_queue::add_members(tx, membership::has_key(key.0, key.1)).await?,
+            false => add_access_to_feed(tx, key, &added).await?,
+        }
+        Ok(true)
     }
+}
+
+async fn add_access_to_feed(
+    tx: &db::Transaction,
+    (subject, organisation): (Uuid, Uuid),
+    changed: &Holding,
+) -> Result<(), DbErr> {
+    use application_access::Column::{ApplicationId, OrganisationId, SubjectId};
+    if changed.access.is_empty() {
+        return Ok(());
+    }
+    let of_member = SubjectId.eq(subject).and(OrganisationId.eq(organisation));
+    feed_queue::add_access(tx, of_member.and(ApplicationId.is_in(changed.access.keys().copied())))
+        .await
 }
 
 async fn insert(
@@ -63,6 +93,7 @@ async fn insert(
         last_name_key: Vec::new(),
         version: 1,
         created_at: new.joined_at,
+        updated_at: Some(now),
     };
     row.last_name_key = last_name::key_of_member(tx, &row).await?;
     let insert = membership::Entity::insert(row.into_active_model()).on_conflict(ignore());
@@ -76,7 +107,7 @@ async fn save(
     after: &Holding,
     now: Time,
 ) -> Result<bool, DbErr> {
-    let mut update = update(row).col_expr(Column::State, Expr::value(state_of(after)));
+    let mut update = update(row, now).col_expr(Column::State, Expr::value(state_of(after)));
     if after.validity != before.validity {
         update = update
             .col_expr(Column::ValidFrom, Expr::value(after.validity.valid_from))

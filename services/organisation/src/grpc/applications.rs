@@ -48,6 +48,25 @@ impl ApplicationService for Organisations {
         self.answer(&call, slices::remove::remove(self, &call, request)).await
     }
 
+    async fn list_failed_callbacks(
+        &self,
+        request: Request<ListFailedCallbacksRequest>,
+    ) -> Answer<ListFailedCallbacksResponse> {
+        let (call, request) = Call::read(request, "applications.list_failed_callbacks")?;
+        let outcome = slices::list_failed_callbacks::list_failed_callbacks(self, &call, request);
+        self.answer(&call, outcome).await
+    }
+
+    async fn resend_failed_callbacks(
+        &self,
+        request: Request<ResendFailedCallbacksRequest>,
+    ) -> Answer<ResendFailedCallbacksResponse> {
+        use slices::resend_failed_callbacks::resend_failed_callbacks;
+        let (call, request) =
+            Call::change(request, "applications.resend_failed_callbacks", |it| &it.request_id)?;
+        self.answer(&call, resend_failed_callbacks(self, &call, request)).await
+    }
+
     async fn rotate_callback_secret(
         &self,
         request: Request<RotateCallbackSecretRequest>,

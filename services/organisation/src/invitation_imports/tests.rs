@@ -199,7 +199,7 @@ async fn a_batch_is_dropped_if_its_inviter_has_lost_the_right(test_infra: TestIn
     let admin = fixture.member("admin@example.com", &root, &["admin"]).await;
     let (claimed, batch) = first_batch(&mut fixture, &admin, &root, 3).await;
     let database = fixture.service.database.write();
-    people::suspend(database, admin.id, true, fixture.now()).await.unwrap();
+    people::suspend(database, admin.id, true, fixture.now(), fixture.now()).await.unwrap();
     batch.store(&fixture.service, &claimed).await.unwrap();
     let import = stored(&fixture).await;
     assert_eq!(import.state, invitation_import::State::Stopped);
@@ -279,7 +279,9 @@ async fn a_stopped_import_goes_on_in_the_name_of_another_person(test_infra: Test
     assert_eq!((import.invited_rows, import.inviter_id), (150, owner.id.to_string()));
 }
 
-async fn files_that_cannot_be_imported_are_refused_with_the_problem(test_infra: TestInfra) {
+async fn files_that_cannot_be_imported_are_refused_with_the_problem(mut test_infra: TestInfra) {
+    // A debug build on a busy machine needs longer for 10,000 rows than a call may usually take.
+    std::sync::Arc::make_mut(&mut test_infra.infra.settings).rpc_timeout *= 6;
     let fixture = TestService::set(test_infra).await;
     let (owner, root) = fixture.root("ABC").await;
     for (file, problem) in [

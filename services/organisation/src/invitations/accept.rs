@@ -19,6 +19,7 @@ use crate::{
         membership, organisation, sign_in_policy,
     },
     error::Error,
+    grants::Grantor,
     memberships::accounts::account_of,
     offers::{self, recipient::fulfil_invitation, settlement::publish_settled},
     people,
@@ -71,21 +72,24 @@ pub(crate) async fn accept(
     let inviter =
         membership::lock_rights(&change, found.inviter_id, found.organisation_id, change.now)
             .await?;
-    let Acceptance { offer, policy } = evaluate(&change, &found, &inviter).await?;
+    let Acceptance { offer, policy, is_first_owner } = evaluate(&change, &found, &inviter).await?;
     // The person's address may have changed since the invitation.
     offers::require_domain(&policy, email.as_str())?;
     if needs_directory {
         return Err(Error::DirectoryRequired);
     }
     call.require_strength(sign_in.strength())?;
-    people::remember_caller(&change, call).await?;
+    people::remember_caller(&change, call, change.now).await?;
     publish_settled(&change, &found, State::Accepted).await?;
-    if policy.approval_required() {
+    if policy.approval_required() && !is_first_owner {
         found.access_request_id =
             joining::request_approval(service, &change, &found, &offer.roles).await?;
     }
     if found.access_request_id.is_none() {
-        let grantor = acceptance::grantor_of(&found, &inviter);
+        let grantor = match is_first_owner {
+            true => Grantor::of_first_owner(),
+            false => acceptance::grantor_of(&found, &inviter),
+        };
         fulfil_invitation(service, &change, &found, &grantor, offer).await?;
         granted::close_all(&change, found.invitee_id, found.organisation_id).await?;
     }

@@ -19,7 +19,7 @@ use crate::{
     entity::{
         application::{self, UsableApplication},
         invitation::{self, Model, State, find_roles},
-        membership,
+        membership, onboarding,
         organisation::{self, PLATFORM},
         role,
     },
@@ -37,6 +37,8 @@ const MAKE_INVITER: [Permission; 3] =
 pub(crate) struct Acceptance {
     pub offer: Holding,
     pub policy: InvitationPolicy,
+    /// True for the first owner of an onboarded root, who needs no inviter's rights and no approval.
+    pub is_first_owner: bool,
 }
 
 /// The rights of inviters, by inviter and organisation.
@@ -55,6 +57,8 @@ struct AcceptanceContext {
     default_roles: HashMap<Uuid, role::Model>,
     /// The roles in applications that the offers name.
     application_roles: role::ByPlace,
+    /// The invitations of first owners.
+    first_owners: Vec<Uuid>,
 }
 
 /// Returns for each offer the rights that accepting it would give now, or the error that prevents it.
@@ -65,7 +69,7 @@ struct AcceptanceContext {
 /// - The organisation is not archived, and still allows the invited address.
 /// - The invitee is not a suspended member.
 /// - The roles exist.
-/// - The inviter may still offer all of it, until the end of the membership.
+/// - The inviter may still offer all of it, until the end of the membership. A root's first owner needs no inviter.
 pub(crate) async fn evaluate(
     connection: &db::Connection,
     offers: &[Model],
@@ -131,8 +135,9 @@ pub(crate) async fn build_protos(
         let rights_of = |subject| rights.get(&(subject, offer.organisation_id)).cloned();
         if invitation.acceptable {
             match context.evaluate(offer, &rights_of(offer.inviter_id).unwrap_or_default(), now) {
-                Ok(Acceptance { offer: Holding { roles, .. }, policy }) => {
+                Ok(Acceptance { offer: Holding { roles, .. }, policy, is_first_owner }) => {
                     invitation.approval_required = policy.approval_required()
+                        && !is_first_owner
                         && !is_first_approver(connection, offer, &roles, now).await?;
                 }
                 Err(error) => {
@@ -196,6 +201,7 @@ impl AcceptanceContext {
             roles,
             applications: HashMap::new(),
             default_roles: HashMap::new(),
+            first_owners: onboarding::first_owners(connection, offers).await?,
             application_roles: invitation::find_application_roles(connection, offers).await?,
         };
         context.read_applications(connection, offers).await?;
@@ -240,11 +246,18 @@ impl AcceptanceContext {
         // An existing membership keeps its own end.
         let until = member.map_or(offer.membership_expires_at, |it| it.expires_at);
         let resolved = self.resolve(offer, chain).ok_or(Error::InviterLostRight)?;
-        if !MAKE_INVITER.into_iter().any(|permission| inviter.allow(permission)) {
+        let is_first_owner = self.first_owners.contains(&offer.id);
+        let grantor =
+            if is_first_owner { Grantor::of_first_owner() } else { grantor_of(offer, inviter) };
+        if !MAKE_INVITER.into_iter().any(|permission| grantor.rights.allow(permission)) {
             return Err(Error::InviterLostRight);
         }
-        let offer = resolved.authorise(&grantor_of(offer, inviter), until);
-        Ok(Acceptance { offer: offer.map_err(|_| Error::InviterLostRight)?, policy })
+        let offer = resolved.authorise(&grantor, until);
+        Ok(Acceptance {
+            offer: offer.map_err(|_| Error::InviterLostRight)?,
+            policy,
+            is_first_owner,
+        })
     }
 
     /// Sets `may_update` and `may_reissue` of a pending or expired invitation, for a caller with these rights.
@@ -262,9 +275,12 @@ impl AcceptanceContext {
         invitation.may_update = invitation.state() == proto::InvitationState::Pending
             && rights.allow(Permission::InvitationsUpdate)
             && rights.require_to_give(&resolved.roles, call.grantor_kind(), until).is_ok();
-        invitation.may_reissue = !offer.email.is_empty()
-            && rights.allow(Permission::InvitationsReissue)
+        let is_onboarding = self.first_owners.contains(&offer.id)
+            && offer.inviter_id == call.subject
+            && call.has_scope(onboarding::SCOPE);
+        let may_offer = rights.allow(Permission::InvitationsReissue)
             && resolved.authorise(&call.grantor(rights, offer.invitee_id), until).is_ok();
+        invitation.may_reissue = !offer.email.is_empty() && (is_onboarding || may_offer);
     }
 
     /// Returns the roles and the application of an offer as they are now. `None` if one of the roles no

@@ -1,19 +1,17 @@
 use std::collections::{HashMap, hash_map::Entry};
 
 use api::{
-    identity::v1::{
-        BatchCreateInvitedUsersRequest, CreateInvitedUserRequest, GetUserRequest,
-        RenameInvitedUserRequest, User, UserStatus, user_service_client::UserServiceClient,
-    },
+    identity::v1::{BatchCreateInvitedUsersRequest, CreateInvitedUserRequest, User},
     organisation::v1::Invitation,
 };
 use db::DbErr;
 use kernel::{DisplayName, Duration, EmailAddress, Fields, Malformed, Time, Uuid, parse_id};
-use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
-use service::{CallerKind, Peer};
-use tonic::{Code, Status};
+use service::CallerKind;
 
-use super::offer::Offer;
+use super::{
+    invitee::{identity_client, peer_error},
+    offer::Offer,
+};
 use crate::{
     Organisations,
     call::Call,
@@ -22,7 +20,7 @@ use crate::{
         invitation_policy::InvitationPolicy,
         permission::Permission,
         rights::{GrantorKind, Rights},
-        role::{RoleKey, Roles},
+        role::{BuiltIn, RoleKey, Roles},
     },
     entity::{
         application_access::{self, HeldAccess},
@@ -47,7 +45,9 @@ pub(crate) struct Draft {
     application_roles: Roles,
     /// True if the organisation refuses invitees who already have an account.
     pub refuses_accounts: bool,
-    life: Duration,
+    /// True if the caller may learn which member has the address.
+    pub may_read_members: bool,
+    pub life: Duration,
     inviter: (Uuid, GrantorKind),
 }
 
@@ -153,8 +153,38 @@ impl Draft {
             offer,
             roles,
             refuses_accounts,
+            may_read_members: rights.allow(Permission::MembersRead),
             life,
             inviter,
+        })
+    }
+
+    /// Parses the invitation of a root's first owner, which needs no rights. `fields` has earlier violations.
+    pub(crate) fn of_first_owner(
+        service: &Organisations,
+        call: &Call,
+        invitation: &Invitation,
+        place: &str,
+        mut fields: Fields,
+    ) -> Result<Self, Error> {
+        let parsed = parse_invitation(service, invitation, None, place);
+        fields.append(parsed.fields);
+        let (Some(organisation), Some(email), Some(display_name), []) =
+            (parsed.organisation, parsed.email, parsed.display_name, fields.violations())
+        else {
+            return Err(Error::Invalid(fields));
+        };
+        Ok(Self {
+            organisation,
+            email,
+            display_name,
+            offer: parsed.offer,
+            roles: BuiltIn::Owner.into(),
+            application_roles: Roles::default(),
+            refuses_accounts: false,
+            may_read_members: false,
+            life: service.link_lifetime,
+            inviter: (call.subject, call.grantor_kind()),
         })
     }
 
@@ -185,7 +215,7 @@ impl Draft {
             }
             let Some(known) = who(it) else { return Ok(()) };
             if it.is_access_held(known.0, &access) && it.roles.are_among(held.get(&known)) {
-                return Err(Error::AlreadyMember);
+                return Err(Error::AlreadyMember { user: None });
             }
             if it.refuses_accounts { Err(Error::AccountExists) } else { Ok(()) }
         };
@@ -239,7 +269,7 @@ impl Draft {
     ) -> Result<Vec<User>, Error> {
         let expected = all.len();
         let requests = all.map(Self::account_request).collect();
-        let request = BatchCreateInvitedUsersRequest { requests };
+        let request = BatchCreateInvitedUsersRequest { requests, ..Default::default() };
         let answer = identity_client(service).await?.batch_create_invited_users(request).await;
         let users = answer.map_err(peer_error)?.into_inner().users;
         if users.len() != expected {
@@ -256,6 +286,7 @@ impl Draft {
             display_name: self.display_name.clone(),
             // Organisations that refuse existing accounts create new ones with a random password.
             random_password: self.refuses_accounts,
+            request_id: String::new(),
         }
     }
 
@@ -294,75 +325,9 @@ impl Draft {
     }
 }
 
-/// Returns the invitee of an earlier invitation.
-///
-/// A person with an account stays the invitee, even if they have another address now. An account that has
-/// never been used may have been removed since. Then the identity service creates another one.
-pub(crate) async fn find_or_create_invitee(
-    service: &Organisations,
-    earlier: &invitation::Model,
-) -> Result<Uuid, Error> {
-    let mut users = identity_client(service).await?;
-    let request = GetUserRequest { id: earlier.invitee_id.to_string() };
-    let user = match users.get_user(request).await {
-        Ok(answer) => answer.into_inner().user,
-        Err(status) if status.code() == Code::NotFound => None,
-        Err(status) => return Err(peer_error(status)),
-    };
-    if user.is_some_and(|user| [UserStatus::Active, UserStatus::Suspended].contains(&user.status()))
-    {
-        return Ok(earlier.invitee_id);
-    }
-    let request = CreateInvitedUserRequest {
-        email: earlier.email.clone(),
-        display_name: earlier.display_name.clone(),
-        random_password: false,
-    };
-    let answer = users.create_invited_user(request).await;
-    let user = answer.map_err(peer_error)?.into_inner().user.unwrap_or_default();
-    parse_id(&user.id).map_err(|_| Error::Internal("a user without an identifier".to_owned()))
-}
-
-/// Gives the corrected name of an invitation to the account, if nobody has enrolled with it.
-///
-/// The account keeps its name if another organisation has invited the person, too. A failure is only logged: the
-/// enrolment form proposes the name of the invitation anyway.
-pub(crate) async fn rename_account(service: &Organisations, changed: &invitation::Model) {
-    let rename = async {
-        let elsewhere = invitation::Entity::find()
-            .filter(invitation::Column::InviteeId.eq(changed.invitee_id))
-            .filter(invitation::Column::OrganisationId.ne(changed.organisation_id));
-        if elsewhere.one(service.database.read()).await?.is_none() {
-            let request = RenameInvitedUserRequest {
-                id: changed.invitee_id.to_string(),
-                display_name: changed.display_name.clone(),
-            };
-            identity_client(service)
-                .await?
-                .rename_invited_user(request)
-                .await
-                .map_err(peer_error)?;
-        }
-        Ok::<_, Error>(())
-    };
-    if rename.await.is_err() {
-        tracing::warn!(invitation = %changed.id, "the corrected name has not reached the account");
-    }
-}
-
 /// Returns true if the caller invites their own address.
 fn is_to_self(call: &Call, invited: &EmailAddress) -> bool {
     matches!(&call.kind, CallerKind::Person { email, .. } if email == invited)
-}
-
-fn peer_error(status: Status) -> Error {
-    Error::Peer(Box::new(status))
-}
-
-/// Returns a client for the identity service, with this service's own token.
-async fn identity_client(service: &Organisations) -> Result<UserServiceClient<Peer>, Error> {
-    let auth = service.peers.own().await.map_err(peer_error)?;
-    Ok(UserServiceClient::new(service.peers.identity(auth)))
 }
 
 fn parse_invitation(

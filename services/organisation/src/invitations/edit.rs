@@ -13,7 +13,7 @@ use crate::{
     change::Change,
     domain::{permission::Permission, rights::Rights},
     entity::{
-        application_access,
+        application_access, feed_queue,
         invitation::{self, Column, State},
         invitation_word, membership, organisation, role,
     },
@@ -71,7 +71,8 @@ pub(crate) async fn apply(
     let has_access =
         place.is_none_or(|it| application_access::includes(&access, it, &application_roles));
     if has_access && resolved.roles.are_among(held.get(&member)) {
-        return Err(Error::AlreadyMember);
+        let user = rights.allow(Permission::MembersRead).then_some(found.invitee_id);
+        return Err(Error::AlreadyMember { user });
     }
 
     let changed = invitation::Model {
@@ -86,7 +87,7 @@ pub(crate) async fn apply(
         ..offer.apply_to(found.clone())
     };
     save(change, found, &changed).await?;
-    people::remember_caller(change, call).await?;
+    people::remember_caller(change, call, change.now).await?;
     let id = found.id;
     let event = InvitationUpdated {
         invitation_id: id.to_string(),
@@ -140,6 +141,7 @@ async fn save(
     if written.rows_affected != 1 {
         return Err(Error::EtagMismatch);
     }
+    feed_queue::add_invitations(change, [found.id]).await?;
     if found.display_name != changed.display_name {
         invitation_word::write(change, &[changed]).await?;
     }

@@ -18,7 +18,10 @@ use tonic::Status;
 
 use crate::{
     Organisations,
-    entity::invitation::{self, ActiveModel, Column, DeliveryState, Entity, MAIL_EVENTS, Model},
+    entity::{
+        feed_queue,
+        invitation::{self, ActiveModel, Column, DeliveryState, Entity, MAIL_EVENTS, Model},
+    },
 };
 
 /// How long an email is queued before its first check. The alert about waiting invitations fires after five minutes.
@@ -186,6 +189,7 @@ async fn apply(service: &Organisations, row: &Model, verdict: Verdict) -> Result
         Verdict::InProgress | Verdict::InBacklog | Verdict::Republish => {}
     }
     let is = |column: Column, time: Option<Time>| time.map_or(column.is_null(), |it| column.eq(it));
+    let changes_delivery = change.delivery_state.is_set();
     let tx = service.database.begin().await?;
     let changed = Entity::update_many()
         .set(change)
@@ -198,6 +202,7 @@ async fn apply(service: &Organisations, row: &Model, verdict: Verdict) -> Result
     if changed.rows_affected == 0 {
         return Ok(false);
     }
+    feed_queue::add_invitations(&tx, changes_delivery.then_some(row.id)).await?;
     if verdict == Verdict::Republish {
         service::republish(&tx, &service.clock, row.mail_event()).await?;
     }

@@ -6,7 +6,7 @@ use sea_orm::entity::prelude::*;
 use service::Event;
 
 use super::{
-    draft,
+    invitee::find_or_create_invitee,
     rotate_link::{self, Inviter},
 };
 use crate::{
@@ -16,7 +16,7 @@ use crate::{
     domain::permission::Permission,
     entity::{
         invitation::{self, State},
-        role,
+        onboarding, role,
     },
     error::Error,
     invitations,
@@ -27,7 +27,7 @@ use crate::{
 /// Sends a pending or expired invitation again, with a new link. The earlier link stops working.
 ///
 /// The caller needs `invitations.reissue` at the organisation. The caller also becomes the inviter, and
-/// therefore needs every permission of the roles offered.
+/// therefore needs every permission of the roles offered. The account that has invited a root's first owner needs none.
 /// Event: `organisation.invitation.reissued.v1`. The mailer receives it and sends the email.
 ///
 /// After an acceptance, the member gets an email that leads to the invitation's application, if it has one.
@@ -43,7 +43,7 @@ pub(crate) async fn reissue(
     if earlier.state == State::Accepted {
         return remind_member(service, call, earlier).await;
     }
-    let invitee = draft::find_or_create_invitee(service, &earlier).await?;
+    let invitee = find_or_create_invitee(service, &earlier).await?;
 
     let change = service.begin(call).await?;
     let now = change.now;
@@ -53,8 +53,12 @@ pub(crate) async fn reissue(
     let among = role::assignable_at(found.organisation_id);
     let roles = role::find_stored(&change, among, &found.roles).await?;
     let resolved = ResolvedOffer::of(&change, &found, roles.ok_or(Error::RoleNotFound)?).await?;
-    resolved.authorise(&call.grantor(&rights, invitee), found.membership_expires_at)?;
-    people::remember_caller(&change, call).await?;
+    let is_first_owner = found.inviter_id == call.subject
+        && !onboarding::first_owners(&change, std::slice::from_ref(&found)).await?.is_empty();
+    if !is_first_owner {
+        resolved.authorise(&call.grantor(&rights, invitee), found.membership_expires_at)?;
+    }
+    people::remember_caller(&change, call, change.now).await?;
     let inviter = Inviter { id: call.subject, kind: call.grantor_kind().into(), rights };
     let (change, found) = rotate_link::begin(service, change, &found, inviter, invitee).await?;
     change.commit(ReissueInvitationResponse { invitation: Some(found.into_proto(now)) }).await
@@ -69,7 +73,7 @@ async fn remind_member(
     accepted: invitation::Model,
 ) -> Result<ReissueInvitationResponse, Error> {
     let change = service.begin(call).await?;
-    people::remember_caller(&change, call).await?;
+    people::remember_caller(&change, call, change.now).await?;
     let mail = MembershipMailDue {
         organisation_id: accepted.organisation_id.to_string(),
         user_id: accepted.invitee_id.to_string(),

@@ -2,7 +2,7 @@ use api::organisation::v1::{RenewInvitationLinkRequest, RenewInvitationLinkRespo
 use sea_orm::{QuerySelect as _, entity::prelude::*, sea_query::LockType};
 
 use super::{
-    draft,
+    invitee,
     rotate_link::{self, Inviter},
 };
 use crate::{
@@ -31,7 +31,7 @@ pub(crate) async fn renew_link(
     if let Some((limit, retry_after)) = service.count_renewal(&found).await {
         return Err(Error::TooManyInvitations { limit, retry_after });
     }
-    let invitee = draft::find_or_create_invitee(service, &found).await?;
+    let invitee = invitee::find_or_create_invitee(service, &found).await?;
 
     let change = service.begin_as_usher("invitations.renew").await?;
     let locked =

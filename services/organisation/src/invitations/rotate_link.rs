@@ -10,7 +10,7 @@ use crate::{
     change::Change,
     domain::rights::Rights,
     entity::{
-        audit_record,
+        audit_record, feed_queue,
         invitation::{self, Column, DeliveryState, InviterKind, Model, State},
         membership, organisation,
     },
@@ -133,6 +133,7 @@ pub(super) async fn begin<'a>(
     if has_expired {
         offers::require_domain(&policy, &found.email)?;
     }
+    feed_queue::add_invitations(&change, [id]).await?;
     change.publish([found.mail_event()]).await?;
     let record = Record::of("invitation", found.id, found.organisation_id).invitation(found.id);
     change.record(record.detail(format!("issue={}", found.issue))).await?;

@@ -229,7 +229,7 @@ impl Row {
                     ImportOutcome::Exists
                 }
             }
-            Err(Error::AlreadyMember) => ImportOutcome::Exists,
+            Err(Error::AlreadyMember { .. }) => ImportOutcome::Exists,
             Err(Error::Invalid(fields)) => {
                 let first = fields.violations().first().map_or("", |wrong| &wrong.field);
                 first.split('[').next().unwrap_or_default().clone_into(&mut self.wrong_field);

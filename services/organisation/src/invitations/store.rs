@@ -17,7 +17,7 @@ use crate::{
     call::Call,
     change::Change,
     entity::{
-        application_access,
+        application_access, feed_queue,
         invitation::{self, Column, Entity, Model},
         invitation_word, membership,
     },
@@ -111,7 +111,7 @@ async fn build<'a>(
             }
         };
         if draft.is_access_held(pair.0, &access) && draft.roles.are_among(held.get(&pair)) {
-            return Err(Error::AlreadyMember);
+            return Err(Error::AlreadyMember { user: draft.may_read_members.then_some(pair.0) });
         }
         let is_refused = has_account && draft.refuses_accounts;
         let row = draft.row(service, pair.0, change.now);
@@ -147,7 +147,9 @@ async fn record_created(
     created: &[&NewInvitation<'_>],
 ) -> Result<(), DbErr> {
     // The email names the inviter.
-    people::remember_callers(change, created.iter().map(|it| &**it.call).collect()).await?;
+    people::remember_callers(change, created.iter().map(|it| &**it.call).collect(), change.now)
+        .await?;
+    feed_queue::add_invitations(change, created.iter().map(|it| it.row.id)).await?;
     let mut events = Vec::with_capacity(created.len());
     let mut records = Vec::with_capacity(created.len());
     for NewInvitation { call, row, .. } in created {

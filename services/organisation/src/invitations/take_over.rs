@@ -17,7 +17,7 @@ use crate::{
     change::Change,
     domain::permission::Permission,
     entity::{
-        ancestor,
+        ancestor, feed_queue,
         invitation::{self, BATCH, Column, Model, State},
         membership,
     },
@@ -43,7 +43,7 @@ pub(crate) async fn take_over(
     let change = service.begin(call).await?;
     let rights = service.rights(call, &change, organisation).await?;
     rights.require(Permission::InvitationsUpdate)?;
-    people::remember_caller(&change, call).await?;
+    people::remember_caller(&change, call, change.now).await?;
     let mut after = Uuid::nil();
     let mut answer = TakeOverInvitationsResponse::default();
     loop {
@@ -118,6 +118,7 @@ async fn save(change: &Change<'_>, taken: &[Model], before: &[Model]) -> Result<
         .filter(Column::Id.is_in(taken.iter().map(|it| it.id)))
         .exec(change.connection())
         .await?;
+    feed_queue::add_invitations(change, taken.iter().map(|it| it.id)).await?;
     let event = |it: &Model| {
         let event = InvitationUpdated {
             invitation_id: it.id.to_string(),

@@ -2,8 +2,8 @@ use api::organisation::v1::{Invitation, UpdateInvitationRequest, UpdateInvitatio
 use kernel::{Fields, Malformed, Time, parse_id};
 
 use super::{
-    draft,
     edit::{Edit, apply},
+    invitee,
     offer::Offer,
 };
 use crate::{
@@ -18,7 +18,7 @@ use crate::{
 /// Changes the fields of a pending invitation that the mask names (AIP-134).
 ///
 /// A non-empty etag must be the current one (AIP-154). The link stays the same, and no email is sent. A
-/// corrected name reaches an account that nobody has used ([`draft::rename_account`]).
+/// corrected name reaches an account that nobody has used ([`invitee::rename_account`]).
 ///
 /// The caller becomes the inviter. Therefore they need `invitations.update` at the organisation, and every
 /// permission of the roles offered before and after. Event: `organisation.invitation.updated.v1`.
@@ -51,7 +51,7 @@ pub(crate) async fn update(
     let invitation = acceptance::build_proto(&change, changed.clone(), None, change.now).await?;
     let answer = change.commit(UpdateInvitationResponse { invitation }).await?;
     if changed.display_name != found.display_name {
-        draft::rename_account(service, &changed).await;
+        invitee::rename_account(service, &changed).await;
     }
     Ok(answer)
 }

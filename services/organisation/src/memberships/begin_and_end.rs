@@ -74,7 +74,7 @@ async fn begin(change: &Change<'_>, row: &Model) -> Result<(), DbErr> {
         let key = "organisation.membership.begun.v1";
         announce_change(change, key, row.subject_id, row.organisation_id).await?;
     }
-    bookkeeping::schedule_end(change, row).await
+    bookkeeping::schedule_end(change, row, change.now).await
 }
 
 /// Removes a membership that has ended, and withdraws the pending access requests that only this membership

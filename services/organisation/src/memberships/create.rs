@@ -116,9 +116,10 @@ pub(crate) async fn create(
             && organisation != PLATFORM;
     let email = &account.email;
     let name = &account.display_name;
-    people::remember(&change, subject, email, name, account.as_of.unwrap_or(change.now)).await?;
+    let as_of = account.as_of.unwrap_or(change.now);
+    people::remember(&change, subject, email, name, as_of, change.now).await?;
     if !grant.write(&change, change.now).await? {
-        return Err(Error::AlreadyMember);
+        return Err(Error::AlreadyMember { user: Some(subject) });
     }
     settlement::settle_offered(&change, subject, organisation).await?;
     let key = "organisation.membership.created.v1";
@@ -155,7 +156,7 @@ async fn require_no_membership(
         return Ok(());
     }
     drop(service.begin(call).await?);
-    Err(Error::AlreadyMember)
+    Err(Error::AlreadyMember { user: Some(subject) })
 }
 
 /// Returns the roles with these keys, or the default role if there are none. Each unknown key is a violation.

@@ -1,10 +1,9 @@
 use api::organisation::v1::{
     ListRemovedMembershipsRequest, ListRemovedMembershipsResponse, Membership, MembershipState,
 };
+use db::PageRequest;
 use kernel::{Fields, parse_id};
-use sea_orm::{
-    ExprTrait as _, QueryOrder as _, QuerySelect as _, QueryTrait as _, entity::prelude::*,
-};
+use sea_orm::{ExprTrait as _, QuerySelect as _, QueryTrait as _, entity::prelude::*};
 
 use crate::{
     Organisations,
@@ -14,17 +13,20 @@ use crate::{
     error::Error,
 };
 
-/// Removed memberships that are listed for restoring.
-const MAX_REMOVALS: u64 = 100;
-
-/// Lists the latest hundred members whose removal can be undone. Needs `members.read` at the organisation.
+/// Lists the members whose removal can be undone, the latest first. Needs `members.read` at the organisation.
 pub(crate) async fn list_removed(
     service: &Organisations,
     call: &Call,
     request: ListRemovedMembershipsRequest,
 ) -> Result<ListRemovedMembershipsResponse, Error> {
-    let ListRemovedMembershipsRequest { organisation_id } = request;
-    let organisation = Fields::only("organisation_id", parse_id(&organisation_id))?;
+    let ListRemovedMembershipsRequest { organisation_id, page_size, page_token } = request;
+    let mut fields = Fields::default();
+    let organisation = fields.read("organisation_id", parse_id(&organisation_id));
+    let page_size = if page_size == 0 { 100 } else { page_size };
+    let keys = &[db::CREATED_AT];
+    let page =
+        PageRequest::parse_ordered(&mut fields, page_size, &page_token, "created_at desc", keys);
+    let (organisation, page) = organisation.zip(page).ok_or(Error::Invalid(fields))?;
     let database = service.database.read();
     service.rights(call, database, organisation).await?.require(Permission::MembersRead)?;
 
@@ -37,11 +39,11 @@ pub(crate) async fn list_removed(
                 .equals(removal::Column::SubjectId.as_column_ref()),
         );
     let rows = removal::undoable(organisation, service.clock.now())
-        .filter(Expr::exists(members.into_query()).not())
-        .order_by_desc(removal::Column::RemovedAt)
-        .limit(MAX_REMOVALS)
-        .all(database)
-        .await?;
+        .filter(Expr::exists(members.into_query()).not());
+    let rows = page.apply(rows, Some(removal::Column::RemovedAt), removal::Column::SubjectId);
+    let rows = rows.all(database).await?;
+    let db::Page { rows, next_page_token } =
+        page.cut_ordered(rows, |row| (db::time_key(row.removed_at), row.subject_id));
     let people =
         person::of(database, &Vec::from_iter(rows.iter().map(|row| row.subject_id))).await?;
     let to_proto = |row: removal::Model| {
@@ -64,5 +66,6 @@ pub(crate) async fn list_removed(
     };
     Ok(ListRemovedMembershipsResponse {
         memberships: rows.into_iter().filter_map(to_proto).collect(),
+        next_page_token,
     })
 }

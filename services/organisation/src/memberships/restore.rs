@@ -89,7 +89,7 @@ pub(crate) async fn restore(
     }
 
     if !grant.write(&change, change.now).await? {
-        return Err(Error::AlreadyMember);
+        return Err(Error::AlreadyMember { user: Some(subject) });
     }
     announce(&change, "organisation.membership.created.v1", subject, organisation).await?;
     let record = Record::of("membership", subject, organisation);

@@ -36,7 +36,7 @@ pub(crate) async fn suspend(
     let member = &member.ok_or(Error::MembershipNotFound)?;
     Rules { call, rights: &rights, member, now: change.now }.suspend()?;
     if !member.holding().is_suspended {
-        if !withdrawal::suspend(&change, member.row()).await? {
+        if !withdrawal::suspend(&change, member.row(), change.now).await? {
             return Err(Error::EtagMismatch);
         }
         let roles = &member.holding().roles;

@@ -48,6 +48,7 @@ pub(crate) async fn build_protos(
             roles: roles.iter().map(|role| role.key.clone()).collect(),
             role_display_names: roles.into_iter().map(|role| role.display_name).collect(),
             created_at: Some(api::timestamp(row.created_at)),
+            updated_at: Some(api::timestamp(row.updated_at.unwrap_or(row.created_at))),
             state: row.state_at(now).into(),
             valid_from: row.valid_from.map(api::timestamp),
             expires_at: row.expires_at.map(api::timestamp),

@@ -74,3 +74,50 @@ CREATE INDEX memberships_stale ON memberships (id) WHERE (length(last_name_key) 
 ALTER TABLE invitations ADD COLUMN last_name_key bytea NOT NULL DEFAULT '';
 CREATE INDEX invitations_last_name ON invitations (organisation_id, last_name_key, id) WHERE state = 'pending';
 CREATE INDEX invitations_stale ON invitations (id) WHERE (length(last_name_key) = 0) <> (length(search_name) = 0);
+
+-- The webhooks whose last attempt has failed, each with its event. A row outlives its application.
+CREATE TABLE failed_callbacks (
+    id uuid NOT NULL PRIMARY KEY,
+    application_id uuid NOT NULL,
+    kind text NOT NULL,
+    user_id uuid,
+    invitation_id uuid,
+    queue text NOT NULL,
+    routing_key text NOT NULL,
+    payload bytea NOT NULL,
+    attempts integer NOT NULL,
+    error text NOT NULL,
+    created_at timestamptz NOT NULL,
+    failed_at timestamptz NOT NULL,
+    is_resent boolean NOT NULL DEFAULT false
+);
+CREATE INDEX failed_callbacks_application ON failed_callbacks (application_id, id);
+CREATE INDEX failed_callbacks_failed_at ON failed_callbacks (failed_at);
+
+-- The time of a membership's last change. Null until this release has changed it.
+ALTER TABLE memberships ADD COLUMN updated_at timestamptz;
+
+-- The change feed. Its queue has a file for each engine, because the engine numbers its rows.
+CREATE TABLE feed_entries (
+    sequence bigint NOT NULL PRIMARY KEY,
+    at timestamptz NOT NULL,
+    kind varchar(32) NOT NULL,
+    organisation_id uuid NOT NULL,
+    subject_id uuid,
+    resource_id uuid,
+    left_id uuid,
+    needs_listing boolean NOT NULL,
+    is_gone boolean NOT NULL
+);
+
+-- True if creators of sub-organisations may give them their first external identifier.
+ALTER TABLE organisations ADD COLUMN delegates_external_ids boolean NOT NULL DEFAULT false;
+CREATE INDEX organisations_by_external_id ON organisations (external_id) WHERE external_id <> '';
+
+-- The roots that service accounts have created for customers, each with the invitation of its first owner.
+CREATE TABLE onboardings (
+    organisation_id uuid NOT NULL PRIMARY KEY REFERENCES organisations (id),
+    account_id uuid NOT NULL,
+    invitation_id uuid NOT NULL,
+    has_had_owner boolean NOT NULL
+);

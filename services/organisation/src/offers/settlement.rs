@@ -13,7 +13,7 @@ use crate::{
     audit::write::Record,
     change::Change,
     entity::{
-        ancestor, application_access,
+        ancestor, application_access, feed_queue,
         invitation::{self, Column, Entity, Model, State},
         invitation_import, invitation_import_row as import_row, invitation_word, membership,
         organisation, role,
@@ -29,6 +29,7 @@ pub(crate) async fn publish_settled(
     invitation: &Model,
     state: State,
 ) -> Result<(), DbErr> {
+    feed_queue::add_invitations(change, [invitation.id]).await?;
     let event = InvitationSettled {
         invitation_id: invitation.id.to_string(),
         organisation_id: invitation.organisation_id.to_string(),
@@ -104,7 +105,12 @@ pub(crate) async fn revoke_all_offered(change: &Change<'_>, invitee: Uuid) -> Re
     revoke_each(change, offered.all(change.connection()).await?, "membership_ended").await
 }
 
-async fn revoke_each(change: &Change<'_>, offers: Vec<Model>, reason: &str) -> Result<(), DbErr> {
+/// Revokes each of these invitations that is pending or expired.
+pub(crate) async fn revoke_each(
+    change: &Change<'_>,
+    offers: Vec<Model>,
+    reason: &str,
+) -> Result<(), DbErr> {
     for offered in offers {
         if revoke(change, offered.id).await? {
             publish_settled(change, &offered, State::Revoked).await?;
@@ -221,7 +227,7 @@ pub(crate) async fn erase_invitee(tx: &db::Transaction, invitee: Uuid) -> Result
     for column in columns {
         update = update.col_expr(column, Expr::value(""));
     }
-    update.exec(&**tx).await?;
+    feed_queue::update_invitations(tx, update).await?;
     // The rows are locked now, so no timer can index them again.
     invitation_word::Entity::delete_many()
         .filter(invitation_word::Column::InvitationId.in_subquery(settled(Column::Id)))
@@ -274,12 +280,11 @@ pub(crate) async fn reassign(
     invitee: Uuid,
     successor: Uuid,
 ) -> Result<(), DbErr> {
-    Entity::update_many()
+    let update = Entity::update_many()
         .col_expr(Column::InviteeId, Expr::value(successor))
         .filter(Column::InviteeId.eq(invitee))
-        .filter(Column::State.eq(State::Pending))
-        .exec(&**tx)
-        .await?;
+        .filter(Column::State.eq(State::Pending));
+    feed_queue::update_invitations(tx, update).await?;
     Ok(())
 }
 

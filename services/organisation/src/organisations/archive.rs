@@ -12,7 +12,7 @@ use crate::{
     call::Call,
     domain::permission::Permission,
     entity::{
-        ancestor,
+        ancestor, feed_queue,
         organisation::{self, Column},
     },
     error::Error,
@@ -48,12 +48,13 @@ pub(crate) async fn archive(
         None => Column::ArchivedBy.is_null(),
         Some(above) => Column::ArchivedBy.eq(above),
     };
+    let archived = Column::Id.in_subquery(ancestor::subtree(id)).and(same_state);
+    feed_queue::add_organisations(&change, archived.clone()).await?;
     organisation::Entity::update_many()
         .col_expr(Column::ArchivedBy, Expr::value(id))
         .col_expr(Column::UpdatedAt, Expr::value(change.now))
         .col_expr(Column::Version, Expr::col(Column::Version).add(1))
-        .filter(Column::Id.in_subquery(ancestor::subtree(id)))
-        .filter(same_state)
+        .filter(archived)
         .exec(change.connection())
         .await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };

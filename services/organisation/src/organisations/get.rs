@@ -57,8 +57,10 @@ pub(crate) async fn get(
         organisation.has_sub_organisations = below.one(database).await?.is_some();
     }
     organisation.may_move = !rights.archived && rights.require_to_move().is_ok();
+    let is_delegated = organisation.external_id.is_empty()
+        && chain.last().is_some_and(|root| root.delegates_external_ids);
     organisation.may_set_external_id =
-        !rights.archived && rights.require_to_set_external_id(depth).is_ok();
+        !rights.archived && rights.require_to_set_external_id(depth, is_delegated).is_ok();
     organisation.effective_appearance = Some(appearance);
     add_sign_in_policy(database, &mut organisation, &chain[0], &rights).await?;
     let policy = effective_policy(database, chain, service.link_lifetime).await?;

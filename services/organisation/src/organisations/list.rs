@@ -39,7 +39,8 @@ enum Selection {
 ///   may see. A caller who can read the platform gets all roots, or with `recursive` all organisations.
 ///
 /// With a query, every word of the query must be the beginning of a word in the name or in the external
-/// identifier. With a permission, the caller must have it at the organisation.
+/// identifier. With a permission, the caller must have it at the organisation. An external identifier must be equal,
+/// and is looked for in all tiers.
 ///
 /// Needs `organisations.read` at the parent. Only active memberships let a caller see organisations. Archived
 /// organisations are listed only on request, and only for callers who could restore them.
@@ -57,6 +58,7 @@ pub(crate) async fn list(
         order_by,
         show_archived,
         permission,
+        external_id,
     } = request;
     let mut fields = Fields::default();
     let parent = fields.read_optional("parent_id", &parent_id, parse_id);
@@ -64,8 +66,9 @@ pub(crate) async fn list(
     let page = PageRequest::parse_ordered(&mut fields, page_size, &page_token, &order_by, keys);
     let query = fields.read("query", read_query(&query));
     let permission = fields.read_optional("permission", &permission, Permission::parse);
-    let (Some(parent), Some(page), Some(query), Some(permission)) =
-        (parent, page, query, permission)
+    let external_id = fields.read("external_id", super::external_id::parse(&external_id));
+    let (Some(parent), Some(page), Some(query), Some(permission), Some(external_id)) =
+        (parent, page, query, permission, external_id)
     else {
         return Err(Error::Invalid(fields));
     };
@@ -79,6 +82,7 @@ pub(crate) async fn list(
     if parent.is_some() {
         rights.require(Permission::OrganisationsRead)?;
     }
+    let recursive = recursive || !external_id.is_empty();
     let selection = match (rights.allow(Permission::OrganisationsRead), recursive) {
         (true, false) => Selection::Children(top),
         (true, true) => Selection::Subtree(top),
@@ -94,6 +98,9 @@ pub(crate) async fn list(
     }
     if let Some(permission) = permission {
         rows = rows.filter(allowing(database, permission, &rights, call.subject, now));
+    }
+    if !external_id.is_empty() {
+        rows = rows.filter(organisation::has_external_id(&external_id));
     }
     for term in query {
         rows = rows.filter(Column::Id.in_subquery(organisation::WORDS.owners_with(&term)));

@@ -6,6 +6,7 @@ use sea_orm::{
     entity::prelude::*,
 };
 
+use super::external_id::taken_by;
 use crate::{
     Organisations,
     call::Call,
@@ -132,7 +133,7 @@ pub(crate) async fn plan(
         return Err(Denied::Archived.into());
     }
     let mut plan = find(connection, id, new_parent).await?.ok_or(Error::OrganisationNotFound)?;
-    refuse(service, connection, &plan).await?;
+    refuse(service, call, connection, &plan).await?;
     // The members of the moved organisations get the permissions of these roles there.
     let grantor = Grantor { kind: call.grantor_kind(), rights: &at_new, to_self: false };
     for (old, new) in exchanged_roles(connection, &plan).await? {
@@ -188,6 +189,7 @@ async fn exchanged_roles(
 
 async fn refuse(
     service: &Organisations,
+    call: &Call,
     connection: &db::Connection,
     plan: &MovePlan,
 ) -> Result<(), Error> {
@@ -214,8 +216,8 @@ async fn refuse(
         }
         let shared =
             organisation::find_shared_external_id(connection, moved.id, plan.new_root()).await?;
-        if let Some(external_id) = shared {
-            return Err(Error::ExternalIdExists { external_id });
+        if let Some(other) = shared {
+            return Err(taken_by(connection, call, other, service.clock.now()).await?);
         }
     }
     let now = service.clock.now();

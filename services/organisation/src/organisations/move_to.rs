@@ -19,7 +19,7 @@ use crate::{
     call::Call,
     change::Change,
     entity::{
-        access_request, ancestor, application, application_access,
+        access_request, ancestor, application, application_access, feed_queue,
         organisation::{self, Column, PLATFORM},
         role, sign_in_policy,
     },
@@ -76,9 +76,10 @@ pub(crate) async fn move_to(
         call.require_strength(policy.strength())?;
     }
     for replacement in &plan.exchanged {
-        replacement.write_below(&change, id).await?;
+        replacement.write_below(&change, id, change.now).await?;
     }
     delete_roles(&change, &plan).await?;
+    feed_queue::add_moved(&change, id, &plan.left()).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.moved.v1", id, &event)]).await?;
     let record = Record::of("organisation", id, id)
@@ -106,6 +107,7 @@ async fn rewrite_tree(change: &Change<'_>, plan: &MovePlan) -> Result<(), DbErr>
         .await?;
     organisation::Entity::update_many()
         .col_expr(Column::ParentId, Expr::value(plan.to()))
+        .col_expr(Column::DelegatesExternalIds, Expr::value(false))
         .col_expr(Column::UpdatedAt, Expr::value(change.now))
         .col_expr(Column::Version, Expr::col(Column::Version).add(1))
         .filter(Column::Id.eq(id))
@@ -163,6 +165,7 @@ async fn delete_roles(change: &Change<'_>, plan: &MovePlan) -> Result<(), DbErr>
         return Ok(());
     }
     for role in role::of_root(id).all(change.connection()).await? {
+        feed_queue::add_roles(change, role::Column::Id.eq(role.id)).await?;
         role::Entity::delete_by_id(role.id).exec(change.connection()).await?;
         let event = RoleChanged { role_id: role.id.to_string() };
         change.publish([Event::optional("organisation.role.deleted.v1", role.id, &event)]).await?;

@@ -12,7 +12,7 @@ use crate::{
     call::Call,
     domain::{permission::Permission, rights::Denied},
     entity::{
-        ancestor,
+        ancestor, feed_queue,
         organisation::{self, Column},
     },
     error::Error,
@@ -45,12 +45,13 @@ pub(crate) async fn restore(
         let answer = find_proto(&change, id, &rights).await?;
         return change.commit(RestoreOrganisationResponse { organisation: Some(answer) }).await;
     }
+    let restored = Column::Id.in_subquery(ancestor::subtree(id)).and(Column::ArchivedBy.eq(id));
+    feed_queue::add_unlisted(&change, restored.clone()).await?;
     organisation::Entity::update_many()
         .col_expr(Column::ArchivedBy, Expr::value(None::<Uuid>))
         .col_expr(Column::UpdatedAt, Expr::value(change.now))
         .col_expr(Column::Version, Expr::col(Column::Version).add(1))
-        .filter(Column::Id.in_subquery(ancestor::subtree(id)))
-        .filter(Column::ArchivedBy.eq(id))
+        .filter(restored)
         .exec(change.connection())
         .await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };

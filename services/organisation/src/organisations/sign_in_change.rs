@@ -6,7 +6,10 @@ use sea_orm::Value;
 
 use crate::{
     call::Call,
-    domain::{rights::Rights, sign_in_policy::Setting},
+    domain::{
+        rights::Rights,
+        sign_in_policy::{INHERIT, Setting},
+    },
     entity::{
         organisation::{self, Column},
         sign_in_policy::{self, level_of},
@@ -24,12 +27,26 @@ pub(super) struct SignInChange {
 impl SignInChange {
     /// Reads the fields that the mask names.
     pub(super) fn read(fields: &mut Fields, mask: &Mask, requested: proto::SignInPolicy) -> Self {
-        let proto::SignInPolicy { sign_in_factor, phone_number, password_accounts } = requested;
-        let mut read = |field: &str, value: Result<i32, Malformed>| {
+        Self::parse(requested, |field, value| {
             let path = format!("sign_in_policy.{field}");
             let is_named = mask.has("sign_in_policy") || mask.has(&path);
             is_named.then(|| fields.read(format!("organisation.{path}"), value))?.map(level_of)
-        };
+        })
+    }
+
+    /// Reads the policy of a new organisation: the fields that are not inherited.
+    pub(super) fn read_new(fields: &mut Fields, requested: proto::SignInPolicy) -> Self {
+        Self::parse(requested, |field, value| {
+            let level = fields.read(format!("sign_in_policy.{field}"), value).map(level_of);
+            level.filter(|level| *level != INHERIT)
+        })
+    }
+
+    fn parse(
+        requested: proto::SignInPolicy,
+        mut read: impl FnMut(&str, Result<i32, Malformed>) -> Option<i32>,
+    ) -> Self {
+        let proto::SignInPolicy { sign_in_factor, phone_number, password_accounts } = requested;
         let factor =
             SignInFactor::try_from(sign_in_factor).map_err(|_| Malformed("a SignInFactor"));
         let phone =

@@ -7,11 +7,10 @@ use sea_orm::{ExprTrait as _, Value, entity::prelude::*, sea_query::Expr};
 use service::Event;
 
 use super::{
-    parse_external_id,
+    external_id,
     policy::{PolicyChange, add_unknown_role, default_role},
     sign_in_change::SignInChange,
     view::find_proto,
-    write_error,
 };
 use crate::{
     Organisations, access_webhooks,
@@ -19,7 +18,10 @@ use crate::{
     call::Call,
     change::Change,
     domain::{note::Note, permission::Permission},
-    entity::organisation::{self, Column, PLATFORM},
+    entity::{
+        feed_queue,
+        organisation::{self, Column, PLATFORM},
+    },
     error::Error,
 };
 
@@ -29,6 +31,7 @@ const POLICY: &str = "organisation.invitation_policy";
 const PATHS: &[&str] = &[
     "display_name",
     "external_id",
+    "delegates_external_ids",
     "invitation_policy",
     "invitation_policy.allowed_domains",
     "invitation_policy.approval_required",
@@ -56,7 +59,8 @@ const PATHS: &[&str] = &[
 /// `organisation.organisation.updated.v1`.
 ///
 /// Applications can choose by the external identifier which data they show. So nobody changes that of a
-/// sub-organisation without `organisations.update` at its root: a school cannot pass itself off as another.
+/// sub-organisation without `organisations.update` at its root: a school cannot pass itself off as another. A root
+/// can delegate the first one to those who may create the organisation.
 pub(crate) async fn update(
     service: &Organisations,
     call: &Call,
@@ -68,6 +72,7 @@ pub(crate) async fn update(
         id,
         display_name,
         external_id,
+        delegates_external_ids,
         etag: expected,
         invitation_policy,
         appearance,
@@ -84,7 +89,7 @@ pub(crate) async fn update(
         .flatten();
     let external_id = mask
         .has("external_id")
-        .then(|| fields.read("organisation.external_id", parse_external_id(&external_id)))
+        .then(|| fields.read("organisation.external_id", external_id::parse(&external_id)))
         .flatten();
     let policy =
         PolicyChange::read(&mut fields, POLICY, invitation_policy.unwrap_or_default(), |field| {
@@ -94,6 +99,9 @@ pub(crate) async fn update(
     if mask.has("help_text") {
         let text = fields.read("organisation.help_text", Note::parse(&help_text));
         columns.push((Column::HelpText, String::from(text.unwrap_or_default()).into()));
+    }
+    if mask.has("delegates_external_ids") {
+        columns.push((Column::DelegatesExternalIds, delegates_external_ids.into()));
     }
     let sign_in = SignInChange::read(&mut fields, &mask, sign_in_policy.unwrap_or_default());
     let Some(id) = id else { return Err(Error::Invalid(fields)) };
@@ -115,8 +123,17 @@ pub(crate) async fn update(
     // The lock keeps the sign-in policy as it is checked below.
     let found = organisation::lock_organisation(&change, id).await?;
     let found = found.ok_or(Error::OrganisationNotFound)?;
-    if external_id.is_some() {
-        rights.require_to_set_external_id(found.depth)?;
+    if delegates_external_ids && mask.has("delegates_external_ids") && found.depth != 1 {
+        let field = "organisation.delegates_external_ids";
+        return Err(Fields::rejected(field, "only a root has this setting").into());
+    }
+    if let Some(external_id) = &external_id {
+        let is_delegated = found.external_id.is_empty()
+            && external_id::is_delegated(&change, found.root_id).await?;
+        rights.require_to_set_external_id(found.depth, is_delegated)?;
+        if *external_id != found.external_id {
+            external_id::require_free(&change, call, found.root_id, external_id).await?;
+        }
     }
     if !db::etag_matches(&expected, found.version) {
         return Err(Error::EtagMismatch);
@@ -131,6 +148,7 @@ pub(crate) async fn update(
         access_webhooks::about_organisation(&change, id).await?;
     }
     write(&change, id, only_this, name, external_id, policy, columns).await?;
+    feed_queue::add_organisations(&change, Column::Id.eq(id)).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.updated.v1", id, &event)]).await?;
     let changed = organisation::Entity::find_by_id(id).one(change.connection()).await?;
@@ -225,8 +243,9 @@ async fn write(
         update = update.col_expr(column, Expr::value(value));
     }
     let written = update.exec(change.connection()).await;
-    let written =
-        written.map_err(|error| write_error(error, external_id.as_deref().unwrap_or_default()))?;
+    let written = written.map_err(|error| {
+        external_id::write_error(error, external_id.as_deref().unwrap_or_default())
+    })?;
     if written.rows_affected == 0 {
         return Err(Error::EtagMismatch);
     }

@@ -10,7 +10,7 @@ use crate::{
     call::Call,
     domain::permission::Permission,
     entity::{
-        logo,
+        feed_queue, logo,
         organisation::{self, Column, PLATFORM},
     },
     error::Error,
@@ -55,6 +55,7 @@ pub(crate) async fn update_logo(
             .await?;
     }
 
+    feed_queue::add_organisations(&change, organisation::Column::Id.eq(id)).await?;
     let event = OrganisationChanged { organisation_id: id.to_string() };
     change.publish([Event::optional("organisation.organisation.updated.v1", id, &event)]).await?;
     change.record(Record::of("organisation", id, id).detail("logo")).await?;

@@ -1,7 +1,7 @@
 use api::organisation::v1::{BatchCheckPermissionsRequest, BatchCheckPermissionsResponse};
 use kernel::{Fields, Malformed};
 
-use super::{Question, read_question};
+use super::question::{Question, application_permissions};
 use crate::{Organisations, call::Call, entity::membership, error::Error};
 
 /// Permission checks in one batch.
@@ -9,10 +9,11 @@ const MAX_CHECKS: usize = 100;
 
 /// Makes up to 100 permission checks at once. The answers are in the order of the checks.
 ///
-/// Each answer is the same as that of a single check. One query answers all of them, for the same time.
+/// Each answer is the same as that of a single check. One query answers all of them, and a second one those about
+/// applications' permissions.
 ///
-/// Everybody can ask about themselves. A service account with the scope `permissions.check` can ask about
-/// others.
+/// Everybody can ask about themselves. Asking about others needs `members.read` at each of those organisations, or the
+/// scope `permissions.check`.
 pub(crate) async fn batch_check(
     service: &Organisations,
     call: &Call,
@@ -25,17 +26,22 @@ pub(crate) async fn batch_check(
         return Err(Error::Invalid(fields));
     }
     let read =
-        |(index, check)| read_question(call, &mut fields, &format!("checks[{index}]."), check);
+        |(index, check)| Question::read(call, &mut fields, &format!("checks[{index}]."), check);
     let questions: Vec<_> = checks.iter().enumerate().map(read).collect();
     let Some(questions) = questions.into_iter().collect::<Option<Vec<_>>>() else {
         return Err(Error::Invalid(fields));
     };
-    questions.iter().try_for_each(|question| question.require_asker(call))?;
-    let pairs: Vec<_> = questions.iter().map(|it| (it.subject, it.organisation)).collect();
-    let rights =
-        membership::rights_of_all(service.database.read(), &pairs, service.clock.now()).await?;
-    let decide = |it: &Question| {
-        it.decide(call, rights.get(&(it.subject, it.organisation)).cloned().unwrap_or_default())
-    };
+    let guarded: Vec<_> = questions.iter().filter(|it| it.needs_permission(call)).collect();
+    let mut pairs: Vec<_> = questions.iter().map(|it| (it.subject, it.organisation)).collect();
+    pairs.extend(guarded.iter().map(|it| (call.subject, it.organisation)));
+    let database = service.database.read();
+    let now = service.clock.now();
+    let rights = membership::rights_of_all(database, &pairs, now).await?;
+    let rights_of = |subject, at| rights.get(&(subject, at)).cloned().unwrap_or_default();
+    for question in guarded {
+        question.require_permission(call, rights_of(call.subject, question.organisation))?;
+    }
+    let granted = application_permissions(database, &questions, now).await?;
+    let decide = |it: &Question| it.decide(call, rights_of(it.subject, it.organisation), &granted);
     Ok(BatchCheckPermissionsResponse { allowed: questions.iter().map(decide).collect() })
 }

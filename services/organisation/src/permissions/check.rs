@@ -3,24 +3,38 @@ use db::DbErr;
 use kernel::Uuid;
 use service::batch::{Batched, with_half_deadline};
 
-use super::parse_question;
+use super::question::{AnyPermission, Question, application_permissions};
 use crate::{Organisations, call::Call, domain::rights::Rights, entity::membership, error::Error};
 
 /// Checks if a subject has a permission at an organisation.
 ///
-/// Everybody can ask about themselves. A service account with the scope `permissions.check` can ask about
-/// others. The check reads the database, so a change has an effect as soon as it is committed. For an
+/// Everybody can ask about themselves. Asking about others needs `members.read` at the organisation, or the scope
+/// `permissions.check`. The check reads the database, so a change has an effect as soon as it is committed. For an
 /// organisation that does not exist, the answer is false.
 pub(crate) async fn check(
     service: &Organisations,
     call: &Call,
     request: CheckPermissionRequest,
 ) -> Result<CheckPermissionResponse, Error> {
-    let question = parse_question(call, &request)?;
-    question.require_asker(call)?;
-    let query = RightsQuery { subject: question.subject, organisation: question.organisation };
-    let held = service.checks.run(query, service).await?;
-    Ok(CheckPermissionResponse { allowed: question.decide(call, held) })
+    let question = Question::parse(call, &request)?;
+    let organisation = question.organisation;
+    let rights_of = |subject| service.checks.run(RightsQuery { subject, organisation }, service);
+    if question.needs_permission(call) {
+        question.require_permission(call, rights_of(call.subject).await?)?;
+    }
+    let allowed = match question.permission {
+        AnyPermission::Usher(_) => {
+            question.decide(call, rights_of(question.subject).await?, &Default::default())
+        }
+        AnyPermission::Application(..) => {
+            let questions = std::slice::from_ref(&question);
+            let query =
+                application_permissions(service.database.read(), questions, service.clock.now());
+            // Boxed, so that the future of the other checks stays small.
+            question.decide(call, Rights::default(), &Box::pin(query).await?)
+        }
+    };
+    Ok(CheckPermissionResponse { allowed })
 }
 
 /// A lookup of a subject's rights at an organisation. One query serves all that wait.

@@ -3,12 +3,11 @@ use api::organisation::v1::{
     MembershipState, Missing,
 };
 use db::DbErr;
-use kernel::{Time, Uuid};
+use kernel::{Fields, Time, Uuid};
 
 use super::{
-    Question,
     held_roles::{Row, at_or_above, below, deciding_role, visible_tiers},
-    parse_question,
+    question::{AnyPermission, Question},
 };
 use crate::{Organisations, call::Call, domain::permission::Permission, error::Error};
 
@@ -27,7 +26,12 @@ pub(crate) async fn explain(
 ) -> Result<ExplainPermissionResponse, Error> {
     let ExplainPermissionRequest { subject_id, organisation_id, permission } = request;
     let request = CheckPermissionRequest { subject_id, organisation_id, permission };
-    let Question { subject, organisation, permission } = parse_question(call, &request)?;
+    let Question { subject, organisation, permission } = Question::parse(call, &request)?;
+    let AnyPermission::Usher(permission) = permission else {
+        let expected =
+            "expected a permission of the catalogue; those of applications can only be checked";
+        return Err(Fields::rejected("permission", expected).into());
+    };
     let (database, now) = (service.database.read(), service.clock.now());
     let sees = visible_tiers(service, call, subject, organisation).await?;
     let rows = at_or_above(database, subject, organisation).await?;

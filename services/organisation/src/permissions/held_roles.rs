@@ -7,6 +7,7 @@ use sea_orm::{
     FromQueryResult, JoinType, QueryOrder as _, QuerySelect as _, Select, entity::prelude::*,
 };
 
+use super::SCOPE;
 use crate::{
     Organisations,
     call::Call,
@@ -34,11 +35,14 @@ pub(super) async fn visible_tiers(
     subject: Uuid,
     organisation: Uuid,
 ) -> Result<i32, Error> {
-    if subject == call.subject || call.has_scope("permissions.check") {
+    if subject == call.subject || call.has_scope(SCOPE) {
         return Ok(i32::MAX);
     }
     let rights = service.rights(call, service.database.read(), organisation).await?;
-    rights.require(Permission::MembersRead)?;
+    rights.require(Permission::MembersRead).map_err(|denied| match call.is_person() {
+        true => Error::Denied(denied),
+        false => Error::DeniedWithoutScope(denied, SCOPE),
+    })?;
     Ok(reads_members_up_to(&rights))
 }
 

@@ -1,6 +1,9 @@
 use api::organisation::v1::{CreateRoleRequest, CreateRoleResponse, Role, RoleChanged};
 use kernel::{DisplayName, Fields, Malformed, Mask, Uuid, parse_id};
-use sea_orm::{DbErr, EntityTrait as _, IntoActiveModel as _, sea_query::OnConflict};
+use sea_orm::{
+    ColumnTrait as _, DbErr, EntityTrait as _, IntoActiveModel as _, QueryFilter as _,
+    sea_query::OnConflict,
+};
 use service::Event;
 
 use super::definition;
@@ -15,6 +18,7 @@ use crate::{
         role::{BuiltIn, RoleKey},
     },
     entity::{
+        feed_queue,
         organisation::{self, PLATFORM},
         role,
     },
@@ -101,6 +105,7 @@ pub(crate) async fn create(
     let grantor = Grantor { kind: call.grantor_kind(), rights: &rights, to_self: false };
     let replacement = grantor.define(replaced.as_ref(), created.role())?;
     insert(&change, &created, replacement).await?;
+    feed_queue::add_roles(&change, role::Column::Id.eq(created.id)).await?;
     let event = RoleChanged { role_id: created.id.to_string() };
     change.publish([Event::optional("organisation.role.created.v1", created.id, &event)]).await?;
     let record = Record::of("role", created.id, organisation)
@@ -184,7 +189,8 @@ async fn insert(
     replacement: Option<Replacement>,
 ) -> Result<(), Error> {
     if !created.is_application_role && BuiltIn::reserves(&created.folded_key) {
-        return Err(Error::RoleExists);
+        let built_in = BuiltIn::ALL.into_iter().find(|it| it.key() == created.folded_key);
+        return Err(Error::RoleExists { id: built_in.map(BuiltIn::id) });
     }
     if created.replaces().is_some() {
         organisation::lock_roles(change, created.owner_id, true).await?;
@@ -192,11 +198,15 @@ async fn insert(
     let exists = OnConflict::new().do_nothing().to_owned();
     let insert = role::Entity::insert(created.clone().into_active_model()).on_conflict(exists);
     if insert.exec_without_returning(change.connection()).await? != 1 {
-        return Err(Error::RoleExists);
+        let existing = role::Entity::find()
+            .filter(role::Column::OwnerId.eq(created.owner_id))
+            .filter(role::Column::FoldedKey.eq(&created.folded_key));
+        let id = existing.one(change.connection()).await?.map(|role| role.id);
+        return Err(Error::RoleExists { id });
     }
     if let Some(replacement) = replacement {
         // Invitations, requests and defaults name the role by its key, which stays the same.
-        replacement.write_below(change, created.owner_id).await?;
+        replacement.write_below(change, created.owner_id, change.now).await?;
     }
     Ok(())
 }

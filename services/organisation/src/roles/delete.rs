@@ -14,6 +14,7 @@ use crate::{
     domain::role::{BuiltIn, Role, RoleKey, Roles},
     entity::{
         access_request::State,
+        feed_queue,
         organisation::{self, PLATFORM},
         role,
     },
@@ -69,7 +70,10 @@ pub(crate) async fn delete(
     let grantor = Grantor { kind: call.grantor_kind(), rights: &found.rights, to_self: false };
     match (replacement, found.role.replaces()) {
         (None, Some(built_in)) => {
-            grantor.replace(id, built_in.role())?.write_below(&change, found.role.owner_id).await?;
+            grantor
+                .replace(id, built_in.role())?
+                .write_below(&change, found.role.owner_id, change.now)
+                .await?;
         }
         (Some(key), _) => {
             let replacement =
@@ -80,6 +84,7 @@ pub(crate) async fn delete(
         (None, None) if in_use(&change, &found).await? => return Err(Error::RoleHeld),
         (None, None) => {}
     }
+    feed_queue::add_roles(&change, role::Column::Id.eq(id)).await?;
     role::Entity::delete_by_id(id).exec(change.connection()).await?;
     let event = RoleChanged { role_id: id.to_string() };
     change.publish([Event::optional("organisation.role.deleted.v1", id, &event)]).await?;

@@ -12,7 +12,10 @@ use crate::{
         rights::{Denied, GrantorKind},
         role::BuiltIn,
     },
-    entity::role::{self, Column},
+    entity::{
+        feed_queue,
+        role::{self, Column},
+    },
     error::Error,
     roles,
 };
@@ -96,6 +99,7 @@ pub(crate) async fn update(
     if update.exec(change.connection()).await?.rows_affected == 0 {
         return Err(Error::EtagMismatch);
     }
+    feed_queue::add_roles(&change, Column::Id.eq(id)).await?;
     let event = RoleChanged { role_id: id.to_string() };
     change.publish([Event::optional("organisation.role.updated.v1", id, &event)]).await?;
     if changed.is_application_role {

@@ -12,8 +12,8 @@ use sea_orm::{
 use crate::{
     domain::role::Role,
     entity::{
-        access_request, ancestor, application, application_access, invitation, membership_role,
-        organisation, role,
+        access_request, ancestor, application, application_access, feed_queue, invitation,
+        membership_role, organisation, role,
     },
     grants::Replacement,
 };
@@ -74,27 +74,31 @@ pub(crate) async fn replace(
 ) -> Result<Vec<access_request::Model>, DbErr> {
     let new = replacement.role();
     let root = old.owner_id;
-    replacement.write_below(tx, root).await?;
+    replacement.write_below(tx, root, now).await?;
     let version = |version: Expr| version.add(1);
+    let has_default = organisation::Column::Id
+        .in_subquery(ancestor::subtree(root))
+        .and(organisation::Column::DefaultRole.eq(old.key.as_str()));
+    feed_queue::add_organisations(tx, has_default.clone()).await?;
     organisation::Entity::update_many()
         .col_expr(organisation::Column::DefaultRole, Expr::value(new.key.as_str()))
         .col_expr(organisation::Column::UpdatedAt, Expr::value(now))
         .col_expr(organisation::Column::Version, version(Expr::col(organisation::Column::Version)))
-        .filter(organisation::Column::Id.in_subquery(ancestor::subtree(root)))
-        .filter(organisation::Column::DefaultRole.eq(old.key.as_str()))
+        .filter(has_default)
         .exec(&**tx)
         .await?;
     for text in distinct(tx, offered(root), invitation::Column::Roles).await? {
         let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
-        invitation::Entity::update_many()
+        let offers_them = invitation::Column::OrganisationId
+            .in_subquery(ancestor::subtree(root))
+            .and(invitation::Column::State.eq(invitation::State::Pending))
+            .and(invitation::Column::Roles.eq(text));
+        let update = invitation::Entity::update_many()
             .col_expr(invitation::Column::Roles, Expr::value(instead))
             .col_expr(invitation::Column::UpdatedAt, Expr::value(now))
             .col_expr(invitation::Column::Version, version(Expr::col(invitation::Column::Version)))
-            .filter(invitation::Column::OrganisationId.in_subquery(ancestor::subtree(root)))
-            .filter(invitation::Column::State.eq(invitation::State::Pending))
-            .filter(invitation::Column::Roles.eq(text))
-            .exec(&**tx)
-            .await?;
+            .filter(offers_them);
+        feed_queue::update_invitations(tx, update).await?;
     }
     let target = |key: &str| format!("role:{}", key.to_ascii_lowercase());
     let (target_before, target_after) = (target(&old.key), target(&new.key));
@@ -124,6 +128,7 @@ pub(crate) async fn replace_in_application(
 ) -> Result<(), DbErr> {
     let new = replacement.role();
     replacement.write_access(tx).await?;
+    feed_queue::add_applications(tx, application::Column::Id.eq(old.owner_id)).await?;
     application::Entity::update_many()
         .col_expr(application::Column::DefaultRoleId, Expr::value(new.id))
         .col_expr(application::Column::UpdatedAt, Expr::value(now))
@@ -137,13 +142,13 @@ pub(crate) async fn replace_in_application(
         let Some(instead) = renamed(&text, &old.key, &new.key) else { continue };
         let these = offers.clone().select_only().column(invitation::Column::Id);
         let these = these.filter(invitation::Column::ApplicationRoles.eq(text));
-        invitation::Entity::update_many()
+        let offers_them = invitation::Column::Id.in_subquery(these.into_query());
+        let update = invitation::Entity::update_many()
             .col_expr(invitation::Column::ApplicationRoles, Expr::value(instead))
             .col_expr(invitation::Column::UpdatedAt, Expr::value(now))
             .col_expr(invitation::Column::Version, Expr::col(invitation::Column::Version).add(1))
-            .filter(invitation::Column::Id.in_subquery(these.into_query()))
-            .exec(&**tx)
-            .await?;
+            .filter(offers_them);
+        feed_queue::update_invitations(tx, update).await?;
     }
     rename_requested(tx, requested_of_application(old.owner_id, organisation), old, new).await
 }

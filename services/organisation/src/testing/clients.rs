@@ -1,9 +1,11 @@
 use api::organisation::v1::{
     access_request_service_client::AccessRequestServiceClient,
     application_service_client::ApplicationServiceClient, audit_service_client::AuditServiceClient,
+    change_service_client::ChangeServiceClient,
     invitation_import_service_client::InvitationImportServiceClient,
     invitation_service_client::InvitationServiceClient,
     membership_service_client::MembershipServiceClient,
+    onboarding_service_client::OnboardingServiceClient,
     organisation_service_client::OrganisationServiceClient,
     permission_service_client::PermissionServiceClient, role_service_client::RoleServiceClient,
 };
@@ -43,6 +45,14 @@ impl Account {
 
     pub(crate) fn applications(&self) -> ApplicationServiceClient<Connection> {
         ApplicationServiceClient::new(self.connection.clone())
+    }
+
+    pub(crate) fn changes(&self) -> ChangeServiceClient<Connection> {
+        ChangeServiceClient::new(self.connection.clone())
+    }
+
+    pub(crate) fn onboarding(&self) -> OnboardingServiceClient<Connection> {
+        OnboardingServiceClient::new(self.connection.clone())
     }
 
     pub(crate) fn audit(&self) -> AuditServiceClient<Connection> {

@@ -22,6 +22,7 @@ impl TestService {
             "organisation.membership.begun.v1",
             "organisation.membership.ended.v1",
             "organisation.membership.mail.v1",
+            "organisation.change.membership.v1",
         ];
         let received = ReceivedEvents::default();
         let messages = received.0.clone();

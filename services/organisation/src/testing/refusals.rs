@@ -8,6 +8,11 @@ pub(crate) fn reason<T>(answer: Result<T, Status>) -> String {
     info.map_or_else(|| format!("{:?}", status.code()), |info| info.reason)
 }
 
+/// Returns a value in the metadata of a refusal.
+pub(crate) fn metadata<T>(answer: Result<T, Status>, key: &str) -> Option<String> {
+    answer.err()?.get_details_error_info()?.metadata.remove(key)
+}
+
 /// Returns the fields that a refusal names.
 pub(crate) fn violations<T>(answer: Result<T, Status>) -> Vec<String> {
     let Err(status) = answer else { return Vec::new() };

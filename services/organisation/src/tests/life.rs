@@ -15,7 +15,7 @@ use crate::{
     entity::{invitation, membership},
     invitations::expire::expire,
     memberships::begin_and_end::begin_and_end,
-    testing::{Account, TestService, reason},
+    testing::{Account, Dice, Replica, TestService, reason},
 };
 
 /// A tree of organisations in the service, and the same tree in the model.
@@ -23,6 +23,9 @@ pub(super) struct Life {
     pub fixture: TestService,
     pub model: Model,
     people: Vec<Account>,
+    pub replicas: Vec<Replica>,
+    /// Decides which replica follows the feed after a step.
+    pub dice: Dice,
     /// The steps so far, which a failure prints.
     pub story: Vec<String>,
 }
@@ -37,8 +40,16 @@ impl Life {
         let fixture = TestService::of_depth(test_infra, u32::try_from(MAX_DEPTH).unwrap()).await;
         fixture.platform_owner().await;
         let people = with_tokens(&fixture);
-        let mut life = Self { fixture, model: Model::default(), people, story: Vec::new() };
+        let mut life = Self {
+            fixture,
+            model: Model::default(),
+            people,
+            replicas: Vec::new(),
+            dice: Dice(0),
+            story: Vec::new(),
+        };
         life.set_out().await.unwrap();
+        life.begin_to_follow().await;
         life
     }
 
@@ -81,9 +92,11 @@ impl Life {
             if self.story.len() > before {
                 done.push((step.deed, is_done));
                 self.compare_checks().await?;
+                self.follow_a_little().await?;
             }
         }
         self.compare_listings().await?;
+        self.compare_replicas().await?;
         Ok(done)
     }
 

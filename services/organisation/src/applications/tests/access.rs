@@ -36,7 +36,7 @@ fn withdrawal(
         application_id: application.to_owned(),
         organisation_id: organisation.to_owned(),
         user_id: of.id.to_string(),
-        request_id: String::new(),
+        ..Default::default()
     }
 }
 

@@ -28,6 +28,7 @@ testkit::on_both_databases!(
     a_repeated_event_causes_one_callback,
     a_host_that_is_no_longer_registered_gets_no_callback,
     a_callback_can_be_resent_when_its_host_is_registered_again,
+    a_failed_callback_does_not_follow_its_invitation_to_another_application,
     a_redirect_is_not_followed,
     no_callback_is_sent_again_after_status_410,
     no_callback_is_sent_to_a_private_address,
@@ -255,6 +256,34 @@ async fn a_callback_can_be_resent_when_its_host_is_registered_again(test_infra: 
     .await;
     assert_eq!(listener.first().await.header("webhook-id"), failed.id);
     eventually("the delivery", async || list().await.is_empty().then_some(())).await;
+}
+
+async fn a_failed_callback_does_not_follow_its_invitation_to_another_application(
+    test_infra: TestInfra,
+) {
+    let (listener, url) = HttpSink::start(&["503 Service Unavailable"]).await;
+    let scene = Scene::set(test_infra, &url).await;
+    let database = &scene.fixture.service.database;
+    scene.revoke().await;
+    eventually("it is kept", async || {
+        let refused = outbox::Entity::find().filter(outbox::Column::Attempts.gt(0));
+        refused.one(database.read()).await.unwrap()
+    })
+    .await;
+    let id = scene.fixture.service.clock.new_id();
+    let other = application::Model { id, ..scene.application.clone() };
+    let insert = application::Entity::insert(other.into_active_model());
+    insert.exec_without_returning(database.write()).await.unwrap();
+    invitation::Entity::update_many()
+        .col_expr(invitation::Column::ApplicationId, Expr::value(id))
+        .exec(database.write())
+        .await
+        .unwrap();
+
+    scene.fixture.pass(Duration::seconds(5));
+    scene.fixture.wait_for_relay().await;
+    assert_eq!(listener.got().len(), 1);
+    assert_eq!(failed_callback::Entity::find().one(database.read()).await.unwrap(), None);
 }
 
 async fn a_redirect_is_not_followed(test_infra: TestInfra) {

@@ -11,6 +11,7 @@ use sea_orm::{
 };
 
 use super::{Column, Entity};
+use crate::entity::feed_queue;
 
 /// The state of the newest email about an invitation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, EnumIter, DeriveActiveEnum)]
@@ -48,6 +49,7 @@ pub(crate) async fn apply_delivery_updates(
     if updates.is_empty() {
         return Ok(());
     }
+    feed_queue::add_invitations(tx, updates.keys().copied()).await?;
     let row = |(id, DeliveryUpdate { issue, state, reason, changed_at, version })| {
         (id, issue, state, reason, changed_at, version).into_value_tuple()
     };

@@ -32,9 +32,21 @@ pub(super) async fn restore(
 }
 
 async fn removed(by: &Account, organisation: &str) -> Vec<String> {
-    let request = ListRemovedMembershipsRequest { organisation_id: organisation.to_owned() };
-    let listed = by.memberships().list_removed_memberships(request).await.unwrap();
-    listed.into_inner().memberships.into_iter().map(|it| it.user_id).collect()
+    let mut request = ListRemovedMembershipsRequest {
+        organisation_id: organisation.to_owned(),
+        page_size: 1,
+        ..Default::default()
+    };
+    let mut ids = Vec::new();
+    loop {
+        let page =
+            by.memberships().list_removed_memberships(request.clone()).await.unwrap().into_inner();
+        ids.extend(page.memberships.into_iter().map(|it| it.user_id));
+        if page.next_page_token.is_empty() {
+            return ids;
+        }
+        request.page_token = page.next_page_token;
+    }
 }
 
 async fn give_access(
@@ -70,7 +82,9 @@ async fn a_removal_is_undone_with_roles_dates_state_and_access(test_infra: TestI
     fixture.pass(Duration::hours(23));
     let owner = fixture.person(&owner.email);
     let after = restore(&owner, &root, &ada).await.unwrap();
-    assert_eq!(Membership { etag: before.etag.clone(), ..after }, before);
+    assert_eq!(after.updated_at, Some(api::timestamp(fixture.now())));
+    let Membership { etag, updated_at, .. } = before.clone();
+    assert_eq!(Membership { etag, updated_at, ..after }, before);
     let database = fixture.service.database.read();
     let access = application_access::of(ada.id, root.parse().unwrap(), shop.parse().unwrap());
     assert!(access.one(database).await.unwrap().is_some());

@@ -51,9 +51,16 @@ impl School {
             // The others keep the name of their access token, which is that of their address.
             if ["bjo", "wan"].contains(&user) {
                 let database = fixture.service.database.write();
-                people::remember(database, who.id, &email, &invited.display_name, fixture.now())
-                    .await
-                    .unwrap();
+                people::remember(
+                    database,
+                    who.id,
+                    &email,
+                    &invited.display_name,
+                    fixture.now(),
+                    fixture.now(),
+                )
+                .await
+                .unwrap();
             }
         }
         Self { fixture, owner, id }
@@ -110,9 +117,16 @@ async fn people_are_found_in_any_spelling_and_sorted_by_last_name(test_infra: Te
     assert!(!reindex(database.clone()).await.unwrap());
 
     let zoe = school.fixture.person("zoe.abel@example.com");
-    people::remember(database.write(), zoe.id, &zoe.email, "Zoe King", school.fixture.now())
-        .await
-        .unwrap();
+    people::remember(
+        database.write(),
+        zoe.id,
+        &zoe.email,
+        "Zoe King",
+        school.fixture.now(),
+        school.fixture.now(),
+    )
+    .await
+    .unwrap();
     assert_eq!(school.list("", "last_name").await[4], "zoe", "her last name is no longer known");
 }
 

@@ -5,6 +5,7 @@ use api::organisation::v1::{
     ListFailedCallbacksResponse, ResendFailedCallbacksRequest,
 };
 use kernel::Duration;
+use sea_orm::EntityTrait as _;
 use testkit::{TestInfra, eventually};
 use tonic::Status;
 
@@ -16,6 +17,7 @@ use crate::{
 
 testkit::on_both_databases!(
     a_resent_webhook_is_the_same_and_leaves_the_list_when_it_is_delivered,
+    a_resent_webhook_gets_no_further_copy_while_its_retries_run,
     only_managers_of_its_application_see_and_resend_a_failed_webhook,
 );
 
@@ -77,6 +79,18 @@ async fn a_resent_webhook_is_the_same_and_leaves_the_list_when_it_is_delivered(
     assert_eq!(got.len(), 3);
     assert!(got.iter().all(|it| it.header("webhook-id") == failed.id && it.body == got[0].body));
     assert!(resend(&scene.owner, application, &[&failed.id]).await.unwrap().is_empty());
+}
+
+async fn a_resent_webhook_gets_no_further_copy_while_its_retries_run(test_infra: TestInfra) {
+    let scene = Scene::answering(test_infra, &["503 Later", "503 Later"]).await;
+    for (attempts, copies) in [(1, 1), (2, 0)] {
+        let id = scene.failure(attempts, 1).await.id;
+        // With a broker, the event waits in a delay queue instead of the outbox.
+        let waiting = db::outbox::Entity::delete_many();
+        waiting.exec(scene.fixture.service.database.write()).await.unwrap();
+        let resent = resend(&scene.owner, &scene.application.id, &[&id]).await.unwrap();
+        assert_eq!(resent.len(), copies);
+    }
 }
 
 async fn only_managers_of_its_application_see_and_resend_a_failed_webhook(test_infra: TestInfra) {

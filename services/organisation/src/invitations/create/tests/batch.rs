@@ -85,7 +85,7 @@ async fn each_call_has_its_own_rights_outcome_and_record(test_infra: TestInfra) 
         "eve@example.com",
         "INVITATION_PENDING",
         "alone",
-        "InvalidArgument",
+        "INVALID_ARGUMENT",
     ];
     assert_eq!(outcomes.into_iter().map(describe).collect::<Vec<_>>(), expected);
     assert_eq!(fixture.service.database.published()["organisation.invitation.created.v1"], 2);
@@ -171,5 +171,5 @@ async fn a_lock_does_not_hold_up_a_batch() {
         vec![create_call(&by_owner, &root, "no name", 0), create_call(&by_owner, &child, "eve", 0)];
     let outcomes = CreateCall::run_batch(all, &fixture.service).await.unwrap();
     let outcomes: Vec<_> = outcomes.into_iter().map(describe).collect();
-    assert_eq!(outcomes, ["InvalidArgument", "alone"]);
+    assert_eq!(outcomes, ["INVALID_ARGUMENT", "alone"]);
 }

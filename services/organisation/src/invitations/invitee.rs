@@ -1,0 +1,81 @@
+//! The invitee's account at the identity service.
+
+use api::identity::v1::{
+    CreateInvitedUserRequest, GetUserRequest, RenameInvitedUserRequest, UserStatus,
+    user_service_client::UserServiceClient,
+};
+use kernel::{Uuid, parse_id};
+use sea_orm::{ColumnTrait as _, EntityTrait as _, QueryFilter as _};
+use service::Peer;
+use tonic::{Code, Status};
+
+use crate::{Organisations, entity::invitation, error::Error};
+
+/// Returns the invitee of an earlier invitation.
+///
+/// A person with an account stays the invitee, even if they have another address now. An account that has
+/// never been used may have been removed since. Then the identity service creates another one.
+pub(crate) async fn find_or_create_invitee(
+    service: &Organisations,
+    earlier: &invitation::Model,
+) -> Result<Uuid, Error> {
+    let mut users = identity_client(service).await?;
+    let request = GetUserRequest { id: earlier.invitee_id.to_string() };
+    let user = match users.get_user(request).await {
+        Ok(answer) => answer.into_inner().user,
+        Err(status) if status.code() == Code::NotFound => None,
+        Err(status) => return Err(peer_error(status)),
+    };
+    if user.is_some_and(|user| [UserStatus::Active, UserStatus::Suspended].contains(&user.status()))
+    {
+        return Ok(earlier.invitee_id);
+    }
+    let request = CreateInvitedUserRequest {
+        email: earlier.email.clone(),
+        display_name: earlier.display_name.clone(),
+        random_password: false,
+        request_id: String::new(),
+    };
+    let answer = users.create_invited_user(request).await;
+    let user = answer.map_err(peer_error)?.into_inner().user.unwrap_or_default();
+    parse_id(&user.id).map_err(|_| Error::Internal("a user without an identifier".to_owned()))
+}
+
+/// Gives the corrected name of an invitation to the account, if nobody has enrolled with it.
+///
+/// The account keeps its name if another organisation has invited the person, too. A failure is only logged: the
+/// enrolment form proposes the name of the invitation anyway.
+pub(crate) async fn rename_account(service: &Organisations, changed: &invitation::Model) {
+    let rename = async {
+        let elsewhere = invitation::Entity::find()
+            .filter(invitation::Column::InviteeId.eq(changed.invitee_id))
+            .filter(invitation::Column::OrganisationId.ne(changed.organisation_id));
+        if elsewhere.one(service.database.read()).await?.is_none() {
+            let request = RenameInvitedUserRequest {
+                id: changed.invitee_id.to_string(),
+                display_name: changed.display_name.clone(),
+            };
+            identity_client(service)
+                .await?
+                .rename_invited_user(request)
+                .await
+                .map_err(peer_error)?;
+        }
+        Ok::<_, Error>(())
+    };
+    if rename.await.is_err() {
+        tracing::warn!(invitation = %changed.id, "the corrected name has not reached the account");
+    }
+}
+
+pub(super) fn peer_error(status: Status) -> Error {
+    Error::Peer(Box::new(status))
+}
+
+/// Returns a client for the identity service, with this service's own token.
+pub(super) async fn identity_client(
+    service: &Organisations,
+) -> Result<UserServiceClient<Peer>, Error> {
+    let auth = service.peers.own().await.map_err(peer_error)?;
+    Ok(UserServiceClient::new(service.peers.identity(auth)))
+}
