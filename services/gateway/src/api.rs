@@ -14,6 +14,7 @@ mod applications;
 mod audit;
 mod bounce_webhook;
 mod call;
+mod changes;
 mod directories;
 mod factors;
 mod invitation_imports;
@@ -23,6 +24,7 @@ mod mail_sender;
 mod mail_templates;
 mod me;
 mod members;
+mod onboarding;
 pub(crate) mod openapi;
 mod organisations;
 mod permissions;
@@ -49,6 +51,7 @@ pub(crate) fn routes() -> Routes<Gateway> {
         .merge(verifications::routes())
         .merge(service_accounts::routes())
         .merge(organisations::routes())
+        .merge(onboarding::routes())
         .merge(members::routes())
         .merge(roles::routes())
         .merge(permissions::routes())
@@ -57,6 +60,7 @@ pub(crate) fn routes() -> Routes<Gateway> {
         .merge(access_requests::routes())
         .merge(applications::routes())
         .merge(audit::routes())
+        .merge(changes::routes())
         .merge(mail_templates::routes())
         .merge(mail_sender::routes())
         .merge(keys::routes())

@@ -39,8 +39,9 @@ fn about_create() -> Operation {
         .answers::<Organisation>()
         .with_etag()
         .with_location("/api/organisations/{id}")
-        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(403, &["PERMISSION_MISSING", "SIGN_IN_POLICY_LOOSER"])
         .refuses(404, &["ORGANISATION_NOT_FOUND"])
+        .refuses(409, &["SECOND_FACTOR_REQUIRED"])
         .refuses(409, &["DEPTH_EXCEEDED", "EXTERNAL_ID_EXISTS", "ORGANISATION_ARCHIVED"])
 }
 
@@ -109,8 +110,13 @@ fn about_update() -> Operation {
     Operation::new("updateOrganisation", "Change an organisation, archive it, or restore it", 200)
         .idempotent()
         .conditional()
-        .body(Field::all::<CreateOrganisationRequest>(&["parent_id"]))
-        .body(Field::some::<Organisation>(&["appearance", "help_text", "sign_in_policy"]))
+        .body(Field::all::<CreateOrganisationRequest>(&["parent_id", "sign_in_policy"]))
+        .body(Field::some::<Organisation>(&[
+            "appearance",
+            "help_text",
+            "sign_in_policy",
+            "delegates_external_ids",
+        ]))
         .body([
             Field::etag(),
             Field::flag(

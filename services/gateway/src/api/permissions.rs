@@ -36,7 +36,7 @@ fn about_check() -> Operation {
         .body(Field::all::<BatchCheckPermissionsRequest>(&[]))
         .required(&["checks", "organisation_id", "permission"])
         .answers::<BatchCheckPermissionsResponse>()
-        .refuses(403, &["PERMISSION_MISSING"])
+        .refuses(403, &["PERMISSION_MISSING", "SCOPE_MISSING"])
 }
 
 /// `GET /api/permission-explanation`: explains why a user or service account has or does not have a permission.

@@ -171,6 +171,7 @@ async fn send_password_reset(mut call: Call) -> Reply {
 fn about_send_password_reset() -> Operation {
     let unusable = &["USER_NOT_ENROLLED", "USER_SUSPENDED", "EMAIL_DISPUTED", "DIRECTORY_REQUIRED"];
     Operation::new("sendPasswordReset", "Email a password reset link to a user", 204)
+        .idempotent()
         .refuses(403, &["PERMISSION_MISSING"])
         .refuses(404, &["USER_NOT_FOUND"])
         .refuses(409, unusable)
@@ -198,6 +199,6 @@ fn service(call: &Call) -> UserServiceClient<Peer> {
 pub(super) fn changeable() -> Vec<Field> {
     let names =
         ["display_name", "locale", "time_zone", "phone", "recovery_email", "must_change_password"];
-    [Field::some::<User>(&names), Field::all::<UpdateUserRequest>(&["user"]), vec![Field::etag()]]
-        .concat()
+    let others = Field::all::<UpdateUserRequest>(&["user", "etag"]);
+    [Field::some::<User>(&names), others, vec![Field::etag()]].concat()
 }

@@ -1,7 +1,7 @@
 //! Endpoints that change something.
 
 use api::{
-    identity::v1::RevokeUserSessionsRequest,
+    identity::v1::{self as identity, RevokeUserSessionsRequest},
     notification::v1::{
         DeleteSenderRequest, DeleteTemplateRequest, PreviewTemplateRequest, Sender,
         UpdateSenderRequest, UpdateTemplateRequest,
@@ -28,6 +28,30 @@ async fn change(double: &Double, method: &str, path: &str, etag: &str, body: &st
 
 fn mask(paths: &[&str]) -> Option<FieldMask> {
     Some(FieldMask { paths: paths.iter().map(|path| (*path).to_owned()).collect() })
+}
+
+#[tokio::test]
+async fn accounts_are_changed_with_a_version_and_codes_are_sent_with_a_key() {
+    let double = Double::start().await;
+    for path in ["/api/users/u1", "/api/me"] {
+        change(&double, "PATCH", path, path, r#"{"locale":"de"}"#).await;
+        let request = double.last_request::<identity::UpdateUserRequest>();
+        assert_eq!(request.update_mask, mask(&["locale"]));
+        assert_eq!(request.etag, path);
+    }
+    let path = "/api/service-accounts/s1";
+    change(&double, "PATCH", path, "e1", r#"{"disabled":true}"#).await;
+    assert_eq!(double.last_request::<identity::UpdateServiceAccountRequest>().etag, "e1");
+    change(&double, "PATCH", path, "", r#"{"scopes":["users.read"],"etag":"e2"}"#).await;
+    let request = double.last_request::<identity::SetServiceAccountScopesRequest>();
+    assert_eq!(request.scopes, ["users.read"]);
+    assert_eq!(request.etag, "e2");
+    for body in ["{}", r#"{"disabled":null}"#, r#"{"scopes":[],"disabled":true}"#] {
+        let answer = change(&double, "PATCH", path, "", body).await;
+        answer.is_problem(StatusCode::BAD_REQUEST, "INVALID_ARGUMENT");
+    }
+    change(&double, "POST", "/api/verification-codes", "", r#"{"email":"a@example.com"}"#).await;
+    assert_eq!(double.last_request::<identity::SendVerificationCodeRequest>().request_id, KEY);
 }
 
 #[tokio::test]
@@ -58,6 +82,7 @@ async fn an_organisation_is_created_changed_archived_and_moved() {
         request_id: KEY.to_owned(),
         invitation_policy: Some(policy.clone()),
         external_id: "136742".to_owned(),
+        sign_in_policy: None,
     };
     assert_eq!(double.last_request::<CreateOrganisationRequest>(), expected);
 

@@ -37,10 +37,11 @@ use api::{
     organisation::v1::{
         self as organisation, access_request_service_server::AccessRequestServiceServer,
         application_service_server::ApplicationServiceServer,
-        audit_service_server::AuditServiceServer,
+        audit_service_server::AuditServiceServer, change_service_server::ChangeServiceServer,
         invitation_import_service_server::InvitationImportServiceServer,
         invitation_service_server::InvitationServiceServer,
         membership_service_server::MembershipServiceServer,
+        onboarding_service_server::OnboardingServiceServer,
         organisation_service_server::OrganisationServiceServer,
         permission_service_server::PermissionServiceServer, role_service_server::RoleServiceServer,
     },
@@ -233,6 +234,8 @@ impl Double {
             .add_service(AccessRequestServiceServer::new(world.clone()))
             .add_service(ApplicationServiceServer::new(world.clone()))
             .add_service(AuditServiceServer::new(world.clone()))
+            .add_service(ChangeServiceServer::new(world.clone()))
+            .add_service(OnboardingServiceServer::new(world.clone()))
             .add_service(TemplateServiceServer::new(world.clone()))
             .add_service(SenderServiceServer::new(world.clone()))
             .add_service(DeliveryServiceServer::new(world.clone()))

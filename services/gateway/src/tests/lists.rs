@@ -29,6 +29,7 @@ async fn a_list_passes_on_every_filter() {
         order_by: order_by.clone(),
         show_archived: true,
         permission: "invitations.create".to_owned(),
+        external_id: String::new(),
     };
     assert_eq!(double.last_request::<ListOrganisationsRequest>(), expected);
 

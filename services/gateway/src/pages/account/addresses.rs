@@ -63,6 +63,7 @@ pub(super) async fn request_recovery(
         user: Some(User::default()),
         update_mask: Some(FieldMask { paths: vec!["recovery_email".to_owned()] }),
         password: form.text("recovery_password").to_owned(),
+        etag: String::new(),
     };
     let Err(rejection) = form.submit(gateway.users(person.clone()).update_user(request)).await
     else {

@@ -27,6 +27,7 @@ pub(super) async fn change(
         user: Some(User { phone: phone.clone(), ..Default::default() }),
         update_mask: Some(FieldMask { paths: vec!["phone".to_owned()] }),
         password: form.text("phone_password").to_owned(),
+        etag: String::new(),
     };
     let Err(rejection) = form.submit(gateway.users(person.clone()).update_user(request)).await
     else {

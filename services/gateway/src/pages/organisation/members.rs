@@ -237,7 +237,8 @@ pub(super) async fn show(
             let request = ListMembershipsRequest { show_total: true, ..request(id, &list) };
             return Ok(memberships.list_memberships(request).await?.into_inner());
         }
-        let request = ListRemovedMembershipsRequest { organisation_id: id.to_owned() };
+        let request =
+            ListRemovedMembershipsRequest { organisation_id: id.to_owned(), ..Default::default() };
         let memberships =
             memberships.list_removed_memberships(request).await?.into_inner().memberships;
         let total_size = i32::try_from(memberships.len()).unwrap_or_default();

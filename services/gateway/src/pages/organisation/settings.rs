@@ -64,6 +64,7 @@ struct Settings {
     display_name: String,
     /// The external identifier in the form.
     external_id: String,
+    delegates_external_ids: bool,
     errors: FormErrors,
 }
 
@@ -74,6 +75,7 @@ impl Settings {
         Ok(Self {
             display_name: organisation.display_name.clone(),
             external_id: organisation.external_id.clone(),
+            delegates_external_ids: organisation.delegates_external_ids,
             tabs,
             errors: FormErrors::default(),
         })
@@ -115,6 +117,7 @@ async fn change(
     };
     if form.text("action") == "rename" {
         form.text("display_name").trim().clone_into(&mut settings.display_name);
+        settings.delegates_external_ids = form.text("delegates_external_ids") == "true";
         if let Some(typed) = external_id(&form) {
             typed.clone_into(&mut settings.external_id);
         }
@@ -158,7 +161,12 @@ async fn apply(gateway: &Gateway, person: &Auth, id: &str, form: &Form) -> Resul
             let mut paths = vec!["display_name".to_owned()];
             let external_id = external_id(form);
             paths.extend(external_id.map(|_| "external_id".to_owned()));
+            let delegates_external_ids = form.text("delegates_external_ids") == "true";
+            if delegates_external_ids != (form.text("was_delegating") == "true") {
+                paths.push("delegates_external_ids".to_owned());
+            }
             let organisation = Organisation {
+                delegates_external_ids,
                 id,
                 display_name: form.text("display_name").trim().to_owned(),
                 external_id: external_id.unwrap_or_default().to_owned(),

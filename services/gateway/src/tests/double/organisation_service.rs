@@ -3,9 +3,11 @@
 use api::organisation::v1::{
     access_request_service_server::AccessRequestService,
     application_service_server::ApplicationService, audit_service_server::AuditService,
+    change_service_server::ChangeService,
     invitation_import_service_server::InvitationImportService,
-    membership_service_server::MembershipService, organisation_service_server::OrganisationService,
-    permission_service_server::PermissionService, role_service_server::RoleService, *,
+    membership_service_server::MembershipService, onboarding_service_server::OnboardingService,
+    organisation_service_server::OrganisationService, permission_service_server::PermissionService,
+    role_service_server::RoleService, *,
 };
 use tonic::{Request, Response, Status, codegen::BoxStream};
 
@@ -67,6 +69,16 @@ fn application() -> Option<Application> {
 
 fn access() -> Option<ApplicationAccess> {
     Some(ApplicationAccess { application_id: "a1".to_owned(), ..ApplicationAccess::default() })
+}
+
+fn failed_callback(id: &str) -> FailedCallback {
+    FailedCallback {
+        id: id.to_owned(),
+        r#type: "access.changed".to_owned(),
+        state: FailedCallbackState::Retrying.into(),
+        error: "the application answered 503".to_owned(),
+        ..Default::default()
+    }
 }
 
 fn next() -> String {
@@ -298,6 +310,13 @@ answering!(ApplicationService as services {
         UpdateApplicationResponse { application: application() };
     remove_application(RemoveApplicationRequest) -> RemoveApplicationResponse =
         RemoveApplicationResponse {};
+    list_failed_callbacks(ListFailedCallbacksRequest) -> ListFailedCallbacksResponse =
+        ListFailedCallbacksResponse {
+            failed_callbacks: ["w1", "w2"].map(failed_callback).into(),
+            next_page_token: next(),
+        };
+    resend_failed_callbacks(ResendFailedCallbacksRequest) -> ResendFailedCallbacksResponse =
+        ResendFailedCallbacksResponse { resent_ids: vec!["w1".to_owned()] };
     rotate_callback_secret(RotateCallbackSecretRequest) -> RotateCallbackSecretResponse =
         RotateCallbackSecretResponse { callback_secret: "whsec_y".to_owned() };
     rotate_client_secret(RotateClientSecretRequest) -> RotateClientSecretResponse =
@@ -315,6 +334,23 @@ answering!(ApplicationService as services {
             next_page_token: next(),
             total_size: 12,
         };
+});
+
+answering!(ChangeService {
+    list_changes(ListChangesRequest) -> ListChangesResponse = ListChangesResponse {
+        changes: vec![Change { kind: ChangeKind::Membership.into(), ..Default::default() }],
+        ..Default::default()
+    };
+});
+
+answering!(OnboardingService as services {
+    onboard_organisation(OnboardOrganisationRequest) -> OnboardOrganisationResponse =
+        OnboardOrganisationResponse {
+            organisation: organisation(),
+            invitation: Some(services.0.lock().unwrap().invitation.clone()),
+        };
+    replace_first_owner(ReplaceFirstOwnerRequest) -> ReplaceFirstOwnerResponse =
+        ReplaceFirstOwnerResponse { invitation: Some(services.0.lock().unwrap().invitation.clone()) };
 });
 
 #[tonic::async_trait]

@@ -80,7 +80,7 @@ async fn give_access(
             organisation_id: member.organisation_id.clone(),
             user_id: member.user_id.clone(),
             roles: roles.into_iter().collect(),
-            request_id: String::new(),
+            ..Default::default()
         };
         applications.grant_application_access(request).await.ok()?;
     }

@@ -153,7 +153,10 @@ pub(in crate::pages::platform) async fn apply(
             update(gateway, person, user, "must_change_password").await
         }
         "unlock" => users.unlock_user(UnlockUserRequest { id }).await.map(drop),
-        "send-reset" => users.send_password_reset(SendPasswordResetRequest { id }).await.map(drop),
+        "send-reset" => {
+            let request = SendPasswordResetRequest { id, ..Default::default() };
+            users.send_password_reset(request).await.map(drop)
+        }
         "keep-address" => {
             let request = CancelEmailChangeRequest {
                 user_id: id,
