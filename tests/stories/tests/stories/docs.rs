@@ -1,11 +1,14 @@
 //! The manual: its links, its tutorial, and the reference pages that are generated from the code.
 
+mod change_feed;
 mod limits;
 mod links;
 mod reference;
 mod tutorial;
 
 use std::{fs, path::Path};
+
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
 
 /// The line below the title of a generated page.
 const GENERATED: &str = "This page is generated from the code. `UPDATE_DOCS=1 cargo xtask test -- reference` rewrites it.";
@@ -31,4 +34,16 @@ fn files(folder: &str) -> Vec<String> {
     }
     found.sort();
     found
+}
+
+/// Returns the language and the text of each code block.
+fn code_blocks(page: &str) -> Vec<(String, String)> {
+    let events: Vec<_> = Parser::new(page).collect();
+    let blocks = events.windows(2).filter_map(|pair| match pair {
+        [Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))), Event::Text(text)] => {
+            Some((language.to_string(), text.to_string()))
+        }
+        _ => None,
+    });
+    blocks.collect()
 }

@@ -346,7 +346,7 @@ fn plausible_request(method: &MethodDescriptor, organisation: &str, invitation: 
         // A role belongs either to an organisation or to an application.
         "application_id" if ["CreateRole", "ListRoles"].contains(&method.name()) => "",
         // A key that one call has used would refuse all others, whatever the caller's rights.
-        "request_id" => "",
+        "request_id" | "after" => "",
         field if field == "id" || field.ends_with("_id") => invitation,
         // A code goes either to a mail address or to a phone.
         "phone" if method.name().ends_with("VerificationCode") => "",
@@ -456,6 +456,11 @@ async fn call(
     let path = format!("/{}", name(method)).parse().expect("a path");
     let mut client = Grpc::new(channel);
     client.ready().await.expect("a connection");
+    if method.is_server_streaming() && !method.is_client_streaming() {
+        // A stream may never end, so its first message is the answer.
+        let mut stream = client.server_streaming(request, path, Raw).await?.into_inner();
+        return Ok(stream.message().await?.unwrap_or_default());
+    }
     Ok(client.unary(request, path, Raw).await?.into_inner())
 }
 

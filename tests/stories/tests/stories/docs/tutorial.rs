@@ -1,20 +1,9 @@
 //! Runs the commands of the tutorial as they stand.
 
-use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag};
 use stories::Platform;
 use tokio::process::Command;
 
-/// Returns the language and the text of each code block.
-fn code_blocks(page: &str) -> Vec<(String, String)> {
-    let events: Vec<_> = Parser::new(page).collect();
-    let blocks = events.windows(2).filter_map(|pair| match pair {
-        [Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(language))), Event::Text(text)] => {
-            Some((language.to_string(), text.to_string()))
-        }
-        _ => None,
-    });
-    blocks.collect()
-}
+use super::code_blocks;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_tutorial_prints_what_it_shows_and_ends_at_the_application() {

@@ -5,12 +5,21 @@ use std::{collections::BTreeSet, fs, path::Path};
 use prost_reflect::{DescriptorPool, FieldDescriptor, MessageDescriptor, MethodDescriptor};
 
 /// The verbs of RPCs that create something. They also count after `Batch`.
-const CREATING: [&str; 9] =
-    ["Add", "Create", "Grant", "Import", "Invite", "Onboard", "Register", "Reissue", "Resend"];
+const CREATING: [&str; 12] = [
+    "Add", "Create", "Grant", "Import", "Invite", "Onboard", "Register", "Reissue", "Replace",
+    "Request", "Resend", "Send",
+];
 /// The verbs of RPCs that change a resource.
 const UPDATING: [&str; 2] = ["Set", "Update"];
 /// The verbs of RPCs that return a list.
 const LISTING: [&str; 2] = ["List", "Search"];
+/// The verbs that have no convention. A verb that is in no list fails the test.
+const OTHER: &str = "Accept Allow Answer Approve Archive Authorise Begin Cancel Change Check \
+    Claim Complete Confirm Correct Count Decide Decline Delete Deny Discard Dispose Enrol Erase \
+    Exchange Explain Export Extend Find Finish Get Inspect Introspect Issue Move Prepare Preview \
+    Propose Receive Record Refresh Reject Remove Rename Render Renew Reopen Replay Report Reset \
+    Restore Resume Retry Revoke Rotate Start Stop Suspend Take Undo Unlock Unsubscribe Watch \
+    Withdraw";
 
 /// The released RPCs that break a convention. No other RPC can be added.
 const EXCEPTIONS: &[&str] = &[
@@ -21,13 +30,21 @@ const EXCEPTIONS: &[&str] = &[
     "notification.ListTemplates: pages",
     "organisation.ListPermissions: pages",
     "organisation.ListSubjectPermissions: pages",
-    // These return only the best or the latest entries.
+    // It returns only the best matches.
     "identity.SearchDirectories: pages",
-    "organisation.ListRemovedMemberships: pages",
     // Each row of the stream has its own result, and a repeated row invites nobody twice.
     "organisation.ImportInvitations: request_id",
     // A retry sends another email, and creates nothing else.
     "identity.ResendEmailChange: request_id",
+    // A retry sends another link or code, within a rate limit.
+    "identity.ReplaceEmail: request_id",
+    "identity.RequestEmailChange: request_id",
+    // The same, and without a token there is no caller to whom a key could belong.
+    "identity.RequestPasswordReset: request_id",
+    "identity.RequestSignUp: request_id",
+    "identity.SendFactorCode: request_id",
+    // A user has one reset, and a second call by the same person does not confirm it.
+    "identity.RequestFactorReset: request_id",
     // The whole image is replaced.
     "organisation.UpdateLogo: etag",
 ];
@@ -92,6 +109,6 @@ fn lack(method: &MethodDescriptor) -> Option<&'static str> {
             .any(|(place, next)| has(&request, &["page_size", place]) && has(&response, &[next]));
         (!has_pages).then_some("pages")
     } else {
-        None
+        (!OTHER.split(' ').any(|it| it == verb)).then_some("a known verb")
     }
 }

@@ -63,6 +63,11 @@ async fn a_service_account_gets_and_loses_access_as_a_person_does() {
             assert_eq!(claims[name], *value, "{name}");
         }
     }
+    // A token for the school has no role that the account lacks there.
+    let limited = fetch(&scene, &job, &[("organisation", &scene.school)]).await.json();
+    let limited = text(&limited["access_token"]);
+    assert_eq!(claims_of(&limited)["roles"], json!([]));
+    assert_eq!(scene.introspect(&payroll, &limited).await["roles"], json!([]));
     assert_eq!(scene.user_info(&token).await.status, 401);
     assert_eq!(owner.with_token(&token).get(&school).await.status, 401);
 
