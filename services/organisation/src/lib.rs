@@ -70,7 +70,7 @@ use bus::RetrySteps;
 use cache::Cache;
 use db::{Database, DbErr, migration::Migration};
 use kernel::{Clock, Duration, SealKey, Time, Uuid};
-use service::{Check, HttpClient, Infra, Module, Peers, PeriodicJob, batch::Batches};
+use service::{Check, Drain, HttpClient, Infra, Module, Peers, PeriodicJob, batch::Batches};
 
 use crate::{
     call::Call,
@@ -117,6 +117,8 @@ struct Organisations {
     retry_steps: RetrySteps,
     /// The last sequence of the change feed, for this process's streams.
     feed_end: tokio::sync::watch::Sender<i64>,
+    /// Ends those streams when the process stops. Nothing waits for them.
+    drain: Drain,
     /// The permission checks that wait for their query.
     checks: Batches<RightsQuery>,
     /// The invitations that wait for their transaction.
@@ -148,6 +150,11 @@ impl Organisations {
             webhooks: Arc::new(HttpClient::new(&infra.settings)),
             retry_steps: infra.settings.retry_steps.clone(),
             feed_end: tokio::sync::watch::Sender::new(0),
+            drain: Drain {
+                stopping: Default::default(),
+                work: Default::default(),
+                timeout: Default::default(),
+            },
             checks: Batches::default(),
             create_calls: Batches::default(),
             delivery_events: Batches::default(),
@@ -226,6 +233,7 @@ fn module(infra: &Infra, organisations: Organisations) -> Module {
         applications::webhook_health::measurement(organisations.clone()),
     ];
     module.ready = vec![knows_the_platform_owner(database.clone(), infra.clock.clone())];
+    module.drain = Some(organisations.drain.clone());
     module.grpc = Some(grpc::routes(organisations, infra.settings.message_bytes));
     module.public = PUBLIC;
     module.database = Some(database);

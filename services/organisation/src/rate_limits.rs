@@ -25,7 +25,7 @@ pub(crate) const NAME_PROPOSALS_PER_MEMBER: RateLimit =
     RateLimit::new("names:member", 3, RateLimit::DAY, CountLocally);
 /// Streams of changes that one caller opens. Each ends with its token, so this also bounds the open ones.
 pub(crate) const STREAMS: RateLimit =
-    RateLimit::new("streams", 300, std::time::Duration::from_mins(10), CountLocally);
+    RateLimit::new("streams", 100, RateLimit::MINUTE, CountLocally);
 
 /// The configured limits on invitations, reissues and direct additions.
 #[derive(Clone, Copy, Debug)]

@@ -18,6 +18,7 @@ testkit::on_both_databases!(
     a_cursor_expires_only_if_changes_after_it_are_lost,
     a_stream_goes_on_until_the_caller_loses_its_right,
     a_stream_ends_with_its_token,
+    a_stream_ends_when_its_process_stops,
     wrong_fields_are_named,
 );
 
@@ -227,6 +228,18 @@ async fn a_stream_ends_with_its_token(test_infra: TestInfra) {
     fixture.member("ada@example.com", &root, &["user"]).await;
 
     assert_eq!(stream.message().await.unwrap_err().code(), Code::Unauthenticated);
+}
+
+async fn a_stream_ends_when_its_process_stops(test_infra: TestInfra) {
+    let mut fixture = TestService::set(test_infra).await;
+    let (owner, root) = fixture.root("Trust").await;
+    let mut stream = watch(&fixture, &owner, &root).await;
+
+    let ((), ended) = tokio::join!(fixture.halt(), stream.message());
+
+    let ended = ended.unwrap_err();
+    assert_eq!(ended.code(), Code::Unavailable);
+    assert!(ended.message().contains("last cursor"), "{ended:?}");
 }
 
 async fn wrong_fields_are_named(test_infra: TestInfra) {

@@ -63,7 +63,13 @@ impl Watch {
         let due = Instant::now() + MAX_SILENCE;
         loop {
             if !self.has_more {
-                let _ = timeout_at(due, self.end.changed()).await;
+                let stopping = &self.service.drain.stopping;
+                stopping.run_until_cancelled(timeout_at(due, self.end.changed())).await;
+            }
+            if self.service.drain.stopping.is_cancelled() {
+                return Err(Status::unavailable(
+                    "this process stops; call again with the last cursor",
+                ));
             }
             let ListChangesResponse { changes, cursor, has_more } =
                 self.follower.next(&self.service, &self.call, BATCH).await?;

@@ -38,7 +38,10 @@ pub(super) type ApplicationPermissions = HashSet<(AccessKey, String)>;
 impl AnyPermission {
     fn parse(text: &str) -> Result<Self, Malformed> {
         let Some((application, key)) = text.split_once(':') else {
-            return Permission::parse(text).map(Self::Usher);
+            let expected = Malformed(
+                "a permission of the catalogue, such as invitations.create, or APPLICATION_ID:payslips.read",
+            );
+            return Permission::parse(text).map(Self::Usher).map_err(|_| expected);
         };
         let application = parse_id(application)
             .map_err(|_| Malformed("the ID of an application before the colon"))?;
