@@ -10,19 +10,14 @@ fn first_block(page: &str) -> String {
     super::code_blocks(&super::read(page)).swap_remove(0).1
 }
 
-async fn run(command: &mut Command) -> Vec<u8> {
-    let ran = command.output().await.unwrap();
-    assert!(ran.status.success(), "{}", String::from_utf8_lossy(&ran.stderr));
-    ran.stdout
-}
-
 /// Runs the client until its copy has exactly these addresses and states.
 async fn catch_up(folder: &Path, reader: &Client, top: &str, expected: &[&str]) {
     testkit::eventually(&format!("the copy is {expected:?}"), async || {
         let mut python = Command::new("python3");
         python.args(["-c", &first_block("docs/integrate/change-feed.md")]).current_dir(folder);
         python.env("USHER_API", reader.url("/api")).env("USHER_TOKEN", reader.token());
-        run(python.env("ORGANISATION", top).env("no_proxy", "*")).await;
+        let ran = python.env("ORGANISATION", top).env("no_proxy", "*").output().await.unwrap();
+        assert_eq!(ran.status.success(), !expected.is_empty(), "{ran:?}");
         let copy: Value =
             serde_json::from_slice(&fs::read(folder.join("copy.json")).unwrap()).unwrap();
         let organisations = copy[1].as_object().unwrap().values();
@@ -44,7 +39,8 @@ async fn a_service_onboards_a_customer_and_keeps_a_copy_of_its_members() {
     let token = platform.service_token("billing", &["organisations.onboard"]).await;
     let mut bash = Command::new("bash");
     bash.args(["-euc", &first_block("docs/integrate/onboarding.md")]);
-    let answer = run(bash.env("api", staff.url("/api")).env("token", &token)).await;
+    let answer =
+        bash.env("api", staff.url("/api")).env("token", &token).output().await.unwrap().stdout;
     let answer: Value = serde_json::from_slice(&answer).unwrap();
     let root = answer["organisation"]["id"].as_str().expect("a root");
     platform.link_mailed_to("ada@acme.example").await;
@@ -82,6 +78,6 @@ async fn a_service_onboards_a_customer_and_keeps_a_copy_of_its_members() {
     let whole = tempfile::tempdir().unwrap();
     let everybody = [" active", "ada@example.com active", "owner@example.com active"];
     self::catch_up(whole.path(), &reader, &kernel::Uuid::nil().to_string(), &everybody).await;
-    // A reader without rights keeps nothing.
+    // A reader without rights keeps nothing, and fails.
     self::catch_up(folder.path(), &billing, root, &[]).await;
 }
