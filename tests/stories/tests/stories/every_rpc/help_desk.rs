@@ -16,7 +16,7 @@ const PLATFORM: &str = "00000000-0000-0000-0000-000000000000";
 const HELPS: [&str; 3] = ["ResendInvitation", "SendPasswordReset", "UnlockUser"];
 
 /// The beginnings of the names of RPCs that change nothing.
-const READS: [&str; 10] = [
+const READS: &[&str] = &[
     "BatchCheck",
     "BatchGet",
     "Check",
@@ -27,6 +27,7 @@ const READS: [&str; 10] = [
     "Get",
     "List",
     "Preview",
+    "Watch",
 ];
 
 fn id_of(value: &Value) -> String {
