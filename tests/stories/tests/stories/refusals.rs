@@ -63,13 +63,14 @@ async fn a_call_to_another_service_says_where_it_belongs() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn checking_the_permissions_of_others_requires_a_scope() {
+async fn checking_others_requires_a_scope_or_the_right_to_read_members() {
     use api::organisation::v1::{
         CheckPermissionRequest, permission_service_client::PermissionServiceClient,
     };
     let platform = Platform::on_sqlite().await;
     let (owner, root) = root(&platform).await;
     let ada = platform.member(&owner, &root, "ada@example.com", "admin").await;
+    let bob = platform.member(&owner, &root, "bob@example.com", "user").await;
     let powerless = platform.service_token("powerless", &[]).await;
     let scoped = platform.service_token("scoped", &["permissions.check"]).await;
     let me = owner.get("/api/me").await.expect(200);
@@ -79,12 +80,14 @@ async fn checking_the_permissions_of_others_requires_a_scope() {
         permission: "owners.manage".to_owned(),
     };
     let mut permissions = PermissionServiceClient::new(platform.organisation());
-    for token in [ada.token(), &powerless] {
+    for token in [bob.token(), &powerless] {
         let refused = permissions.check_permission(with_token(token, request.clone())).await;
         assert_eq!(refused.expect_err("a refusal").code(), tonic::Code::PermissionDenied);
     }
-    let answer = permissions.check_permission(with_token(&scoped, request)).await;
-    assert!(answer.expect("an answer").into_inner().allowed);
+    for token in [ada.token(), &scoped] {
+        let answer = permissions.check_permission(with_token(token, request.clone())).await;
+        assert!(answer.expect("an answer").into_inner().allowed);
+    }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

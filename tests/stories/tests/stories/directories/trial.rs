@@ -8,6 +8,9 @@ async fn a_trial_sign_in_shows_the_claims_and_changes_no_account() {
     let staff = Staff::set().await;
     let grace = staff.with_password().await;
     staff.scene.owner.patch(&staff.path, &json!({"trusts_mfa": true})).await.expect(200);
+    // Its creation time separates her own sign-ins from the trials.
+    let marker = json!({"display_name": "Marker"});
+    let marker = staff.scene.owner.post("/api/organisations", &marker).await.expect(201);
     let before = eventually("her sign-in is recorded", async || {
         Some(staff.user(&grace).await).filter(|it| it["last_sign_in_at"].is_string())
     })
@@ -36,7 +39,11 @@ async fn a_trial_sign_in_shows_the_claims_and_changes_no_account() {
     }
     assert!(!passed.body.contains("<b>HR") && !passed.body.contains("<code>nonce"));
     assert!(!press("check", json!({})).await.body.contains(">Fails<"));
-    assert_eq!(staff.user(&grace).await, before);
+    // Her sign-ins from before the trials are recorded in the background, one by one.
+    let mut after = staff.user(&grace).await;
+    assert!(after["last_sign_in_at"].as_str() <= marker["created_at"].as_str(), "{after}");
+    after["last_sign_in_at"] = before["last_sign_in_at"].clone();
+    assert_eq!(after, before);
     assert_says(&browser.open("/account").await, 200, OWNER);
 }
 
