@@ -9,7 +9,7 @@ use crate::{
 
 testkit::on_both_databases!(
     one_call_creates_a_root_whose_invitee_becomes_its_only_member,
-    the_invitation_can_be_reissued_or_replaced_until_the_root_has_an_owner,
+    reissuing_and_replacing_end_once_the_root_has_an_owner,
     an_owner_from_elsewhere_ends_the_onboarding_for_good,
     a_replacement_also_revokes_what_staff_have_reissued,
     the_scope_gives_no_other_role_anywhere,
@@ -84,9 +84,7 @@ async fn one_call_creates_a_root_whose_invitee_becomes_its_only_member(test_infr
     assert_eq!(read.invitation.unwrap().state(), InvitationState::Accepted);
 }
 
-async fn the_invitation_can_be_reissued_or_replaced_until_the_root_has_an_owner(
-    test_infra: TestInfra,
-) {
+async fn reissuing_and_replacing_end_once_the_root_has_an_owner(test_infra: TestInfra) {
     let fixture = TestService::set(test_infra).await;
     let billing = fixture.account("billing", SCOPE);
     let other = fixture.account("other", SCOPE);

@@ -28,7 +28,7 @@ testkit::on_both_databases!(
     a_repeated_event_causes_one_callback,
     a_host_that_is_no_longer_registered_gets_no_callback,
     a_callback_can_be_resent_when_its_host_is_registered_again,
-    a_failed_callback_does_not_follow_its_invitation_to_another_application,
+    a_failed_callback_is_not_resent_to_another_application,
     a_redirect_is_not_followed,
     no_callback_is_sent_again_after_status_410,
     no_callback_is_sent_to_a_private_address,
@@ -258,9 +258,7 @@ async fn a_callback_can_be_resent_when_its_host_is_registered_again(test_infra: 
     eventually("the delivery", async || list().await.is_empty().then_some(())).await;
 }
 
-async fn a_failed_callback_does_not_follow_its_invitation_to_another_application(
-    test_infra: TestInfra,
-) {
+async fn a_failed_callback_is_not_resent_to_another_application(test_infra: TestInfra) {
     let (listener, url) = HttpSink::start(&["503 Service Unavailable"]).await;
     let scene = Scene::set(test_infra, &url).await;
     let database = &scene.fixture.service.database;

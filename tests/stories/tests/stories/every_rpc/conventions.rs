@@ -39,7 +39,7 @@ const EXCEPTIONS: &[&str] = &[
     // A retry sends another link or code, within a rate limit.
     "identity.ReplaceEmail: request_id",
     "identity.RequestEmailChange: request_id",
-    // The same, and without a token there is no caller to whom a key could belong.
+    // A retry sends another link or code. These calls need no token, so no caller could own an idempotency key.
     "identity.RequestPasswordReset: request_id",
     "identity.RequestSignUp: request_id",
     "identity.SendFactorCode: request_id",
