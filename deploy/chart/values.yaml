@@ -56,6 +56,16 @@ services:
     enabled: false
   # The Job that runs `usher migrate`.
   migrate: {}
+  # The Job that runs `usher apply`. Its `extraEnv` and `extraEnvFrom` give the file its variables and secrets.
+  apply: {}
+
+# A file that `usher apply` applies after each install and upgrade. Set one of these, and add the entry
+# `provisioning_secret` to the Secret.
+apply:
+  # The file's text, as from `--set-file apply.file=usher-apply.toml`.
+  file: ""
+  # An existing ConfigMap with the key `usher-apply.toml`, and any logos.
+  configMap: ""
 
 # 0 stops a service, even with autoscaling.
 replicas: 2
@@ -82,7 +92,7 @@ extraEnv: []
 extraEnvFrom: []
 extraVolumes: []
 extraVolumeMounts: []
-# Sidecars of the Deployments. If the migration and `helm test` need one too, such as a database proxy, put it into
+# Sidecars of the Deployments. If the Jobs and `helm test` need one too, such as a database proxy, put it into
 # `pod.initContainers` with `restartPolicy: Always`.
 extraContainers: []
 

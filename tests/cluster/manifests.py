@@ -47,7 +47,7 @@ class Release:
         return found
 
     def pod(self, component):
-        return self.one("Job" if component == "migrate" else "Deployment", component)["spec"]["template"]
+        return self.one("Job" if component in ["migrate", "apply"] else "Deployment", component)["spec"]["template"]
 
     def container(self, component):
         return self.pod(component)["spec"]["containers"][0]
@@ -55,6 +55,11 @@ class Release:
     def env(self, component):
         variables = by_name(self.container(component)["env"])
         return {name.upper(): it.get("value") or it["valueFrom"]["secretKeyRef"] for name, it in variables.items()}
+
+    def source(self, component, path):
+        """The volume from which a component reads the file at `path`."""
+        [mount] = [it for it in self.container(component)["volumeMounts"] if it["mountPath"] == os.path.dirname(path)]
+        return by_name(self.pod(component)["spec"]["volumes"])[mount["name"]]
 
 
 def component_of(labels):
@@ -76,9 +81,9 @@ class Chart(unittest.TestCase):
     def test_the_fixed_user_can_be_dropped(self):
         rest = {"runAsNonRoot": True, "seccompProfile": {"type": "RuntimeDefault"}}
         fixed = {"runAsUser": 10001, "runAsGroup": 10001, "fsGroup": 10001}
-        for component in ["mailer", "migrate"]:
-            self.assertEqual(Release("minimal").pod(component)["spec"]["securityContext"], rest | fixed)
-            self.assertEqual(Release("company").pod(component)["spec"]["securityContext"], rest)
+        for component in ["mailer", "migrate", "apply"]:
+            self.assertEqual(Release("encrypted").pod(component)["spec"]["securityContext"], rest | fixed)
+            self.assertEqual(Release("company", "apply.configMap=ours").pod(component)["spec"]["securityContext"], rest)
 
     def test_pods_can_listen_on_ipv6(self):
         for example, address in [("minimal", "0.0.0.0"), ("company", "[::]")]:
@@ -87,10 +92,10 @@ class Chart(unittest.TestCase):
         self.assertIn("[::]:9464", Release("trial", "listenAddress=::").container("trial")["args"])
 
     def test_shared_values_reach_every_pod(self):
-        release = Release("company")
+        release = Release("company", "apply.configMap=ours")
         account = release.one("ServiceAccount", "account")["metadata"]
         self.assertEqual(account["annotations"], {"example.com/role": "usher"})
-        for pod in [*map(release.pod, [*SERVICES, "keycloak", "migrate"]), *release.all("Pod")]:
+        for pod in [*map(release.pod, [*SERVICES, "keycloak", "migrate", "apply"]), *release.all("Pod")]:
             container, *sidecars = pod["spec"]["containers"]
             self.assertEqual(pod["metadata"]["labels"]["team"], "people")
             self.assertEqual(pod["metadata"]["annotations"]["example.com/logs"], "json")
@@ -100,7 +105,7 @@ class Chart(unittest.TestCase):
             self.assertEqual(container["envFrom"], [{"configMapRef": {"name": "proxy"}}])
             self.assertIn("scratch", by_name(container["volumeMounts"]))
             self.assertIn("scratch", by_name(pod["spec"]["volumes"]))
-            # A sidecar would keep the migration and the doctor from completing.
+            # A sidecar would keep the Jobs and the doctor from completing.
             self.assertEqual(len(sidecars), container["args"][0] == "serve")
 
     def test_an_existing_service_account_is_not_created(self):
@@ -158,6 +163,68 @@ class Chart(unittest.TestCase):
         releases = [Release("minimal"), Release("minimal", "services.migrate.podLabels.team=people")]
         self.assertNotEqual(*(it.one("Job", "migrate")["metadata"]["name"] for it in releases))
 
+    def test_a_file_is_applied_after_each_install_and_upgrade(self):
+        release = Release("encrypted", "settings.public_url=https://people.example.com/")
+        job = release.one("Job", "apply")
+        hook = {"helm.sh/hook": "post-install,post-upgrade", "helm.sh/hook-delete-policy": "before-hook-creation"}
+        self.assertEqual(job["metadata"]["annotations"], hook)
+        self.assertEqual([job["spec"]["backoffLimit"], release.pod("apply")["spec"]["restartPolicy"]], [6, "Never"])
+        self.assertEqual(release.container("apply")["envFrom"], [{"secretRef": {"name": "shop"}}])
+        expected = {
+            "HOME": "/run/home",
+            "SHOP_URL": "https://shop.example.com",
+            "USHER_PUBLIC_URL": "https://people.example.com",
+            "USHER_IDENTITY_URL": "https://usher-identity:50051",
+            "USHER_ORGANISATION_URL": "https://usher-organisation:50052",
+            "USHER_PROVISIONING_SECRET": {"name": "usher", "key": "provisioning_secret", "optional": False},
+            "USHER_TLS_AUTHORITY_FILE": "/run/tls/ca.crt",
+            "USHER_TLS_CERTIFICATE_FILE": "/run/tls/tls.crt",
+            "USHER_TLS_KEY_FILE": "/run/tls/tls.key",
+        }
+        self.assertEqual(release.env("apply"), expected)
+        certificate = release.one("Certificate", "apply")["spec"]
+        self.assertEqual(certificate["usages"], ["client auth"])
+        self.assertEqual(release.source("apply", "/run/tls/tls.key")["secret"]["secretName"], certificate["secretName"])
+
+    def test_the_file_reaches_the_job_unchanged(self):
+        text = '# {{ fail "a template" }} <no value>\n---\n  name = "${NAME:-Müller}"\t\r\n\n'
+        release = Release("minimal", "apply.file=" + re.sub(r"[{},]", r"\\\g<0>", text))
+        command, path = release.container("apply")["args"]
+        stored = release.one("ConfigMap", "apply")
+        self.assertEqual([command, stored["data"]], ["apply", {os.path.basename(path): text}])
+        self.assertEqual(release.source("apply", path)["configMap"]["name"], stored["metadata"]["name"])
+        existing = Release("minimal", "apply.configMap=ours")
+        self.assertEqual(existing.source("apply", path)["configMap"]["name"], "ours")
+        self.assertEqual(existing.all("ConfigMap") + existing.all("Certificate"), [])
+
+    def test_nothing_is_applied_without_a_file_or_without_the_services(self):
+        stopped = [Release("encrypted", f"services.{it}.replicas=0") for it in ["identity", "organisation"]]
+        for release in [Release("minimal"), *stopped]:
+            self.assertEqual([component_of(it["metadata"]["labels"]) for it in release.all("Job")], ["migrate"])
+
+    def test_only_identity_and_the_job_get_the_provisioning_secret(self):
+        name = "USHER_PROVISIONING_SECRET"
+        reference = "secretRefs.provisioning_secret.name=pipeline,secretRefs.provisioning_secret.key=usher"
+        release = Release("company", "apply.configMap=ours", reference)
+        given = {it: release.env(it)[name] for it in [*SERVICES, "keycloak", "migrate", "apply"] if name in release.env(it)}
+        self.assertEqual(given, dict.fromkeys(["identity", "apply"], {"name": "pipeline", "key": "usher"}))
+        self.assertTrue(Release("minimal").env("identity")[name]["optional"])
+        self.assertFalse(Release("encrypted").env("identity")[name]["optional"])
+        self.assertTrue(Release("encrypted").env("identity")["USHER_OWNER_PASSWORD"]["optional"])
+        mounted = Release("encrypted", "settings.provisioning_secret_file=/vault/usher").env("apply")
+        self.assertEqual([it for it in mounted if it.startswith(name)], [f"{name}_FILE"])
+
+    def test_the_trial_applies_the_file_itself(self):
+        self.assertNotIn("--apply", Release("trial").container("trial")["args"])
+        self.assertNotIn("annotations", Release("trial").pod("trial")["metadata"])
+        release = Release("encrypted", "trial.enabled=true")
+        *_, option, path = release.container("trial")["args"]
+        self.assertEqual([option, path], ["--apply", Release("encrypted").container("apply")["args"][1]])
+        self.assertEqual(release.source("trial", path)["configMap"]["name"], "usher-apply")
+        self.assertIn("SHOP_URL", release.env("trial"))
+        self.assertEqual(release.pod("trial")["metadata"]["annotations"], {"usher/revision": "1"})
+        self.assertEqual(release.all("Job"), [])
+
     def test_secrets_can_come_from_any_secret(self):
         release = Release("company")
         for component in ["identity", "migrate"]:
@@ -186,6 +253,10 @@ class Chart(unittest.TestCase):
             ("image.digest=latest", "digest"),
             ("services.identity.service.type=NodePort", "service/type"),
             ("services.mailer.enabled=false", "mailer/enabled"),
+            ("services.apply.enabled=true", "apply/enabled"),
+            ("apply.configmap=ours", "configmap"),
+            ("apply.file=#,apply.configMap=ours", "not both"),
+            ("settings.provisioning_secret=hidden", "provisioning_secret cannot be under"),
         ]:
             self.assertRaisesRegex(Refused, message, Release, "minimal", change)
 
@@ -199,7 +270,7 @@ class Chart(unittest.TestCase):
             self.assertEqual(pod["spec"]["containers"][0]["env"], release.container(service)["env"])
             self.assertEqual(pod["spec"]["volumes"], release.pod(service)["spec"]["volumes"])
 
-    def test_network_policies_admit_the_status_page_the_doctor_and_keycloak(self):
+    def test_network_policies_admit_the_status_page_the_doctor_keycloak_and_apply(self):
         release = Release("company")
 
         def callers(service, port):
@@ -214,6 +285,9 @@ class Chart(unittest.TestCase):
                 self.assertEqual(callers(service, port), {"gateway"})
         self.assertLess({"doctor", "keycloak"}, callers("organisation", "api"))
         self.assertNotIn("keycloak", callers("notification", "api"))
+        self.assertNotIn("apply", callers("identity", "api"))
+        release = Release("company", "apply.configMap=ours")
+        self.assertEqual([it for it in SERVICES[:3] if "apply" in callers(it, "api")], ["identity", "organisation"])
 
     def test_a_variable_that_was_written_twice_gets_another_name(self):
         names = by_name(Release("minimal", "settings.cache_url=redis://cache").container("mailer")["env"])

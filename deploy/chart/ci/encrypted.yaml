@@ -9,3 +9,17 @@ networkPolicy:
   enabled: true
   visitors: [{ namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: ingress } } }]
   callers: [{ podSelector: { matchLabels: { app: school-portal } } }]
+apply:
+  file: |
+    [applications.shop]
+    organisation = "acme"
+    display_name = "Shop"
+    client_secret = { env = "SHOP_SECRET" }
+    redirect_urls = ["${SHOP_URL}/callback"]
+
+    [organisations.acme]
+    display_name = "Acme"
+services:
+  apply:
+    extraEnv: [{ name: SHOP_URL, value: "https://shop.example.com" }]
+    extraEnvFrom: [{ secretRef: { name: shop } }]

@@ -16,7 +16,7 @@ entries: {{ uniq $entries | toJson }}
 {{- /* The settings that connect a service to the others. */}}
 {{- define "usher.wiring" -}}
 {{- $services := include "usher.services" .root | fromYaml }}
-{{- $service := get $services .component }}
+{{- $service := get $services .component | default dict }}
 {{- $scheme := ternary "https" "http" .root.Values.tls.enabled }}
 {{- range $name, $peer := $services }}
 {{- if $peer.callers }}
@@ -51,11 +51,19 @@ settings, the Secret. */}}
 {{- end }}
 
 {{- $settings := $values.settings }}
+{{- if $settings.provisioning_secret }}
+{{- fail "provisioning_secret cannot be under `settings`: put it into the Secret, or use secretRefs" }}
+{{- end }}
 {{- $given := keys $settings }}
 {{- $provided := list }}
 {{- $secrets := list "database_url" }}
 {{- if eq .component "migrate" }}
 {{- $settings = pick $settings "environment" "allow_embedded" "database_url" "database_url_file" }}
+{{- else if eq .component "apply" }}
+{{- $secrets = list "provisioning_secret" }}
+{{- $settings = pick (include "usher.wiring" . | fromYaml | mergeOverwrite $settings) "public_url" "provisioning_secret_file"
+  "identity_url" "organisation_url" "tls_authority_file" "tls_certificate_file" "tls_key_file" }}
+{{- $_ := set $settings "public_url" (trimSuffix "/" $settings.public_url) }}
 {{- else if eq .component "trial" }}
 {{- $secrets = omit $references "database_ca" | keys }}
 {{- else }}
@@ -78,7 +86,9 @@ settings, the Secret. */}}
 {{- $name := print "USHER_" (first $pair | upper) }}
 {{- $reference := get $references (last $pair) }}
 {{- if or $reference (not (pick $variables $name (print $name "_FILE"))) }}
-{{- $entry := dict "name" $.root.Values.secret "key" (last $pair) "optional" (hasSuffix "?" .) }}
+{{- /* A file to apply requires the account. The change also restarts the identity service, which then reads a new entry. */}}
+{{- $isNeeded := and (eq (first $pair) "provisioning_secret") (include "usher.applyConfigMap" $.root) }}
+{{- $entry := dict "name" $.root.Values.secret "key" (last $pair) "optional" (and (hasSuffix "?" .) (not $isNeeded)) }}
 {{- $_ := set $variables $name (dict "valueFrom" (dict "secretKeyRef" ($reference | default $entry))) }}
 {{- $_ := unset $variables (print $name "_FILE") }}
 {{- end }}

@@ -52,6 +52,8 @@ resources: {{ $own.resources | default $all.resources | toJson }}
   "livenessProbe" "readinessProbe" "startupProbe" }}
 {{ . }}: {{ mergeOverwrite (get $all . | default dict | deepCopy) (get $own . | default dict) | toJson }}
 {{- end }}
+{{- /* The trial applies the file itself, so it needs the Job's variables and volumes. */}}
+{{- if eq .component "trial" }}{{ $own = $all.services.apply | default dict }}{{ end }}
 {{- range list "extraEnv" "extraEnvFrom" "extraVolumes" "extraVolumeMounts" "extraContainers" }}
 {{ . }}: {{ concat (get $all . | default list) (get $own . | default list) | default list | toJson }}
 {{- end }}

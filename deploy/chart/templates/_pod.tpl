@@ -3,7 +3,12 @@ completion. `spec` has further defaults. */}}
 {{- define "usher.pod" -}}
 {{- $values := include "usher.values" . | fromYaml }}
 {{- $hasTls := and .root.Values.tls.enabled (not (has .component (list "trial" "migrate"))) }}
-{{- $about := merge (dict "values" $values "hasTls" $hasTls) . }}
+{{- $applied := and (has .component (list "apply" "trial")) (include "usher.applyConfigMap" .root) }}
+{{- $about := merge (dict "values" $values "hasTls" $hasTls "applied" $applied) . }}
+{{- if and $applied (eq .component "trial") }}
+{{- /* The trial applies the file at its start, so each upgrade restarts it. */}}
+{{- $_ := set $values.podAnnotations "usher/revision" (toString .root.Release.Revision) }}
+{{- end }}
 {{- $spec := include "usher.podDefaults" $about | fromYaml }}
 {{- range list (.spec | default dict) $values.pod }}
 {{- range $field, $value := . }}{{ $_ := set $spec $field $value }}{{ end }}
@@ -35,6 +40,9 @@ spec:
     {{- end }}
     {{- if eq .component "trial" }}
     - { name: data, persistentVolumeClaim: { claimName: {{ .root.Release.Name }} } }
+    {{- end }}
+    {{- with $applied }}
+    - { name: apply, configMap: { name: {{ quote . }} } }
     {{- end }}
     {{- with $values.extraVolumes }}{{ toYaml . | nindent 4 }}{{ end }}
 {{- end }}
@@ -92,6 +100,9 @@ volumeMounts:
   {{- end }}
   {{- if eq .component "trial" }}
   - { name: data, mountPath: /data }
+  {{- end }}
+  {{- if .applied }}
+  - { name: apply, mountPath: /run/apply, readOnly: true }
   {{- end }}
   {{- with .values.extraVolumeMounts }}{{ toYaml . | nindent 2 }}{{ end }}
 {{- if eq .component "trial" }}

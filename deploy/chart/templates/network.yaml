@@ -26,6 +26,9 @@ spec:
     {{- if $service.callers }}
     {{- $callers := append $service.callers "doctor" }}
     {{- if has $name ($services.keycloak).calls }}{{ $callers = append $callers "keycloak" }}{{ end }}
+    {{- if and (include "usher.applyConfigMap" $) (has $name (list "identity" "organisation")) }}
+    {{- $callers = append $callers "apply" }}
+    {{- end }}
     - ports: [{ port: api }]
       from:
         {{- range $callers }}

@@ -4,7 +4,8 @@ Secret, and a question mark an entry that may be missing. */}}
 {{- dict
   "identity" (dict "port" 50051 "management" 9464 "callers" (list "organisation" "notification" "mailer" "gateway")
     "secrets" (list "database_url" "bus_url" "bus_ca?" "cache_url" "cache_ca?" "sms_url?" "secret_key=identity_key"
-      "earlier_secret_keys=identity_earlier_keys?" "service_secrets" "owner_password?" "callback_proxy_url?"))
+      "earlier_secret_keys=identity_earlier_keys?" "service_secrets" "owner_password?" "provisioning_secret?"
+      "callback_proxy_url?"))
   "organisation" (dict "port" 50052 "management" 9465 "callers" (list "identity" "notification" "mailer" "gateway")
     "secrets" (list "database_url" "bus_url" "bus_ca?" "cache_url" "cache_ca?" "secret_key=organisation_key"
       "earlier_secret_keys=organisation_earlier_keys?" "service_secret=organisation_secret" "callback_proxy_url?"))
